@@ -20,8 +20,8 @@ export { CommandError } from './model/command-error.js';
 export { type DiffFormat, formatDiff, formatReport, type ReportFormat } from './project/reporting/format-report.js';
 export type { LintOptions, ProjectOptions as DiffOptions } from './model/options.js';
 export type { DiffResult, LintResult } from './project/results.js';
-export type { Input, Parsed } from './read/fragment.js';
-export { parseInput } from './read/parse.js';
+export type { Input, Parsed } from './input/read/fragment.js';
+export { parseInput } from './input/read/parse.js';
 export { locator } from './source/location.js';
 export type { Locate, Location, Source } from './source/source.js';
 

@@ -7,8 +7,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { read } from '../src/load/read.js';
-import { parseInput } from '../src/read/parse.js';
+import { read } from '../src/input/load/read.js';
+import { parseInput } from '../src/input/read/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from './corpus.js';
 import { catalogueRules as rules } from './judge/rules.js';
 

@@ -10,7 +10,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
 import type { Report } from '../src/model/report.js';
-import { parseInput } from '../src/read/parse.js';
+import { parseInput } from '../src/input/read/parse.js';
 import { compare, describeExpected } from './examples/compare.js';
 import { observed } from './examples/observed.js';
 import { catalogueRules as rules } from './judge/rules.js';

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../src/check.js';
-import { parseInput } from '../src/read/parse.js';
+import { parseInput } from '../src/input/read/parse.js';
 import { reporters } from './report/formats.js';
 import { locator } from '../src/source/location.js';
 import { propertyTests, randomIntegers } from './property.js';

@@ -5,7 +5,7 @@ import { load, YAML11_SCHEMA } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { COMMANDS } from '../src/cli/commands.js';
-import { collectedResources } from '../src/collect/resources.js';
+import { collectedResources } from '../src/input/collect/resources.js';
 import { RESULTS } from '../src/model/decision.js';
 import { repository } from './cli/git.js';
 import { folderWith, premortem, root } from './cli/premortem.js';

@@ -30,7 +30,7 @@ test.before(() => {
   for (const name of ['src', 'rules', 'package.json', 'tsconfig.json']) cpSync(join(root, name), join(copy, name), { recursive: true });
   for (const [, file, code] of textOf('docs/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
   for (const [registry, list, name, module] of [
-    ['read/kubectl/kinds.ts', 'const builtInKinds', 'LIMIT_RANGES', 'kubectl/limit-ranges'],
+    ['input/read/kubectl/kinds.ts', 'const builtInKinds', 'LIMIT_RANGES', 'kubectl/limit-ranges'],
     ['registry/traits.ts', 'const platforms', 'acme', 'platforms/acme/platform'],
     ['registry/traits.ts', 'const addons', 'acmeDb', 'addons/acmedb/acmedb'],
     ['registry/traits.ts', 'const balancers', 'acmeLb', 'balancers/acme-lb/vendor'],
@@ -38,7 +38,7 @@ test.before(() => {
     const listed = readFileSync(join(copy, 'src', registry), 'utf8').replace(new RegExp(String.raw`${list}.*? \[`), `$&${name},`);
     write(`src/${registry}`, `import { ${name} } from '../${module}.js';\n${listed}`);
   }
-  write('src/read/schema/inventory.json', textOf('src/read/schema/inventory.json').replace('"azure-lb",', '$& "acme-lb",'));
+  write('src/input/read/schema/inventory.json', textOf('src/input/read/schema/inventory.json').replace('"azure-lb",', '$& "acme-lb",'));
   for (const tool of [['src/tooling/generate.ts'], ['src/tooling/build.ts', '--cli-only']])
     execFileSync(process.execPath, ['--import', 'tsx', ...tool], { cwd: copy });
   const nodes = [

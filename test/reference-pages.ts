@@ -1,5 +1,5 @@
 /** Renders the reference pages of the manual from the JSON Schemas. */
-import { SCHEMAS, standalone, STEPS } from '../src/read/schema/schemas.js';
+import { SCHEMAS, standalone, STEPS } from '../src/input/read/schema/schemas.js';
 import { baseName } from '../src/source/paths.js';
 
 interface Definition {
@@ -16,7 +16,7 @@ interface Definition {
 }
 type Definitions = Readonly<Record<string, Definition>>;
 
-const NOTICE = '<!-- Generated from src/read/schema/ by `npm run golden`. -->';
+const NOTICE = '<!-- Generated from src/input/read/schema/ by `npm run golden`. -->';
 
 const definitionsOf = (kind: keyof typeof SCHEMAS): Definitions => standalone(SCHEMAS[kind])['$defs'] as Definitions;
 const titleOf = (name: string): string => name.replace(/Document$/, '');

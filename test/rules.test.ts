@@ -17,7 +17,7 @@ import type { Finding } from '../src/model/finding.js';
 import { IMPACT_KINDS } from '../src/model/timeline.js';
 import { FIXES } from '../src/kubernetes/versions/defects.js';
 import type { Fix } from '../src/kubernetes/versions/defects.js';
-import { parseInput } from '../src/read/parse.js';
+import { parseInput } from '../src/input/read/parse.js';
 import { locator } from '../src/source/location.js';
 import { catalogueProblems as problems, catalogueRules as rules } from './judge/rules.js';
 

@@ -18,7 +18,7 @@ declare module 'premortem:examples' {
   export default files;
 }
 
-/** The text of `src/collect/host-facts.sh`. */
+/** The text of `src/input/collect/host-facts.sh`. */
 declare module 'premortem:host-script' {
   const script: string;
   export default script;

@@ -1,6 +1,6 @@
 /** `fix` for a cluster without a plan. */
 import { shellWord } from '../model/shell-words.js';
-import type { DiscoveredInputs } from '../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { STDIN } from '../project/discovery/files.js';
 import { fixCluster, manifestsAmong, withoutRepository } from '../project/fix/cluster.js';
 import type { Progress } from '../model/progress.js';

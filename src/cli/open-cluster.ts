@@ -1,10 +1,10 @@
 /** Opens the one cluster of a command that answers without a plan, from files or with `--live`. */
-import { withRequests } from '../collect/requests.js';
-import { collectedResources } from '../collect/resources.js';
-import { snapshotParts } from '../collect/snapshot.js';
+import { withRequests } from '../input/collect/requests.js';
+import { collectedResources } from '../input/collect/resources.js';
+import { snapshotParts } from '../input/collect/snapshot.js';
 import { resourceRequestsOf } from '../judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
-import type { DiscoveredInputs } from '../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { inputPaths } from '../project/discovery/discover.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
 import { observationOf } from '../project/gate/observation.js';
@@ -12,9 +12,9 @@ import { type Cluster, hasPlacedPods, refuseOversized, refuseUnknownWorkloads } 
 import { factsOfMaintenance, openCluster } from '../project/maintenance/open-cluster.js';
 import type { Progress } from '../model/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
-import type { Parsed } from '../read/fragment.js';
-import { isSnapshot } from '../read/kubectl/snapshot.js';
-import { parseInput } from '../read/parse.js';
+import type { Parsed } from '../input/read/fragment.js';
+import { isSnapshot } from '../input/read/kubectl/snapshot.js';
+import { parseInput } from '../input/read/parse.js';
 import { escape } from '../model/escape.js';
 import { collectSnapshot } from './collect/cluster.js';
 import { kubectlFor, type KubectlTarget } from './collect/kubectl.js';

@@ -1,4 +1,4 @@
-import { SCHEMAS, standalone, VERSIONS_SCHEMA } from '../read/schema/schemas.js';
+import { SCHEMAS, standalone, VERSIONS_SCHEMA } from '../input/read/schema/schemas.js';
 import { PRINTED } from '../report/schema/schemas.js';
 
 /** The documents that users write and the JSON outputs. Each has a schema. */

@@ -1,7 +1,7 @@
 /** Tells the nodes among the arguments of `drainable` and `waves` from the paths. */
 import { existsSync } from 'node:fs';
 import { findNode } from '../model/inventory.js';
-import type { DiscoveredInputs } from '../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { type Cluster, selectNodes } from '../project/maintenance/cluster.js';
 import type { Progress } from '../model/progress.js';
 import { checkSelector, nodeNameOf } from './node-name.js';

@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import { isRecord, type Json } from '../model/values.js';
-import { LISTS } from '../read/join/join.js';
+import { LISTS } from '../input/read/join/join.js';
 
 /** An inventory with removed facts put back, and the paths of those facts. */
 export interface RestoredInventory {

@@ -1,7 +1,7 @@
 /** The alerts of Prometheus or Alertmanager as differences from the time of the earlier snapshot. */
 import { type Json, isRecord, listAt, recordOf, recordsOf, stringOf, textAt, valueAt } from '../model/values.js';
-import { maskedMessage } from '../read/kubectl/allow-lists/messages.js';
-import { timeOf } from '../read/kubectl/pod-start.js';
+import { maskedMessage } from '../input/read/kubectl/allow-lists/messages.js';
+import { timeOf } from '../input/read/kubectl/pod-start.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 import type { Difference } from './recovery/difference.js';
 

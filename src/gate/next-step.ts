@@ -4,7 +4,7 @@ import type { EarlierSteps } from '../maintenance/earlier-steps.js';
 import type { Inventory } from '../model/inventory.js';
 import type { ActionStep, StepProgress } from '../model/plan.js';
 import type { Impact } from '../model/timeline.js';
-import { API_VERSION } from '../read/native/kind.js';
+import { API_VERSION } from '../input/read/native/kind.js';
 import { DEFAULT_ACTION_DURATIONS } from '../simulate/engine/timing.js';
 import { isOfHost, type Restart } from './restarts.js';
 

@@ -3,7 +3,7 @@ import type { LabelMap } from '../kubernetes/selector.js';
 import { TERMINAL_PHASES } from '../model/inventory.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';
-import { isStaticPod, type Owner, podOwnerOf } from '../read/kubectl/owner.js';
+import { isStaticPod, type Owner, podOwnerOf } from '../input/read/kubectl/owner.js';
 import { quietCursor } from '../model/cursor.js';
 
 export interface PodState extends ListedObject {

@@ -1,7 +1,7 @@
 /** What pods have shown about the nodes that were rebooted, replaced or added. A Ready node may still be unable to start any. */
 import { groupBy } from '../model/collections.js';
 import { recordsOf, stringOf, valuesAt } from '../model/values.js';
-import { timeOf } from '../read/kubectl/pod-start.js';
+import { timeOf } from '../input/read/kubectl/pod-start.js';
 import type { PodState } from './pod-state.js';
 import { isOfHost, type Restart } from './restarts.js';
 import { type ClusterState, type ListedObject } from './state.js';

@@ -1,10 +1,10 @@
 /** The lists that each of the gate's two tests reads. */
 import { healthReports } from '../kubernetes/addons/health.js';
-import { DEFINITIONS, RESOURCE_SLICES } from '../collect/health.js';
-import type { Resource } from '../collect/resources.js';
+import { DEFINITIONS, RESOURCE_SLICES } from '../input/collect/health.js';
+import type { Resource } from '../input/collect/resources.js';
 import { lazy } from '../model/memoize.js';
 import { qualifiedKind } from '../model/resource.js';
-import { isGraphSource } from '../read/kubectl/snapshot-sources.js';
+import { isGraphSource } from '../input/read/kubectl/snapshot-sources.js';
 import { type Comparison, type Difference } from './recovery/difference.js';
 import { unseenOfNodes } from './recovery/returned-node/descriptions.js';
 import { groupBy } from '../model/collections.js';

@@ -1,13 +1,13 @@
 /** A snapshot as the gate compares it. The inventory is of no use here, because it leaves out most of the status. */
-import { GATE_RESOURCES } from '../collect/health.js';
-import { collectedResources } from '../collect/resources.js';
+import { GATE_RESOURCES } from '../input/collect/health.js';
+import { collectedResources } from '../input/collect/resources.js';
 import { groupBy } from '../model/collections.js';
 import { cached } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { qualifiedKind, qualifiedName } from '../model/resource.js';
 import { type Json, listAt, recordAt, recordOf, stringOf, textAt } from '../model/values.js';
-import { groupOf } from '../read/kubectl/objects.js';
-import { timeOf } from '../read/kubectl/pod-start.js';
+import { groupOf } from '../input/read/kubectl/objects.js';
+import { timeOf } from '../input/read/kubectl/pod-start.js';
 import { type NodeState, nodeStateOf } from './node-state.js';
 import { type PodState, podStateOf } from './pod-state.js';
 

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, withDefaultNamespace } from '../read/desired-object.js';
+import { type DesiredObject, isWorkload, keyOf, kindOf, nameOf, namespaceOf, withDefaultNamespace } from '../input/read/desired-object.js';
 import { groupBy } from '../model/collections.js';
 import { numberAt, textAt } from '../model/values.js';
 import { workloadKey } from './desired/workloads.js';

@@ -1,6 +1,6 @@
 /** Who applies a rendered object to its cluster, and what happens to it when it changes or leaves the repository. */
 import type { Place } from '../model/place.js';
-import type { DesiredObject } from '../read/desired-object.js';
+import type { DesiredObject } from '../input/read/desired-object.js';
 
 /**
  * What happens to an object that its deployer no longer declares. `manual`: it stays until someone prunes it, as in an Argo CD Application

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { cached } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
-import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../input/read/desired-object.js';
 import { isApplicationSet } from './render/application-set.js';
 import { isApplication } from './render/argo.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';

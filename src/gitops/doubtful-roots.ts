@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { groupBy, uniqueBy } from '../model/collections.js';
 import { firstOf } from '../model/list.js';
 import { isEqual } from '../model/values.js';
-import { keyOf } from '../read/desired-object.js';
+import { keyOf } from '../input/read/desired-object.js';
 import type { RepositoryChange } from './change.js';
 import type { DeployedObject } from './delivery.js';
 import { type Deployments, isDeployer } from './deploy.js';

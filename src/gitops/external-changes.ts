@@ -1,6 +1,6 @@
 /** Names the changes to Flux and Argo CD objects whose effect the repository does not show, such as another source revision. */
 import { groupBy } from '../model/collections.js';
-import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { changedValues } from './desired/values.js';
 import { isEqual, omit, recordAt } from '../model/values.js';
 import { isApplication, sourcesOf } from './render/argo.js';

@@ -1,5 +1,5 @@
 /** The ways in which objects that were not rendered may relate to a given one. */
-import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { isRecord, type Json, recordOf, textAt, valueAt } from '../model/values.js';
 import type { BuildSources } from './render/build-sources.js';
 import { uniqueBy } from '../model/collections.js';

@@ -1,5 +1,5 @@
-import type { Input, Parsed } from '../read/fragment.js';
-import { parseInput } from '../read/parse.js';
+import type { Input, Parsed } from '../input/read/fragment.js';
+import { parseInput } from '../input/read/parse.js';
 
 export type Parser = (input: Input) => Parsed;
 

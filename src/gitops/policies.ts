@@ -1,5 +1,5 @@
 /** When each controller prunes, deletes and replaces what it deploys. */
-import { type DesiredObject, kindOf, namespaceOf } from '../read/desired-object.js';
+import { type DesiredObject, kindOf, namespaceOf } from '../input/read/desired-object.js';
 import { recordAt, textAt, textsAt, valueAt } from '../model/values.js';
 import type { Delivery, DeliveryPolicy, DeployedObject, Deployer, UpdateMethod } from './delivery.js';
 import { isIdleHook, isSyncHook } from './hooks.js';

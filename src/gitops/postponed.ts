@@ -1,7 +1,7 @@
 /** Builds that wait until a change turns out to reach them. */
 import { cached } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
-import type { DesiredObject } from '../read/desired-object.js';
+import type { DesiredObject } from '../input/read/desired-object.js';
 import type { BuildSources } from './render/build-sources.js';
 import type { RenderContext } from './render/context.js';
 import type { Tree, TreeReads } from './tree.js';

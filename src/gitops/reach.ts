@@ -3,7 +3,7 @@ import { groupBy } from '../model/collections.js';
 import { lazy } from '../model/memoize.js';
 import { lazyRegex } from '../model/regex.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
-import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
+import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { isEqual, textAt } from '../model/values.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { type Deployments, isDeployer } from './deploy.js';

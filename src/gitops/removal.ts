@@ -1,6 +1,6 @@
 /** Decides what becomes of an object that the head no longer declares. */
 import { hiddenLookup } from './blind-spots.js';
-import { keyOf } from '../read/desired-object.js';
+import { keyOf } from '../input/read/desired-object.js';
 import type { DeployedObject, Deployer, Removal } from './delivery.js';
 import type { Deployments } from './deploy.js';
 import { deliveryOf } from './policies.js';

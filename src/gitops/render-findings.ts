@@ -1,7 +1,7 @@
 import type { Finding } from '../model/finding.js';
 import { uniqueBy } from '../model/collections.js';
 import { identified } from '../model/wording.js';
-import { problem } from '../read/explain/problem.js';
+import { problem } from '../input/read/explain/problem.js';
 import { isDocument } from '../source/file-names.js';
 import type { RepositoryChange } from './change.js';
 import type { OwnedGap } from './deploy.js';

@@ -1,7 +1,7 @@
 import type { Inventory } from '../model/inventory.js';
 import { textAt } from '../model/values.js';
-import type { DesiredObject } from '../read/desired-object.js';
-import type { Fragment } from '../read/fragment.js';
+import type { DesiredObject } from '../input/read/desired-object.js';
+import type { Fragment } from '../input/read/fragment.js';
 import { destinationOf } from './render/argo.js';
 import type { Tree } from './tree.js';
 

@@ -4,7 +4,7 @@ import { groupBy } from '../model/collections.js';
 import { compareText } from '../model/compare-text.js';
 import { memoize } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
-import { keyOf } from '../read/desired-object.js';
+import { keyOf } from '../input/read/desired-object.js';
 import { deployedPaths } from './render/entry-points.js';
 import { deployersIn, type Unit } from './render/units.js';
 import { targetOfDeployer, UNNAMED } from './repository.js';

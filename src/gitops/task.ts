@@ -2,7 +2,7 @@
 import type { Place } from '../model/place.js';
 import { valueAt } from '../model/values.js';
 import type { DeployedObject } from './delivery.js';
-import type { DesiredObject } from '../read/desired-object.js';
+import type { DesiredObject } from '../input/read/desired-object.js';
 import { isApplicationSet, renderApplicationSet } from './render/application-set.js';
 import { isApplication, renderApplication } from './render/argo.js';
 import type { Gap, RenderContext } from './render/context.js';

@@ -3,9 +3,9 @@ import { grownTolerations } from '../compare/toleration-growth.js';
 import type { Finding } from '../model/finding.js';
 import { uniqueBy } from '../model/collections.js';
 import { TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';
-import { toleranceOf } from '../read/kubectl/owner-annotations.js';
+import { toleranceOf } from '../input/read/kubectl/owner-annotations.js';
 import type { ClusterChange } from './clusters.js';
-import { type DesiredObject, kindOf, nameOf, namespaceOf } from '../read/desired-object.js';
+import { type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 
 function tolerationsOf(object: DesiredObject): Toleration[] {
   const { allowance = {}, pointer = '' } = toleranceOf(object.value) ?? {};

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import type { Parsed } from '../read/fragment.js';
+import type { Parsed } from '../input/read/fragment.js';
 import type { FileRole } from './desired/classify.js';
 import type { Parser } from './parser.js';
 

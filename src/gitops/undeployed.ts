@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import type { Finding } from '../model/finding.js';
 import { identified } from '../model/wording.js';
-import { problem } from '../read/explain/problem.js';
+import { problem } from '../input/read/explain/problem.js';
 import type { RepositoryChange } from './change.js';
 import { startOf } from './render/context.js';
 import { isKustomization } from './tree.js';

@@ -2,7 +2,7 @@
 import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { isEqual } from '../model/values.js';
-import { type DesiredObject } from '../read/desired-object.js';
+import { type DesiredObject } from '../input/read/desired-object.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';

@@ -5,7 +5,7 @@ import type { Rule } from '../judge/rule/rule.js';
 import { samePlace } from '../model/place.js';
 import type { ActionStep, Pair, Plan, Step, StepProgress } from '../model/plan.js';
 import type { Impact, Timeline } from '../model/timeline.js';
-import { coverageOf } from '../runbooks/plan/unrecognized.js';
+import { coverageOf } from '../input/runbooks/plan/unrecognized.js';
 import type { SimulationTask } from '../simulate/explore/work.js';
 
 export interface EarlierSteps {

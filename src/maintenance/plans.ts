@@ -3,14 +3,14 @@ import { formatDuration } from '../model/duration.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import { COMMANDS_FILE, type Plan } from '../model/plan.js';
-import type { Parsed } from '../read/fragment.js';
-import { API_VERSION } from '../read/native/kind.js';
-import { parseInput } from '../read/parse.js';
-import { readPlan } from '../runbooks/plan/plan.js';
-import { expandPlan } from '../load/read.js';
-import { consistencyProblems } from '../load/validate/consistency.js';
+import type { Parsed } from '../input/read/fragment.js';
+import { API_VERSION } from '../input/read/native/kind.js';
+import { parseInput } from '../input/read/parse.js';
+import { readPlan } from '../input/runbooks/plan/plan.js';
+import { expandPlan } from '../input/load/read.js';
+import { consistencyProblems } from '../input/load/validate/consistency.js';
 import { listItem, yamlFlow, yamlLines, yamlString } from '../repair/write.js';
-import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
+import { resolveCommands } from '../input/runbooks/commands/resolve/resolve.js';
 import { besideFile } from '../source/paths.js';
 
 /** A step as it is written in a ChangePlan. */

@@ -3,7 +3,7 @@ import { provisioners } from '../kubernetes/addons/installations.js';
 import { groupBy } from '../model/collections.js';
 import { findNode, type Inventory, labelOf, namesOfNode, type Node } from '../model/inventory.js';
 import { describedPoolOf, managedPools, poolTraits } from '../kubernetes/platforms/rollouts.js';
-import { readFlags } from '../read/pools/settings.js';
+import { readFlags } from '../input/read/pools/settings.js';
 import type { StepDocument } from './plans.js';
 
 /** The rollout of a pool with one batch size, and the provider's arguments that set it. */

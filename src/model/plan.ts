@@ -116,7 +116,7 @@ export interface ActionStep extends StepBase {
   /** The number of nodes at once. Defaults to all. */
   readonly batch?: number;
   readonly maxUnavailable?: number | string;
-  /** The platform that carries out the step. `load/plan/node-pools.ts` replaces such a step with what the platform does. */
+  /** The platform that carries out the step. `input/load/plan/node-pools.ts` replaces such a step with what the platform does. */
   readonly rollout?: RolloutSettings;
   /** If absent, both modes are explored. */
   readonly mode?: 'graceful' | 'abrupt';

@@ -11,7 +11,7 @@ import { cached } from '../model/memoize.js';
 import type { Pair } from '../model/plan.js';
 import { withBaseConfiguration } from './config/base-config.js';
 import { tolerationsOfFiles } from './config/tolerations.js';
-import { isUserFile } from '../load/discovered-inputs.js';
+import { isUserFile } from '../input/load/discovered-inputs.js';
 import { plansNoLongerRead } from './changes/hidden-plans.js';
 import { checkOutHead, findJobEdits, jobEditRemarks, repeatInBase } from './changes/job-edits.js';
 import { doubtfulRootRemarks } from '../gitops/doubtful-roots.js';
@@ -31,12 +31,12 @@ import { isFullyRendered } from '../gitops/unjudged.js';
 import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
 import { withRolloutPlans } from './gitops/desired-state.js';
 import { prepareDiff } from './gitops/gitops.js';
-import type { Parsed } from '../read/fragment.js';
+import type { Parsed } from '../input/read/fragment.js';
 import type { Progress } from '../model/progress.js';
 import { analyzeSide, locateSide, readSide, type SideLocation, untrackedFileRemarks } from './changes/load-side.js';
 import { type DiffResult, uniqueProblems } from './results.js';
 import type { ProjectOptions } from '../model/options.js';
-import { withIncludes } from '../runbooks/open.js';
+import { withIncludes } from '../input/runbooks/open.js';
 
 /** Compares the findings of two states of a project. Both the command and the library call this. */
 export async function diffProject(base: string, head: string, given: ProjectOptions, progress: Progress): Promise<DiffResult> {

@@ -1,13 +1,13 @@
 /** Prints a runbook as the ChangePlan that was understood. */
 import type { Inventory } from '../model/inventory.js';
 import type { RunbookReading } from '../model/reading.js';
-import type { Parsed } from '../read/fragment.js';
-import { API_VERSION } from '../read/native/kind.js';
-import { listField } from '../runbooks/documents.js';
-import { runbookSteps } from '../runbooks/interpret.js';
-import { planName, type Runbook, withIncludes } from '../runbooks/open.js';
-import { summaryOf } from '../runbooks/readings/guesses.js';
-import type { FileSpan, RunbookStep } from '../runbooks/runbook.js';
+import type { Parsed } from '../input/read/fragment.js';
+import { API_VERSION } from '../input/read/native/kind.js';
+import { listField } from '../input/runbooks/documents.js';
+import { runbookSteps } from '../input/runbooks/interpret.js';
+import { planName, type Runbook, withIncludes } from '../input/runbooks/open.js';
+import { summaryOf } from '../input/runbooks/readings/guesses.js';
+import type { FileSpan, RunbookStep } from '../input/runbooks/runbook.js';
 import { yamlLines, yamlString } from '../repair/write.js';
 import { guessTable, lineStatusText } from '../report/sections/guesses.js';
 import { escape } from '../model/escape.js';

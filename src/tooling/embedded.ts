@@ -28,7 +28,7 @@ function preparedRules(): unknown {
 const MODULES: Readonly<Record<string, unknown>> = {
   'premortem:rules': preparedRules(),
   'premortem:examples': Object.fromEntries(names.filter((name) => !isRule(name)).map((name) => [name, textOf(name)])),
-  'premortem:host-script': readFileSync(join(root, 'src/collect/host-facts.sh'), 'utf8').replaceAll('\r\n', '\n'),
+  'premortem:host-script': readFileSync(join(root, 'src/input/collect/host-facts.sh'), 'utf8').replaceAll('\r\n', '\n'),
   'premortem:page': await page(),
 };
 

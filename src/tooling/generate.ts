@@ -7,8 +7,8 @@ import { build } from 'esbuild';
 import { compile } from 'json-schema-to-typescript';
 import '../registry/traits.js';
 import { isRecord } from '../model/values.js';
-import { formats } from '../read/schema/formats.js';
-import { DEFINED, LISTS, standalone, STEPS, TITLES } from '../read/schema/schemas.js';
+import { formats } from '../input/read/schema/formats.js';
+import { DEFINED, LISTS, standalone, STEPS, TITLES } from '../input/read/schema/schemas.js';
 import { writeIndexes } from './indexes.js';
 import { dateToStart } from './paths.js';
 
@@ -42,7 +42,7 @@ async function types(): Promise<string> {
     'Unnamed',
     {
       bannerComment:
-        '/* The documents that users write. Generated from src/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */',
+        '/* The documents that users write. Generated from src/input/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */',
       ignoreMinAndMaxItems: true,
       unreachableDefinitions: true,
       style: { singleQuote: true, printWidth: 140 },
@@ -115,7 +115,7 @@ async function validators(): Promise<string> {
   const bundle = await build({
     stdin: {
       contents: `${code.replace(/^export /gm, '')}\nexport const VALIDATORS = {${TITLES.join(',')}};\nexport const LISTS = ${JSON.stringify(LISTS)};\nexport const STEPS = ${JSON.stringify(STEPS)};`,
-      resolveDir: fileURLToPath(new URL('../read/schema/', import.meta.url)),
+      resolveDir: fileURLToPath(new URL('../input/read/schema/', import.meta.url)),
       loader: 'js',
     },
     bundle: true,
@@ -125,7 +125,7 @@ async function validators(): Promise<string> {
     minify: true,
     lineLimit: 180,
   });
-  return `/* eslint-disable */\n/* Generated from src/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */\n${bundle.outputFiles[0]!.text}`;
+  return `/* eslint-disable */\n/* Generated from src/input/read/schema/*.json by src/tooling/generate.ts; do not edit by hand. */\n${bundle.outputFiles[0]!.text}`;
 }
 
 /** `src/generated/maintain.ts`: the script and the playbook of `waves`, which the core may not read from files. */

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { recordOf, recordsOf, stringOf } from '../model/values.js';
-import { resourceOf } from '../read/kubectl/api-uses.js';
+import { resourceOf } from '../input/read/kubectl/api-uses.js';
 import { parseYaml } from '../source/yaml/parse.js';
 
 export interface UpstreamApi {

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { recordOf, valuesAt } from '../model/values.js';
-import { VERSION_SCHEMAS } from '../read/schema/version-kinds.js';
+import { VERSION_SCHEMAS } from '../input/read/schema/version-kinds.js';
 import { locator } from '../source/location.js';
 import { parseYaml } from '../source/yaml/parse.js';
 import { dateToStart, filesBelow, root } from './paths.js';
@@ -40,8 +40,8 @@ ${KINDS.map((kind) => `  ${kind}: ${JSON.stringify(JSON.stringify(specsOf(kind))
 /** The reader imports the generated file, so it is loaded after that has been written. */
 async function problems(): Promise<string[]> {
   await import('../registry/all.js');
-  const { parseInput } = await import('../read/parse.js');
-  const { readVersionTables } = await import('../read/version-tables.js');
+  const { parseInput } = await import('../input/read/parse.js');
+  const { readVersionTables } = await import('../input/read/version-tables.js');
   const files = inputs.map((input) => parseInput(input));
   const locate = locator(new Map(files.map(({ file, source }) => [file, source])));
   return files

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { configMaps, collectedResources } from '../../src/collect/resources.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { configMaps, collectedResources } from '../../src/input/collect/resources.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import type { Finding } from '../../src/model/finding.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 export { budget, madeBy, pinned, pod } from '../simulate/dumps.js';
 

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { installationsOf } from '../../src/kubernetes/addons/installations.js';
-import { read } from '../../src/load/read.js';
+import { read } from '../../src/input/load/read.js';
 import {
   ceph,
   drainCleaner,

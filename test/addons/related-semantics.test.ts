@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cursorOf } from '../../src/model/cursor.js';
-import { requestsOf } from '../../src/read/kubectl/requests.js';
-import { same } from '../../src/read/merge.js';
+import { requestsOf } from '../../src/input/read/kubectl/requests.js';
+import { same } from '../../src/input/read/merge.js';
 
 const test = suite('pod-level resources and RKE2 versions');
 

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { withRequests } from '../../src/collect/requests.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { withRequests } from '../../src/input/collect/requests.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { loadRules } from '../../src/judge/rule/load.js';
 import { drain, inputs, type Json, nodes, object } from './helpers.js';
 

@@ -5,8 +5,8 @@ import { supportOf } from '../../src/kubernetes/addon-support.js';
 import { compareVersions, parseVersion } from '../../src/kubernetes/versions.js';
 import { addonsIn, covers, releaseOfChart } from '../../src/kubernetes/versions/addons.js';
 import { BUILT_IN_TABLES, versionTablesOf } from '../../src/kubernetes/versions/tables.js';
-import { parseInput } from '../../src/read/parse.js';
-import { readVersionTables } from '../../src/read/version-tables.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { readVersionTables } from '../../src/input/read/version-tables.js';
 import { propertyTests } from '../property.js';
 
 const test = suite('add-on support ranges');

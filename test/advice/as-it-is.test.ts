@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { pickFields } from '../../src/kubernetes/kept-fields.js';
-import { POD_SPEC } from '../../src/read/kubectl/allow-lists/pod-spec.js';
-import { sleepSeconds } from '../../src/read/kubectl/pre-stop.js';
+import { POD_SPEC } from '../../src/input/read/kubectl/allow-lists/pod-spec.js';
+import { sleepSeconds } from '../../src/input/read/kubectl/pre-stop.js';
 import { drainable, drainCommand, filesOf, json, run, snapshotOf } from '../decision/cluster.js';
 import { at, node, pod } from '../gate/cluster.js';
 import { fix, fixOf, PROBE, SLEEP, server } from '../patches/cluster.js';

@@ -8,7 +8,7 @@ import { counts } from '../../src/model/decision.js';
 import type { Finding } from '../../src/model/finding.js';
 import { actionsOf, type Pair } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { consistencyProblems } from '../../src/load/validate/consistency.js';
+import { consistencyProblems } from '../../src/input/load/validate/consistency.js';
 import { fixesOf } from '../../src/report/findings/verified-fixes.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { proposalsOf } from '../../src/advice/catalogue/registry.js';

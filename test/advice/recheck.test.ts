@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { fixesOf, fixSentence } from '../../src/report/findings/verified-fixes.js';
 import { catalogueRules } from '../judge/rules.js';
 import { cluster, plan, workload } from '../repair/fix-project.js';

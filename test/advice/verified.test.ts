@@ -5,7 +5,7 @@ import type { Pair } from '../../src/model/plan.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { propertyTests } from '../property.js';
 import { controlPlaneCase, workerCase } from './generate.js';
 import { auditAdvice } from './oracle.js';

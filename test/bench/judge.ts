@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { judge } from '../../src/judge/judge.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { clusterList, plan } from './cluster.js';
 

@@ -2,7 +2,7 @@
 import { check, readInputs } from '../../src/check.js';
 import type { Report } from '../../src/model/report.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulateRequest } from '../../src/simulate/explore/work.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { catalogueRules as rules } from '../judge/rules.js';

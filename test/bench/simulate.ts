@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import '../../src/registry/all.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulate, simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { DRILLS } from '../../src/read/native/drills.js';
+import { DRILLS } from '../../src/input/read/native/drills.js';
 import { put } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js';
 

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { redactedLines } from '../../src/project/reporting/redact.js';
 import { withoutSecrets } from '../../src/source/secrets/find.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const redact = suite('cli/redact');
 const lineWithoutSecrets = (line: string, spaced: boolean) => withoutSecrets(line, { syntax: spaced ? 'settings' : 'data' });

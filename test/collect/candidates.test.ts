@@ -1,7 +1,7 @@
 /** The words of a pod that may be addresses, which replicas share. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { candidatesOf } from '../../src/collect/references.js';
+import { candidatesOf } from '../../src/input/collect/references.js';
 
 const test = suite('collect: the candidates of pods');
 

@@ -3,9 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { getServerVersion, listResource, listServedGroups, listTogether } from '../../src/cli/collect/objects.js';
-import { customResourcesOf } from '../../src/collect/health.js';
-import { keptPartOf } from '../../src/collect/trim.js';
-import { maskedMessage, maskedPath } from '../../src/read/kubectl/allow-lists/messages.js';
+import { customResourcesOf } from '../../src/input/collect/health.js';
+import { keptPartOf } from '../../src/input/collect/trim.js';
+import { maskedMessage, maskedPath } from '../../src/input/read/kubectl/allow-lists/messages.js';
 import type { Item } from '../gate/cluster.js';
 import { RESOURCES_OF_GATE, resourceOf } from '../gate/compare.js';
 

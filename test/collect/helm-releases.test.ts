@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { manifestOf } from '../../src/cli/collect/helm-secret.js';
-import { currentReleases, revisionOf as revisionWith } from '../../src/collect/helm-releases.js';
+import { currentReleases, revisionOf as revisionWith } from '../../src/input/collect/helm-releases.js';
 import { onFiles } from '../maintenance/shop.js';
 
 const test = suite('collect: Helm releases');

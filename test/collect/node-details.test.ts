@@ -1,8 +1,8 @@
 /** What `collect` keeps about a node for the gate, and that it keeps no credential. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { customResourcesOf } from '../../src/collect/health.js';
-import { keptPartOf } from '../../src/collect/trim.js';
+import { customResourcesOf } from '../../src/input/collect/health.js';
+import { keptPartOf } from '../../src/input/collect/trim.js';
 import type { Item } from '../gate/cluster.js';
 import { resourceOf } from '../gate/compare.js';
 

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { load, loadAll } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withHealthFields } from '../../src/collect/health.js';
-import { collectedResources } from '../../src/collect/resources.js';
-import { configMapsFor } from '../../src/read/kubectl/allow-lists/config-maps.js';
-import { builtInKinds, listableKinds } from '../../src/read/kubectl/kinds.js';
+import { withHealthFields } from '../../src/input/collect/health.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
+import { configMapsFor } from '../../src/input/read/kubectl/allow-lists/config-maps.js';
+import { builtInKinds, listableKinds } from '../../src/input/read/kubectl/kinds.js';
 
 const test = suite('collect: the documented role');
 

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { ListParser } from '../../src/collect/list-parser.js';
-import { configMaps, collectedResources } from '../../src/collect/resources.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { ListParser } from '../../src/input/collect/list-parser.js';
+import { configMaps, collectedResources } from '../../src/input/collect/resources.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { COREDNS, POD, SECRET } from './cluster.js';
 
 const test = suite('collect: allow-lists');

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { restoreRemovedFacts } from '../../src/compare/restored-facts.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { INVENTORY } from '../cli/premortem.js';
 
 const test = suite('compare/restored-facts');

@@ -1,8 +1,8 @@
 /** How routers other than kube-proxy treat terminating and new pods. Their objects are given as `collect` stores them. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { configMaps } from '../../src/collect/resources.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { configMaps } from '../../src/input/collect/resources.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { object } from '../dependencies/objects.js';
 import { type Item, workload } from '../gate/cluster.js';
 import { resourceOf } from '../gate/compare.js';

@@ -1,4 +1,4 @@
-import { joinFragments } from '../../src/read/join/join.js';
+import { joinFragments } from '../../src/input/read/join/join.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { apiEndpointsOf } from '../../src/kubernetes/dependencies/api-endpoints.js';
@@ -8,9 +8,9 @@ import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
 import { differenceAfterRestart } from '../../src/judge/relations/recreation.js';
 import { applyAlone } from '../../src/gitops/desired/graph.js';
-import { objectsIn } from '../../src/read/desired-object.js';
-import { hostsIn } from '../../src/read/kubectl/references/hosts.js';
-import { parseInput } from '../../src/read/parse.js';
+import { objectsIn } from '../../src/input/read/desired-object.js';
+import { hostsIn } from '../../src/input/read/kubectl/references/hosts.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { deployment, dump, edgesOf, env, inventoryOf, NODES, object, pod, readAll, service, template } from './objects.js';
 
 const inventoryOfManifests = (objects) => joinFragments(applyAlone(objects).fragments).inventories[0];

@@ -1,8 +1,8 @@
 /** Small Kubernetes objects, and their graph as lines of text. */
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import type { Inventory } from '../../src/model/inventory.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 export const object = (apiVersion: string, kind: string, name: string, rest = {}, metadata = {}) => ({
   apiVersion,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { dump, NODES, node, object, pod, template } from './objects.js';
 
 const IDS = ['service-unreachable', 'dependency-down', 'dependency-unavailable', 'irreversible-loss', 'pods-pending']

@@ -1,8 +1,8 @@
 /** The way from a pod to the API, and what stops without it. Each cluster is also checked as `collect` stores it. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { collectedResources, configMaps } from '../../src/collect/resources.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { collectedResources, configMaps } from '../../src/input/collect/resources.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { json } from '../decision/cluster.js';
 import { env, object, pod, service, template } from '../dependencies/objects.js';
 import { workload } from '../gate/cluster.js';

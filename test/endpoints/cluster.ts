@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { dump, node, object } from '../dependencies/objects.js';
 
 export const rulesNamed = (...ids: string[]) =>

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput } from '../../src/read/parse.js';
-import { read } from '../../src/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { read } from '../../src/input/load/read.js';
 import { propertyTests } from '../property.js';
 import { cluster, runbook } from '../runbooks/helpers.js';
 import { mutatedSamples, readSample, samplesByFormat } from './parsers.js';

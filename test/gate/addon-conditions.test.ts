@@ -1,7 +1,7 @@
 /** The conditions whose meaning an add-on or platform declares. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { keptPartOf } from '../../src/collect/trim.js';
+import { keptPartOf } from '../../src/input/collect/trim.js';
 import { conditionDifferences } from '../../src/gate/recovery/conditions.js';
 import { nodeDifferences } from '../../src/gate/recovery/nodes.js';
 import { at } from './cluster.js';

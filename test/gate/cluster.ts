@@ -1,5 +1,5 @@
 /** Small clusters as snapshots, and the changes that a maintenance makes to them. */
-import { collectedResources } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
 
 /** Parsed JSON, of which tests edit any field. */
 export type Item = ReturnType<typeof JSON.parse>;

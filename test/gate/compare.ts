@@ -1,7 +1,7 @@
 /** Compares two states of the small cluster, with only what `collect` keeps of them. */
-import { customResourcesOf, withHealthFields } from '../../src/collect/health.js';
-import { collectedResources } from '../../src/collect/resources.js';
-import { keptPartOf } from '../../src/collect/trim.js';
+import { customResourcesOf, withHealthFields } from '../../src/input/collect/health.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
+import { keptPartOf } from '../../src/input/collect/trim.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { differencesOf } from '../../src/gate/recovery/recovery.js';
 import { restartsBetween } from '../../src/gate/restarts.js';

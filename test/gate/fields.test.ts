@@ -1,8 +1,8 @@
 /** Every field that `collect` keeps is compared, or is declared irrelevant. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { customResourcesOf } from '../../src/collect/health.js';
-import type { Resource } from '../../src/collect/resources.js';
+import { customResourcesOf } from '../../src/input/collect/health.js';
+import type { Resource } from '../../src/input/collect/resources.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { treatmentAt, WHOLE_KINDS } from '../../src/gate/recovery/fields.js';
 import { checkedDifferences, differencesOf } from '../../src/gate/recovery/recovery.js';
@@ -10,7 +10,7 @@ import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';
 import { qualifiedKind } from '../../src/model/resource.js';
 import { type Fields, OTHER_FIELDS } from '../../src/kubernetes/kept-fields.js';
-import { metadataFields } from '../../src/read/kubectl/allow-lists/metadata.js';
+import { metadataFields } from '../../src/input/read/kubectl/allow-lists/metadata.js';
 import { at, type Item } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';
 

@@ -5,7 +5,7 @@ import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
 import { pollGate } from '../../src/cli/gate/poll.js';
-import { collectedResources } from '../../src/collect/resources.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
 import { earliestSafeTime } from '../../src/gate/next-step.js';
 import { obstaclesOf } from '../../src/gate/output/phrases.js';
 import { passes } from '../../src/gate/verdict.js';

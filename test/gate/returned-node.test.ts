@@ -1,7 +1,7 @@
 /** What describes a returned node, after `collect` has trimmed it. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { SIGNING_REQUESTS } from '../../src/collect/signing-requests.js';
+import { SIGNING_REQUESTS } from '../../src/input/collect/signing-requests.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { differencesOf } from '../../src/gate/recovery/recovery.js';
 import { restartsBetween } from '../../src/gate/restarts.js';

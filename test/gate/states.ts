@@ -1,6 +1,6 @@
 /** Two states that have only the objects of one test, for calling a single check. */
-import { GATE_RESOURCES } from '../../src/collect/health.js';
-import { collectedResources } from '../../src/collect/resources.js';
+import { GATE_RESOURCES } from '../../src/input/collect/health.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
 import { proofsOf } from '../../src/gate/proof.js';
 import { restartsBetween } from '../../src/gate/restarts.js';
 import { clusterStateOf } from '../../src/gate/state.js';

@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { cachingParser } from '../../src/gitops/parser.js';
 import { FolderTree } from '../../src/project/gitops/tree.js';
 import { onlyDeclaresObjects, roleOf } from '../../src/gitops/desired/classify.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { folderWith } from '../cli/premortem.js';
 import { deployment, node, object, texts } from './pull-request.js';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const SCRIPT = fileURLToPath(new URL('../../src/collect/host-facts.sh', import.meta.url));
+export const SCRIPT = fileURLToPath(new URL('../../src/input/collect/host-facts.sh', import.meta.url));
 
 /** A file's text, a link, or null for an empty directory. Undefined leaves it out. */
 export type Files = Record<string, string | { link: string } | null | undefined>;

@@ -3,9 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { loadRules } from '../../src/judge/rule/load.js';
-import { read } from '../../src/load/read.js';
-import { isRecognized } from '../../src/load/documents.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { isRecognized } from '../../src/input/load/documents.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { SCRIPT } from './fake-node.js';
 
 const test = suite('output of the host script');

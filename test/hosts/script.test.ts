@@ -4,8 +4,8 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { certificatesOf } from '../../src/read/hosts/facts.js';
-import { readReports } from '../../src/read/hosts/records.js';
+import { certificatesOf } from '../../src/input/read/hosts/facts.js';
+import { readReports } from '../../src/input/read/hosts/records.js';
 import { requires } from '../requires.js';
 import { enabled, type Files, keyAndCertificate, kubeconfig, PLAIN, runScript, SCRIPT } from './fake-node.js';
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { networkPluginOf } from '../../src/judge/facts/network-plugin.js';
 import { hasTag } from '../../src/model/effects.js';
-import { parseCommand } from '../../src/runbooks/commands/parse.js';
+import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import type { ActionStep } from '../../src/model/plan.js';
 
 const isBackup = (command: string) => hasTag({ effects: parseCommand(command) }, 'backs-up-etcd');

@@ -8,7 +8,7 @@ import { loadRules } from '../../src/judge/rule/load.js';
 import { relation } from '../../src/judge/relation.js';
 import { RELATIONS } from '../../src/judge/relations.js';
 import { loadRule, type Rule } from '../../src/judge/rule/rule.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { worldOf } from './world.js';
 

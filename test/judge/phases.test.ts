@@ -9,8 +9,8 @@ import * as assert from 'uvu/assert';
 import { judge } from '../../src/judge/judge.js';
 import type { World } from '../../src/judge/relation.js';
 import type { TimelineStep } from '../../src/model/timeline.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { catalogueRules, folder } from './rules.js';
 

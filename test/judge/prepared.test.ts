@@ -6,7 +6,7 @@ import { readInputs } from '../../src/check.js';
 import { judge } from '../../src/judge/judge.js';
 import { prepare } from '../../src/judge/rule/prepare.js';
 import { loadPrepared } from '../../src/judge/rule/prepared.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { catalogueRules as rules, catalogueTexts as texts, folder } from './rules.js';

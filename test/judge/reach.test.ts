@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import type { Finding } from '../../src/model/finding.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { parseYaml } from '../../src/source/yaml/parse.js';
 import { catalogueRules as rules, folder } from './rules.js';
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { catalogueRules } from './rules.js';
 import { RELATIONS } from '../../src/judge/relations.js';
 import type { World } from '../../src/judge/relation.js';

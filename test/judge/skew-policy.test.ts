@@ -8,7 +8,7 @@ import { type Bound, relation } from '../../src/judge/relation.js';
 import { isUnknown } from '../../src/judge/cel/value.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { oldestBySkew } from '../../src/kubernetes/skew-policy.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulateSmall } from '../simulate/small.js';
 import { catalogueRules } from './rules.js';
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { RELATIONS } from '../../src/judge/relations.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { worldOf } from './world.js';
 
 const test = suite('judge/upgrade-scope');

@@ -1,4 +1,4 @@
-import { emptyEvictionProblems } from '../../src/load/validate/consistency.js';
+import { emptyEvictionProblems } from '../../src/input/load/validate/consistency.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { scaledToZeroIn, NEVER } from '../../src/judge/facts/scaled-to-zero.js';

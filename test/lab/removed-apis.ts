@@ -11,7 +11,7 @@ import { newestMinor } from '../../src/kubernetes/versions/releases.js';
 import { removedApis } from '../../src/kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../src/kubernetes/versions/tables.js';
 import { recordOf, recordsOf, stringOf } from '../../src/model/values.js';
-import { resourceOf } from '../../src/read/kubectl/api-uses.js';
+import { resourceOf } from '../../src/input/read/kubectl/api-uses.js';
 import { parseYaml } from '../../src/source/yaml/parse.js';
 import { upstreamApis } from '../../src/tooling/upstream.js';
 

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { sleepSeconds } from '../../src/read/kubectl/pre-stop.js';
+import { sleepSeconds } from '../../src/input/read/kubectl/pre-stop.js';
 import { budget, madeBy, nodes, simulateOnDump, pod } from '../simulate/dumps.js';
 import { impactsOfKind, simulateSmall, web } from '../simulate/small.js';
 

@@ -2,8 +2,8 @@
 import { reportsHarms } from '../../src/check.js';
 import type { ClusterWithPolicy } from '../../src/maintenance/assessor.js';
 import type { Inventory } from '../../src/model/inventory.js';
-import { parseInput } from '../../src/read/parse.js';
-import { read } from '../../src/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { read } from '../../src/input/load/read.js';
 import { catalogueRules } from '../judge/rules.js';
 import { randomOf } from '../lab/differential/generate.js';
 

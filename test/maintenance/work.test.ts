@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { readWork, refusalOf, unexpandedNodes } from '../../src/runbooks/work.js';
+import { readWork, refusalOf, unexpandedNodes } from '../../src/input/runbooks/work.js';
 
 const test = suite('reading the work');
 

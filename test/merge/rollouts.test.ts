@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { CONTROL_PLANE, node, running, snapshot } from '../gitops/pull-request.js';
 import { catalogueRules } from '../judge/rules.js';
 import { CONTAINER, edited, merge, service, web } from './repository.js';

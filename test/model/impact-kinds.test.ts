@@ -22,7 +22,7 @@ test('each impact kind has a rule, and rules test only for kinds that exist', ()
 
 // node-not-ready is also the name of a gate, so one match does not make a list of kinds.
 test('a schema that enumerates outage kinds lists all of them', () => {
-  const schemas = [...filesIn('src/read/schema', '.json'), ...filesIn('src/report/schema', '.json')];
+  const schemas = [...filesIn('src/input/read/schema', '.json'), ...filesIn('src/report/schema', '.json')];
   assert.ok(schemas.length > 0);
   for (const file of schemas)
     JSON.parse(read(file), (key, value) => {

@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { installerOf, platformOf, providerOf } from '../../src/kubernetes/platforms/detect.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { catalogueRules } from '../judge/rules.js';
 import { stepsOf } from '../runbooks/helpers.js';
 

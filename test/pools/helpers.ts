@@ -1,6 +1,6 @@
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulateLazily } from '../simulate/unaided.js';
 import { WEB_SERVICE } from '../simulate/small.js';
 

@@ -1,4 +1,4 @@
-import { parseCommand } from '../../src/runbooks/commands/parse.js';
+import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../src/model/plan.js';

@@ -1,7 +1,7 @@
 /** Small clusters of each platform, and the text that is generated for a plan on them. */
 import { readInputs } from '../../src/check.js';
 import { stagesOf } from '../../src/procedure/stages.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { playbookOf } from '../../src/repair/runbook/playbook.js';
 import { scriptOf } from '../../src/repair/runbook/script.js';
 

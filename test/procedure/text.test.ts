@@ -9,7 +9,7 @@ import { gateCommands, rollbackCommands } from '../../src/procedure/paste.js';
 import { probeCommands, type Probed } from '../../src/procedure/probes.js';
 import { siteOf } from '../../src/procedure/site.js';
 import { stagesOf } from '../../src/procedure/stages.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { folderWith } from '../cli/premortem.js';
 import { requires } from '../requires.js';
 import { clusterOf, everyAction, F5, generated, nextVersion, pairOf, planOf, PLATFORMS, rollingReboot } from './sites.js';

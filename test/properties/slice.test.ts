@@ -11,7 +11,7 @@ import { type Cluster, clusterIn } from '../../src/project/maintenance/cluster.j
 import { editedCluster } from '../../src/project/maintenance/edited-cluster.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { patchesFor } from '../../src/project/review/staged-cluster.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulateRun } from '../../src/simulate/engine/run.js';
 import { runToCompletion } from '../../src/simulate/explore/work.js';
 import { buildPopulation, wholePopulation } from '../../src/simulate/nodes/build-population.js';

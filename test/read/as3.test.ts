@@ -4,10 +4,10 @@ import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
 import { as3 } from '../../src/balancers/f5/as3/as3.js';
 import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
-import type { Fragment, Parsed, Reading } from '../../src/read/fragment.js';
+import type { Fragment, Parsed, Reading } from '../../src/input/read/fragment.js';
 import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import type { WithUnsimulated } from '../../src/read/balancers/unsimulated.js';
+import type { WithUnsimulated } from '../../src/input/read/balancers/unsimulated.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 

@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { placeOf } from '../../src/model/place.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 
 const test = suite('read/aws');

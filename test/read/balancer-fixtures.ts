@@ -1,6 +1,6 @@
 import { check } from '../../src/check.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 export type Files = Record<string, string | object>;
 

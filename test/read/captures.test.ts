@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { clusterOf, LOG, NODES, PODS, readTexts } from './captures.js';
 
 const test = suite('read: captured output');

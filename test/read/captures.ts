@@ -1,6 +1,6 @@
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 
 export const node = (name: string) => ({

@@ -1,8 +1,8 @@
 /** How inputs are grouped into clusters. Inputs of different clusters are never merged silently. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('read: clusters');
 

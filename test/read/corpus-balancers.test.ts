@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { corpusTests, corpusUrl } from '../corpus.js';
 

@@ -4,8 +4,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory, LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf } from '../../src/model/place.js';
-import { type Read, read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { type Read, read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 

@@ -6,7 +6,7 @@ import * as assert from 'uvu/assert';
 import { readTextFile } from '../../src/project/discovery/files.js';
 import { streamDump } from '../../src/project/discovery/large-dump/read.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { node, POD, readTexts } from './captures.js';
 

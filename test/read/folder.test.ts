@@ -7,7 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import type { Report } from '../../src/model/report.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 import { BIGIP, configMaps, HAPROXY, nodes, workloads } from './incident-dumps.js';
 

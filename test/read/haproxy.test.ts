@@ -3,9 +3,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { read } from '../../src/load/read.js';
-import { looksLikeInput, isRecognized } from '../../src/load/documents.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { looksLikeInput, isRecognized } from '../../src/input/load/documents.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('read/haproxy');

@@ -1,8 +1,8 @@
 /** Reading any load balancer configuration terminates, and every finding has a location. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 import { propertyTests, randomIntegers } from '../property.js';
 

@@ -4,8 +4,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory } from '../../src/model/inventory.js';
 import { placeOf } from '../../src/model/place.js';
-import { type Read, read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { type Read, read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('read: kubectl');
 

@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory } from '../../src/model/inventory.js';
 import { placeOf } from '../../src/model/place.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 
 const test = suite('read: inventories');

@@ -2,9 +2,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { read } from '../../src/load/read.js';
-import { isRecognized } from '../../src/load/documents.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { isRecognized } from '../../src/input/load/documents.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('read/nginx');
 

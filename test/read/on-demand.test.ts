@@ -1,8 +1,8 @@
 /** Reading a dump costs no more than JSON.parse: locations are JSON pointers, and positions are computed only for output. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { configMaps, nodes, workloads } from './incident-dumps.js';
 
 const test = suite('read: on demand');

@@ -2,8 +2,8 @@ import { dump } from 'js-yaml';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { bundleGaps } from '../../src/project/discovery/bundle-gaps.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { CLUSTER } from '../runbooks/helpers.js';
 
 const object = (kind, name, namespace, spec = {}) => ({ apiVersion: 'v1', kind, metadata: { name, namespace }, spec });

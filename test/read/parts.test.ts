@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../src/model/plan.js';
 import { placeOf } from '../../src/model/place.js';
-import { stepsOf } from '../../src/runbooks/plan/steps.js';
+import { stepsOf } from '../../src/input/runbooks/plan/steps.js';
 
 const test = suite('read/plan: compound commands');
 

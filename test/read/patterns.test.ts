@@ -3,8 +3,8 @@ import * as assert from 'uvu/assert';
 import { applySet } from '../../src/model/configure.js';
 import { matchesWildcard } from '../../src/model/pattern.js';
 import { actionsOf } from '../../src/model/plan.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const INVENTORY = `apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory

@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ACTIONS, type ActionStep, type EachStep, type ParallelStep, type Plan } from '../../src/model/plan.js';
 import { placeOf } from '../../src/model/place.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locationOf } from '../../src/source/location.js';
 
 const test = suite('read: plans');

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { readDocument } from '../../src/read/kubectl/kubectl.js';
+import { readDocument } from '../../src/input/read/kubectl/kubectl.js';
 
 const test = suite('replicas in a dump');
 

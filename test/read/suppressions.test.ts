@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseSuppression, printSuppression } from '../../src/model/suppression.js';
-import { parseInput } from '../../src/read/parse.js';
-import { suppressionsOf } from '../../src/read/suppressions.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { suppressionsOf } from '../../src/input/read/suppressions.js';
 import { locator } from '../../src/source/location.js';
 
 const test = suite('read/suppressions');

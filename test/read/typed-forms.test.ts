@@ -2,9 +2,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../src/model/plan.js';
-import { readConfig } from '../../src/read/config.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { readConfig } from '../../src/input/read/config.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('read: spellings in native documents');
 

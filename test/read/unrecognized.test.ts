@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { countSteps } from '../../src/model/coverage.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { folderWith, INVENTORY, premortem } from '../cli/premortem.js';
 
 const test = suite('read: steps that cannot be simulated');

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { instantsOf, isZone, localTime } from '../../src/model/time-zone.js';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('read: times and zones');
 

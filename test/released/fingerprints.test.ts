@@ -10,7 +10,7 @@ import { loadRules } from '../../src/judge/rule/load.js';
 import type { Relation } from '../../src/judge/relation.js';
 import type { Rule } from '../../src/judge/rule/rule.js';
 import type { Report } from '../../src/model/report.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { fnv1a } from '../../src/model/fnv1a.js';
 import { fingerprints } from '../../src/report/fingerprint.js';
 import { root } from '../cli/premortem.js';

@@ -3,9 +3,9 @@ import * as assert from 'uvu/assert';
 import { ignoreInConfig, ignoreInDocument } from '../../src/repair/suppress.js';
 import { withoutComment, withoutEntry } from '../../src/repair/remove-suppression.js';
 import { openText } from '../../src/source/open.js';
-import { parseInput } from '../../src/read/parse.js';
-import { readConfig } from '../../src/read/config.js';
-import { suppressionsOf } from '../../src/read/suppressions.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { readConfig } from '../../src/input/read/config.js';
+import { suppressionsOf } from '../../src/input/read/suppressions.js';
 
 const suppress = suite('writing suppressions');
 const ignore = {

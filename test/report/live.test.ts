@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import type { Finding } from '../../src/model/finding.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { apiServerStop } from '../../src/procedure/api-server.js';

@@ -7,7 +7,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { withRepairs } from '../../src/project/reporting/repairs.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import type { Sources } from '../../src/report/reporter.js';
 import { lineOf, locator } from '../../src/source/location.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';

@@ -1,9 +1,9 @@
 import { check } from '../../src/check.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
-import { documentsOf } from '../../src/runbooks/documents.js';
-import { runbookSteps } from '../../src/runbooks/interpret.js';
-import { openRunbook } from '../../src/runbooks/open.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { documentsOf } from '../../src/input/runbooks/documents.js';
+import { runbookSteps } from '../../src/input/runbooks/interpret.js';
+import { openRunbook } from '../../src/input/runbooks/open.js';
 import { readerFor } from '../../src/project/discovery/runbooks.js';
 import { catalogueRules } from '../judge/rules.js';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { expandNodeRanges } from '../../src/runbooks/node-ranges.js';
+import { expandNodeRanges } from '../../src/input/runbooks/node-ranges.js';
 import { summary } from './tickets/helpers.js';
 
 const inTable = (nodes) => summary('a.csv', `Action,Node\nReboot,"${nodes}"`);

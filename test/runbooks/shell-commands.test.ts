@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { looksDisruptive } from '../../src/runbooks/commands/steps.js';
-import { probe } from '../../src/runbooks/cluster/probes.js';
+import { looksDisruptive } from '../../src/input/runbooks/commands/steps.js';
+import { probe } from '../../src/input/runbooks/cluster/probes.js';
 import { inventory, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
 

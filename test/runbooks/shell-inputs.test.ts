@@ -1,11 +1,11 @@
 /** Scripts that are damaged, lack variables or use several clusters. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
-import { probe } from '../../src/runbooks/cluster/probes.js';
-import { runbookSteps } from '../../src/runbooks/interpret.js';
-import { leavesOf } from '../../src/runbooks/groups.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { probe } from '../../src/input/runbooks/cluster/probes.js';
+import { runbookSteps } from '../../src/input/runbooks/interpret.js';
+import { leavesOf } from '../../src/input/runbooks/groups.js';
 import { CLUSTER, inventory, runbook, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
+import { read } from '../../src/input/load/read.js';
 import { propertyTests } from '../property.js';
 import { cluster, runbook, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';

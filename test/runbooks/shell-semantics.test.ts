@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createContext } from '../../src/runbooks/context.js';
-import { openShell } from '../../src/runbooks/shell/shell.js';
+import { createContext } from '../../src/input/runbooks/context.js';
+import { openShell } from '../../src/input/runbooks/shell/shell.js';
 import { requires } from '../requires.js';
 
 const test = suite('runbooks: shell semantics');

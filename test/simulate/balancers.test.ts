@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { balancerVendors, balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 
@@ -14,7 +14,7 @@ const at = { file: 'x', pointer: '/0' };
 const balancer = (given: Partial<LoadBalancer>): LoadBalancer => ({ name: 'vip', at, ...given });
 
 test('the inventory accepts the registered vendors, and no other', () => {
-  const schema = JSON.parse(readFileSync(new URL('../../src/read/schema/inventory.json', import.meta.url), 'utf8'));
+  const schema = JSON.parse(readFileSync(new URL('../../src/input/read/schema/inventory.json', import.meta.url), 'utf8'));
   assert.equal(
     balancerVendors()
       .map(({ name }) => name)

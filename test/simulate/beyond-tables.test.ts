@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { dataDate, newestMinor } from '../../src/kubernetes/versions/releases.js';
 import { BUILT_IN_TABLES } from '../../src/kubernetes/versions/tables.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 
 const test = suite('versions beyond the tables of defects');
 

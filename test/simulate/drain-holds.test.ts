@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
-import { read } from '../../src/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { read } from '../../src/input/load/read.js';
 import { fingerprints } from '../../src/report/fingerprint.js';
 import { catalogueRules } from '../judge/rules.js';
 import { simulateLazily } from './unaided.js';

@@ -1,8 +1,8 @@
 /** Labels that a plan changes, and the pod network routes that depend on them. Times are derived by hand. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { intervals, simulateTexts } from './story.js';
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { IMPACT_KINDS } from '../../src/model/timeline.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { mitigationsSection } from '../../src/report/sections/mitigations.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FILTERS } from '../../src/kubernetes/scheduler/run-filters.js';
-import { MAX_REPLICAS } from '../../src/load/validate/size-limits.js';
+import { MAX_REPLICAS } from '../../src/input/load/validate/size-limits.js';
 import { readPair } from '../properties/generate.js';
 import { simulateLazily } from './unaided.js';
 

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deletesOf } from '../../src/model/effects.js';
-import { parseCommand } from '../../src/runbooks/commands/parse.js';
+import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import { describeStepEffect } from '../../src/report/sections/plan-summary.js';
 import { of, span, timelineOf } from './timeline.js';
 

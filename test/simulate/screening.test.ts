@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check, readInputs } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { bisectTimeRanges } from '../../src/simulate/explore/bisect.js';
 import { explore } from '../../src/simulate/explore/explore.js';
 import { screenScenarios } from '../../src/simulate/explore/screening.js';

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { collectedResources } from '../../src/collect/resources.js';
-import { trimObject } from '../../src/collect/trim.js';
+import { collectedResources } from '../../src/input/collect/resources.js';
+import { trimObject } from '../../src/input/collect/trim.js';
 import { madeBy, nodes, pod, serviceOf, simulateOnDump } from './dumps.js';
 
 const test = suite('start times in the dump');

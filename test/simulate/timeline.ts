@@ -1,7 +1,7 @@
 /** Simulates a cluster and a plan that are written as users write them. */
 import type { Impact, ImpactKind, Timeline } from '../../src/model/timeline.js';
-import { read } from '../../src/load/read.js';
-import { parseInput } from '../../src/read/parse.js';
+import { read } from '../../src/input/load/read.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { simulateLazily } from './unaided.js';
 
 const F5 = `    - { name: api, vendor: f5-bigip, fronts: kube-apiserver, members: [cp-1, cp-2, cp-3], serviceDownAction: none,

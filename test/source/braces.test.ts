@@ -1,7 +1,7 @@
 /** Brace-structured configuration: nginx, whose statements end with a semicolon, and keepalived, whose statements end with the line. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openConfiguration } from '../../src/read/balancers/detect.js';
+import { openConfiguration } from '../../src/input/read/balancers/detect.js';
 import { syntax as nginxSyntax } from '../../src/balancers/nginx/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { openConfiguration } from '../../src/read/balancers/detect.js';
+import { openConfiguration } from '../../src/input/read/balancers/detect.js';
 import { parseHaproxy } from '../../src/balancers/haproxy/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 

@@ -9,9 +9,9 @@ import { readLargeDump, streamDump } from '../../src/project/discovery/large-dum
 import { piecesOf } from '../../src/project/discovery/large-dump/scanner.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
 import { redactedLines } from '../../src/project/reporting/redact.js';
-import type { Parsed } from '../../src/read/fragment.js';
-import { kubectl } from '../../src/read/kubectl/kubectl.js';
-import { parseInput } from '../../src/read/parse.js';
+import type { Parsed } from '../../src/input/read/fragment.js';
+import { kubectl } from '../../src/input/read/kubectl/kubectl.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { clusterObjects, planOf, rollingPatch } from '../bench/production-cluster.js';
 import { catalogueRules } from '../judge/rules.js';

@@ -1,5 +1,5 @@
 import { check } from '../../src/check.js';
-import { parseInput } from '../../src/read/parse.js';
+import { parseInput } from '../../src/input/read/parse.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 
 const document = (kind: string, name: string, spec: object) =>

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseInput } from '../../src/read/parse.js';
-import { readVersionTables } from '../../src/read/version-tables.js';
+import { parseInput } from '../../src/input/read/parse.js';
+import { readVersionTables } from '../../src/input/read/version-tables.js';
 import { folderWith, root } from '../cli/premortem.js';
 
 const test = suite('versions/derive');

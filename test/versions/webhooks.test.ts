@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../src/load/read.js';
+import { read } from '../../src/input/load/read.js';
 import { requestNotes } from '../../src/maintenance/request-notes.js';
 import { cluster, findings, parsed, upgrade } from './case.js';
 

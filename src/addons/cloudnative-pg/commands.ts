@@ -1,7 +1,7 @@
 import type { AddonSetting } from '../../model/effects.js';
-import { always, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
-import { type AddonCommands, addonSetting } from '../../runbooks/commands/addon-commands.js';
-import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
+import { always, READ_ONLY, type Reading, SLOW_INERT, type Subcommand, UNKNOWN } from '../../input/runbooks/commands/program.js';
+import { type AddonCommands, addonSetting } from '../../input/runbooks/commands/addon-commands.js';
+import { objectsOf } from '../../input/runbooks/commands/programs/kubectl/objects.js';
 import { promotionOf } from './cloudnative-pg.js';
 
 /** Whether the budgets are enabled, or a maintenance window that reuses the volumes is open. */

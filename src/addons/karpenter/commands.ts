@@ -1,5 +1,5 @@
-import { QUICK_CHANGE, UNKNOWN } from '../../runbooks/commands/program.js';
-import type { AddonCommands } from '../../runbooks/commands/addon-commands.js';
+import { QUICK_CHANGE, UNKNOWN } from '../../input/runbooks/commands/program.js';
+import type { AddonCommands } from '../../input/runbooks/commands/addon-commands.js';
 
 export const commands: AddonCommands = {
   patch(body, { operands, value }) {

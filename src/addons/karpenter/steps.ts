@@ -12,10 +12,10 @@ import { type ActionStep, actionsOf, type Caveat, type NodeTarget, type Plan, ty
 import type { Resource } from '../../model/resource.js';
 import { textAt } from '../../model/values.js';
 import { targetMatchesNode } from '../../model/targets.js';
-import { backgroundSequence } from '../../runbooks/plan/pool-steps.js';
-import { templateOfExistingPool } from '../../read/pools/templates.js';
-import { soleEffect } from '../../runbooks/commands/run-step.js';
-import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
+import { backgroundSequence } from '../../input/runbooks/plan/pool-steps.js';
+import { templateOfExistingPool } from '../../input/read/pools/templates.js';
+import { soleEffect } from '../../input/runbooks/commands/run-step.js';
+import { rewriteActions } from '../../input/runbooks/commands/resolve/rewrite.js';
 import {
   DISRUPTED,
   exhaustedLimit,

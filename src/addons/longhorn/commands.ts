@@ -1,5 +1,5 @@
-import { type AddonCommands, addonSetting } from '../../runbooks/commands/addon-commands.js';
-import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
+import { type AddonCommands, addonSetting } from '../../input/runbooks/commands/addon-commands.js';
+import { objectsOf } from '../../input/runbooks/commands/programs/kubectl/objects.js';
 import { DRAIN_POLICY } from './storage.js';
 
 const POLICY_VALUE =

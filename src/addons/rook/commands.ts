@@ -1,6 +1,6 @@
 /** The command line of Ceph. */
-import { aliases, always, defineProgram, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
-import { type AddonCommands, addonSetting } from '../../runbooks/commands/addon-commands.js';
+import { aliases, always, defineProgram, type Reading, type Subcommand, UNKNOWN } from '../../input/runbooks/commands/program.js';
+import { type AddonCommands, addonSetting } from '../../input/runbooks/commands/addon-commands.js';
 
 /** These flags only postpone the movement and scrubbing of data, and raise a health warning. */
 const MAINTENANCE_FLAG = /^(?:noout|norebalance|noscrub|nodeep-scrub)$/;

@@ -1,5 +1,5 @@
-import { always, defineProgram, UNKNOWN } from '../../runbooks/commands/program.js';
-import type { AddonCommands } from '../../runbooks/commands/addon-commands.js';
+import { always, defineProgram, UNKNOWN } from '../../input/runbooks/commands/program.js';
+import type { AddonCommands } from '../../input/runbooks/commands/addon-commands.js';
 
 export const commands: AddonCommands = {
   programs: {

@@ -1,7 +1,7 @@
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
 import { REDACTED } from '../../kubernetes/kept-fields.js';
 import { type Cursor, children, text } from '../../model/cursor.js';
-import { imageOf } from '../../read/kubectl/image.js';
+import { imageOf } from '../../input/read/kubectl/image.js';
 
 /** The image names of Vault and of its fork, OpenBao. */
 const VAULTS: ReadonlySet<string> = new Set(['vault', 'vault-enterprise', 'openbao', 'openbao-ubi', 'openbao-hsm-ubi']);

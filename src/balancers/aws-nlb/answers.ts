@@ -1,7 +1,7 @@
 import { isRecord } from '../../model/values.js';
 import { below, type Place } from '../../model/place.js';
-import { type ApiObject, objectsIn } from '../../read/balancers/api-fields.js';
-import type { Given } from '../../read/fragment.js';
+import { type ApiObject, objectsIn } from '../../input/read/balancers/api-fields.js';
+import type { Given } from '../../input/read/fragment.js';
 
 /** One response of `aws elbv2`. Only the requested list is present. */
 export interface Answer {

@@ -3,14 +3,14 @@ import { isRecord } from '../../model/values.js';
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
 import { below, type Place } from '../../model/place.js';
-import { type ApiObject, numberOf, textOf } from '../../read/balancers/api-fields.js';
-import { draft, type Draft, known, origin, take } from '../../read/draft.js';
+import { type ApiObject, numberOf, textOf } from '../../input/read/balancers/api-fields.js';
+import { draft, type Draft, known, origin, take } from '../../input/read/draft.js';
 import { formatDuration } from '../../model/duration.js';
-import type { Given } from '../../read/fragment.js';
-import { isAddress } from '../../read/join/addresses.js';
-import type { Notes } from '../../read/notes.js';
+import type { Given } from '../../input/read/fragment.js';
+import { isAddress } from '../../input/read/join/addresses.js';
+import type { Notes } from '../../input/read/notes.js';
 import type { Attributes } from './answers.js';
-import { unsimulatedField } from '../../read/balancers/unsimulated.js';
+import { unsimulatedField } from '../../input/read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
 
 /** A Network Load Balancer with one of its target groups. Either may be missing from the input. */

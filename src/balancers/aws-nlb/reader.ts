@@ -1,13 +1,13 @@
 import { append, groupBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { type ApiObject, objectsIn, textOf } from '../../read/balancers/api-fields.js';
-import type { Adapter, Fragment } from '../../read/fragment.js';
-import { kubectl } from '../../read/kubectl/kubectl.js';
-import { Notes, type NoteTemplate } from '../../read/notes.js';
+import { type ApiObject, objectsIn, textOf } from '../../input/read/balancers/api-fields.js';
+import type { Adapter, Fragment } from '../../input/read/fragment.js';
+import { kubectl } from '../../input/read/kubectl/kubectl.js';
+import { Notes, type NoteTemplate } from '../../input/read/notes.js';
 import { type Answer, responseOf } from './answers.js';
 import { balancerOf, type Route } from './balancer.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../input/read/balancers/reading.js';
 import { CROSS_ZONE } from './unsimulated.js';
 
 /** Reads Network Load Balancers from the output of the `aws elbv2 describe-*` commands. */

@@ -1,7 +1,7 @@
 import type { Member } from '../../model/inventory.js';
 import { below } from '../../model/place.js';
-import { numberOf, textOf } from '../../read/balancers/api-fields.js';
-import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
+import { numberOf, textOf } from '../../input/read/balancers/api-fields.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../input/read/balancers/unsimulated.js';
 import type { Route } from './balancer.js';
 
 export const CROSS_ZONE = 'load_balancing.cross_zone.enabled';

@@ -1,4 +1,4 @@
-import type { Row, Table } from '../../read/connections/table.js';
+import type { Row, Table } from '../../input/read/connections/table.js';
 
 /** `address:port`, or `address.port` for IPv6, with an optional route domain (`%2`). `any6.any` means no peer yet. */
 const END = /^(?<host>any6?|[0-9a-fA-F:.]+?)(?:%\d+)?[.:](?<port>\d+|any|[a-z][\w-]*)$/;

@@ -1,4 +1,4 @@
-import type { BalancerReader } from '../../read/balancers/reading.js';
+import type { BalancerReader } from '../../input/read/balancers/reading.js';
 import { as3 } from './as3/as3.js';
 import { bigip } from './bigip/bigip.js';
 import { acrossFiles } from './bigip/fragment.js';

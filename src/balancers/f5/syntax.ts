@@ -1,4 +1,4 @@
-import type { BalancerSyntax } from '../../read/balancers/detect.js';
+import type { BalancerSyntax } from '../../input/read/balancers/detect.js';
 import { looksLikeTmos, parseTmos } from './tmos/parse.js';
 
 export const syntax: BalancerSyntax = {

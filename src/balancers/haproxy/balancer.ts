@@ -3,16 +3,16 @@ import type { LoadBalancer, Member } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { draft, type Draft, known, origin, take } from '../../read/draft.js';
-import type { Given } from '../../read/fragment.js';
-import type { Notes } from '../../read/notes.js';
+import { draft, type Draft, known, origin, take } from '../../input/read/draft.js';
+import type { Given } from '../../input/read/fragment.js';
+import type { Notes } from '../../input/read/notes.js';
 import { monitorOf, slowest } from './check.js';
 import { deciding, isWhole, type Line, option, type Proxy, settingOf, titled, word } from './config.js';
 import { ON_MARKED_DOWN } from './vendor.js';
 import type { Route } from './routes.js';
 import { endpoint, type Server, serversOf } from './server.js';
 import { asDuration } from './time.js';
-import { unsimulatedField } from '../../read/balancers/unsimulated.js';
+import { unsimulatedField } from '../../input/read/balancers/unsimulated.js';
 import { unsimulatedOf } from './unsimulated.js';
 
 /** Converts a route to a balancer. Assumptions and gaps are added to `notes`. */

@@ -1,7 +1,7 @@
 import { memoize } from '../../model/memoize.js';
 import { below, type Place } from '../../model/place.js';
 import type { Statement } from '../../source/conf/statement.js';
-import type { Given } from '../../read/fragment.js';
+import type { Given } from '../../input/read/fragment.js';
 
 /** A line of a section. A word with an unresolved variable or placeholder is undefined. */
 export interface Line {

@@ -1,4 +1,4 @@
-import type { Row, Table } from '../../read/connections/table.js';
+import type { Row, Table } from '../../input/read/connections/table.js';
 
 const LINE = /^(?:0x[0-9a-f]+|\d+): proto=(?<proto>\S+) /;
 

@@ -1,13 +1,13 @@
 import { groupBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import type { Statement } from '../../source/conf/statement.js';
-import type { Adapter, Fragment } from '../../read/fragment.js';
-import { Notes } from '../../read/notes.js';
+import type { Adapter, Fragment } from '../../input/read/fragment.js';
+import { Notes } from '../../input/read/notes.js';
 import { balancerOf } from './balancer.js';
 import { fileOf, type HaproxyFile, type Proxy } from './config.js';
 import { remarksOn } from './remarks.js';
 import { routesOf } from './routes.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../input/read/balancers/reading.js';
 import { dirName } from '../../source/paths.js';
 
 /** The parsed sections of one file. */

@@ -1,5 +1,5 @@
 import { identified } from '../../model/wording.js';
-import type { Notes, NoteTemplate } from '../../read/notes.js';
+import type { Notes, NoteTemplate } from '../../input/read/notes.js';
 import { type HaproxyFile, isWhole, type Line, type Proxy, settingOf, wordAt } from './config.js';
 import type { Route } from './routes.js';
 

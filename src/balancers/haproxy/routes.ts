@@ -1,5 +1,5 @@
 import { identified } from '../../model/wording.js';
-import type { Notes, NoteTemplate } from '../../read/notes.js';
+import type { Notes, NoteTemplate } from '../../input/read/notes.js';
 import { deciding, type HaproxyFile, type Line, type Proxy, settingOf, word, wordAt } from './config.js';
 
 /** A frontend with one of its backends. Either may be in a file that was not provided. */

@@ -1,6 +1,6 @@
 import type { Place } from '../../model/place.js';
-import type { Given } from '../../read/fragment.js';
-import { type HostAndPort, hostAndPort } from '../../read/endpoint.js';
+import type { Given } from '../../input/read/fragment.js';
+import { type HostAndPort, hostAndPort } from '../../input/read/endpoint.js';
 import { chain, type Line, type Proxy, word, wordAt } from './config.js';
 
 /** Server settings that take a value (manual 2.6, "Server and default-server options"; newer ones from 3.5). */

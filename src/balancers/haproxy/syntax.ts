@@ -2,7 +2,7 @@ import { lineAround, textStart } from '../../source/lines.js';
 import type { Comment, SyntaxProblem } from '../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from '../../source/conf/statement.js';
 import { ESCAPES, withPlainSpaces } from '../../source/conf/braces.js';
-import type { BalancerSyntax, ParsedConfiguration } from '../../read/balancers/detect.js';
+import type { BalancerSyntax, ParsedConfiguration } from '../../input/read/balancers/detect.js';
 import { isPasted } from '../../source/terminal.js';
 
 /**

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../model/duration.js';
 import { identified } from '../../model/wording.js';
-import type { Given } from '../../read/fragment.js';
-import type { Notes } from '../../read/notes.js';
+import type { Given } from '../../input/read/fragment.js';
+import type { Notes } from '../../input/read/notes.js';
 
 const UNITS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 /** HAProxy's timers hold 31 bits of milliseconds (`parse_time_err`, PARSE_TIME_OVER; measured with 2.6). */

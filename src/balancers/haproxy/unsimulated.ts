@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
-import type { Given } from '../../read/fragment.js';
-import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
+import type { Given } from '../../input/read/fragment.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../input/read/balancers/unsimulated.js';
 import { chain, type Line, listed, option, type Proxy, settingOf, word, wordAt } from './config.js';
 import { isKnownKeyword, blockingAction } from './remarks.js';
 import type { Route } from './routes.js';

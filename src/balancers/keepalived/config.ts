@@ -1,6 +1,6 @@
 import { type Place, token } from '../../model/place.js';
 import type { Statement } from '../../source/conf/statement.js';
-import type { Given } from '../../read/fragment.js';
+import type { Given } from '../../input/read/fragment.js';
 
 /** A line or block. A word with an unresolved placeholder is undefined. */
 export interface Entry {

@@ -1,12 +1,12 @@
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Statement } from '../../source/conf/statement.js';
-import type { Adapter } from '../../read/fragment.js';
-import { Notes } from '../../read/notes.js';
+import type { Adapter } from '../../input/read/fragment.js';
+import { Notes } from '../../input/read/notes.js';
 import { type Entry, entriesFor, hostsIn } from './config.js';
 import { balancersOf } from './virtual-server.js';
 import { floatingOf } from './vrrp.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../input/read/balancers/reading.js';
 
 /** Reads VRRP instances and LVS virtual servers from keepalived.conf. One file may describe several hosts. */
 const adapter: Adapter = {

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../model/duration.js';
-import type { FloatingAddress, Given } from '../../read/fragment.js';
+import type { FloatingAddress, Given } from '../../input/read/fragment.js';
 import { amount, type Entry, entry } from './config.js';
 
 /** Defaults of a `vrrp_script` (keepalived.conf(5), 2.2). */

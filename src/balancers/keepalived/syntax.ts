@@ -1,5 +1,5 @@
 import { type Grammar, parseBraces, withPlainSpaces } from '../../source/conf/braces.js';
-import type { BalancerSyntax } from '../../read/balancers/detect.js';
+import type { BalancerSyntax } from '../../input/read/balancers/detect.js';
 
 /** Top-level blocks (keepalived.conf(5), 2.2). */
 const TOP =

@@ -1,4 +1,4 @@
-import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../input/read/balancers/unsimulated.js';
 import { amount, type Entry, entry } from './config.js';
 import { syncGroupOf, trackedScripts } from './scripts.js';
 

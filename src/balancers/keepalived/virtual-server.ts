@@ -1,11 +1,11 @@
 import type { MonitorDocument } from '../../generated/documents.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
-import { draft, type Draft, known, origin, take } from '../../read/draft.js';
+import { draft, type Draft, known, origin, take } from '../../input/read/draft.js';
 import { formatDuration } from '../../model/duration.js';
 import { identified } from '../../model/wording.js';
-import type { Notes } from '../../read/notes.js';
+import type { Notes } from '../../input/read/notes.js';
 import { amount, type Entry, entry, word } from './config.js';
-import { unsimulatedField } from '../../read/balancers/unsimulated.js';
+import { unsimulatedField } from '../../input/read/balancers/unsimulated.js';
 import { unsimulatedOfServer } from './unsimulated.js';
 
 /** Check defaults from keepalived.conf(5), 2.2, "Virtual server(s)". Times are in seconds. */

@@ -1,10 +1,10 @@
 import { identified } from '../../model/wording.js';
-import type { FloatingAddress, Given } from '../../read/fragment.js';
-import { draft, known, origin, take } from '../../read/draft.js';
-import { isAddress } from '../../read/join/addresses.js';
-import type { Notes } from '../../read/notes.js';
+import type { FloatingAddress, Given } from '../../input/read/fragment.js';
+import { draft, known, origin, take } from '../../input/read/draft.js';
+import { isAddress } from '../../input/read/join/addresses.js';
+import type { Notes } from '../../input/read/notes.js';
 import { amount, type Entry, entry, word } from './config.js';
-import { unsimulatedField } from '../../read/balancers/unsimulated.js';
+import { unsimulatedField } from '../../input/read/balancers/unsimulated.js';
 import { watchedBy } from './scripts.js';
 import { unsimulatedOfInstance } from './unsimulated.js';
 

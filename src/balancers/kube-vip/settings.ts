@@ -1,10 +1,10 @@
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
-import type { Given } from '../../read/fragment.js';
+import type { Given } from '../../input/read/fragment.js';
 import { containerVariables, REDACTED } from '../../kubernetes/kept-fields.js';
-import { containerFlags } from '../../read/kubectl/allow-lists/flags.js';
+import { containerFlags } from '../../input/read/kubectl/allow-lists/flags.js';
 import { children, type Cursor, list, placeAt } from '../../model/cursor.js';
 import { isSecretName } from '../../source/secrets/names.js';
-import { anyOf, EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
+import { anyOf, EFFECT, type Unsimulated } from '../../input/read/balancers/unsimulated.js';
 
 /** The values that Go's strconv.ParseBool accepts. */
 const BOOLEAN = /^(?:[01tf]|true|false)$/i;

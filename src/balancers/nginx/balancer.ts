@@ -2,13 +2,13 @@ import type { LoadBalancerDocument } from '../../generated/documents.js';
 import { milliseconds } from '../../model/duration.js';
 import type { LoadBalancer, Member } from '../../model/inventory.js';
 import { identified } from '../../model/wording.js';
-import { draft, known, origin, take } from '../../read/draft.js';
-import { hostAndPort } from '../../read/endpoint.js';
-import type { Given } from '../../read/fragment.js';
-import type { Notes } from '../../read/notes.js';
+import { draft, known, origin, take } from '../../input/read/draft.js';
+import { hostAndPort } from '../../input/read/endpoint.js';
+import type { Given } from '../../input/read/fragment.js';
+import type { Notes } from '../../input/read/notes.js';
 import { argument, type Directive, setting } from './config.js';
 import { asDuration } from './time.js';
-import { unsimulatedField } from '../../read/balancers/unsimulated.js';
+import { unsimulatedField } from '../../input/read/balancers/unsimulated.js';
 import { SERVER_PARAMETER } from './remarks.js';
 import { unsimulatedOf } from './unsimulated.js';
 

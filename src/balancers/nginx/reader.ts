@@ -1,12 +1,12 @@
 import { groupBy } from '../../model/collections.js';
 import { identified } from '../../model/wording.js';
-import type { Adapter, Fragment, Given } from '../../read/fragment.js';
-import { Notes, type NoteTemplate } from '../../read/notes.js';
+import type { Adapter, Fragment, Given } from '../../input/read/fragment.js';
+import { Notes, type NoteTemplate } from '../../input/read/notes.js';
 import type { Statement } from '../../source/conf/statement.js';
 import { balancerOf, type Route } from './balancer.js';
 import { argument, type Directive, fileOf, type NginxFile, setting } from './config.js';
 import { remarksOn } from './remarks.js';
-import { balancerFragment, type BalancerReader, readingOf } from '../../read/balancers/reading.js';
+import { balancerFragment, type BalancerReader, readingOf } from '../../input/read/balancers/reading.js';
 
 /** Reads an nginx TCP proxy: a configuration with a `stream` block, a file included there, or the output of `nginx -T`. */
 const adapter: Adapter = {

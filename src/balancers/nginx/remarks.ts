@@ -1,5 +1,5 @@
 import { identified } from '../../model/wording.js';
-import type { Notes } from '../../read/notes.js';
+import type { Notes } from '../../input/read/notes.js';
 import type { Directive } from './config.js';
 
 /**

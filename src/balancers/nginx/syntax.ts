@@ -1,5 +1,5 @@
 import { type Grammar, parseBraces, withPlainSpaces } from '../../source/conf/braces.js';
-import type { BalancerSyntax } from '../../read/balancers/detect.js';
+import type { BalancerSyntax } from '../../input/read/balancers/detect.js';
 
 /**
  * Blocks that cannot contain `upstream` or `server` blocks (nginx.org, ngx_stream_core_module and ngx_stream_upstream_module, "Context").

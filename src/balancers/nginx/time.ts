@@ -1,7 +1,7 @@
 import { formatDuration, MAX_DURATION } from '../../model/duration.js';
 import { identified } from '../../model/wording.js';
-import type { Given } from '../../read/fragment.js';
-import type { Notes } from '../../read/notes.js';
+import type { Given } from '../../input/read/fragment.js';
+import type { Notes } from '../../input/read/notes.js';
 
 const UNITS: Readonly<Record<string, number>> = {
   ms: 1,

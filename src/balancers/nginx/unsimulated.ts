@@ -1,4 +1,4 @@
-import { EFFECT, type Unsimulated } from '../../read/balancers/unsimulated.js';
+import { EFFECT, type Unsimulated } from '../../input/read/balancers/unsimulated.js';
 import type { Route } from './balancer.js';
 import { argument, type Directive } from './config.js';
 import { KNOWN, SERVER_PARAMETER } from './remarks.js';

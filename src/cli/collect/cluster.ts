@@ -1,11 +1,11 @@
 /** The requests that make up a snapshot. */
 import { fromAddons } from '../../kubernetes/addons/installations.js';
-import { configMapsFor } from '../../read/kubectl/allow-lists/config-maps.js';
-import { customResourcesOf, DEFINITIONS } from '../../collect/health.js';
+import { configMapsFor } from '../../input/read/kubectl/allow-lists/config-maps.js';
+import { customResourcesOf, DEFINITIONS } from '../../input/collect/health.js';
 import { type Json, recordOf, textAt } from '../../model/values.js';
-import { withReferences } from '../../collect/references.js';
-import type { Resource } from '../../collect/resources.js';
-import type { Snapshot, Source } from '../../collect/snapshot.js';
+import { withReferences } from '../../input/collect/references.js';
+import type { Resource } from '../../input/collect/resources.js';
+import type { Snapshot, Source } from '../../input/collect/snapshot.js';
 import type { Progress } from '../../model/progress.js';
 import { CommandError } from '../command.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';

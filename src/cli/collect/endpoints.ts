@@ -1,10 +1,10 @@
 /** `/metrics` and the kubelets' `/configz`. Many clusters do not expose them, so a failure is recorded instead of ending the command. */
-import { KUBELET } from '../../read/kubectl/allow-lists/config-maps.js';
+import { KUBELET } from '../../input/read/kubectl/allow-lists/config-maps.js';
 import { pickFields } from '../../kubernetes/kept-fields.js';
 import { isRecord, type Json, recordOf } from '../../model/values.js';
-import type { KubeletGroup } from '../../collect/snapshot.js';
-import type { SourceStatus } from '../../read/kubectl/snapshot.js';
-import { requestedApiOf } from '../../read/metrics.js';
+import type { KubeletGroup } from '../../input/collect/snapshot.js';
+import type { SourceStatus } from '../../input/read/kubectl/snapshot.js';
+import { requestedApiOf } from '../../input/read/metrics.js';
 import { openText } from '../../source/open.js';
 import type { Progress } from '../../model/progress.js';
 import { type Kubectl, mapConcurrently, outputOf } from './kubectl.js';

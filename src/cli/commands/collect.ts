@@ -2,22 +2,22 @@ import '../../registry/all.js';
 import { MAX_DUMP_BYTES } from '../../project/discovery/files.js';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { collectedResources } from '../../collect/resources.js';
-import { type Snapshot, snapshotParts } from '../../collect/snapshot.js';
-import { SNAPSHOT_KIND } from '../../read/kubectl/snapshot.js';
+import { collectedResources } from '../../input/collect/resources.js';
+import { type Snapshot, snapshotParts } from '../../input/collect/snapshot.js';
+import { SNAPSHOT_KIND } from '../../input/read/kubectl/snapshot.js';
 import { kubectlFor, type KubectlTarget } from '../collect/kubectl.js';
 import { collectSnapshot } from '../collect/cluster.js';
-import { withHealthFields } from '../../collect/health.js';
+import { withHealthFields } from '../../input/collect/health.js';
 import { CommandError, type Values } from '../command.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { describeSystemError } from '../../project/system/error-message.js';
 import { firstOf } from '../../model/list.js';
-import { withRequests } from '../../collect/requests.js';
+import { withRequests } from '../../input/collect/requests.js';
 import { resourceRequestsOf } from '../../judge/rule/requests.js';
 import { settings } from '../../project/config/settings.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
-import { isGraphSource, NAME_SOURCES } from '../../read/kubectl/snapshot-sources.js';
+import { isGraphSource, NAME_SOURCES } from '../../input/read/kubectl/snapshot-sources.js';
 
 interface CollectValues extends Values, KubectlTarget {
   readonly 'host-script'?: boolean;

@@ -6,7 +6,7 @@ import { withRunbookOptions } from '../../project/discovery/runbooks.js';
 import { importedPlan } from '../../project/import.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 import { reportSources, problemLines } from '../../project/reporting/sources.js';
-import { withIncludes } from '../../runbooks/open.js';
+import { withIncludes } from '../../input/runbooks/open.js';
 import { CommandError, type Values } from '../command.js';
 import { runbookOptions } from '../flags/runbook-options.js';
 import { refuseOverwriting, writeOutput } from '../output.js';

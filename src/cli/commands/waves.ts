@@ -13,7 +13,7 @@ import { wavesJson } from '../../report/maintenance/waves-json.js';
 import { isComplete, isUsable, wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
-import { readWork, refusalOf } from '../../runbooks/work.js';
+import { readWork, refusalOf } from '../../input/runbooks/work.js';
 import { CommandError } from '../command.js';
 import { outputTargets } from '../flags/targets.js';
 import type { NextValues } from '../next-wave.js';

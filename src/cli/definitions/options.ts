@@ -1,5 +1,5 @@
 /** The options that several commands share. */
-import { DRILLS } from '../../read/native/drills.js';
+import { DRILLS } from '../../input/read/native/drills.js';
 import type { Option } from '../command.js';
 
 export const help: Option = { name: 'help', short: 'h', help: 'print this help and exit' };

@@ -1,9 +1,9 @@
 /** The cluster as the gate polls it. Every poll lists every object, and trims only those that have changed. */
-import { customResourcesOf, DEFINITIONS } from '../../collect/health.js';
-import { candidatesOf, withReferences } from '../../collect/references.js';
-import type { Resource } from '../../collect/resources.js';
-import { type Item, type KubeletGroup, snapshotParts, type Source, statusesOf } from '../../collect/snapshot.js';
-import { keptPartOf } from '../../collect/trim.js';
+import { customResourcesOf, DEFINITIONS } from '../../input/collect/health.js';
+import { candidatesOf, withReferences } from '../../input/collect/references.js';
+import type { Resource } from '../../input/collect/resources.js';
+import { type Item, type KubeletGroup, snapshotParts, type Source, statusesOf } from '../../input/collect/snapshot.js';
+import { keptPartOf } from '../../input/collect/trim.js';
 import { isListed, isOnlyForUpgrades } from '../../gate/sources.js';
 import { type ClusterState, clusterStateOf, DEFINITION } from '../../gate/state.js';
 import { hasNextStep, type Question } from '../../gate/verdict.js';
@@ -12,9 +12,9 @@ import { memoize } from '../../model/memoize.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
 import { type Observation, observationOf } from '../../project/gate/observation.js';
 import type { Progress } from '../../model/progress.js';
-import { STORED_MENTIONS } from '../../read/kubectl/references/mentions.js';
-import { NAME_SOURCES } from '../../read/kubectl/snapshot-sources.js';
-import { parseInput } from '../../read/parse.js';
+import { STORED_MENTIONS } from '../../input/read/kubectl/references/mentions.js';
+import { NAME_SOURCES } from '../../input/read/kubectl/snapshot-sources.js';
+import { parseInput } from '../../input/read/parse.js';
 import { collectDetails, type Details, formatTime } from '../collect/cluster.js';
 import { type Kubectl, mapConcurrently } from '../collect/kubectl.js';
 import { getServerVersion, type Keep, listDefinitionNames, listNames, listResource, listTogether } from '../collect/objects.js';

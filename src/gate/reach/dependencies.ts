@@ -5,8 +5,8 @@ import type { Edge } from '../../model/edge.js';
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
-import { joinFragments } from '../../read/join/join.js';
-import { readDocument } from '../../read/kubectl/kubectl.js';
+import { joinFragments } from '../../input/read/join/join.js';
+import { readDocument } from '../../input/read/kubectl/kubectl.js';
 import type { ClusterState } from '../state.js';
 
 /** Reading it costs more than the rest of a comparison, so it is done only for a fault that needs it. */

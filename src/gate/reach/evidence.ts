@@ -2,7 +2,7 @@
 import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { recordsOf, stringOf, valuesAt } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import { readinessChangeOf, revisionOf } from '../pod-state.js';
 import { restartCountOf } from '../recovery/containers.js';
 import { type Comparison, START_ALLOWANCE } from '../recovery/difference.js';

@@ -1,5 +1,5 @@
 /** Whether the owner of an object has changed it since the earlier state. */
-import { RESTART_MARK } from '../../collect/restart-mark.js';
+import { RESTART_MARK } from '../../input/collect/restart-mark.js';
 import { isEqual, valueAt } from '../../model/values.js';
 import { revisionOf } from '../pod-state.js';
 import type { Comparison } from '../recovery/difference.js';

@@ -8,7 +8,7 @@ import { PHASE } from '../../model/condition.js';
 import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, recordsOf, stringOf } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import { type ClusterState, type ListedObject } from '../state.js';
 import { type Meaning, meaningOf, namesFailure, NOT_UNDERSTOOD } from './condition-meaning.js';
 import { type Comparison, type Difference, differenceOf, type Excuse, START_ALLOWANCE } from './difference.js';

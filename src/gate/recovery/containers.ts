@@ -2,7 +2,7 @@
 import { memoize } from '../../model/memoize.js';
 import { describeDuration } from '../../model/duration.js';
 import { type Json, numberAt, recordsOf, textAt, valueAt } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import type { PodState } from '../pod-state.js';
 import { type ClusterState, type ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf, isOngoing } from './difference.js';

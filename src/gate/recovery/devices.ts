@@ -1,5 +1,5 @@
 /** Whether each node still has the devices that drivers publish for it in ResourceSlices. */
-import { RESOURCE_SLICES } from '../../collect/health.js';
+import { RESOURCE_SLICES } from '../../input/collect/health.js';
 import { groupBy } from '../../model/collections.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { stringOf, textAt, valuesAt } from '../../model/values.js';

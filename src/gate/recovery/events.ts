@@ -3,7 +3,7 @@ import { groupBy } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { numberAt, recordOf, stringOf, valueAt } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import { type PodState, readinessChangeOf } from '../pod-state.js';
 import { type ClusterState, idOf, type ListedObject } from '../state.js';
 import { blocks, type Comparison, type Difference, isOngoing } from './difference.js';

@@ -1,7 +1,7 @@
 /** A controller that hangs or cannot reach the API may stay Ready, but it no longer renews its Lease. */
 import { approximateDuration, describeDuration } from '../../model/duration.js';
 import { numberAt, recordOf, stringOf } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import { type ClusterState, type ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf, isOngoing, START_ALLOWANCE } from './difference.js';
 import { groupsOf, rolloutLimit } from './pod-groups.js';

@@ -2,7 +2,7 @@
 import { groupBy } from '../../model/collections.js';
 import { formatDuration } from '../../model/duration.js';
 import { isEqual, stringOf } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import type { NodeState } from '../node-state.js';
 import { isEvictable, type PodState, revisionOf } from '../pod-state.js';
 import type { ClusterState, ListedObject } from '../state.js';

@@ -1,6 +1,6 @@
 /** Whether volumes attach and detach, and whether each node still has its CSI drivers. */
 import { stringOf, textAt, valuesAt } from '../../model/values.js';
-import { timeOf } from '../../read/kubectl/pod-start.js';
+import { timeOf } from '../../input/read/kubectl/pod-start.js';
 import { type ListedObject } from '../state.js';
 import { type Comparison, type Difference, differenceOf, START_ALLOWANCE } from './difference.js';
 import { excusedPods } from './pod-groups.js';

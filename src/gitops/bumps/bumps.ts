@@ -3,7 +3,7 @@ import type { Rule } from '../../judge/rule/rule.js';
 import { parseVersion } from '../../kubernetes/versions.js';
 import { groupBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
-import type { Rollout } from '../../runbooks/version-declaration.js';
+import type { Rollout } from '../../input/runbooks/version-declaration.js';
 import { mayDeclareCluster } from '../versions/sources.js';
 import { changedValues } from '../desired/values.js';
 import type { RepositoryChange } from '../change.js';

@@ -4,7 +4,7 @@ import { bundledHazards } from '../../kubernetes/bundles/hazards.js';
 import { osReleaseOf, platformNamed, platformOfVersion } from '../../kubernetes/platforms/detect.js';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { Bump } from './find.js';
 import { BUMP_LABEL } from './plan.js';
 

@@ -2,7 +2,7 @@
 import { parseVersion, supportedKubeletSkew } from '../../kubernetes/versions.js';
 import type { Evidence, Finding, Severity } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { DeclaredSides } from './declared.js';
 import { type Bump, coversControlPlane, isSameCluster, minorsBetween, productOf } from './find.js';
 import { BUMP_LABEL } from './plan.js';

@@ -1,11 +1,11 @@
 /** Lists the versions that one side of a change declares. */
 import type { Place } from '../../model/place.js';
 import { setupApiGroups } from '../../kubernetes/platforms/names.js';
-import type { VersionDeclaration, SourceDocument, VersionSource } from '../../runbooks/version-declaration.js';
+import type { VersionDeclaration, SourceDocument, VersionSource } from '../../input/runbooks/version-declaration.js';
 import { fileSources, mayBeFileSource, objectSources } from '../versions/sources.js';
-import { apiGroupOf, isApiObject, keyOf } from '../../read/desired-object.js';
+import { apiGroupOf, isApiObject, keyOf } from '../../input/read/desired-object.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { matchesPath } from '../../source/paths.js';
 import { isDocument } from '../../source/file-names.js';
 import type { RepositoryChange } from '../change.js';

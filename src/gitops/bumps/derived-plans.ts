@@ -1,6 +1,6 @@
 import type { Rule } from '../../judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Unjudged } from '../unjudged.js';
 
 /** Maintenance that merging a change starts. It is added to the head only, so all of its findings are new. */

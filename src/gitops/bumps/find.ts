@@ -3,7 +3,7 @@ import { touchedLines } from '../../compare/changed-lines.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
-import { offsets } from '../../read/explain/problem.js';
+import { offsets } from '../../input/read/explain/problem.js';
 import { lineOf, locationOf, startsOf } from '../../source/location.js';
 import { matchesPath } from '../../source/paths.js';
 import { changedPlace } from '../blame.js';

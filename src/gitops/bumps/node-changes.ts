@@ -3,11 +3,18 @@ import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { identified } from '../../model/wording.js';
-import { offsets, problem, syntaxFinding } from '../../read/explain/problem.js';
-import { documentsOf, withIds } from '../../runbooks/documents.js';
-import { RunbookError } from '../../runbooks/runbook.js';
-import { branchesOf, clusterOf, describeUnread, outcomeOf, problemsOf, type ResourceOutcome } from '../../runbooks/terraform/outcomes.js';
-import { isPlanJson, passive, readChanges, type ResourceChange } from '../../runbooks/terraform/plan.js';
+import { offsets, problem, syntaxFinding } from '../../input/read/explain/problem.js';
+import { documentsOf, withIds } from '../../input/runbooks/documents.js';
+import { RunbookError } from '../../input/runbooks/runbook.js';
+import {
+  branchesOf,
+  clusterOf,
+  describeUnread,
+  outcomeOf,
+  problemsOf,
+  type ResourceOutcome,
+} from '../../input/runbooks/terraform/outcomes.js';
+import { isPlanJson, passive, readChanges, type ResourceChange } from '../../input/runbooks/terraform/plan.js';
 import { matchesPath } from '../../source/paths.js';
 import type { RepositoryChange } from '../change.js';
 import { type Snapshot, UNNAMED } from '../repository.js';

@@ -2,12 +2,12 @@
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import type { Rollout } from '../../runbooks/version-declaration.js';
-import { nameOf } from '../../read/desired-object.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Rollout } from '../../input/runbooks/version-declaration.js';
+import { nameOf } from '../../input/read/desired-object.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Json } from '../../model/values.js';
-import { API_VERSION } from '../../read/native/kind.js';
-import { parseInput } from '../../read/parse.js';
+import { API_VERSION } from '../../input/read/native/kind.js';
+import { parseInput } from '../../input/read/parse.js';
 import type { Bump } from './find.js';
 
 const BUMP_PLAN = 'version-bump';

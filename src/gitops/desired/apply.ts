@@ -1,10 +1,10 @@
 import type { Inventory } from '../../model/inventory.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { omit } from '../../model/values.js';
-import type { Fragment } from '../../read/fragment.js';
-import { joinFragments } from '../../read/join/join.js';
-import { readDocument } from '../../read/kubectl/kubectl.js';
-import { asBuiltIn, type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
+import type { Fragment } from '../../input/read/fragment.js';
+import { joinFragments } from '../../input/read/join/join.js';
+import { readDocument } from '../../input/read/kubectl/kubectl.js';
+import { asBuiltIn, type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
 import { scaleRanges } from './replicas.js';
 import { withUpdatedRequests } from './requests.js';
 import { needsRollout, type Rollout, rollOut } from './rollout.js';

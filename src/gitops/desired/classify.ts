@@ -2,10 +2,10 @@ import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
 import { lazyRegex } from '../../model/regex.js';
 import { setupApiGroups } from '../../kubernetes/platforms/names.js';
-import { inputAdapters } from '../../load/adapters.js';
-import type { Parsed } from '../../read/fragment.js';
-import { kubectl } from '../../read/kubectl/kubectl.js';
-import { apiGroupOf, isApiObject, keyOf, objectsIn } from '../../read/desired-object.js';
+import { inputAdapters } from '../../input/load/adapters.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { kubectl } from '../../input/read/kubectl/kubectl.js';
+import { apiGroupOf, isApiObject, keyOf, objectsIn } from '../../input/read/desired-object.js';
 import { hasContent, isRecord, type Json, listAt, recordAt, valueAt } from '../../model/values.js';
 
 /**

@@ -1,6 +1,6 @@
-import { readDocument } from '../../read/kubectl/kubectl.js';
+import { readDocument } from '../../input/read/kubectl/kubectl.js';
 import { type Applied, applyManifests } from './apply.js';
-import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
 
 const isObserved = (object: DesiredObject): boolean => ['Node', 'Pod'].includes(kindOf(object));
 const byKey = (objects: readonly DesiredObject[]): Map<string, DesiredObject> => new Map(objects.map((object) => [keyOf(object), object]));

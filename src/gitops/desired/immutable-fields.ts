@@ -1,7 +1,7 @@
 /** The fields that the API server does not let an update change. test/lab/rejections.test.ts checks every row against a real one. */
 import { amountOf } from '../../kubernetes/quantity.js';
 import { parseBase64 } from '../../model/base64.js';
-import { type DesiredObject, keyOf, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
 import { isEqual, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
 
 export interface ImmutableField {

@@ -1,6 +1,6 @@
 /** The fields whose change is judged, or known to be harmless. A change of any other field is named as not judged. */
 import type { FieldPath } from './changed-fields.js';
-import { type DesiredObject, isWorkload, keyOf } from '../../read/desired-object.js';
+import { type DesiredObject, isWorkload, keyOf } from '../../input/read/desired-object.js';
 
 /** `snapshot`: judged only with a snapshot. */
 type Verdict = 'judged' | 'snapshot' | 'harmless';

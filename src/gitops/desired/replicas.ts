@@ -1,4 +1,4 @@
-import { type DesiredObject, isKind, namespaceOf, objectKey } from '../../read/desired-object.js';
+import { type DesiredObject, isKind, namespaceOf, objectKey } from '../../input/read/desired-object.js';
 import { numberAt, textAt, valueAt } from '../../model/values.js';
 
 export interface ScaleRange {

@@ -1,6 +1,6 @@
 import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import type { Node, Pod, Workload } from '../../model/inventory.js';
-import type { Fragment } from '../../read/fragment.js';
+import type { Fragment } from '../../input/read/fragment.js';
 import type { Rollout } from './rollout.js';
 import { podRequests } from '../../kubernetes/scheduler/rollout-scheduler.js';
 

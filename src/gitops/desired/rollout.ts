@@ -2,7 +2,7 @@ import { rolloutPace } from '../../kubernetes/rolling-update.js';
 import type { Pod, Workload } from '../../model/inventory.js';
 import { placeOf } from '../../model/place.js';
 import { omit, pick } from '../../model/values.js';
-import type { ListedPod } from '../../read/fragment.js';
+import type { ListedPod } from '../../input/read/fragment.js';
 import type { Placement, RolloutScheduler } from '../../kubernetes/scheduler/rollout-scheduler.js';
 
 /** A declared workload and its counterpart in the snapshot. */

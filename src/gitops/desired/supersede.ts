@@ -1,9 +1,9 @@
 import { hasLabels, matchesLabelSelector } from '../../kubernetes/selector.js';
 import type { Budget, Dns, Pod, Service, Workload } from '../../model/inventory.js';
 import { isEqual, omit, pick } from '../../model/values.js';
-import type { Fragment } from '../../read/fragment.js';
-import { isDns } from '../../read/join/dns.js';
-import { objectKey } from '../../read/desired-object.js';
+import type { Fragment } from '../../input/read/fragment.js';
+import { isDns } from '../../input/read/join/dns.js';
+import { objectKey } from '../../input/read/desired-object.js';
 import type { Rollout } from './rollout.js';
 import { groupBy } from '../../model/collections.js';
 import { standsFor } from './workloads.js';

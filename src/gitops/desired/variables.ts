@@ -1,4 +1,4 @@
-import { type DesiredObject, isWorkload, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, isWorkload, kindOf } from '../../input/read/desired-object.js';
 import { listAt, pick, recordAt, valueAt } from '../../model/values.js';
 
 /** Whether a `${VARIABLE}` remains in a field that decides where pods run or whether they can be evicted. */

@@ -1,7 +1,7 @@
 import type { Inventory, Workload } from '../../model/inventory.js';
-import type { Fragment } from '../../read/fragment.js';
-import { isDns } from '../../read/join/dns.js';
-import { type DesiredObject, keyOf, objectKey } from '../../read/desired-object.js';
+import type { Fragment } from '../../input/read/fragment.js';
+import { isDns } from '../../input/read/join/dns.js';
+import { type DesiredObject, keyOf, objectKey } from '../../input/read/desired-object.js';
 import { replicasAfterApply, type ScaleRange } from './replicas.js';
 import type { WorkloadUpdate } from './rollout.js';
 import { groupBy } from '../../model/collections.js';

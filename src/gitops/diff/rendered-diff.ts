@@ -4,7 +4,7 @@ import type { FieldDiff, ObjectDiff } from '../../model/merge.js';
 import { isRecord, listAt, lookUp, omit, recordAt, recordOf } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { changedFields, childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
-import { kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
+import { kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { replacedKey } from '../generated-names.js';
 import { nameIn, storedSides } from '../merge/sides.js';
 import { maskFor } from './mask.js';

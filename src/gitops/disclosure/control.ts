@@ -6,7 +6,7 @@ import { memoize } from '../../model/memoize.js';
 import { isEqual, isRecord } from '../../model/values.js';
 import type { DeployedObject } from '../delivery.js';
 import type { Deployments } from '../deploy.js';
-import { type DesiredObject, keyOf, kindOf, nameOf } from '../../read/desired-object.js';
+import { type DesiredObject, keyOf, kindOf, nameOf } from '../../input/read/desired-object.js';
 import { MASK } from '../diff/mask.js';
 import { emptyRecords, type RenderContext, type Rendered, type Rendering } from '../render/context.js';
 import type { Tree } from '../tree.js';

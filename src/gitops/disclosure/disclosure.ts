@@ -4,7 +4,7 @@ import type { Json } from '../../model/values.js';
 import { createMasker } from '../../source/secrets/masker.js';
 import type { RenderedRepository, RepositoryChange } from '../change.js';
 import type { DeployedObject } from '../delivery.js';
-import { nameOf, namespaceOf } from '../../read/desired-object.js';
+import { nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import type { Rendered, Rendering } from '../render/context.js';
 import type { Tree } from '../tree.js';
 import schemas from '../validation/kubernetes-schemas.json' with { type: 'json' };

@@ -3,8 +3,8 @@ import { uniqueBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
 import { recordsOf, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { type DesiredObject, isKind, keyOf, kindOf, namespaceOf, objectKey } from '../../read/desired-object.js';
-import { problem } from '../../read/explain/problem.js';
+import { type DesiredObject, isKind, keyOf, kindOf, namespaceOf, objectKey } from '../../input/read/desired-object.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import { shortName } from './sides.js';
 

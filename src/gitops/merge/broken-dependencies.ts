@@ -5,7 +5,7 @@ import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf } from './deletions.js';
 import { shortName, sidesOf } from './sides.js';

@@ -2,7 +2,7 @@
 import { DNS, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { resolvedNames } from '../desired/corefile.js';
 import { textAt } from '../../model/values.js';
-import { isDns } from '../../read/join/dns.js';
+import { isDns } from '../../input/read/join/dns.js';
 import { type Need, placeIn } from './manifest-needs.js';
 import type { MergeSide } from './sides.js';
 

@@ -2,8 +2,8 @@ import type { Rule } from '../../judge/rule/rule.js';
 import { judgeManifests } from '../../judge/manifests/judge.js';
 import type { Finding } from '../../model/finding.js';
 import type { Applied } from '../desired/apply.js';
-import { isDns } from '../../read/join/dns.js';
-import { joinFragments } from '../../read/join/join.js';
+import { isDns } from '../../input/read/join/dns.js';
+import { joinFragments } from '../../input/read/join/join.js';
 
 /**
  * What is wrong with the manifests of one side, without a plan. `declaredVersion` is the Kubernetes version that the repository declares.

@@ -5,7 +5,7 @@ import { edgesOf } from '../../kubernetes/dependencies/graph.js';
 import { placeBelow } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
 import { token, tokens } from '../../model/place.js';
-import { apiGroupOf, type DesiredObject, keyOf, kindOf, namespaceOf } from '../../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, namespaceOf } from '../../input/read/desired-object.js';
 import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
 import { changedValues } from '../desired/values.js';
 import { listAt, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';

@@ -8,7 +8,7 @@ import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect 
 import type { Json } from '../../model/values.js';
 import { fieldNames } from '../desired/changed-fields.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
-import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../read/desired-object.js';
+import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import { abandonedBindings } from './abandoned-bindings.js';
 import { brokenDependencies } from './broken-dependencies.js';

@@ -2,10 +2,10 @@
 import type { Finding } from '../../model/finding.js';
 import { textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { OwnedGap } from '../deploy.js';
-import { type DesiredObject, namespaceOf } from '../../read/desired-object.js';
+import { type DesiredObject, namespaceOf } from '../../input/read/desired-object.js';
 import { isApplication, sourcesOf } from '../render/argo.js';
 import { shortName } from './sides.js';
 

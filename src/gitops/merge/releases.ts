@@ -5,7 +5,7 @@ import { firstOf } from '../../model/list.js';
 import { identified } from '../../model/wording.js';
 import { changedFields, type FieldPath, fieldText } from '../desired/changed-fields.js';
 import { isEqual, recordOf, textAt, valueAt } from '../../model/values.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer, InstalledChart } from '../delivery.js';
 import { LISTED, type Outcome } from './outcome.js';

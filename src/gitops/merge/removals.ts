@@ -4,7 +4,7 @@ import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf } from './deletions.js';
 import { LISTED, type Outcome } from './outcome.js';

@@ -5,11 +5,11 @@ import { memoize } from '../../model/memoize.js';
 import { type Json, numberAt, recordAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { type Applied, applyManifests, factsOf, type Manifests } from '../desired/apply.js';
-import { type DesiredObject, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, kindOf } from '../../input/read/desired-object.js';
 import { changedFields, type FieldPath } from '../desired/changed-fields.js';
 import { isPodAutoscaler, scaleRanges } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
-import { joinFragments } from '../../read/join/join.js';
+import { joinFragments } from '../../input/read/join/join.js';
 import type { Snapshot } from '../repository.js';
 import { storedForm } from '../stored/stored-form.js';
 

@@ -1,7 +1,7 @@
 /** What may create or use an object although no rendered manifest shows it. */
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import { isEqual } from '../../model/values.js';
-import { namespaceOf } from '../../read/desired-object.js';
+import { namespaceOf } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';
 import { shortName, sidesOf } from './sides.js';

@@ -2,7 +2,7 @@
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import { memoize } from '../../model/memoize.js';
 import type { DataOutcome } from '../../model/merge.js';
-import { type DesiredObject, keyOf } from '../../read/desired-object.js';
+import { type DesiredObject, keyOf } from '../../input/read/desired-object.js';
 import { listAt, textAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf } from './deletions.js';

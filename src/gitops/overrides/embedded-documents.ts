@@ -2,12 +2,12 @@
 import type { Finding } from '../../model/finding.js';
 import { fieldOf, isRecord, jsonOrUndefined, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { changedPlace } from '../blame.js';
 import type { RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
-import { type DesiredObject, kindOf } from '../../read/desired-object.js';
+import { type DesiredObject, kindOf } from '../../input/read/desired-object.js';
 import { replacedKey, withoutDigest } from '../generated-names.js';
 import { shortName } from '../merge/sides.js';
 

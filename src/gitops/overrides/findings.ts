@@ -4,7 +4,7 @@ import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { RepositoryChange } from '../change.js';
 import { shortName } from '../merge/sides.js';
 import type { Rendering } from '../render/context.js';

@@ -3,8 +3,8 @@ import { hash } from 'node:crypto';
 import { lazy } from '../../model/memoize.js';
 import { type Place, token, tokens } from '../../model/place.js';
 import { fieldOf, recordAt, valueAt } from '../../model/values.js';
-import { offsets } from '../../read/explain/problem.js';
-import type { DesiredObject } from '../../read/desired-object.js';
+import { offsets } from '../../input/read/explain/problem.js';
+import type { DesiredObject } from '../../input/read/desired-object.js';
 import type { Tree } from '../tree.js';
 import type { Effect, Override, OverrideSet } from './override.js';
 

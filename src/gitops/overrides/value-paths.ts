@@ -2,7 +2,7 @@
 import { type Place, token, tokens } from '../../model/place.js';
 import { fieldOf, isEqual, isRecord, type Json, omit, recordOf, valueAtKeys } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
-import { isApiObject } from '../../read/desired-object.js';
+import { isApiObject } from '../../input/read/desired-object.js';
 import type { Release } from '../render/context.js';
 import type { Tree } from '../tree.js';
 

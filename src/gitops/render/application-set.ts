@@ -1,5 +1,5 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
-import { type DesiredObject, generatedPlace, isKind } from '../../read/desired-object.js';
+import { type DesiredObject, generatedPlace, isKind } from '../../input/read/desired-object.js';
 import { mapStrings, mergeValues } from '../desired/values.js';
 import { fieldOf, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';

@@ -1,5 +1,5 @@
 /** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
-import { type DesiredObject, nameOf } from '../../read/desired-object.js';
+import { type DesiredObject, nameOf } from '../../input/read/desired-object.js';
 import { mergeValues } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';

@@ -1,6 +1,6 @@
 /** Argo CD Applications. */
 import { posix } from 'node:path';
-import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../../read/desired-object.js';
+import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../../input/read/desired-object.js';
 import { mergeValues } from '../desired/values.js';
 import { isRecord, type Json, listAt, omit, pick, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { matchesGlob } from '../../source/paths.js';

@@ -1,6 +1,6 @@
 import type { Place } from '../../model/place.js';
 import type { ReleaseValues } from '../desired/chart-values.js';
-import type { DesiredObject } from '../../read/desired-object.js';
+import type { DesiredObject } from '../../input/read/desired-object.js';
 import type { Json } from '../../model/values.js';
 import type { DeployedObject, Deployer, InstalledChart } from '../delivery.js';
 import { alterCredentials } from '../disclosure/credentials.js';

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { groupBy } from '../../model/collections.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
-import type { DesiredObject } from '../../read/desired-object.js';
+import type { DesiredObject } from '../../input/read/desired-object.js';
 import { isBelow, joinPath, type Tree } from '../tree.js';
 import { sourcesOf } from './argo.js';
 import { emptyRecords } from './context.js';

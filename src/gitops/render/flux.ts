@@ -1,6 +1,6 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
-import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { mapStrings, mergeValues, scalarOf } from '../desired/values.js';
 import { isEqual, type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';

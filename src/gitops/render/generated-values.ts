@@ -3,7 +3,7 @@
  * are replaced by constants. A checksum then still changes with everything else that it covers.
  */
 import { isEqual, isRecord, type Json, omit, recordAt, textAt } from '../../model/values.js';
-import { keyOf, kindOf, nameOf } from '../../read/desired-object.js';
+import { keyOf, kindOf, nameOf } from '../../input/read/desired-object.js';
 import { type Replacement, replaceCalls } from './template-calls.js';
 import { type StagedFiles, textOf, unlessRefused } from './tools.js';
 

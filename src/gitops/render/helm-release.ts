@@ -1,7 +1,7 @@
 /** Flux HelmReleases (fluxcd/helm-controller `docs/spec/v2/helmreleases.md`). */
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
-import { type DesiredObject, isKind, nameOf, namespaceOf } from '../../read/desired-object.js';
+import { type DesiredObject, isKind, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { mergeValues } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';

@@ -1,6 +1,6 @@
 /** Runs `helm template` on a staged chart. */
 import type { Json } from '../../model/values.js';
-import { keyOf } from '../../read/desired-object.js';
+import { keyOf } from '../../input/read/desired-object.js';
 import { defaultsOf } from '../overrides/chart-defaults.js';
 import { type ChartRun, valueOverrides } from '../overrides/helm-values.js';
 import { omitsObjects, type Release, type RenderContext } from './context.js';

@@ -2,7 +2,7 @@
 import { uniqueBy } from '../../model/collections.js';
 import { mergeValues, setValue } from '../desired/values.js';
 import { type Json, recordOf } from '../../model/values.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { Parameter, RenderContext } from './context.js';
 import { requireFile } from './kustomize-stage.js';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { isUnderstoodValue, objectsFromValues } from '../desired/chart-values.js';
-import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamespace } from '../../read/desired-object.js';
+import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamespace } from '../../input/read/desired-object.js';
 import { changedValues, mergeValues } from '../desired/values.js';
 import { uniqueBy } from '../../model/collections.js';
 import { isEqual, type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';

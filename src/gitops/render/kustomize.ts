@@ -1,10 +1,18 @@
 import { posix } from 'node:path';
 import { lazy, memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { type DesiredObject, generatedPlace, kindOf, nameOf, namespaceOf, objectsIn, withNamespace } from '../../read/desired-object.js';
+import {
+  type DesiredObject,
+  generatedPlace,
+  kindOf,
+  nameOf,
+  namespaceOf,
+  objectsIn,
+  withNamespace,
+} from '../../input/read/desired-object.js';
 import { mergeValues } from '../desired/values.js';
 import { isEqual, isRecord, type Json, listAt, omit, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { kustomizeOverrides } from '../overrides/kustomize.js';
 import { type Release, type RenderContext, startOf } from './context.js';

@@ -1,6 +1,6 @@
 /** Renders what no Flux or Argo CD object describes. */
 import { posix } from 'node:path';
-import { type DesiredObject, namespaceOf, withNamespace } from '../../read/desired-object.js';
+import { type DesiredObject, namespaceOf, withNamespace } from '../../input/read/desired-object.js';
 import { textAt } from '../../model/values.js';
 import { type Release, type RenderContext, startOf } from './context.js';
 import { renderRelease } from './helm.js';

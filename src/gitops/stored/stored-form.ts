@@ -3,7 +3,7 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { encodeBase64 } from '../../model/base64.js';
 import { memoize } from '../../model/memoize.js';
 import { hasContent, isEqual, isRecord, type Json, omit, recordAt, recordOf } from '../../model/values.js';
-import { apiGroupOf, kindOf } from '../../read/desired-object.js';
+import { apiGroupOf, kindOf } from '../../input/read/desired-object.js';
 import { defaultsAt } from './defaults.js';
 
 /** The groups whose objects have no free-form fields. In a custom resource, null and an empty list may have a meaning. */

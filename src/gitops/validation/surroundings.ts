@@ -4,7 +4,7 @@ import type { GroupKind } from '../../model/resource.js';
 import { fieldOf, type Json, recordAt, stringOf, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeployedObject } from '../delivery.js';
-import { apiGroupOf, type DesiredObject, kindOf } from '../../read/desired-object.js';
+import { apiGroupOf, type DesiredObject, kindOf } from '../../input/read/desired-object.js';
 import type { PodSecurityPolicy } from './fault.js';
 import validateObject from './validate-object.js';
 

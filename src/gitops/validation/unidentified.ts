@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import { findResult } from '../../model/collections.js';
 import { isRecord, type Json, textAt, valueAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import { isDocument } from '../../source/file-names.js';
 import { matchesPath } from '../../source/paths.js';
 import type { RepositoryChange } from '../change.js';

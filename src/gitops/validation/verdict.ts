@@ -2,7 +2,7 @@
 import { isCustomGroup } from '../../kubernetes/dependencies/entity.js';
 import { recordAt, textsAt, valueAt } from '../../model/values.js';
 import type { DeployedObject } from '../delivery.js';
-import { apiGroupOf, isWorkload, kindOf } from '../../read/desired-object.js';
+import { apiGroupOf, isWorkload, kindOf } from '../../input/read/desired-object.js';
 import type { Fault } from './fault.js';
 
 /** `outcome` is `rejected` if that is certain. `remark` continues the reason of the fault. */

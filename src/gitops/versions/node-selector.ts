@@ -2,8 +2,8 @@ import { matchesRequirement, type Requirement, requirementsOf } from '../../kube
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { quietCursor } from '../../model/cursor.js';
 import type { Json } from '../../model/values.js';
-import { selectorOf } from '../../read/kubectl/selector.js';
-import type { VersionDeclaration } from '../../runbooks/version-declaration.js';
+import { selectorOf } from '../../input/read/kubectl/selector.js';
+import type { VersionDeclaration } from '../../input/runbooks/version-declaration.js';
 import { describeSelector } from '../render/generators/clusters.js';
 
 const CONTROL_PLANE_ROLE = /^node-role\.kubernetes\.io\/(?:control-?plane|master)$/;

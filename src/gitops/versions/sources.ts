@@ -1,9 +1,9 @@
 import { upgradePlanGroups } from '../../kubernetes/platforms/names.js';
 import { registered } from '../../model/registry.js';
 import { lazy } from '../../model/memoize.js';
-import { isKind, objectsIn } from '../../read/desired-object.js';
+import { isKind, objectsIn } from '../../input/read/desired-object.js';
 import type { Tree } from '../tree.js';
-import type { VersionSource } from '../../runbooks/version-declaration.js';
+import type { VersionSource } from '../../input/runbooks/version-declaration.js';
 import { terraformSource } from './terraform.js';
 
 export const objectSources = lazy((): readonly VersionSource[] => registered('platformVersions').flatMap(({ objects = [] }) => objects));

@@ -2,7 +2,7 @@
 import { poolTraitsOf } from '../../kubernetes/platforms/rollouts.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { type Json, valueAt } from '../../model/values.js';
-import type { Rollout } from '../../runbooks/version-declaration.js';
+import type { Rollout } from '../../input/runbooks/version-declaration.js';
 
 export const NO_NODES: Rollout = { notSimulated: 'the snapshot has no node that is known to belong to it' };
 

@@ -1,8 +1,8 @@
 /** Managed clusters in a plan or state from `terraform show -json` (developer.hashicorp.com/terraform/internals/json-format). */
 import { isSince } from '../../kubernetes/versions.js';
 import { type Json, listAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import { withoutMarked } from '../../runbooks/terraform/values.js';
-import type { VersionDeclaration, ProviderSchema, VersionSource } from '../../runbooks/version-declaration.js';
+import { withoutMarked } from '../../input/runbooks/terraform/values.js';
+import type { VersionDeclaration, ProviderSchema, VersionSource } from '../../input/runbooks/version-declaration.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from './steps.js';
 

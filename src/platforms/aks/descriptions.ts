@@ -1,6 +1,6 @@
 /** The output of `az aks nodepool show` and `list` (MicrosoftDocs/azure-aks-docs `use-labels.md` and `spot-node-pool.md`). */
 import { isRecord, textAt } from '../../model/values.js';
-import type { PoolFormat } from '../../read/pools/configuration.js';
+import type { PoolFormat } from '../../input/read/pools/configuration.js';
 
 export const descriptions: PoolFormat = {
   platform: 'aks',

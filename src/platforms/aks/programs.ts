@@ -1,7 +1,7 @@
 /** https://learn.microsoft.com/cli/azure/aks/nodepool */
-import { parseList, parseTaints } from '../../read/pools/label-fields.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
-import type { StepDocument } from '../../runbooks/runbook.js';
+import { parseList, parseTaints } from '../../input/read/pools/label-fields.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
+import type { StepDocument } from '../../input/runbooks/runbook.js';
 import {
   aliases,
   clusterStep,
@@ -13,8 +13,8 @@ import {
   type Reading,
   type Subcommand,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
-import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../runbooks/commands/programs/new-pools.js';
+} from '../../input/runbooks/commands/program.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../input/runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,
@@ -26,8 +26,8 @@ import {
   withParsedFlags,
   withSettings,
   withWaitGates,
-} from '../../runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, REBOOT, REQUEST_SHUTDOWN, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+} from '../../input/runbooks/commands/programs/node-pools.js';
+import { onMachines, POWER_ON, REBOOT, REQUEST_SHUTDOWN, SHUT_DOWN } from '../../input/runbooks/commands/programs/power.js';
 import { MODE_LABEL, SPOT_TAINT } from './settings.js';
 
 const DEFAULT_POOL_SIZE = 3;

@@ -1,6 +1,6 @@
 /** The fields are those in the examples of MicrosoftDocs/azure-aks-docs. */
-import { cloudQuery, poolNames, versionPart } from '../../runbooks/cluster/clouds.js';
-import type { Queries } from '../../runbooks/cluster/view.js';
+import { cloudQuery, poolNames, versionPart } from '../../input/runbooks/cluster/clouds.js';
+import type { Queries } from '../../input/runbooks/cluster/view.js';
 import { poolLabelsOf } from '../../kubernetes/platforms/rollouts.js';
 import { AGENT_POOLS } from './platform.js';
 

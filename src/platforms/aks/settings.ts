@@ -1,7 +1,7 @@
 /** MicrosoftDocs/azure-aks-docs `articles/aks/upgrade-aks-node-pools-rolling.md`, and the other articles that are named below. */
 import { labelOf } from '../../model/inventory.js';
-import { parseAmount } from '../../read/pools/configuration.js';
-import { readAs, readChoice } from '../../read/pools/settings.js';
+import { parseAmount } from '../../input/read/pools/configuration.js';
+import { readAs, readChoice } from '../../input/read/pools/settings.js';
 import type { PoolSetting, PoolTraits } from '../../kubernetes/platforms/platform.js';
 
 /** `use-system-pools.md` */

@@ -1,8 +1,8 @@
 /** hashicorp/terraform-provider-azurerm: `kubernetes_cluster_node_pool_resource.go` and `kubernetes_cluster_resource.go`. */
 import { numericAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import { machineModel } from '../../runbooks/terraform/machines.js';
-import { managedModels } from '../../runbooks/terraform/managed.js';
-import type { Problem, ResourceModel } from '../../runbooks/terraform/resource.js';
+import { machineModel } from '../../input/runbooks/terraform/machines.js';
+import { managedModels } from '../../input/runbooks/terraform/managed.js';
+import type { Problem, ResourceModel } from '../../input/runbooks/terraform/resource.js';
 import { NO_ZONES } from './programs.js';
 import { MODE_LABEL, SPOT_TAINT } from './settings.js';
 import { RESOURCES } from './versions.js';

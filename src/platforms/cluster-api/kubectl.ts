@@ -1,8 +1,8 @@
 /** Patches that make Cluster API replace machines (https://cluster-api.sigs.k8s.io/tasks/updating-machine-templates). */
-import type { Arguments } from '../../runbooks/commands/flags.js';
-import { described, type Reading } from '../../runbooks/commands/program.js';
-import { rolloutOf, upgrade } from '../../runbooks/commands/programs/node-pools.js';
-import type { KubectlPart } from '../../runbooks/subject-parts.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
+import { described, type Reading } from '../../input/runbooks/commands/program.js';
+import { rolloutOf, upgrade } from '../../input/runbooks/commands/programs/node-pools.js';
+import type { KubectlPart } from '../../input/runbooks/subject-parts.js';
 
 const CONTROL_PLANE = /^(?:kcp|\w+controlplanes?)\b/i;
 const DEPLOYMENT = /^(?:md|machinedeployments?)\b/i;

@@ -1,7 +1,7 @@
 /** Control planes, MachineDeployments and managed topologies of Cluster API, in v1beta1 and v1beta2. */
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
-import { apiGroupOf, isKind, kindOf, nameOf, namespaceOf } from '../../read/desired-object.js';
+import { apiGroupOf, isKind, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import type {
   VersionDeclaration,
   ObservedCluster,
@@ -9,7 +9,7 @@ import type {
   SourceDocument,
   VersionSource,
   VersionSources,
-} from '../../runbooks/version-declaration.js';
+} from '../../input/runbooks/version-declaration.js';
 import {
   amountAt,
   controlPlaneOf,

@@ -1,6 +1,13 @@
 /** https://docs.digitalocean.com/reference/doctl/reference/kubernetes/cluster/upgrade */
-import { aliases, defineProgram, type Program, type ProgramGroup, programGroup, type Subcommand } from '../../runbooks/commands/program.js';
-import { versionIn } from '../../runbooks/commands/versions.js';
+import {
+  aliases,
+  defineProgram,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  type Subcommand,
+} from '../../input/runbooks/commands/program.js';
+import { versionIn } from '../../input/runbooks/commands/versions.js';
 
 const upgrade: Subcommand = {
   modelled: 'version=',

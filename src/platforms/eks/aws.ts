@@ -1,8 +1,8 @@
 /** https://docs.aws.amazon.com/cli/latest/reference/eks, ec2 and autoscaling. Every change returns while it is still in progress. */
 import type { NewPool, RolloutOptions } from '../../model/rollout.js';
-import { allDefined, taintOf } from '../../read/pools/label-fields.js';
-import { fieldOf } from '../../read/pools/settings.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
+import { allDefined, taintOf } from '../../input/read/pools/label-fields.js';
+import { fieldOf } from '../../input/read/pools/settings.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
 import {
   clusterStep,
   defineProgram,
@@ -11,8 +11,8 @@ import {
   type Reading,
   type Subcommand,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
-import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../runbooks/commands/programs/new-pools.js';
+} from '../../input/runbooks/commands/program.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem, withListFlags } from '../../input/runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,
@@ -23,8 +23,8 @@ import {
   withParsedFlags,
   withSettings,
   withWaitGates,
-} from '../../runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../runbooks/commands/programs/power.js';
+} from '../../input/runbooks/commands/programs/node-pools.js';
+import { onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../input/runbooks/commands/programs/power.js';
 import { NODE_GROUPS } from './platform.js';
 
 export const DEFAULT_NODE_GROUP_SIZE = 2;

@@ -3,7 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import { definedFields, scalarAt, valuesAt } from '../../model/values.js';
-import { readApiFields } from '../../read/pools/settings.js';
+import { readApiFields } from '../../input/read/pools/settings.js';
 import { SETTINGS } from './settings.js';
 
 export const EKSCTL_CONFIG: ResourceRequest = { group: 'eksctl.io', kind: 'ClusterConfig', paths: [] };

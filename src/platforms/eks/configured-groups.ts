@@ -4,7 +4,7 @@ import type { Caveat } from '../../model/plan.js';
 import { resourcesOf } from '../../model/resource.js';
 import { numericAt, scalarAt, valuesAt } from '../../model/values.js';
 import type { NewPool } from '../../model/rollout.js';
-import { taintOf } from '../../read/pools/label-fields.js';
+import { taintOf } from '../../input/read/pools/label-fields.js';
 import { matchesGlob } from '../../source/paths.js';
 import { poolLabelsOf } from '../../kubernetes/platforms/rollouts.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf } from './aws.js';

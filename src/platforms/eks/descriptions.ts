@@ -1,6 +1,6 @@
 /** The output of `aws eks describe-nodegroup` (the shape Nodegroup in boto/botocore `botocore/data/eks`). */
 import { valueAt } from '../../model/values.js';
-import type { PoolFormat } from '../../read/pools/configuration.js';
+import type { PoolFormat } from '../../input/read/pools/configuration.js';
 
 export const descriptions: PoolFormat = {
   platform: 'eks',

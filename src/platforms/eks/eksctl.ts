@@ -1,7 +1,7 @@
 /** https://docs.aws.amazon.com/eks/latest/eksctl/cluster-upgrade.html; eksctl-io/eksctl `pkg/ctl/{upgrade,delete,drain}/nodegroup.go` */
-import type { PartialOptions } from '../../read/pools/configuration.js';
-import { parseList } from '../../read/pools/label-fields.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
+import type { PartialOptions } from '../../input/read/pools/configuration.js';
+import { parseList } from '../../input/read/pools/label-fields.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
 import {
   clusterStep,
   defineProgram,
@@ -11,9 +11,9 @@ import {
   type Reading,
   type Subcommand,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
+} from '../../input/runbooks/commands/program.js';
 import { DEFAULT_NODE_GROUP_SIZE, osImageOf, updateAddon } from './aws.js';
-import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../input/runbooks/commands/programs/new-pools.js';
 import {
   deletePool,
   type FlagParser,
@@ -24,7 +24,7 @@ import {
   upgradePool,
   withParsedFlags,
   withSettings,
-} from '../../runbooks/commands/programs/node-pools.js';
+} from '../../input/runbooks/commands/programs/node-pools.js';
 import { NODE_GROUPS } from './platform.js';
 
 const groupOf = ({ value, operands, unknown }: Arguments): string | undefined =>

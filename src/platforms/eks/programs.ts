@@ -1,4 +1,4 @@
-import { type ProgramGroup, programGroup } from '../../runbooks/commands/program.js';
+import { type ProgramGroup, programGroup } from '../../input/runbooks/commands/program.js';
 import { aws } from './aws.js';
 import { configuredPools, NO_CONFIGURATION } from './configured-groups.js';
 import { eksctl } from './eksctl.js';

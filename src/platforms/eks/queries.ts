@@ -1,7 +1,7 @@
 /** The fields are those in the examples of the AWS CLI (`eks list-nodegroups`) and the EKS user guide. */
 import type { Inventory } from '../../model/inventory.js';
-import { cloudQuery, poolNames, versionPart } from '../../runbooks/cluster/clouds.js';
-import type { Queries } from '../../runbooks/cluster/view.js';
+import { cloudQuery, poolNames, versionPart } from '../../input/runbooks/cluster/clouds.js';
+import type { Queries } from '../../input/runbooks/cluster/view.js';
 import { poolLabelsOf } from '../../kubernetes/platforms/rollouts.js';
 import { NODE_GROUPS } from './platform.js';
 

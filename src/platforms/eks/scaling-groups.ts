@@ -5,9 +5,9 @@
 import { type Inventory, isControlPlane, namesOfNode, type Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { hasContent, listAt, numericAt, recordOf, scalarAt, textAt, valuesAt } from '../../model/values.js';
-import type { StepDocument } from '../../runbooks/runbook.js';
-import { withoutDrain } from '../../runbooks/terraform/machines.js';
-import type { ResourceChange } from '../../runbooks/terraform/plan.js';
+import type { StepDocument } from '../../input/runbooks/runbook.js';
+import { withoutDrain } from '../../input/runbooks/terraform/machines.js';
+import type { ResourceChange } from '../../input/runbooks/terraform/plan.js';
 import {
   changesAny,
   has,
@@ -18,7 +18,7 @@ import {
   type Surroundings,
   unknownChanges,
   unsimulatedSettings,
-} from '../../runbooks/terraform/resource.js';
+} from '../../input/runbooks/terraform/resource.js';
 import { NODE_GROUPS } from './platform.js';
 
 const TYPE = 'aws_autoscaling_group';

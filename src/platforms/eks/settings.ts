@@ -1,6 +1,6 @@
 /** hashicorp/terraform-provider-aws `internal/service/eks/node_group.go`, which maps each attribute to its field in the API. */
-import { parseAmount } from '../../read/pools/configuration.js';
-import { readAs, readChoice } from '../../read/pools/settings.js';
+import { parseAmount } from '../../input/read/pools/configuration.js';
+import { readAs, readChoice } from '../../input/read/pools/settings.js';
 import type { PoolSetting } from '../../kubernetes/platforms/platform.js';
 
 const updateConfig = (key: string, read: PoolSetting['read']): PoolSetting => ({

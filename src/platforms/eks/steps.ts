@@ -1,6 +1,6 @@
 import { type Inventory, labelOf } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
-import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
+import { rewriteActions } from '../../input/runbooks/commands/resolve/rewrite.js';
 import { NODE_GROUPS } from './platform.js';
 
 const { poolLabel: MANAGED_LABEL, poolLabelAlias: EKSCTL_LABEL } = NODE_GROUPS;

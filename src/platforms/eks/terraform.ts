@@ -1,10 +1,10 @@
 /** hashicorp/terraform-provider-aws: `internal/service/eks/node_group.go` and `internal/service/ec2/ec2_instance.go`. */
 import { listAt, numericAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import { POWER_OFF, POWER_ON, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
-import { resolveInstance } from '../../runbooks/hosts.js';
-import { machineModel, switchPower } from '../../runbooks/terraform/machines.js';
-import { managedModels } from '../../runbooks/terraform/managed.js';
-import type { ResourceModel } from '../../runbooks/terraform/resource.js';
+import { POWER_OFF, POWER_ON, SHUT_DOWN } from '../../input/runbooks/commands/programs/power.js';
+import { resolveInstance } from '../../input/runbooks/hosts.js';
+import { machineModel, switchPower } from '../../input/runbooks/terraform/machines.js';
+import { managedModels } from '../../input/runbooks/terraform/managed.js';
+import type { ResourceModel } from '../../input/runbooks/terraform/resource.js';
 import { architectureOf, osImageOf } from './aws.js';
 import { scalingGroup } from './scaling-groups.js';
 import { RESOURCES } from './versions.js';

@@ -1,9 +1,9 @@
 /** `eksctl upgrade cluster`, followed by `eksctl upgrade nodegroup` for each managed node group. */
-import { isKind, nameOf } from '../../read/desired-object.js';
-import type { VersionDeclaration, ProviderSchema, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import { isKind, nameOf } from '../../input/read/desired-object.js';
+import type { VersionDeclaration, ProviderSchema, VersionSource, VersionSources } from '../../input/runbooks/version-declaration.js';
 import { rolloutOf, upgradeControlPlane, upgradeManagedPool } from '../../gitops/versions/steps.js';
 import { listAt, textAt } from '../../model/values.js';
-import { readApiFields, readAttributes } from '../../read/pools/settings.js';
+import { readApiFields, readAttributes } from '../../input/read/pools/settings.js';
 import { mayBeManagedBy } from '../../kubernetes/platforms/rollouts.js';
 import { NODE_GROUPS } from './platform.js';
 

@@ -1,6 +1,6 @@
 /** The output of `gcloud container node-pools describe` and `list`: the API's NodePool, without the fields that are zero. */
 import { textAt, valueAt } from '../../model/values.js';
-import type { PoolFormat } from '../../read/pools/configuration.js';
+import type { PoolFormat } from '../../input/read/pools/configuration.js';
 
 export const descriptions: PoolFormat = {
   platform: 'gke',

@@ -1,9 +1,9 @@
 /** https://cloud.google.com/sdk/gcloud/reference/container/clusters/upgrade, container/node-pools and compute/instances */
 import type { RolloutOptions } from '../../model/rollout.js';
-import { parseList, parseTaints } from '../../read/pools/label-fields.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
-import { defineProgram, type Program, type ProgramGroup, programGroup, type Reading } from '../../runbooks/commands/program.js';
-import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../runbooks/commands/programs/new-pools.js';
+import { parseList, parseTaints } from '../../input/read/pools/label-fields.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
+import { defineProgram, type Program, type ProgramGroup, programGroup, type Reading } from '../../input/runbooks/commands/program.js';
+import { createPool, labelsOf, parseCount, resizePool, soleItem } from '../../input/runbooks/commands/programs/new-pools.js';
 import {
   awaitPool,
   configurePool,
@@ -15,8 +15,8 @@ import {
   withParsedFlags,
   withSettings,
   withWaitGates,
-} from '../../runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, powerCommand, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
+} from '../../input/runbooks/commands/programs/node-pools.js';
+import { onMachines, POWER_ON, powerCommand, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../input/runbooks/commands/programs/power.js';
 import { RESPECT_BUDGETS } from './settings.js';
 
 /** In each zone. */

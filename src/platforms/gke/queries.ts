@@ -1,5 +1,5 @@
-import { cloudQuery, poolNames } from '../../runbooks/cluster/clouds.js';
-import type { Queries } from '../../runbooks/cluster/view.js';
+import { cloudQuery, poolNames } from '../../input/runbooks/cluster/clouds.js';
+import type { Queries } from '../../input/runbooks/cluster/view.js';
 import { NODE_POOLS } from './platform.js';
 
 export const queries: Queries = {

@@ -2,8 +2,8 @@
  * https://cloud.google.com/kubernetes-engine/docs/reference/rest/v1beta1/UpgradeSettings, and hashicorp/terraform-provider-google
  * `website/docs/r/container_node_pool.html.markdown`
  */
-import { parseAmount, parseDuration } from '../../read/pools/configuration.js';
-import { NOT_SIMULATED, readAs, readChoice } from '../../read/pools/settings.js';
+import { parseAmount, parseDuration } from '../../input/read/pools/configuration.js';
+import { NOT_SIMULATED, readAs, readChoice } from '../../input/read/pools/settings.js';
 import type { PoolSetting } from '../../kubernetes/platforms/platform.js';
 
 export const RESPECT_BUDGETS = 'respect-pdb-during-node-pool-deletion';

@@ -1,9 +1,9 @@
 /** hashicorp/terraform-provider-google: `resource_container_node_pool.go` and `resource_compute_instance.go`. */
 import { numericAt, scalarAt, textsAt } from '../../model/values.js';
-import { POWER_ON, SHUT_DOWN } from '../../runbooks/commands/programs/power.js';
-import { machineModel } from '../../runbooks/terraform/machines.js';
-import { managedModels } from '../../runbooks/terraform/managed.js';
-import type { ResourceModel } from '../../runbooks/terraform/resource.js';
+import { POWER_ON, SHUT_DOWN } from '../../input/runbooks/commands/programs/power.js';
+import { machineModel } from '../../input/runbooks/terraform/machines.js';
+import { managedModels } from '../../input/runbooks/terraform/managed.js';
+import type { ResourceModel } from '../../input/runbooks/terraform/resource.js';
 import { RESOURCES } from './versions.js';
 
 const { cluster, pool, isMinimumVersion } = RESOURCES;

@@ -1,5 +1,5 @@
-import type { ProviderSchema, VersionSources } from '../../runbooks/version-declaration.js';
-import { readAttributes } from '../../read/pools/settings.js';
+import type { ProviderSchema, VersionSources } from '../../input/runbooks/version-declaration.js';
+import { readAttributes } from '../../input/read/pools/settings.js';
 import { NODE_POOLS } from './platform.js';
 
 export const RESOURCES: ProviderSchema = {

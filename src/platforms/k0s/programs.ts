@@ -8,8 +8,8 @@ import {
   programGroup,
   SLOW_INERT,
   tagged,
-} from '../../runbooks/commands/program.js';
-import { onUnits } from '../../runbooks/commands/programs/systemctl.js';
+} from '../../input/runbooks/commands/program.js';
+import { onUnits } from '../../input/runbooks/commands/programs/systemctl.js';
 
 const backup = always(tagged(SLOW_INERT, { 'backs-up-etcd': true }));
 

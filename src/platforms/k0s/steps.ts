@@ -1,8 +1,8 @@
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
-import { derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
-import { inferredEffects, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
-import { soleEffect } from '../../runbooks/commands/run-step.js';
+import { derivedStep, platformDrain } from '../../input/runbooks/plan/pool-steps.js';
+import { inferredEffects, rewriteActions, simulatedAs } from '../../input/runbooks/commands/resolve/rewrite.js';
+import { soleEffect } from '../../input/runbooks/commands/run-step.js';
 
 const BY_K0SCTL: Caveat = {
   key: 'k0sctl-configuration',

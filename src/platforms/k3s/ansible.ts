@@ -1,9 +1,9 @@
 /** How playbooks install k3s and RKE2. Each way is read as the equivalent call of the installer. */
-import type { Call } from '../../runbooks/ansible/modules/call.js';
-import { quote } from '../../runbooks/ansible/jinja/filters.js';
-import { textOf } from '../../runbooks/ansible/jinja/values.js';
-import type { AnsiblePart } from '../../runbooks/subject-parts.js';
-import type { RunbookStep } from '../../runbooks/runbook.js';
+import type { Call } from '../../input/runbooks/ansible/modules/call.js';
+import { quote } from '../../input/runbooks/ansible/jinja/filters.js';
+import { textOf } from '../../input/runbooks/ansible/jinja/values.js';
+import type { AnsiblePart } from '../../input/runbooks/subject-parts.js';
+import type { RunbookStep } from '../../input/runbooks/runbook.js';
 import { savedInstaller } from './installer.js';
 
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;

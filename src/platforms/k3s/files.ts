@@ -1,6 +1,6 @@
-import { DISTRIBUTION_FILE } from '../../runbooks/edits/formats.js';
-import { API_SERVER } from '../../runbooks/edits/settings.js';
-import type { FilesPart } from '../../runbooks/subject-parts.js';
+import { DISTRIBUTION_FILE } from '../../input/runbooks/edits/formats.js';
+import { API_SERVER } from '../../input/runbooks/edits/settings.js';
+import type { FilesPart } from '../../input/runbooks/subject-parts.js';
 
 /** Captures the name of the distribution that reads the file (https://docs.k3s.io/cli/server). */
 const CONFIGURATION = /^\/etc\/rancher\/(k3s|rke2)\/config\.yaml(?:\.d\/[^/]+\.yaml)?$/;

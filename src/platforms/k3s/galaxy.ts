@@ -1,6 +1,6 @@
 /** The collection k3s.orchestration, from https://github.com/k3s-io/k3s-ansible at 281554e. */
 import { lookUp } from '../../model/values.js';
-import { type GalaxyModels, type PlaybookModel, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type GalaxyModels, type PlaybookModel, type RoleModel, service } from '../../input/runbooks/ansible/galaxy/model.js';
 import { baseName } from '../../source/paths.js';
 import { replaceBinary } from './ansible.js';
 import { XANMANNING_K3S } from './xanmanning.js';

@@ -2,8 +2,8 @@
  * The install script of k3s, which RKE2 and k0s imitate. Only that of k3s restarts the service, unless told not to
  * (https://docs.k3s.io/upgrades/manual, https://docs.k3s.io/reference/env-variables, https://docs.rke2.io/upgrades/manual_upgrade).
  */
-import type { Reading } from '../../runbooks/commands/program.js';
-import type { InstallerPart } from '../../runbooks/subject-parts.js';
+import type { Reading } from '../../input/runbooks/commands/program.js';
+import type { InstallerPart } from '../../input/runbooks/subject-parts.js';
 import { hasUnknown, type SimpleCommand } from '../../source/shell.js';
 import { INSTALLER_HOST } from './platform.js';
 

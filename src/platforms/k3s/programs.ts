@@ -9,7 +9,7 @@ import {
   READ_ONLY,
   tagged,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
+} from '../../input/runbooks/commands/program.js';
 
 export const distribution: Program = defineProgram({
   readOnly: 'check-config, token list, secrets-encrypt status',

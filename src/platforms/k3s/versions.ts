@@ -1,5 +1,5 @@
 /** The version variables of k3s and RKE2 roles. Each role has its own procedure, so only the versions are checked. */
-import type { VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type { VersionSource, VersionSources } from '../../input/runbooks/version-declaration.js';
 import { textAt } from '../../model/values.js';
 
 const FIELDS = ['k3s_version', 'k3s_release_version', 'rke2_version', 'k3s_cluster.vars.k3s_version'];

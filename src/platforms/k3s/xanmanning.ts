@@ -1,5 +1,5 @@
 /** The role xanmanning.k3s, from https://github.com/PyratLabs/ansible-role-k3s at 9fb0cd4 (tasks/state_*.yml). */
-import { type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type RoleModel, service } from '../../input/runbooks/ansible/galaxy/model.js';
 import { replaceBinary } from './ansible.js';
 
 const CONTROL_NODES =

@@ -2,7 +2,7 @@ import type { Inventory, Node } from '../../model/inventory.js';
 import { type ResourceRequest, resourcesOf } from '../../model/resource.js';
 import type { NodeAmount, RolloutOptions } from '../../model/rollout.js';
 import { definedFields, scalarAt, valuesAt } from '../../model/values.js';
-import { parseAmount } from '../../read/pools/configuration.js';
+import { parseAmount } from '../../input/read/pools/configuration.js';
 import { kubeadmLayout } from '../kubeadm/commands.js';
 import type { Platform, PoolTraits } from '../../kubernetes/platforms/platform.js';
 

@@ -1,6 +1,6 @@
 /** kubernetes/kops `cmd/kops/rolling-update_cluster.go` and `docs/operations/rolling-update.md` */
-import type { PartialOptions } from '../../read/pools/configuration.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
+import type { PartialOptions } from '../../input/read/pools/configuration.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
 import {
   clusterStep,
   defineProgram,
@@ -11,8 +11,14 @@ import {
   type Reading,
   SLOW_INERT,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
-import { configurePool, type FlagParser, parseDuration, rolloutOf, withParsedFlags } from '../../runbooks/commands/programs/node-pools.js';
+} from '../../input/runbooks/commands/program.js';
+import {
+  configurePool,
+  type FlagParser,
+  parseDuration,
+  rolloutOf,
+  withParsedFlags,
+} from '../../input/runbooks/commands/programs/node-pools.js';
 import { INSTANCE_GROUPS } from './platform.js';
 
 const listOf = ({ all }: Arguments, flag: string): string[] => all(flag).flatMap((list) => list.split(','));

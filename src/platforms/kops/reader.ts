@@ -1,9 +1,9 @@
 import { isRecord } from '../../model/values.js';
 import { child, type Cursor, placeAt, text } from '../../model/cursor.js';
-import { type Draft, given } from '../../read/kubectl/draft.js';
-import { imageOf } from '../../read/kubectl/image.js';
-import { pushKubelet } from '../../read/kubectl/kubelet-config.js';
-import type { ReaderPart } from '../../read/subject-parts.js';
+import { type Draft, given } from '../../input/read/kubectl/draft.js';
+import { imageOf } from '../../input/read/kubectl/image.js';
+import { pushKubelet } from '../../input/read/kubectl/kubelet-config.js';
+import type { ReaderPart } from '../../input/read/subject-parts.js';
 
 /** Whether a document is the `nodeupconfig` of kops. It is not an API object, but holds the kubelet's settings. */
 const isNodeup = (document: unknown): boolean =>

@@ -3,8 +3,8 @@
  */
 import { groupBy } from '../../model/collections.js';
 import { isControlPlane, labelOf, type Node } from '../../model/inventory.js';
-import { isKind, nameOf } from '../../read/desired-object.js';
-import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import { isKind, nameOf } from '../../input/read/desired-object.js';
+import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../input/runbooks/version-declaration.js';
 import { amountAt, controlPlaneOf, rolloutOf, upgradePool, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, recordAt } from '../../model/values.js';
 

@@ -1,7 +1,7 @@
 /** Playbooks install kubeadm first, and then ask it for the version to upgrade to. */
-import type { Call } from '../../runbooks/ansible/modules/call.js';
-import { requestedVersion } from '../../runbooks/commands/versions.js';
-import type { AnsiblePart } from '../../runbooks/subject-parts.js';
+import type { Call } from '../../input/runbooks/ansible/modules/call.js';
+import { requestedVersion } from '../../input/runbooks/commands/versions.js';
+import type { AnsiblePart } from '../../input/runbooks/subject-parts.js';
 
 /** The version is cut out of the command that kubeadm proposes. */
 const PLANNED = /^(?:sudo )?kubeadm upgrade plan[^|]*\|[^;&]*upgrade apply[^;&]*(?:print \$(?:4|NF)|grep -o)/;

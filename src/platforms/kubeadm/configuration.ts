@@ -1,12 +1,12 @@
 import { definedFields, isRecord } from '../../model/values.js';
 import type { ControlPlane, Etcd } from '../../model/inventory.js';
-import { known } from '../../read/draft.js';
-import type { ApiEndpoint } from '../../read/fragment.js';
-import { hostOf, noteApiClient } from '../../read/kubectl/api-clients.js';
+import { known } from '../../input/read/draft.js';
+import type { ApiEndpoint } from '../../input/read/fragment.js';
+import { hostOf, noteApiClient } from '../../input/read/kubectl/api-clients.js';
 import { child, children, type Cursor, integer, placeAt, pointerOf, text, texts } from '../../model/cursor.js';
-import { type Draft, given } from '../../read/kubectl/draft.js';
-import type { KubeObject } from '../../read/kubectl/objects.js';
-import { SECRET } from '../../read/kubectl/static-pods.js';
+import { type Draft, given } from '../../input/read/kubectl/draft.js';
+import type { KubeObject } from '../../input/read/kubectl/objects.js';
+import { SECRET } from '../../input/read/kubectl/static-pods.js';
 
 const COMPONENTS = { apiServer: 'apiserver', controllerManager: 'controllerManager', scheduler: 'scheduler' } as const;
 

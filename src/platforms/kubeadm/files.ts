@@ -1,8 +1,8 @@
 /** What only kubeadm writes (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/). */
-import type { Entry } from '../../runbooks/edits/files.js';
-import { CONFIG_MAP, environmentFile } from '../../runbooks/edits/formats.js';
-import { apiEndpoint, KUBELET_FLAGS } from '../../runbooks/edits/settings.js';
-import type { FilesPart } from '../../runbooks/subject-parts.js';
+import type { Entry } from '../../input/runbooks/edits/files.js';
+import { CONFIG_MAP, environmentFile } from '../../input/runbooks/edits/formats.js';
+import { apiEndpoint, KUBELET_FLAGS } from '../../input/runbooks/edits/settings.js';
+import type { FilesPart } from '../../input/runbooks/subject-parts.js';
 
 const FLAGS: Entry = { format: environmentFile('KUBELET_KUBEADM_ARGS'), sections: [KUBELET_FLAGS], component: 'kubelet' };
 const CLUSTER: Entry = { format: CONFIG_MAP, sections: [apiEndpoint('kubeadm', 'ClusterConfiguration/controlPlaneEndpoint', '')] };

@@ -1,8 +1,8 @@
 /** Finds the node of kubeadm commands that stand before the drain which names it. */
-import { namedTarget, targetOf } from '../../runbooks/markdown/prose/targets.js';
-import type { Instruction } from '../../runbooks/markdown/schedule.js';
-import type { Session } from '../../runbooks/markdown/session.js';
-import type { MarkdownPart } from '../../runbooks/subject-parts.js';
+import { namedTarget, targetOf } from '../../input/runbooks/markdown/prose/targets.js';
+import type { Instruction } from '../../input/runbooks/markdown/schedule.js';
+import type { Session } from '../../input/runbooks/markdown/session.js';
+import type { MarkdownPart } from '../../input/runbooks/subject-parts.js';
 
 const PREPARES = /^[^#\n]*\b(?:(?:apt|apt-get|yum|dnf|zypper) .*\bkubeadm\b|kubeadm upgrade (?:apply|node))/m;
 const UPGRADES = /^[^#\n]*\bkubeadm upgrade (apply|node)/m;

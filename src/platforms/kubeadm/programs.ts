@@ -1,6 +1,6 @@
 /** Flags follow `kubeadm SUBCOMMAND --help` of 1.34. */
 import { hasUnknown } from '../../source/shell.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
 import {
   always,
   defineProgram,
@@ -14,8 +14,8 @@ import {
   type Subcommand,
   tagged,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
-import { versionIn } from '../../runbooks/commands/versions.js';
+} from '../../input/runbooks/commands/program.js';
+import { versionIn } from '../../input/runbooks/commands/versions.js';
 
 const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(INERT, { 'renews-certificates': true }) };
 /** An upgrade restarts etcd with the API server whether or not its version changes. */

@@ -2,10 +2,10 @@ import { children, placeAt, text } from '../../model/cursor.js';
 import type { Certificate } from '../../model/inventory.js';
 import { regex } from '../../model/regex.js';
 import { MONTHS } from '../../model/time-zone.js';
-import type { Adapter } from '../../read/fragment.js';
-import type { Draft } from '../../read/kubectl/draft.js';
-import type { KubeObject } from '../../read/kubectl/objects.js';
-import type { ReaderPart } from '../../read/subject-parts.js';
+import type { Adapter } from '../../input/read/fragment.js';
+import type { Draft } from '../../input/read/kubectl/draft.js';
+import type { KubeObject } from '../../input/read/kubectl/objects.js';
+import type { ReaderPart } from '../../input/read/subject-parts.js';
 import { readKubeadm } from './configuration.js';
 import { CERTIFICATES_HEADER, KUBEADM_CONFIG_MAP, KUBEADM_GROUP } from './platform.js';
 

@@ -1,6 +1,6 @@
 /** kubeadm's ClusterConfiguration. The upgrade is a manual procedure, so only the versions are checked. */
-import { isApiObject, isKind } from '../../read/desired-object.js';
-import type { VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import { isApiObject, isKind } from '../../input/read/desired-object.js';
+import type { VersionSource, VersionSources } from '../../input/runbooks/version-declaration.js';
 import { textAt } from '../../model/values.js';
 import { KUBEADM_GROUP } from './platform.js';
 

@@ -1,9 +1,9 @@
 /** Whether a run of Kubespray's own roles changes the resolver settings of the nodes. */
-import { isYes } from '../../runbooks/ansible/jinja/values.js';
-import type { Call } from '../../runbooks/ansible/modules/call.js';
-import { memberOf } from '../../runbooks/ansible/modules/probes.js';
-import { report } from '../../runbooks/ansible/state.js';
-import type { AnsiblePart } from '../../runbooks/subject-parts.js';
+import { isYes } from '../../input/runbooks/ansible/jinja/values.js';
+import type { Call } from '../../input/runbooks/ansible/modules/call.js';
+import { memberOf } from '../../input/runbooks/ansible/modules/probes.js';
+import { report } from '../../input/runbooks/ansible/state.js';
+import type { AnsiblePart } from '../../input/runbooks/subject-parts.js';
 
 /** The handlers of the role kubernetes/preinstall that restart every kubelet and API server at once. */
 const DNS_TOPIC = /^Preinstall \| (?:propagate resolvconf to k8s components|update resolvconf for networkmanager)$/;

@@ -1,6 +1,6 @@
 /** Kubespray's playbooks/upgrade_cluster.yml, from https://github.com/kubernetes-sigs/kubespray at 46dbdd399. */
-import type { Mapping } from '../../runbooks/ansible/jinja/values.js';
-import { type GalaxyModels, type PlaybookModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import type { Mapping } from '../../input/runbooks/ansible/jinja/values.js';
+import { type GalaxyModels, type PlaybookModel, service } from '../../input/runbooks/ansible/galaxy/model.js';
 
 const NODE = '{{ kube_override_hostname | default(inventory_hostname) }}';
 const VERSION = "{{ kube_version | regex_replace('^v', '') }}";

@@ -1,6 +1,12 @@
 /** Order and defaults: kubernetes-sigs/kubespray `playbooks/upgrade_cluster.yml` and `roles/upgrade/pre-upgrade`. */
 import { countOf, type Inventory, type Node } from '../../model/inventory.js';
-import type { VersionDeclaration, Rollout, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import type {
+  VersionDeclaration,
+  Rollout,
+  SourceDocument,
+  VersionSource,
+  VersionSources,
+} from '../../input/runbooks/version-declaration.js';
 import { controlPlaneOf, durationAt, namesOf, rolloutOf, workersOf } from '../../gitops/versions/steps.js';
 import { type Json, numberAt, textAt, valueAt } from '../../model/values.js';
 

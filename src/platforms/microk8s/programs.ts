@@ -12,9 +12,9 @@ import {
   type Subcommand,
   tagged,
   UNKNOWN,
-} from '../../runbooks/commands/program.js';
-import { versionIn } from '../../runbooks/commands/versions.js';
-import { onUnits } from '../../runbooks/commands/programs/systemctl.js';
+} from '../../input/runbooks/commands/program.js';
+import { versionIn } from '../../input/runbooks/commands/versions.js';
+import { onUnits } from '../../input/runbooks/commands/programs/systemctl.js';
 
 const SNAP = 'microk8s';
 

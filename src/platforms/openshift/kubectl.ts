@@ -1,10 +1,10 @@
 /** The subcommands of `oc adm` that kubectl lacks (openshift/oc `pkg/cli/admin`). */
-import type { KubectlPart } from '../../runbooks/subject-parts.js';
+import type { KubectlPart } from '../../input/runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
-import { always, described, INERT, READ_ONLY, type Reading, type Subcommand, UNKNOWN } from '../../runbooks/commands/program.js';
-import { awaitPool } from '../../runbooks/commands/programs/node-pools.js';
-import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
+import { always, described, INERT, READ_ONLY, type Reading, type Subcommand, UNKNOWN } from '../../input/runbooks/commands/program.js';
+import { awaitPool } from '../../input/runbooks/commands/programs/node-pools.js';
+import { objectsOf } from '../../input/runbooks/commands/programs/kubectl/objects.js';
 
 const POOL_ROLES: ReadonlyMap<string, string> = new Map(Object.entries({ master: 'control-plane', worker: 'worker' }));
 

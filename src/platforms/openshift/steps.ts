@@ -1,11 +1,11 @@
 import { NO_TIME } from '../../model/duration.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../model/plan.js';
-import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../runbooks/plan/background-rollouts.js';
-import { selectNodes } from '../../read/pools/groups.js';
-import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
-import { soleEffect } from '../../runbooks/commands/run-step.js';
-import { inferredEffects, rewriteActions, simulatedAs } from '../../runbooks/commands/resolve/rewrite.js';
+import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../input/runbooks/plan/background-rollouts.js';
+import { selectNodes } from '../../input/read/pools/groups.js';
+import { backgroundSequence, derivedStep, platformDrain } from '../../input/runbooks/plan/pool-steps.js';
+import { soleEffect } from '../../input/runbooks/commands/run-step.js';
+import { inferredEffects, rewriteActions, simulatedAs } from '../../input/runbooks/commands/resolve/rewrite.js';
 
 const DEFAULT_POOL: Caveat = {
   key: 'machine-config-pool',

@@ -1,5 +1,5 @@
 /** The role lablabs.rke2, from https://github.com/lablabs/ansible-role-rke2 at 4f66066 (tasks/main.yml and rolling_restart.yml). */
-import { type GalaxyModels, type RoleModel, service } from '../../runbooks/ansible/galaxy/model.js';
+import { type GalaxyModels, type RoleModel, service } from '../../input/runbooks/ansible/galaxy/model.js';
 
 const waitFor = (command: string, condition: string): RoleModel['defaults'] => ({
   shell: command,

@@ -1,6 +1,6 @@
-import type { Reading } from '../../runbooks/commands/program.js';
-import { versionIn } from '../../runbooks/commands/versions.js';
-import type { InstallerPart } from '../../runbooks/subject-parts.js';
+import type { Reading } from '../../input/runbooks/commands/program.js';
+import { versionIn } from '../../input/runbooks/commands/versions.js';
+import type { InstallerPart } from '../../input/runbooks/subject-parts.js';
 
 /** Installing the RPMs of RKE2 does not restart the service (rancher/rke2-docs `docs/upgrades/manual.md`). Undefined for other packages. */
 function readPackages(names: readonly string[]): Reading | undefined {

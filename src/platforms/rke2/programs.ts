@@ -1,4 +1,4 @@
-import { type ProgramGroup, programGroup } from '../../runbooks/commands/program.js';
+import { type ProgramGroup, programGroup } from '../../input/runbooks/commands/program.js';
 import { distribution, killAll, uninstall } from '../k3s/programs.js';
 
 export const programs: readonly ProgramGroup[] = [

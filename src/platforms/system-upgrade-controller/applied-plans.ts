@@ -6,13 +6,13 @@ import { placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Plan, type Step } from '../../model/plan.js';
 import { identified } from '../../model/wording.js';
 import { matchesPath, resolve, folderOf } from '../../source/paths.js';
-import { problem } from '../../read/explain/problem.js';
-import type { UpgradePlan } from '../../read/fragment.js';
+import { problem } from '../../input/read/explain/problem.js';
+import type { UpgradePlan } from '../../input/read/fragment.js';
 import { range } from '../../model/duration.js';
 import type { UpgradeJobs } from './job-settings.js';
-import { derivedStep } from '../../runbooks/plan/pool-steps.js';
+import { derivedStep } from '../../input/runbooks/plan/pool-steps.js';
 import { blockingTaint, jobCaveats } from './jobs.js';
-import { rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
+import { rewriteActions } from '../../input/runbooks/commands/resolve/rewrite.js';
 
 const ROLE = /^node-role\.kubernetes\.io\/(?:control-plane|controlplane|master)$/;
 

@@ -3,7 +3,7 @@ import { milliseconds } from '../../model/duration.js';
 import type { Workload } from '../../model/inventory.js';
 import { type FieldDeclarations, unreadFields } from '../../model/resource.js';
 import { type Cursor, integer, text } from '../../model/cursor.js';
-import { tolerationsOf } from '../../read/kubectl/podspec.js';
+import { tolerationsOf } from '../../input/read/kubectl/podspec.js';
 import { JOB_DEADLINE } from './platform.js';
 
 export const UPGRADE_PLAN_FIELDS: FieldDeclarations = {

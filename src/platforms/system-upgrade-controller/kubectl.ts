@@ -1,9 +1,9 @@
 /** `kubectl patch` of a Plan's version or channel, after which the controller applies the Plan again. */
-import type { KubectlPart } from '../../runbooks/subject-parts.js';
+import type { KubectlPart } from '../../input/runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
-import type { Arguments } from '../../runbooks/commands/flags.js';
-import { described, type Reading } from '../../runbooks/commands/program.js';
-import { objectsOf } from '../../runbooks/commands/programs/kubectl/objects.js';
+import type { Arguments } from '../../input/runbooks/commands/flags.js';
+import { described, type Reading } from '../../input/runbooks/commands/program.js';
+import { objectsOf } from '../../input/runbooks/commands/programs/kubectl/objects.js';
 
 const PLAN = /^plans?(?:\.(?:v1\.)?upgrade(?:\.cattle(?:\.io)?)?)?(?:\/|$)/i;
 const SETTING = /^\{spec:\{((?:(?:version|channel):[^,{}]+,?)+)\}\}$/;

@@ -1,14 +1,14 @@
 /** Converts the system-upgrade-controller Plans that a runbook contains inline to steps. */
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Step } from '../../model/plan.js';
-import type { ManifestsPart, ManifestSteps } from '../../runbooks/subject-parts.js';
+import type { ManifestsPart, ManifestSteps } from '../../input/runbooks/subject-parts.js';
 import { hasUnknown } from '../../source/shell.js';
 import { parseYaml } from '../../source/yaml/parse.js';
-import type { UpgradePlan } from '../../read/fragment.js';
-import { readDocument } from '../../read/kubectl/kubectl.js';
+import type { UpgradePlan } from '../../input/read/fragment.js';
+import { readDocument } from '../../input/read/kubectl/kubectl.js';
 import { unawaited, upgradeBy, withUpgradePlans } from './applied-plans.js';
-import type { StepDocument } from '../../runbooks/runbook.js';
-import { versionIn } from '../../runbooks/commands/versions.js';
+import type { StepDocument } from '../../input/runbooks/runbook.js';
+import { versionIn } from '../../input/runbooks/commands/versions.js';
 import { PLAN_GROUP } from './platform.js';
 
 const NOWHERE = { file: '', pointer: '' };

@@ -1,13 +1,13 @@
 import { requirementsOf } from '../../kubernetes/selector.js';
-import type { UpgradePlan } from '../../read/fragment.js';
+import type { UpgradePlan } from '../../input/read/fragment.js';
 import { child, type Cursor, flag, integer, originOf, text, texts } from '../../model/cursor.js';
-import type { Draft } from '../../read/kubectl/draft.js';
-import type { KubeObject } from '../../read/kubectl/objects.js';
-import { selectorOf } from '../../read/kubectl/selector.js';
-import type { ReaderPart } from '../../read/subject-parts.js';
+import type { Draft } from '../../input/read/kubectl/draft.js';
+import type { KubeObject } from '../../input/read/kubectl/objects.js';
+import { selectorOf } from '../../input/read/kubectl/selector.js';
+import type { ReaderPart } from '../../input/read/subject-parts.js';
 import { drainLimit, UPGRADE_PLAN_FIELDS, type UpgradeJobs, upgradeJobsOf } from './job-settings.js';
-import { withoutUrlCredentials } from '../../read/kubectl/allow-lists/flags.js';
-import type { Kind } from '../../read/kubectl/kind.js';
+import { withoutUrlCredentials } from '../../input/read/kubectl/allow-lists/flags.js';
+import type { Kind } from '../../input/read/kubectl/kind.js';
 import { whole } from '../../kubernetes/kept-fields.js';
 import { PLAN_GROUP } from './platform.js';
 

@@ -1,10 +1,10 @@
 /** Plans of the system-upgrade-controller. Those for k3s and RKE2 are simulated like a step that applies them. */
 import { factsOf } from '../../gitops/desired/apply.js';
-import { isKind, nameOf } from '../../read/desired-object.js';
+import { isKind, nameOf } from '../../input/read/desired-object.js';
 import { mergeValues } from '../../gitops/desired/values.js';
 import { numberAt, recordAt, textAt, valueAt } from '../../model/values.js';
-import { imageOf } from '../../read/kubectl/image.js';
-import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../runbooks/version-declaration.js';
+import { imageOf } from '../../input/read/kubectl/image.js';
+import type { VersionDeclaration, SourceDocument, VersionSource, VersionSources } from '../../input/runbooks/version-declaration.js';
 import { hasNodeOfSelectedRole, mayTargetControlPlane, restartOfNodes } from '../../gitops/versions/node-selector.js';
 import { NO_NODES } from '../../gitops/versions/steps.js';
 import { PLAN_GROUP } from './platform.js';

@@ -1,6 +1,6 @@
 /** siderolabs/talos `cmd/talosctl/cmd/talos`, 1.7 to 1.14. The resulting steps depend on the cluster: see `steps.ts`. */
 import type { NodeApiCall } from '../../model/effects.js';
-import { parseArguments } from '../../runbooks/commands/flags.js';
+import { parseArguments } from '../../input/runbooks/commands/flags.js';
 import { baseName } from '../../source/paths.js';
 import { hasUnknown, showUnknown, type SimpleCommand, simpleCommands } from '../../source/shell.js';
 import {
@@ -14,7 +14,7 @@ import {
   READ_ONLY,
   type Subcommand,
   tagged,
-} from '../../runbooks/commands/program.js';
+} from '../../input/runbooks/commands/program.js';
 
 /** As `steps.ts` simulates them. */
 const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {

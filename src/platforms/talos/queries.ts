@@ -1,13 +1,13 @@
 /** Queries of talosctl (siderolabs/talos `cmd/talosctl/cmd/talos/output` and `pkg/machinery/resources/cluster/member.go`). */
 import { findNode, type Inventory, isControlPlane, type Node } from '../../model/inventory.js';
-import { addressOf, nodesOf, resolveHost } from '../../runbooks/hosts.js';
-import { attempt, giveUp, joinLines, type Output } from '../../runbooks/text/evaluation.js';
-import { UNKNOWN_FIELD } from '../../runbooks/text/fields.js';
-import { renderJsonPath } from '../../runbooks/text/jsonpath.js';
-import { parseArguments } from '../../runbooks/commands/flags.js';
-import { etcdMember } from '../../runbooks/cluster/etcd-member.js';
-import { procFile } from '../../runbooks/cluster/host.js';
-import { type ClusterView, hasInitialVersions, outcome, type Queries } from '../../runbooks/cluster/view.js';
+import { addressOf, nodesOf, resolveHost } from '../../input/runbooks/hosts.js';
+import { attempt, giveUp, joinLines, type Output } from '../../input/runbooks/text/evaluation.js';
+import { UNKNOWN_FIELD } from '../../input/runbooks/text/fields.js';
+import { renderJsonPath } from '../../input/runbooks/text/jsonpath.js';
+import { parseArguments } from '../../input/runbooks/commands/flags.js';
+import { etcdMember } from '../../input/runbooks/cluster/etcd-member.js';
+import { procFile } from '../../input/runbooks/cluster/host.js';
+import { type ClusterView, hasInitialVersions, outcome, type Queries } from '../../input/runbooks/cluster/view.js';
 
 const machineType = (node: Node): string => (isControlPlane(node) ? 'controlplane' : 'worker');
 

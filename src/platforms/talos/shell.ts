@@ -1,8 +1,8 @@
 /** Without `--nodes`, talosctl acts on the nodes of its context (siderolabs/talos, cmd/talosctl/cmd/talos/config.go). */
 import { type SimpleCommand, unknownValue } from '../../source/shell.js';
-import { parseArguments } from '../../runbooks/commands/flags.js';
-import type { State } from '../../runbooks/shell/state.js';
-import { scalarOf } from '../../runbooks/shell/variables.js';
+import { parseArguments } from '../../input/runbooks/commands/flags.js';
+import type { State } from '../../input/runbooks/shell/state.js';
+import { scalarOf } from '../../input/runbooks/shell/variables.js';
 
 /** Where the nodes are kept among the files that the script has written. */
 const CONTEXT = '<talosconfig>';

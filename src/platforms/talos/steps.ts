@@ -4,13 +4,13 @@ import { type Action, type ActionStep, type Gate, type NodeTarget, type Plan, ty
 import { reachesControlPlane } from '../../model/targets.js';
 import { osReleaseOf } from '../../kubernetes/platforms/detect.js';
 import { compareVersions, parseVersion } from '../../kubernetes/versions.js';
-import { canonical } from '../../read/join/addresses.js';
+import { canonical } from '../../input/read/join/addresses.js';
 import { hasUnknown } from '../../source/shell.js';
-import { isNodeVariable } from '../../runbooks/commands/parse.js';
-import { soleEffect } from '../../runbooks/commands/run-step.js';
-import { inferredEffects, rewriteActions } from '../../runbooks/commands/resolve/rewrite.js';
-import { selectNodes } from '../../read/pools/groups.js';
-import { backgroundSequence, derivedStep, platformDrain } from '../../runbooks/plan/pool-steps.js';
+import { isNodeVariable } from '../../input/runbooks/commands/parse.js';
+import { soleEffect } from '../../input/runbooks/commands/run-step.js';
+import { inferredEffects, rewriteActions } from '../../input/runbooks/commands/resolve/rewrite.js';
+import { selectNodes } from '../../input/read/pools/groups.js';
+import { backgroundSequence, derivedStep, platformDrain } from '../../input/runbooks/plan/pool-steps.js';
 import { TALOS_SERVICES } from './commands.js';
 import { DRAIN_TIMEOUT } from './platform.js';
 

@@ -7,12 +7,12 @@ import type {
   SourceDocument,
   VersionSource,
   VersionSources,
-} from '../../runbooks/version-declaration.js';
+} from '../../input/runbooks/version-declaration.js';
 import { restartOfNodes, selectedNodes } from '../../gitops/versions/node-selector.js';
 import { type Inventory, type Node, nodesIn } from '../../model/inventory.js';
 import { type Json, numberAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
-import { apiGroupOf, kindOf, nameOf } from '../../read/desired-object.js';
-import { imageOf } from '../../read/kubectl/image.js';
+import { apiGroupOf, kindOf, nameOf } from '../../input/read/desired-object.js';
+import { imageOf } from '../../input/read/kubectl/image.js';
 import { platformOfOs } from '../../kubernetes/platforms/detect.js';
 import { planSource } from '../system-upgrade-controller/versions.js';
 import { talos, TUPPR_GROUP } from './platform.js';

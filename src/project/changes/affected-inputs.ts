@@ -1,14 +1,14 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute } from 'node:path';
-import { read } from '../../load/read.js';
-import { mayUseAsInventory } from '../../load/inventory-files.js';
-import { isRecognized } from '../../load/documents.js';
-import { parseInput } from '../../read/parse.js';
-import { holdsVersionTables } from '../../read/version-tables.js';
+import { read } from '../../input/load/read.js';
+import { mayUseAsInventory } from '../../input/load/inventory-files.js';
+import { isRecognized } from '../../input/load/documents.js';
+import { parseInput } from '../../input/read/parse.js';
+import { holdsVersionTables } from '../../input/read/version-tables.js';
 import type { Configuration } from '../policy/settings.js';
 import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
 import { drillFiles, inventoriesByFolder } from '../discovery/drills.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { type ChangeSet, readFilesBefore } from './git.js';
 
 /**

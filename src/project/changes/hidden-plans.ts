@@ -2,12 +2,12 @@ import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
-import type { Parsed } from '../../read/fragment.js';
-import { isNative } from '../../read/native/kind.js';
-import { parseInput } from '../../read/parse.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { isNative } from '../../input/read/native/kind.js';
+import { parseInput } from '../../input/read/parse.js';
 import { matchesPath } from '../../source/paths.js';
 import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { type ChangeSet, readFilesBefore } from './git.js';
 import { fileProblem } from '../discovery/file-problem.js';
 

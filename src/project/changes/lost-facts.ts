@@ -1,12 +1,12 @@
 import type { JudgedPair } from '../../check.js';
 import type { Finding } from '../../model/finding.js';
 import type { Pair } from '../../model/plan.js';
-import type { Parsed } from '../../read/fragment.js';
-import { read } from '../../load/read.js';
-import { hasClusterData, isRecognized } from '../../load/documents.js';
-import { parseInput } from '../../read/parse.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { read } from '../../input/load/read.js';
+import { hasClusterData, isRecognized } from '../../input/load/documents.js';
+import { parseInput } from '../../input/read/parse.js';
 import { relativeToCwd } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
 import { changedFileMatcher, removedInputs } from './affected-inputs.js';
 

@@ -2,8 +2,8 @@ import { restoreRemovedFacts as recalled } from '../../compare/restored-facts.js
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Pair } from '../../model/plan.js';
-import { isNative } from '../../read/native/kind.js';
-import { isUserFile } from '../../load/discovered-inputs.js';
+import { isNative } from '../../input/read/native/kind.js';
+import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Analysis } from '../analyze.js';
 
 const MAX_NAMED = 5;

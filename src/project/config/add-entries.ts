@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { DRILLS } from '../../read/native/drills.js';
+import { DRILLS } from '../../input/read/native/drills.js';
 import { applyEdits } from '../../repair/edit.js';
 import { setValue } from '../../repair/mapping.js';
 import type { Source } from '../../source/source.js';

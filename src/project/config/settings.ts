@@ -5,7 +5,7 @@ import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.j
 import { cached } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
-import { tolerationsIn } from '../../read/tolerations.js';
+import { tolerationsIn } from '../../input/read/tolerations.js';
 import { matchesPath } from '../../source/paths.js';
 import { STDIN, normalizePath, relativeToCwd } from '../discovery/files.js';
 import { nearestFolder, type Layer, Layers, type UnsavedFile, upward } from './layers.js';

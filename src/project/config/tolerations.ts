@@ -1,9 +1,9 @@
 /** What a change adds to the tolerations and baselines of the configuration. */
 import type { Toleration } from '../../model/toleration.js';
-import { readConfig } from '../../read/config.js';
-import type { Parsed } from '../../read/fragment.js';
-import { parseInput } from '../../read/parse.js';
-import { allTolerationsIn } from '../../read/tolerations.js';
+import { readConfig } from '../../input/read/config.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { parseInput } from '../../input/read/parse.js';
+import { allTolerationsIn } from '../../input/read/tolerations.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import type { Configuration } from '../policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';

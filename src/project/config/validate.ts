@@ -2,7 +2,7 @@ import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';
 import { matches, type Suppression } from '../../model/suppression.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import { quoted } from '../../model/command-error.js';
 import { unknownRuleMessage } from '../../judge/rule/ruleset.js';
 import type { Entry, Lock, Settings } from '../policy/settings.js';

@@ -1,10 +1,10 @@
 import type { Doubt } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { fieldOf } from '../../model/values.js';
-import type { Parsed } from '../../read/fragment.js';
-import { requestedKinds } from '../../read/kubectl/requested-kinds.js';
-import { INITIAL_NAMESPACES } from '../../read/partial-dumps.js';
-import { REDACTED } from '../../read/parse.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { requestedKinds } from '../../input/read/kubectl/requested-kinds.js';
+import { INITIAL_NAMESPACES } from '../../input/read/partial-dumps.js';
+import { REDACTED } from '../../input/read/parse.js';
 import { bundleOf, clusterFolderOf } from './bundles.js';
 import { fileProblem } from './file-problem.js';
 

@@ -2,9 +2,9 @@ import { dirname, isAbsolute, join } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import type { Parsed } from '../../read/fragment.js';
-import { usesSiblingFiles, inventoryReferences } from '../../load/inventory-files.js';
-import { hasClusterData } from '../../load/documents.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { usesSiblingFiles, inventoryReferences } from '../../input/load/inventory-files.js';
+import { hasClusterData } from '../../input/load/documents.js';
 import { canonicalPath, refuseTwoStdins, STDIN, relativeToCwd } from './files.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleGaps, isRedactedResource } from './bundle-gaps.js';
@@ -18,7 +18,7 @@ import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, isTable, TABLE, UNFETCHED } from '../../source/open.js';
 import { createLoader, type Loader, type InputFilter } from './loader.js';
 import { withVersionFiles } from './version-files.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 
 export type { InputFilter };
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { isPlan } from '../../load/documents.js';
-import type { Parsed } from '../../read/fragment.js';
+import { isPlan } from '../../input/load/documents.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Settings } from '../policy/settings.js';
 import { glob, isGlob } from './glob.js';
 

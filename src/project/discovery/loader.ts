@@ -4,11 +4,11 @@ import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
-import type { Parsed } from '../../read/fragment.js';
-import { isObservation } from '../../read/native/kind.js';
-import { usesSiblingFiles } from '../../load/inventory-files.js';
-import { looksLikeInput, isRecognized } from '../../load/documents.js';
-import { parseInput, invalidInput } from '../../read/parse.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { isObservation } from '../../input/read/native/kind.js';
+import { usesSiblingFiles } from '../../input/load/inventory-files.js';
+import { looksLikeInput, isRecognized } from '../../input/load/documents.js';
+import { parseInput, invalidInput } from '../../input/read/parse.js';
 import { type Candidate, containsInputs, canonicalPath, isSkippedName, isInputName, readTextFile, normalizePath, walk } from './files.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
@@ -23,7 +23,7 @@ import { configuredPlans, loadRunbook } from './runbooks.js';
 import { isZip, unsupportedFormat, withSupportedFormats } from './unsupported.js';
 import { readWorkbook, withSheets } from './workbooks.js';
 import { isWorkbookName } from '../../source/sheets.js';
-import { withoutInput } from '../../load/discovered-inputs.js';
+import { withoutInput } from '../../input/load/discovered-inputs.js';
 
 /** Keeps the manifests of a GitOps repository apart from observed facts. */
 export interface InputFilter {

@@ -1,8 +1,8 @@
 import { dirname, relative, resolve } from 'node:path';
 import { cached } from '../../model/memoize.js';
-import type { ChartRenderer } from '../../runbooks/commands/local-charts.js';
+import type { ChartRenderer } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
-import { parseInput } from '../../read/parse.js';
+import { parseInput } from '../../input/read/parse.js';
 import { normalizePath } from './files.js';
 import renderChart from './render-chart.js';
 

@@ -3,7 +3,7 @@ import { withHiddenPlanFindings } from '../changes/hidden-plans.js';
 import { affectedInputs } from '../changes/affected-inputs.js';
 import type { Configuration } from '../policy/settings.js';
 import { discoverInputs } from './discover.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import type { Progress } from '../../model/progress.js';
 import { discoverAdHocInputs } from './ad-hoc-plans.js';
 import { hasAdHocPlans, type RunOptions } from '../../model/options.js';

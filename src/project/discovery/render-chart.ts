@@ -1,8 +1,8 @@
 /** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm. */
 import '../../registry/all.js';
-import type { LocalRelease } from '../../runbooks/commands/local-charts.js';
+import type { LocalRelease } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
-import type { parseInput } from '../../read/parse.js';
+import type { parseInput } from '../../input/read/parse.js';
 import { emptyRecords, type RenderContext, startOf } from '../../gitops/render/context.js';
 import { readValues } from '../../gitops/render/helm-values.js';
 import { renderRelease } from '../../gitops/render/helm.js';

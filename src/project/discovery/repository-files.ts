@@ -1,7 +1,7 @@
 /** The files that a runbook may include. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import type { RepositoryFiles } from '../../runbooks/runbook.js';
+import type { RepositoryFiles } from '../../input/runbooks/runbook.js';
 import { isWorkbookName } from '../../source/sheets.js';
 import { canonicalPath, readTextFile } from './files.js';
 

@@ -4,10 +4,10 @@ import { appliances, balancerServices } from '../../kubernetes/balancers/vendors
 import type { Finding } from '../../model/finding.js';
 import { lazyRegexWith } from '../../model/regex.js';
 import { identified } from '../../model/wording.js';
-import type { Parsed } from '../../read/fragment.js';
-import { looksLikeInput, isRecognized } from '../../load/documents.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { looksLikeInput, isRecognized } from '../../input/load/documents.js';
 import { locator } from '../../source/location.js';
-import { mentionsBalancer } from '../../read/balancers/detect.js';
+import { mentionsBalancer } from '../../input/read/balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
 import { fileProblem } from './file-problem.js';
 import { isDocument } from '../../source/file-names.js';

@@ -1,5 +1,5 @@
 /** Files that a user may pass as a plan or a dump, but that premortem does not read. */
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { isLfsPointer, isTable, looksStructured } from '../../source/open.js';
 
 const PLAN_FORMATS = 'a plan can be Markdown, CSV, TSV, .xlsx, a shell script, an Ansible playbook or a ChangePlan';

@@ -1,9 +1,9 @@
 import { dirname } from 'node:path';
 import { cached } from '../../model/memoize.js';
 import { identified } from '../../model/wording.js';
-import type { Parsed } from '../../read/fragment.js';
-import { inventoryReferences } from '../../load/inventory-files.js';
-import { holdsVersionTables, isVersionTable } from '../../read/version-tables.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { inventoryReferences } from '../../input/load/inventory-files.js';
+import { holdsVersionTables, isVersionTable } from '../../input/read/version-tables.js';
 import { folderOf, matchesPath, resolve } from '../../source/paths.js';
 import type { Configuration, Entry } from '../policy/settings.js';
 import { fileProblem } from './file-problem.js';

@@ -1,7 +1,7 @@
 /** Workbooks as runbooks. */
 import { readFileSync, statSync } from 'node:fs';
-import type { Parsed } from '../../read/fragment.js';
-import { openWorkbook } from '../../runbooks/tables/workbook/open.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { openWorkbook } from '../../input/runbooks/tables/workbook/open.js';
 import { isLfsPointer, UNFETCHED } from '../../source/open.js';
 import { describeSystemError } from '../system/error-message.js';
 import type { Unreadable } from './files.js';

@@ -2,10 +2,10 @@
 import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
 import { samePlace } from '../../model/place.js';
 import type { Pair, Plan } from '../../model/plan.js';
-import type { Parsed } from '../../read/fragment.js';
-import type { Read } from '../../load/read.js';
-import { parseInput } from '../../read/parse.js';
-import { openRunbook } from '../../runbooks/open.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import type { Read } from '../../input/load/read.js';
+import { parseInput } from '../../input/read/parse.js';
+import { openRunbook } from '../../input/runbooks/open.js';
 import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess } from '../../advice/plan/assessment.js';

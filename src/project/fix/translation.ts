@@ -4,12 +4,12 @@ import type { Place } from '../../model/place.js';
 import type { Pair, Plan, WrittenCommand } from '../../model/plan.js';
 import { withWords } from '../../procedure/shell.js';
 import type { Stage } from '../../procedure/stages.js';
-import type { Parsed } from '../../read/fragment.js';
-import { runbookSteps } from '../../runbooks/interpret.js';
-import { placeAt } from '../../runbooks/problems.js';
-import type { Traced, TracedCall } from '../../runbooks/runbook.js';
-import { callOf } from '../../runbooks/shell/trace.js';
-import { readWork } from '../../runbooks/work.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { runbookSteps } from '../../input/runbooks/interpret.js';
+import { placeAt } from '../../input/runbooks/problems.js';
+import type { Traced, TracedCall } from '../../input/runbooks/runbook.js';
+import { callOf } from '../../input/runbooks/shell/trace.js';
+import { readWork } from '../../input/runbooks/work.js';
 import { baseName } from '../../source/paths.js';
 import { hasUnknown, showUnknown, simpleCommands } from '../../source/shell.js';
 

@@ -1,7 +1,7 @@
 /** The two tests of `premortem gate`. They judge observations; the caller decides where they come from and how often. */
-import { withHealthFields } from '../../collect/health.js';
-import { withRequests } from '../../collect/requests.js';
-import { type Resource, collectedResources } from '../../collect/resources.js';
+import { withHealthFields } from '../../input/collect/health.js';
+import { withRequests } from '../../input/collect/requests.js';
+import { type Resource, collectedResources } from '../../input/collect/resources.js';
 import { toleratesAnyDowntime } from '../../decision/tolerate.js';
 import type { PastRestart } from '../../gate/next-step.js';
 import { withAccepted } from '../../gate/accept.js';

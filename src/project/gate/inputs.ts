@@ -1,11 +1,11 @@
 /** The files of a gate: its snapshots, and the facts that the API does not have. */
 import { dirname, parse, resolve } from 'node:path';
-import type { Parsed } from '../../read/fragment.js';
-import { isSnapshot } from '../../read/kubectl/snapshot.js';
-import { parseInput } from '../../read/parse.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { isSnapshot } from '../../input/read/kubectl/snapshot.js';
+import { parseInput } from '../../input/read/parse.js';
 import type { Configuration } from '../policy/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-plans.js';
-import { type DiscoveredInputs, NO_FACTS, isLiveDump } from '../../load/discovered-inputs.js';
+import { type DiscoveredInputs, NO_FACTS, isLiveDump } from '../../input/load/discovered-inputs.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { canonicalPath, normalizePath, readTextFile, STDIN, walk } from '../discovery/files.js';
 import { readLargeDump } from '../discovery/large-dump/read.js';

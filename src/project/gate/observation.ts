@@ -1,8 +1,8 @@
 import { type ClusterState, clusterStateOf } from '../../gate/state.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { Remarks } from '../../model/remarks.js';
 import { cursorOf } from '../../model/cursor.js';
-import { isSnapshot, snapshotErrors } from '../../read/kubectl/snapshot.js';
+import { isSnapshot, snapshotErrors } from '../../input/read/kubectl/snapshot.js';
 import { locator } from '../../source/location.js';
 import { CommandError, errorWith } from '../../model/command-error.js';
 

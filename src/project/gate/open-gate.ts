@@ -12,7 +12,7 @@ import { loadRuleset } from '../rules/ruleset.js';
 import { today } from '../system/today.js';
 import { discoverFacts, loadSnapshot } from './inputs.js';
 import type { Observation } from './observation.js';
-import { NO_FACTS } from '../../load/discovered-inputs.js';
+import { NO_FACTS } from '../../input/load/discovered-inputs.js';
 import { checkCommands } from './step.js';
 import { threadedRunner } from '../workers/run-work.js';
 

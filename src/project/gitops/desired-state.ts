@@ -1,10 +1,10 @@
 import { isDocument } from '../../source/file-names.js';
 import { mayAffectCluster } from '../../gitops/infrastructure-files.js';
 import { groupBy } from '../../model/collections.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Configuration } from '../policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import type { InputFilter } from '../discovery/discover.js';
 import { loadDrill } from '../discovery/drills.js';
 import { commentedPlaces, changedSubject, isWithin } from '../../gitops/blame.js';

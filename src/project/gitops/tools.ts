@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs
 import { availableParallelism } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { describeDuration } from '../../model/duration.js';
-import { objectsIn } from '../../read/desired-object.js';
+import { objectsIn } from '../../input/read/desired-object.js';
 import { type Json, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';

@@ -2,7 +2,7 @@ import { type Dirent, existsSync, readdirSync, readFileSync, readlinkSync, realp
 import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired/classify.js';
 import { isEqual, unlessThrows } from '../../model/values.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
 import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
 import { isDocument } from '../../source/file-names.js';

@@ -4,8 +4,8 @@ import { memoize } from '../../model/memoize.js';
 import type { ClusterWithPolicy } from '../../maintenance/assessor.js';
 import { planDrain } from '../../maintenance/drains.js';
 import { namesOfNode } from '../../model/inventory.js';
-import { addonFieldProblems } from '../../load/validate/addon-fields.js';
-import { unsimulatedConstraints } from '../../load/validate/scheduling.js';
+import { addonFieldProblems } from '../../input/load/validate/addon-fields.js';
+import { unsimulatedConstraints } from '../../input/load/validate/scheduling.js';
 import { applyPolicy, tolerationsFor } from '../policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 

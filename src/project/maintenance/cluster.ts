@@ -1,7 +1,7 @@
 /** The one cluster that `drainable`, `waves` and `upgradable` answer for, and the nodes that were asked about. */
 import { alreadyBroken } from '../../kubernetes/already-broken.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
-import { readFile } from '../../load/documents.js';
+import { readFile } from '../../input/load/documents.js';
 import { requestNotes } from '../../maintenance/request-notes.js';
 import type { Finding } from '../../model/finding.js';
 import { findNode, type Inventory, labelOf, namesOfNode, type Pod } from '../../model/inventory.js';
@@ -9,9 +9,9 @@ import { firstOf } from '../../model/list.js';
 import type { ClusterAnswer } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { GeneratedPlan } from '../../maintenance/plans.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { didYouMean } from '../../source/nearest.js';
-import { describesCluster } from '../../load/discovered-inputs.js';
+import { describesCluster } from '../../input/load/discovered-inputs.js';
 import { CommandError, quoted, errorWith, severalClusters } from '../../model/command-error.js';
 import { type Files, type FixContext, readFiles, reportOf } from '../fix/linter.js';
 import type { Policy } from '../policy/apply-policy.js';
@@ -20,7 +20,7 @@ import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js'
 import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
 import { declaredName } from '../../model/declaration.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
-import { nodeLimitProblems, replicaLimitProblems } from '../../load/validate/size-limits.js';
+import { nodeLimitProblems, replicaLimitProblems } from '../../input/load/validate/size-limits.js';
 
 export interface Cluster {
   readonly context: FixContext;

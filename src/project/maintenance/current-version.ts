@@ -4,7 +4,7 @@ import { clusterVersion, hasPatchVersion } from '../../maintenance/upgrade-path.
 import { type Inventory, isControlPlane } from '../../model/inventory.js';
 import { basisOf, type Place, placeOf } from '../../model/place.js';
 import type { VersionSource } from '../../model/readiness.js';
-import type { Fragment } from '../../read/fragment.js';
+import type { Fragment } from '../../input/read/fragment.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import { readFiles } from '../fix/linter.js';
 import type { Cluster } from './cluster.js';

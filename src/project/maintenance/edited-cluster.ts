@@ -4,7 +4,7 @@ import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import { type Inventory, isDns, type Node, type Workload, workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { addAmounts, requestsByNode } from '../../simulate/scheduler/state/node-capacity.js';
 import { readFiles } from '../fix/linter.js';
 import type { Cluster } from './cluster.js';

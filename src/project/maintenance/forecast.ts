@@ -5,7 +5,7 @@ import { sumOf } from '../../model/collections.js';
 import type { Harm } from '../../model/decision.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { isRecord, type Json, listAt, numberAt, recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { parseInput } from '../../read/parse.js';
+import { parseInput } from '../../input/read/parse.js';
 import { locator } from '../../source/location.js';
 import { CommandError, errorWith } from '../../model/command-error.js';
 

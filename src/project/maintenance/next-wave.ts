@@ -15,7 +15,7 @@ import { findNode } from '../../model/inventory.js';
 import type { LeftOut, NextWave, NodeStage } from '../../model/maintenance.js';
 import { backupSteps, framed, waveSteps } from '../../procedure/waves/steps.js';
 import { describeHarm } from '../../report/maintenance/harms.js';
-import { coverageOf } from '../../runbooks/plan/unrecognized.js';
+import { coverageOf } from '../../input/runbooks/plan/unrecognized.js';
 import { membersByNode } from '../../simulate/plan/disruption-limits.js';
 import { CommandError } from '../../model/command-error.js';
 import { assessorOf } from './assessor.js';

@@ -1,11 +1,11 @@
 /** Reads the files, configuration and rules of the one cluster that a command answers for. */
 import { type Cluster, clusterIn } from './cluster.js';
-import type { Parsed } from '../../read/fragment.js';
-import { withLastingFacts } from '../../read/native/lasting-facts.js';
-import { holdsVersionTables } from '../../read/version-tables.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { withLastingFacts } from '../../input/read/native/lasting-facts.js';
+import { holdsVersionTables } from '../../input/read/version-tables.js';
 import { loadConfiguration } from '../config/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-plans.js';
-import type { DiscoveredInputs } from '../../load/discovered-inputs.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { discoverFacts } from '../gate/inputs.js';
 import type { RunOptions } from '../../model/options.js';

@@ -1,6 +1,6 @@
 /** The settings with which the script or the playbook of `waves` carries out one maintenance window. */
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { readFile } from '../../load/documents.js';
+import { readFile } from '../../input/load/documents.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { uniqueBy } from '../../model/collections.js';
@@ -8,9 +8,9 @@ import type { NodeMaintenance } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
 import { usesSsh, waveSteps } from '../../procedure/waves/steps.js';
-import { clusterIdentityOf } from '../../read/cluster-identity.js';
-import { holdsVersionTables } from '../../read/version-tables.js';
-import { isLiveDump } from '../../load/discovered-inputs.js';
+import { clusterIdentityOf } from '../../input/read/cluster-identity.js';
+import { holdsVersionTables } from '../../input/read/version-tables.js';
+import { isLiveDump } from '../../input/load/discovered-inputs.js';
 import type { Cluster } from './cluster.js';
 import type { WavesRequest } from './waves.js';
 import { namesOfLeftBalancers } from '../../procedure/waves/balancers.js';

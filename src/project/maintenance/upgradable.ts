@@ -18,7 +18,7 @@ import type { Readiness } from '../../model/readiness.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identified } from '../../model/wording.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
 import { plural } from '../../model/list.js';
 import { runToCompletion } from '../../simulate/explore/work.js';

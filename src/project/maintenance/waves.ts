@@ -20,7 +20,7 @@ import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenan
 import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
 import { precautionNames } from '../../procedure/waves/precautions.js';
-import { unexpandedNodes } from '../../runbooks/work.js';
+import { unexpandedNodes } from '../../input/runbooks/work.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';

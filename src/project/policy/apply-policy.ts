@@ -6,7 +6,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_PLAN } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Toleration } from '../../model/toleration.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import { isNeverHidden, suppress } from './suppress.js';
 import { accept, type Accepted, type Baseline, entryPlace } from '../../compare/baseline.js';
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import type { AcceptedDocument } from '../../generated/documents.js';
-import { read } from '../../load/read.js';
+import { read } from '../../input/load/read.js';
 import { baselinePath } from '../config/baselines.js';
 import { loadConfiguration } from '../config/settings.js';
 import { canonicalPath } from '../discovery/files.js';

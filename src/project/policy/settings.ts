@@ -4,7 +4,7 @@ import type { ConfigDocument } from '../../generated/documents.js';
 import type { Finding, Severity } from '../../model/finding.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Toleration } from '../../model/toleration.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Declaration } from '../../model/declaration.js';
 import type { Baseline } from '../../compare/baseline.js';
 import type { GitOpsSettings } from '../../model/options.js';

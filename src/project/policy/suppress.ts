@@ -3,7 +3,7 @@ import { append } from '../../model/collections.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
 import { identified } from '../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem } from '../../input/read/explain/problem.js';
 import type { Locate } from '../../source/source.js';
 
 /** These findings mean that a document was not checked or a suppression does not work, so they cannot be hidden. */

@@ -1,7 +1,7 @@
 import { check, type Options } from '../../check.js';
 import type { Checked as CoreChecked } from '../../judge/checked.js';
 import type { Rule } from '../../judge/rule/rule.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { maskerFor, maskReport } from './secrets.js';
 
 export interface Checked extends CoreChecked {

@@ -4,12 +4,12 @@ import { findSecrets, maskSpans } from '../../source/secrets/find.js';
 import { isSecretKey, isSecretName } from '../../source/secrets/names.js';
 import { valueAt } from '../../source/secrets/values.js';
 import type { Span } from '../../source/source.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import { token } from '../../model/place.js';
 import { parseJson } from '../../source/json/parse.js';
 import { startsOf } from '../../source/location.js';
 import { isTerraformJson } from '../../source/terraform.js';
-import { quotableText } from '../../runbooks/terraform/plan.js';
+import { quotableText } from '../../input/runbooks/terraform/plan.js';
 import { dialectOf, isProcedure, secretsInFile } from './secrets.js';
 
 const NAMED = /\bname["']?\s*:\s*["']?([\w.-]+)["']?\s*(?:[,}]|$)/gi;

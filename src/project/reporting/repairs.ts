@@ -6,7 +6,7 @@ import type { Replacement, Sources } from '../../report/reporter.js';
 import { proposedMitigations } from '../../advice/catalogue/registry.js';
 import { lineOf, locationOf } from '../../source/location.js';
 import type { Analysis } from '../analyze.js';
-import { isUserFile } from '../../load/discovered-inputs.js';
+import { isUserFile } from '../../input/load/discovered-inputs.js';
 
 /** Merges insertions at the same offset, because consumers disagree on their order. */
 const merged = (edits: readonly Edit[]): readonly Edit[] =>

@@ -1,13 +1,13 @@
 /** Collects the credentials in a run's inputs, and masks them in its results. See docs/report.md. */
-import { isPlan } from '../../load/documents.js';
+import { isPlan } from '../../input/load/documents.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
-import type { Parsed } from '../../read/fragment.js';
-import { nodesOf } from '../../runbooks/hosts.js';
-import { withIncludes } from '../../runbooks/open.js';
-import { playbookSecrets } from '../../runbooks/secrets.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import { nodesOf } from '../../input/runbooks/hosts.js';
+import { withIncludes } from '../../input/runbooks/open.js';
+import { playbookSecrets } from '../../input/runbooks/secrets.js';
 import { withFingerprintOf } from '../../report/fingerprint.js';
 import { findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
 import { createMasker, type Masker, type Secret } from '../../source/secrets/masker.js';

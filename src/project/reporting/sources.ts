@@ -1,13 +1,13 @@
 import { cached } from '../../model/memoize.js';
 import { COMMANDS_FILE, type Pair } from '../../model/plan.js';
-import type { Parsed } from '../../read/fragment.js';
+import type { Parsed } from '../../input/read/fragment.js';
 import type { Sources } from '../../report/reporter.js';
 import { lineOf, locator } from '../../source/location.js';
 import type { Source } from '../../source/source.js';
 import type { Masker } from '../../source/secrets/masker.js';
 import { redactedLines } from './redact.js';
 import { maskerFor } from './secrets.js';
-import { withIncludes } from '../../runbooks/open.js';
+import { withIncludes } from '../../input/runbooks/open.js';
 import { baseName } from '../../source/paths.js';
 import type { Finding } from '../../model/finding.js';
 import { escape } from '../../model/escape.js';

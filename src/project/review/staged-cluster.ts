@@ -1,6 +1,6 @@
 /** A cluster as it would be with the staged settings and patches. Nothing is written, and the input is not read again. */
 import type { FoundPatches } from '../../advice/cluster/search.js';
-import { withDeclarations } from '../../load/read.js';
+import { withDeclarations } from '../../input/load/read.js';
 import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
 import { harmsByWorkload } from '../../maintenance/what-if.js';
 import { groupBy } from '../../model/collections.js';
@@ -11,7 +11,7 @@ import type { VerifiedChange } from '../../model/patches.js';
 import { type Choice, isSetting, type Setting, workloadsWith } from '../../model/staging.js';
 import { formatDowntime } from '../../model/toleration.js';
 import type { Prepared } from '../../model/work.js';
-import { parseInput } from '../../read/parse.js';
+import { parseInput } from '../../input/read/parse.js';
 import type { Change } from '../../repair/change.js';
 import { appendToConfig } from '../../repair/suppress.js';
 import type { Staging } from '../../review/cluster/questions.js';

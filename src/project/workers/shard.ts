@@ -1,9 +1,9 @@
 import type { ShardResult } from '../../compare/merge-shards.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
-import { mismatches } from '../../read/explain/mismatch.js';
-import type { Read } from '../../load/read.js';
-import { parseInput } from '../../read/parse.js';
+import { mismatches } from '../../input/read/explain/mismatch.js';
+import type { Read } from '../../input/load/read.js';
+import { parseInput } from '../../input/read/parse.js';
 import { opaquePlaces, failOnThreshold, type Touched } from '../policy/fail-on.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { printJson } from '../../report/formats/json.js';

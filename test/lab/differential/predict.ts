@@ -1,5 +1,5 @@
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 import { runToCompletion } from '../../../src/simulate/explore/work.js';
 import { simulationWork } from '../../../src/advice/mitigations/simulate.js';
 import type { Observation, Outcome } from './observe.js';

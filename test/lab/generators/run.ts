@@ -8,7 +8,7 @@ import { foldersOf } from '../../../src/gitops/render/generators/git.js';
 import { fill, NotExpanded } from '../../../src/gitops/render/generators/parameters.js';
 import { RenderError } from '../../../src/gitops/render/tools.js';
 import { InstalledTools } from '../../../src/project/gitops/tools.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 import { functionIn, tableOf, valueAfter } from './go-tables.js';
 
 const [checkout] = process.argv.slice(2);

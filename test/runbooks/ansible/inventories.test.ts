@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { membersByName } from '../../../src/runbooks/ansible/group-names.js';
+import { membersByName } from '../../../src/input/runbooks/ansible/group-names.js';
 import { stepsOf } from '../helpers.js';
 import { HOSTS, play, readPlaybook, timeline } from './helpers.js';
 

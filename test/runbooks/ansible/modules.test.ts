@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { CLUSTER, runbook } from '../helpers.js';
 import { play, readPlaybook, timelineOf } from './helpers.js';
 

@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { jsonQuery } from '../../../src/runbooks/ansible/jinja/json-query.js';
-import { documentsOf } from '../../../src/runbooks/documents.js';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { jsonQuery } from '../../../src/input/runbooks/ansible/jinja/json-query.js';
+import { documentsOf } from '../../../src/input/runbooks/documents.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { CLUSTER, runbook } from '../helpers.js';
 import { HOSTS, play, readPlaybook, timeline, timelineOf } from './helpers.js';
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { claimsOf, contradict, implies } from '../../../src/runbooks/ansible/claims.js';
+import { claimsOf, contradict, implies } from '../../../src/input/runbooks/ansible/claims.js';
 import { HOSTS, play, readPlaybook, timeline, timelineOf } from './helpers.js';
 
 const REBOOT = 'reboot: {}';

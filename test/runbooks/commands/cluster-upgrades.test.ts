@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { actionsOf } from '../../../src/model/plan.js';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 import { readSteps, run } from './helpers.js';
 
 const input = (kind, spec) =>

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deletesOf, EFFECT_TAGS, type EffectTag, hasTag } from '../../../src/model/effects.js';
-import { parseCommand } from '../../../src/runbooks/commands/parse.js';
-import { isReadOnlyCommand, looksDisruptive } from '../../../src/runbooks/commands/steps.js';
+import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
+import { isReadOnlyCommand, looksDisruptive } from '../../../src/input/runbooks/commands/steps.js';
 import { readSteps, run } from './helpers.js';
 
 const test = suite('commands: effects and flags');

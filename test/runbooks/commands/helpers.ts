@@ -1,7 +1,7 @@
 import { check } from '../../../src/check.js';
 import { actionsOf } from '../../../src/model/plan.js';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 
 const input = (kind: string, spec: object) =>
   parseInput({

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../../src/model/plan.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { read } from '../../../src/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { read } from '../../../src/input/load/read.js';
 import { CLUSTER, runbook } from '../helpers.js';
 
 /** The upgrades of a script, and its input findings. */

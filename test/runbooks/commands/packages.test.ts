@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasTag } from '../../../src/model/effects.js';
-import { parseCommand } from '../../../src/runbooks/commands/parse.js';
+import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
 
 const upgradesPackages = (command: string) => hasTag({ effects: parseCommand(command) }, 'upgrades-packages');
 

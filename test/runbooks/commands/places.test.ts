@@ -1,7 +1,7 @@
 /** A command is judged by what it does, and by the nodes on which it runs. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { read } from '../../../src/load/read.js';
+import { read } from '../../../src/input/load/read.js';
 import { CAREFUL } from '../careful-runbooks.js';
 import { cluster, runbook } from '../helpers.js';
 import { readSteps, run } from './helpers.js';

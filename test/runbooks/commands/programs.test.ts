@@ -1,8 +1,8 @@
-import { upgradePlanSteps } from '../../../src/runbooks/upgrade-manifests.js';
+import { upgradePlanSteps } from '../../../src/input/runbooks/upgrade-manifests.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseCommand } from '../../../src/runbooks/commands/parse.js';
-import { isReadOnlyCommand, looksDisruptive } from '../../../src/runbooks/commands/steps.js';
+import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
+import { isReadOnlyCommand, looksDisruptive } from '../../../src/input/runbooks/commands/steps.js';
 import { unknownValue } from '../../../src/source/shell.js';
 import { inventory, stepsOf } from '../helpers.js';
 import { readSteps, run, simulateSteps } from './helpers.js';

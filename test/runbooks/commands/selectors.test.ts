@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { commandCaveats } from '../../../src/runbooks/commands/caveats.js';
-import { parseCommand } from '../../../src/runbooks/commands/parse.js';
+import { commandCaveats } from '../../../src/input/runbooks/commands/caveats.js';
+import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
 import { impactKinds, pool } from '../../pools/helpers.js';
 import { web } from '../../simulate/small.js';
 import { outline } from '../shell-outline.js';

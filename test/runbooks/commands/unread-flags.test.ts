@@ -1,9 +1,9 @@
 /** No option of a simulated command is ignored silently. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { commandCaveats } from '../../../src/runbooks/commands/caveats.js';
-import { parseCommand } from '../../../src/runbooks/commands/parse.js';
-import { defineProgram, hostStep } from '../../../src/runbooks/commands/program.js';
+import { commandCaveats } from '../../../src/input/runbooks/commands/caveats.js';
+import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
+import { defineProgram, hostStep } from '../../../src/input/runbooks/commands/program.js';
 
 const test = suite('options that are not simulated');
 

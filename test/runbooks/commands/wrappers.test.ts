@@ -1,7 +1,7 @@
 /** A wrapper means the same in a script and in a `run` step. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { wrappers } from '../../../src/runbooks/commands/programs/wrappers.js';
+import { wrappers } from '../../../src/input/runbooks/commands/programs/wrappers.js';
 import { outline } from '../shell-outline.js';
 import { readSteps, run } from './helpers.js';
 

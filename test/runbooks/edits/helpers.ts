@@ -1,8 +1,8 @@
 import { check } from '../../../src/check.js';
 import { actionsOf } from '../../../src/model/plan.js';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { coverageOf } from '../../../src/runbooks/plan/unrecognized.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { coverageOf } from '../../../src/input/runbooks/plan/unrecognized.js';
 import { runbook } from '../helpers.js';
 import { catalogueRules } from '../../judge/rules.js';
 

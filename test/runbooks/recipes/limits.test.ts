@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RunbookError } from '../../../src/runbooks/runbook.js';
+import { RunbookError } from '../../../src/input/runbooks/runbook.js';
 import { stepsOf } from '../helpers.js';
 import { propertyTests } from '../../property.js';
 import { JUST_FILES, TASK_FILES } from './fixtures.js';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createContext } from '../../../src/runbooks/context.js';
-import { disruptionsOf } from '../../../src/runbooks/markdown/disruptions.js';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
-import { tableReader } from '../../../src/runbooks/tables/reader.js';
+import { createContext } from '../../../src/input/runbooks/context.js';
+import { disruptionsOf } from '../../../src/input/runbooks/markdown/disruptions.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
+import { tableReader } from '../../../src/input/runbooks/tables/reader.js';
 import { inventory, runbook } from '../helpers.js';
 import { propertyTests } from '../../property.js';
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
-import { openWorkbook } from '../../../src/runbooks/tables/workbook/open.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
+import { openWorkbook } from '../../../src/input/runbooks/tables/workbook/open.js';
 import { inventory, runbook } from '../helpers.js';
 import { summary } from '../tickets/helpers.js';
 

@@ -1,5 +1,5 @@
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 import { stepsOf } from '../helpers.js';
 
 export const resource = (type, actions, before, changes = {}, more = {}) => ({

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createContext } from '../../../src/runbooks/context.js';
-import { documentsOf } from '../../../src/runbooks/documents.js';
-import { markdownReader } from '../../../src/runbooks/markdown/reader.js';
+import { createContext } from '../../../src/input/runbooks/context.js';
+import { documentsOf } from '../../../src/input/runbooks/documents.js';
+import { markdownReader } from '../../../src/input/runbooks/markdown/reader.js';
 import { inventory, stepsOf } from '../helpers.js';
 import { describe, fence, summary } from './helpers.js';
 

@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { runbook } from '../helpers.js';
 import { catalogueRules } from '../../judge/rules.js';
 import { fence, summary } from './helpers.js';

@@ -1,7 +1,7 @@
-import { read } from '../../../src/load/read.js';
-import { parseInput } from '../../../src/read/parse.js';
-import { createContext } from '../../../src/runbooks/context.js';
-import { markdownReader } from '../../../src/runbooks/markdown/reader.js';
+import { read } from '../../../src/input/load/read.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { createContext } from '../../../src/input/runbooks/context.js';
+import { markdownReader } from '../../../src/input/runbooks/markdown/reader.js';
 import { inventory as cluster, stepsOf } from '../helpers.js';
 
 export const fence = (code, language = 'sh') => `\n\`\`\`${language}\n${code}\n\`\`\`\n`;

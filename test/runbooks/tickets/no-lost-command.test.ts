@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { runbookSteps } from '../../../src/runbooks/interpret.js';
+import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { inventory, runbook } from '../helpers.js';
 import { propertyTests } from '../../property.js';
 import { fence } from './helpers.js';

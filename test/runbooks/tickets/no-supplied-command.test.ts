@@ -3,8 +3,8 @@ import * as assert from 'uvu/assert';
 import { put } from '../../cli/git.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { CLUSTER, stepsOf } from '../helpers.js';
-import { en } from '../../../src/runbooks/markdown/words/en.js';
-import { zh } from '../../../src/runbooks/markdown/words/zh.js';
+import { en } from '../../../src/input/runbooks/markdown/words/en.js';
+import { zh } from '../../../src/input/runbooks/markdown/words/zh.js';
 import { fence, inventoryOf, poolsOf } from './helpers.js';
 
 const manifest = (group, kind, spec) => fence(`apiVersion: ${group}\nkind: ${kind}\nmetadata: { name: main }\nspec: ${spec}`, 'yaml');

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { decodeLegacy } from '../../../src/runbooks/tables/encodings.js';
+import { decodeLegacy } from '../../../src/input/runbooks/tables/encodings.js';
 import { summary } from './helpers.js';
 
 const CASES = [

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { CLUSTER, lintRunbook, runbook } from '../helpers.js';
 import { check } from '../../../src/check.js';
-import { parseInput } from '../../../src/read/parse.js';
+import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../judge/rules.js';
 import { fence, summary } from './helpers.js';
 

@@ -4,11 +4,11 @@ import { memoize } from '../../../model/memoize.js';
 import type { ObjectName } from '../../../model/patches.js';
 import { type Place, tokens } from '../../../model/place.js';
 import { isRecord, type Json, recordOf, recordsOf, textAt } from '../../../model/values.js';
-import type { Parsed } from '../../../read/fragment.js';
+import type { Parsed } from '../../../input/read/fragment.js';
 import { Remarks } from '../../../model/remarks.js';
 import { placeAt } from '../../../model/cursor.js';
-import { kubectl } from '../../../read/kubectl/kubectl.js';
-import { objectsOf } from '../../../read/kubectl/objects.js';
+import { kubectl } from '../../../input/read/kubectl/kubectl.js';
+import { objectsOf } from '../../../input/read/kubectl/objects.js';
 
 export interface InputObject extends ObjectName {
   readonly value: Json;

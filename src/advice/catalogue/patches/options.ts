@@ -12,7 +12,7 @@ import { textAt, valuesAt } from '../../../model/values.js';
 import { addBudget, relaxBudget, selectorOfObject } from './budgets.js';
 import type { InputObject, Objects } from './objects.js';
 import { child, quietCursor } from '../../../model/cursor.js';
-import { ownerReferences } from '../../../read/kubectl/references/owners.js';
+import { ownerReferences } from '../../../input/read/kubectl/references/owners.js';
 import { workloadsIn } from '../../../kubernetes/dependencies/selected-pods.js';
 import {
   isTooStrict,

@@ -1,15 +1,15 @@
 import type { Finding } from '../../../model/finding.js';
 import { isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
-import { problem } from '../../../read/explain/problem.js';
+import { problem } from '../../../input/read/explain/problem.js';
 import { fragmentOf } from '../bigip/fragment.js';
-import { Notes } from '../../../read/notes.js';
+import { Notes } from '../../../input/read/notes.js';
 import type { F5Objects, Monitor, Pool, Profile, Virtual } from '../bigip/objects.js';
-import type { Adapter } from '../../../read/fragment.js';
+import type { Adapter } from '../../../input/read/fragment.js';
 import { type Application, pathIn } from './pointer.js';
 import { monitorOf, poolOf, profileOf } from './pool.js';
 import { virtualsOf } from './service.js';
-import { readingOf } from '../../../read/balancers/reading.js';
+import { readingOf } from '../../../input/read/balancers/reading.js';
 
 /** Classes that do not affect routing, connection lifetime or health checks. */
 const HARMLESS =

@@ -1,6 +1,6 @@
 /** The nodes that AS3 creates for a pool's members (`map_as3.js`, addressDiscovery and FQDN_Node; `tag/nodeTag.js`). */
 import { unlessThrows } from '../../../model/values.js';
-import { type ApiObject, numberOf } from '../../../read/balancers/api-fields.js';
+import { type ApiObject, numberOf } from '../../../input/read/balancers/api-fields.js';
 import type { Application } from './pointer.js';
 
 /** A node is in its tenant's partition, or in /Common with `shareNodes`. Undefined if the tenant is unknown. */

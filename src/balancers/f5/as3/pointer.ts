@@ -1,7 +1,7 @@
 import { isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
-import type { Given } from '../../../read/fragment.js';
-import type { ApiObject } from '../../../read/balancers/api-fields.js';
+import type { Given } from '../../../input/read/fragment.js';
+import type { ApiObject } from '../../../input/read/balancers/api-fields.js';
 
 /** An application of a declaration. A per-application declaration has no tenant. */
 export interface Application {

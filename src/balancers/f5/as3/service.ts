@@ -1,12 +1,12 @@
 import { below } from '../../../model/place.js';
-import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
-import type { Given } from '../../../read/fragment.js';
-import { isAddress } from '../../../read/join/addresses.js';
+import { type ApiObject, numberOf, textOf } from '../../../input/read/balancers/api-fields.js';
+import type { Given } from '../../../input/read/fragment.js';
+import { isAddress } from '../../../input/read/join/addresses.js';
 import { definedFields, isRecord, lookUp } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { baseName } from '../../../source/paths.js';
 import { bareAddress } from '../bigip/names.js';
-import type { Notes } from '../../../read/notes.js';
+import type { Notes } from '../../../input/read/notes.js';
 import type { ProfileUse, Virtual } from '../bigip/objects.js';
 import { type Application, pathIn, reference } from './pointer.js';
 import { propertiesOf } from '../bigip/unsimulated.js';

@@ -1,16 +1,16 @@
 import { findResult } from '../../../model/collections.js';
-import type { ApiObject } from '../../../read/balancers/api-fields.js';
-import { isAddress } from '../../../read/join/addresses.js';
+import type { ApiObject } from '../../../input/read/balancers/api-fields.js';
+import { isAddress } from '../../../input/read/join/addresses.js';
 import { identified } from '../../../model/wording.js';
 import { type Place, token } from '../../../model/place.js';
-import type { Adapter, Given } from '../../../read/fragment.js';
+import type { Adapter, Given } from '../../../input/read/fragment.js';
 import { fragmentOf } from './fragment.js';
 import { candidates, endpoint } from './names.js';
-import { Notes } from '../../../read/notes.js';
+import { Notes } from '../../../input/read/notes.js';
 import type { F5Node, F5Objects, Monitor, Partition, Pool, Profile, Virtual } from './objects.js';
 import { monitorOf, nodeOf, poolOf, profileOf, ruleOf, virtualOf } from './properties.js';
 import { blockOf, text } from './stanza.js';
-import { readingOf } from '../../../read/balancers/reading.js';
+import { readingOf } from '../../../input/read/balancers/reading.js';
 
 /** `ltm` objects that do not affect routing, connection lifetime or health checks. */
 const HARMLESS =

@@ -1,8 +1,8 @@
 import type { Finding } from '../../../model/finding.js';
 import { append } from '../../../model/collections.js';
 import { Remarks } from '../../../model/remarks.js';
-import type { Given } from '../../../read/fragment.js';
-import { contradiction, keepsClients } from '../../../read/merge.js';
+import type { Given } from '../../../input/read/fragment.js';
+import { contradiction, keepsClients } from '../../../input/read/merge.js';
 import { SERVICE_DOWN_ACTION } from './defaults.js';
 import { candidates } from './names.js';
 import type { F5Objects, Pool } from './objects.js';

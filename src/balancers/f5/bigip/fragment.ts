@@ -1,8 +1,8 @@
 import { identified } from '../../../model/wording.js';
-import type { Fragment } from '../../../read/fragment.js';
+import type { Fragment } from '../../../input/read/fragment.js';
 import { balancersOf } from './balancer.js';
 import { lookupOf } from './lookup.js';
-import { Notes } from '../../../read/notes.js';
+import { Notes } from '../../../input/read/notes.js';
 import { deduplicatePools } from './duplicate-pools.js';
 import type { F5Objects } from './objects.js';
 

@@ -1,5 +1,5 @@
-import { type ApiObject, numberOf, textOf } from '../../../read/balancers/api-fields.js';
-import { known } from '../../../read/draft.js';
+import { type ApiObject, numberOf, textOf } from '../../../input/read/balancers/api-fields.js';
+import { known } from '../../../input/read/draft.js';
 import type { Monitor } from './objects.js';
 
 /** The path of a REST object: `fullPath`, else partition, sub-path and name. Undefined without a name. */

@@ -1,7 +1,7 @@
 import { below } from '../../../model/place.js';
-import type { ApiObject } from '../../../read/balancers/api-fields.js';
-import { known } from '../../../read/draft.js';
-import type { Given } from '../../../read/fragment.js';
+import type { ApiObject } from '../../../input/read/balancers/api-fields.js';
+import { known } from '../../../input/read/draft.js';
+import type { Given } from '../../../input/read/fragment.js';
 import type { Monitor } from './objects.js';
 
 type Strings = Pick<Monitor, 'send' | 'recv' | 'recvDisable' | 'reverse'>;

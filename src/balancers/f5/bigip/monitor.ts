@@ -1,9 +1,9 @@
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
-import type { Given } from '../../../read/fragment.js';
+import type { Given } from '../../../input/read/fragment.js';
 import { builtInMonitor, hasMonitorDefaults, MONITOR } from './defaults.js';
 import { chain, type Lookup, inheritedFields } from './lookup.js';
-import type { Notes } from '../../../read/notes.js';
+import type { Notes } from '../../../input/read/notes.js';
 import type { Monitor, MonitorRule, Pool, PoolMember } from './objects.js';
 
 const INHERITED = ['interval', 'timeout', 'timeUntilUp', 'send', 'recv', 'recvDisable', 'reverse'] as const;

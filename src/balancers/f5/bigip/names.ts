@@ -1,6 +1,6 @@
 import { lookUp } from '../../../model/values.js';
 import type { MonitorRule } from './objects.js';
-import { isAddress } from '../../../read/join/addresses.js';
+import { isAddress } from '../../../input/read/join/addresses.js';
 
 /** The paths that a reference may resolve to, in order: in the referrer's partition, in its folder, and in /Common. */
 export function candidates(reference: string, from: string): string[] {

@@ -1,5 +1,5 @@
 import type { Place } from '../../../model/place.js';
-import type { Given } from '../../../read/fragment.js';
+import type { Given } from '../../../input/read/fragment.js';
 import type { Property } from './unsimulated.js';
 
 /** A BIG-IP object from any dump format. */

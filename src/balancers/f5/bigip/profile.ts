@@ -1,9 +1,9 @@
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
-import type { Given } from '../../../read/fragment.js';
+import type { Given } from '../../../input/read/fragment.js';
 import { builtInProfile, TIMERS } from './defaults.js';
 import { chain, type Lookup, inheritedFields } from './lookup.js';
-import type { Notes } from '../../../read/notes.js';
+import type { Notes } from '../../../input/read/notes.js';
 import type { Profile, Virtual } from './objects.js';
 
 /** The timers of a profile, including inherited ones. */

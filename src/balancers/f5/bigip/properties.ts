@@ -1,9 +1,9 @@
 import { definedFields } from '../../../model/values.js';
-import type { ApiObject } from '../../../read/balancers/api-fields.js';
-import type { Given } from '../../../read/fragment.js';
+import type { ApiObject } from '../../../input/read/balancers/api-fields.js';
+import type { Given } from '../../../input/read/fragment.js';
 import type { Place } from '../../../model/place.js';
 import { baseName } from '../../../source/paths.js';
-import { known } from '../../../read/draft.js';
+import { known } from '../../../input/read/draft.js';
 import { endpoint, isServerAddress } from './names.js';
 import type { F5Node, F5Objects, MemberState, Monitor, Pool, PoolMember, Profile, ProfileUse, Virtual } from './objects.js';
 import { blockOf, entries, has, monitor as monitorAt, number, text } from './stanza.js';

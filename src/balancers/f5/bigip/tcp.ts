@@ -2,8 +2,8 @@ import { describeDuration, milliseconds } from '../../../model/duration.js';
 import type { LoadBalancerDocument } from '../../../generated/documents.js';
 import type { LoadBalancer } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import { type Draft, known, take } from '../../../read/draft.js';
-import type { Notes } from '../../../read/notes.js';
+import { type Draft, known, take } from '../../../input/read/draft.js';
+import type { Notes } from '../../../input/read/notes.js';
 import type { Timers, Transport } from './profile.js';
 
 type Tcp = NonNullable<LoadBalancerDocument['tcp']>;

@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../../model/collections.js';
 import { below } from '../../../model/place.js';
-import type { ApiObject } from '../../../read/balancers/api-fields.js';
-import { anyOf, EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../read/balancers/unsimulated.js';
+import type { ApiObject } from '../../../input/read/balancers/api-fields.js';
+import { anyOf, EFFECT, type Unsimulated, unsimulatedField, type WithUnsimulated } from '../../../input/read/balancers/unsimulated.js';
 import { chain, type Lookup } from './lookup.js';
 import type { Pool, Virtual } from './objects.js';
 import { builtInMonitor } from './defaults.js';

@@ -1,11 +1,11 @@
-import { type ApiObject, numberOf, objectsIn, textOf } from '../../../read/balancers/api-fields.js';
-import { isAddress } from '../../../read/join/addresses.js';
+import { type ApiObject, numberOf, objectsIn, textOf } from '../../../input/read/balancers/api-fields.js';
+import { isAddress } from '../../../input/read/join/addresses.js';
 import { definedFields, isRecord } from '../../../model/values.js';
 import { below, type Place } from '../../../model/place.js';
-import { known } from '../../../read/draft.js';
+import { known } from '../../../input/read/draft.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { endpoint, isServerAddress, monitorRule } from '../bigip/names.js';
-import { Notes } from '../../../read/notes.js';
+import { Notes } from '../../../input/read/notes.js';
 import type {
   F5Node,
   F5Objects,
@@ -19,10 +19,10 @@ import type {
   Profile,
   Virtual,
 } from '../bigip/objects.js';
-import type { Adapter, Given } from '../../../read/fragment.js';
+import type { Adapter, Given } from '../../../input/read/fragment.js';
 import { linkedPath, monitorTimes, pathOf } from '../bigip/json.js';
 import { propertiesOf } from '../bigip/unsimulated.js';
-import { readingOf } from '../../../read/balancers/reading.js';
+import { readingOf } from '../../../input/read/balancers/reading.js';
 import { SIDES } from '../bigip/properties.js';
 import { monitorStrings } from '../bigip/monitor-strings.js';
 

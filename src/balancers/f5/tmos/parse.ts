@@ -1,5 +1,5 @@
 import { tokens } from '../../../model/place.js';
-import type { ParsedConfiguration } from '../../../read/balancers/detect.js';
+import type { ParsedConfiguration } from '../../../input/read/balancers/detect.js';
 import { truncateProblems, type Word } from '../../../source/conf/statement.js';
 import type { Comment, Source, Span, SyntaxProblem } from '../../../source/source.js';
 import { Cursor } from './cursor.js';

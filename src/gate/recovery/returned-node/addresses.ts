@@ -1,5 +1,5 @@
 /** The IP addresses that add-ons record for a node, such as the one that a network plugin has detected. */
-import { addressesIn } from '../../../collect/plain-values.js';
+import { addressesIn } from '../../../input/collect/plain-values.js';
 import { recordsOf } from '../../../model/values.js';
 import type { NodeState } from '../../node-state.js';
 

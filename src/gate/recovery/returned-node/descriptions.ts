@@ -1,12 +1,12 @@
 /** The objects that describe each node. */
-import { GATE_RESOURCES, RESOURCE_SLICES } from '../../../collect/health.js';
-import { nodesNamedBy, owningNode } from '../../../collect/node-references.js';
-import { SIGNING_REQUESTS } from '../../../collect/signing-requests.js';
+import { GATE_RESOURCES, RESOURCE_SLICES } from '../../../input/collect/health.js';
+import { nodesNamedBy, owningNode } from '../../../input/collect/node-references.js';
+import { SIGNING_REQUESTS } from '../../../input/collect/signing-requests.js';
 import { isCustomGroup } from '../../../kubernetes/dependencies/entity.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { stringOf } from '../../../model/values.js';
-import { groupOf } from '../../../read/kubectl/objects.js';
+import { groupOf } from '../../../input/read/kubectl/objects.js';
 import type { ClusterState, ListedObject } from '../../state.js';
 
 export interface Description {

@@ -1,6 +1,6 @@
 /** The annotations and status of an object as a flat mapping, so that objects of any kind can be compared. */
-import { OWN_ANNOTATIONS } from '../../../collect/node-details.js';
-import { isConditionsKey } from '../../../collect/plain-values.js';
+import { OWN_ANNOTATIONS } from '../../../input/collect/node-details.js';
+import { isConditionsKey } from '../../../input/collect/plain-values.js';
 import { memoize } from '../../../model/memoize.js';
 import { isRecord, type Json, jsonOrUndefined, recordAt, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 

@@ -1,6 +1,6 @@
 /** A returned node and the objects about it, compared with the earlier state. */
 import { REDACTED } from '../../../kubernetes/kept-fields.js';
-import { timeOf } from '../../../read/kubectl/pod-start.js';
+import { timeOf } from '../../../input/read/kubectl/pod-start.js';
 import type { NodeState } from '../../node-state.js';
 import type { Comparison, Difference } from '../difference.js';
 import { type Description, descriptionsIn, hasNodeDetails, NODE_ROLE } from './descriptions.js';

@@ -3,7 +3,7 @@ import { groupBy } from '../../../model/collections.js';
 import { cached, memoize } from '../../../model/memoize.js';
 import { poolNameOf } from '../../../kubernetes/platforms/rollouts.js';
 import { recordOf } from '../../../model/values.js';
-import { timeOf } from '../../../read/kubectl/pod-start.js';
+import { timeOf } from '../../../input/read/kubectl/pod-start.js';
 import type { NodeState } from '../../node-state.js';
 import { type ClusterState } from '../../state.js';
 import { type Comparison, START_ALLOWANCE } from '../difference.js';

@@ -1,8 +1,8 @@
 /** How differences about a returned node are worded. */
-import { plainFields } from '../../../collect/plain-values.js';
+import { plainFields } from '../../../input/collect/plain-values.js';
 import { stringOf } from '../../../model/values.js';
 import { REDACTED } from '../../../kubernetes/kept-fields.js';
-import { maskedMessage } from '../../../read/kubectl/allow-lists/messages.js';
+import { maskedMessage } from '../../../input/read/kubectl/allow-lists/messages.js';
 import { type Difference, differenceOf } from '../difference.js';
 import { type Description, NODE_ROLE } from './descriptions.js';
 import type { Fact } from './facts.js';

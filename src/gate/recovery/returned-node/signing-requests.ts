@@ -1,10 +1,10 @@
 /** Whether the kubelet of a returned node has got the certificates that it asked for. Without its serving certificate, logs, exec and metrics fail. */
-import { NODE_USER, SIGNING_REQUESTS, STORED_RESULT } from '../../../collect/signing-requests.js';
+import { NODE_USER, SIGNING_REQUESTS, STORED_RESULT } from '../../../input/collect/signing-requests.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { qualifiedKind } from '../../../model/resource.js';
 import { stringOf } from '../../../model/values.js';
-import { timeOf } from '../../../read/kubectl/pod-start.js';
+import { timeOf } from '../../../input/read/kubectl/pod-start.js';
 import { type ClusterState, type ListedObject } from '../../state.js';
 import { type Comparison, type Difference, differenceOf } from '../difference.js';
 import { isJustAdded, isTouched } from './peers.js';

@@ -1,6 +1,6 @@
 /** The ports that the probes of a workload need. */
 import { listAt, textAt, valueAt, valuesAt } from '../../../model/values.js';
-import { type DesiredObject, isWorkload } from '../../../read/desired-object.js';
+import { type DesiredObject, isWorkload } from '../../../input/read/desired-object.js';
 import { type Need, placeIn } from '../../merge/manifest-needs.js';
 import type { MergeSide } from '../../merge/sides.js';
 

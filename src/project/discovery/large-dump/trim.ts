@@ -1,13 +1,13 @@
 import { type FieldMap, pickFields } from '../../../kubernetes/kept-fields.js';
 import { lazy } from '../../../model/memoize.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
-import { metadataWithWriters } from '../../../read/kubectl/allow-lists/metadata.js';
-import { hasProgramSettings } from '../../../read/kubectl/allow-lists/pod-spec.js';
+import { metadataWithWriters } from '../../../input/read/kubectl/allow-lists/metadata.js';
+import { hasProgramSettings } from '../../../input/read/kubectl/allow-lists/pod-spec.js';
 import { TERMINAL_PHASES } from '../../../model/inventory.js';
-import { STORED_MENTIONS } from '../../../read/kubectl/references/mentions.js';
-import { isHistory } from '../../../read/kubectl/references/workload-state.js';
-import { collectedResources } from '../../../collect/resources.js';
-import { mergeFields } from '../../../collect/requests.js';
+import { STORED_MENTIONS } from '../../../input/read/kubectl/references/mentions.js';
+import { isHistory } from '../../../input/read/kubectl/references/workload-state.js';
+import { collectedResources } from '../../../input/collect/resources.js';
+import { mergeFields } from '../../../input/collect/requests.js';
 
 /** The kinds that make a dump large. Objects of other kinds are kept whole. */
 const TRIMMED = new Set('Node Pod Deployment DaemonSet StatefulSet ReplicaSet Service Endpoints EndpointSlice'.split(' '));

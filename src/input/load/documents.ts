@@ -1,0 +1,83 @@
+/** Classifies the documents of a file, and reads each with its adapter. */
+import { VERSION_KINDS } from '../../generated/versions.js';
+import { recordOf, stringOf } from '../../model/values.js';
+import { identified } from '../../model/wording.js';
+import { pendingPlan } from '../runbooks/expand.js';
+import { isDocument } from '../../source/file-names.js';
+import { didYouMean } from '../../source/nearest.js';
+import { KUBECTL_ERROR } from '../../source/terminal.js';
+import { inputAdapters } from './adapters.js';
+import { problem } from '../read/explain/problem.js';
+import type { Adapter, Parsed, Reading } from '../read/fragment.js';
+import { API_VERSION, isNative, isObservation, KINDS } from '../read/native/kind.js';
+import { isVersionTable } from '../read/version-tables.js';
+
+export const isPlan = (document: unknown): boolean => isNative(document, 'ChangePlan') || isNative(document, 'Drill');
+
+/** Whether a document has the API group or a kind of premortem's own formats, even if the other is wrong. */
+export function claimsToBeNative(document: unknown): boolean {
+  const { apiVersion, kind } = recordOf(document);
+  return stringOf(apiVersion).startsWith('premortem.dev/') || KINDS.some((known) => known === kind);
+}
+
+const adapterFor = (document: unknown, parsed: Parsed): Adapter | undefined =>
+  inputAdapters().find((adapter) => adapter.accepts(document, parsed));
+
+/** Whether a file is input for premortem. The problems of other files in a folder are not reported. */
+export const isRecognized = (parsed: Parsed): boolean =>
+  !isObservation(parsed) && parsed.documents.some((document) => claimsToBeNative(document) || adapterFor(document, parsed));
+
+export const hasClusterData = (parsed: Parsed): boolean =>
+  parsed.documents.some((document) => !isPlan(document) && !isVersionTable(document) && adapterFor(document, parsed));
+
+const PREMORTEM_KIND_PATTERN = `kind["']?\\s*:\\s*["']?(?:${KINDS.join('|')})\\b`;
+const MENTIONS_OWN_FORMAT = new RegExp(`premortem\\.dev/|\\b${PREMORTEM_KIND_PATTERN}`);
+/** Matches our `apiVersion` or `kind` as a real key: at the start of a line or after a brace or comma, not in a numbered excerpt. */
+const DECLARES_OWN_FORMAT = new RegExp(
+  `(?:^|[{,])[ \\t"'-]{0,40}(?:apiVersion["']?\\s*:\\s*["']?premortem\\.dev/|${PREMORTEM_KIND_PATTERN})`,
+  'm',
+);
+
+/**
+ * Whether an unparsable file was meant as input: it names one of premortem's kinds or a kubectl list. Other files in a folder, such as
+ * templates, may be invalid. A text file must declare the kind, because a saved report or log mentions it too.
+ */
+export const looksLikeInput = ({ file, source: { text }, syntax, problems }: Parsed): boolean =>
+  problems.length > 0 &&
+  ((isDocument(file) ? MENTIONS_OWN_FORMAT : DECLARES_OWN_FORMAT).test(text) ||
+    ((syntax === 'json' || KUBECTL_ERROR.test(text)) && /"kind"\s*:\s*"(?:\w*List|Node|Pod|Deployment|DaemonSet|ConfigMap)"/.test(text)));
+
+/** Reads the cluster data and the plans of one parsed file, before they are merged with those of other files. */
+export function readFile(parsed: Parsed): Reading {
+  if (parsed.runbook) return pendingPlan(parsed);
+  const readings = parsed.documents.map((document, index): Reading => {
+    // kubectl skips the null documents that templates leave between manifests.
+    if ((document === null && hasClusterData(parsed)) || (parsed.factsOnly && isPlan(document)))
+      return { fragments: [], plans: [], problems: [], invalid: false };
+    return adapterFor(document, parsed)?.read(document, index, parsed) ?? unsupportedDocument(document, index, parsed);
+  });
+  return {
+    fragments: readings
+      .flatMap(({ fragments }) => fragments)
+      .map((fragment) => (parsed.overlay ? { ...fragment, overlay: parsed.overlay } : fragment)),
+    plans: readings.flatMap(({ plans }) => plans),
+    problems: [...parsed.problems, ...(parsed.cutOff ? [parsed.cutOff] : []), ...readings.flatMap(({ problems }) => problems)],
+    invalid: readings.some(({ invalid }) => invalid),
+  };
+}
+
+function unsupportedDocument(document: unknown, index: number, parsed: Parsed): Reading {
+  const { kind } = recordOf(document);
+  const pointer = `/${index}`;
+  const hint = didYouMean(String(kind), claimsToBeNative(document) ? [...KINDS, ...VERSION_KINDS] : KINDS);
+  const [name, kinds] = [String(kind), KINDS.join(', ')];
+  const supported = `premortem reads ${kinds}, Kubernetes objects and load balancer configurations`;
+  const message =
+    kind === undefined
+      ? identified(`this document has no kind: ${supported}`, 'missing-kind', kinds)
+      : claimsToBeNative(document)
+        ? identified(`"${name}" is not a kind of ${API_VERSION}${hint}`, 'unknown-kind', name, API_VERSION, hint)
+        : identified(`premortem does not read documents of kind ${name}${hint}`, 'unsupported-kind', name, hint);
+  const place = { file: parsed.file, pointer: kind === undefined ? pointer : `${pointer}/kind` };
+  return { fragments: [], plans: [], problems: [problem('input/kind', place, message, 'not known')], invalid: true };
+}

@@ -1,0 +1,124 @@
+import { asUnread, type Finding, type Severity } from '../../../model/finding.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { lazy } from '../../../model/memoize.js';
+import { callsOf, isOpaque } from '../../../model/effects.js';
+import { placeOf } from '../../../model/place.js';
+import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../../model/plan.js';
+import { identified } from '../../../model/wording.js';
+import { problem } from '../../read/explain/problem.js';
+import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
+import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
+import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
+
+/** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
+export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
+  const places = lazy(() => nodeStatesByCommand(plan, inventory));
+  const unrecognized = new Map(unrecognizedSteps(plan.steps).map((entry) => [entry.step, entry]));
+  const commands = actionsOf(plan.steps).flatMap((step) => {
+    const entry = unrecognized.get(step);
+    return (
+      uncheckedUpgrade(step) ??
+      (entry
+        ? notSimulated(entry, entry.isDisruptive || entry.endangersNode ? places().get(step) : undefined)
+        : checkMissingStopMode(step)) ??
+      []
+    );
+  });
+  const steps = everyStep(plan.steps);
+  const found = oncePerLine([...commands, ...steps.filter(hasDisruptiveGate).map(disruptiveGate), ...steps.flatMap(caveatProblems)]);
+  return plan.isProse ? found.map(asUnread) : found;
+}
+
+/** Drops repeated findings of a runbook line, which yields a step per loop iteration. The step id in a message is ignored. */
+function oncePerLine(findings: readonly Finding[]): Finding[] {
+  const seen = new Set<string>();
+  return findings.filter(({ evidence: [{ place }], severity, message }) => {
+    const key = [place.file, place.pointer, severity, message.replace(/^(?:the gate of )?\S+/, '')].join();
+    return !place.pointer.startsWith('/#') || (!seen.has(key) && seen.add(key));
+  });
+}
+
+const caveatProblems = (step: Step): Finding[] =>
+  (step.caveats ?? []).map(({ key, severity, message, advice }) =>
+    problem('input/plan', placeOf(step, 'command'), identified(`${step.id}: ${message}`, 'step-caveat', step.id, key), advice, severity),
+  );
+
+function disruptiveGate(step: Step): Finding {
+  const message = identified(
+    `the gate of ${step.id} runs a command that looks disruptive and is not simulated`,
+    'disruptive-gate',
+    step.id,
+  );
+  return problem('input/plan', placeOf(step, 'gate'), message, 'a gate only checks: move the command to a run step');
+}
+
+const adviseSplittingCommand = (step: ActionStep): string =>
+  callsOf(step).filter(({ effect }) => effect.kind !== 'log').length > 1 ? 'split it into separate steps, or ' : '';
+
+/** The severity of a command that is not simulated, with the reason if the role or state of its nodes decides the severity. */
+function severityOf(
+  { step, hasNodes, isPartial, isDisruptive, endangersNode, staysOnHost }: UnrecognizedStep,
+  place: CommandNodeState | undefined,
+): [Severity, reason?: string] {
+  // A reboot does not undo a change to something that the node depends on.
+  if (endangersNode && place?.onControlPlane) return ['error', ', and it runs on the control plane'];
+  if (isDisruptive && staysOnHost && place?.precedesReboot) return ['warning', ', but its node is drained and then rebooted'];
+  if (isDisruptive) return ['error'];
+  if (step.unknownPart !== undefined) return ['warning'];
+  if (endangersNode) return [place?.isDrained ? 'info' : 'warning'];
+  return [hasNodes || isPartial ? 'info' : 'warning'];
+}
+
+function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | undefined): Finding {
+  const { step, place, isPartial, isDisruptive, description } = unrecognized;
+  if (step.action === 'apply') {
+    const message = identified(
+      `${step.id} applies a manifest but does not specify the affected workloads: it is not simulated`,
+      'opaque-manifest',
+      step.id,
+    );
+    return problem('input/plan', place, message, 'list them under workload or affects, or write affects: {} for none', 'warning');
+  }
+  const label = `${adviseSplittingCommand(step)}list its nodes, components or workloads under affects`;
+  const outcome = isPartial ? 'is only partly simulated' : 'is not simulated';
+  const subject = isDisruptive ? 'a command that looks disruptive and' : 'an unrecognized command that';
+  const wholeKey = isDisruptive ? 'disruptive-command' : 'unrecognized-command';
+  const partialKey = isDisruptive ? 'partial-disruptive-command' : 'partial-unrecognized-command';
+  const general = description
+    ? `${step.id} ${description}, which ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`
+    : `${step.id} runs ${subject} ${outcome}`;
+  const text = step.unknownPart === undefined ? general : `${step.id} ${step.unknownPart}`;
+  const [severity, reason = ''] = severityOf(unrecognized, where);
+  const finding = problem('input/plan', place, identified(text + reason, isPartial ? partialKey : wholeKey, step.id), label, severity);
+  const remediation =
+    'Declare what it stops, as in affects: { nodes: [NAME] } with mode: graceful or abrupt. If it stops nothing, write affects: {}. Or suppress this finding with a reason.';
+  return { ...finding, remediation };
+}
+
+/** Warns of a disruptive command that has `affects` but no `mode`, and so stops nothing in the simulation. */
+function checkMissingStopMode(step: ActionStep): Finding | undefined {
+  const { affects, mode } = step;
+  if (mode !== undefined || !(affects?.nodes?.length || affects?.components?.length) || affects.workloads) return undefined;
+  if (!isOpaque(step) || !callsOf(step).some((call) => call.looksDisruptive)) return undefined;
+  const message = identified(
+    `${step.id} runs a command that looks disruptive but has no mode: it is simulated as if nothing stopped`,
+    'command-without-mode',
+    step.id,
+  );
+  const label = `${adviseSplittingCommand(step)}add mode: graceful or abrupt to stop what it affects while it runs`;
+  return problem('input/plan', placeOf(step, 'command'), message, label, 'warning');
+}
+
+/** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */
+function uncheckedUpgrade(step: ActionStep): Finding | undefined {
+  const [version] = callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? (effect.version ?? []) : []));
+  if (version === undefined || isSimulatedUpgrade(step, false)) return undefined;
+  const message = identified(
+    `${step.id} upgrades Kubernetes to ${version} with a command: the changes in that version are not checked`,
+    'upgrade-by-command',
+    step.id,
+    version,
+  );
+  const label = `write { action: upgrade, component: cluster, to: ${version} }`;
+  return problem('input/plan', placeOf(step, 'command'), message, label, step.affects === undefined ? 'error' : 'warning');
+}

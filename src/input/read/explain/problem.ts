@@ -1,0 +1,50 @@
+import type { Finding, Severity } from '../../../model/finding.js';
+import { type Place, token } from '../../../model/place.js';
+import { worded, type Wording } from '../../../model/wording.js';
+import type { Source, SyntaxProblem } from '../../../source/source.js';
+
+/** A finding about the inputs themselves. */
+export function problem(
+  rule: string,
+  place: Place,
+  message: Wording,
+  label: string,
+  severity: Severity = 'error',
+  more: readonly { place: Place; label: string }[] = [],
+): Finding {
+  return { rule, severity, confidence: 'high', ...worded(message), evidence: [{ place, label }, ...more], references: [] };
+}
+
+/** An error for a name that is defined a second time. */
+export const duplicateProblem = (place: Place, first: Place, message: Wording): Finding =>
+  problem('input/contradiction', place, message, 'again here', 'error', [{ place: first, label: 'first here' }]);
+
+/** Converts a syntax error to a finding. Its location is a pair of offsets, encoded as a pointer. */
+export function syntaxFinding(file: string, { message, identity = message, span, related }: SyntaxProblem): Finding {
+  const at = ({ start, end }: SyntaxProblem['span']): Place => offsets(file, start, end);
+  const more = related ? [{ place: at(related.span), label: related.message }] : [];
+  return problem('input/syntax', at(span), { message, identity }, 'here', 'error', more);
+}
+
+/** The pointer prefix for offsets into text that has no structure. */
+const OFFSET = '/#';
+
+/** A text range as a location. */
+export const offsets = (file: string, start: number, end: number): Place => ({ file, pointer: `${OFFSET}${start}-${end}` });
+
+/** Wraps a source so that it also resolves the pointers of `offsets`. */
+export function withOffsets(source: Source): Source {
+  return {
+    file: source.file,
+    text: source.text,
+    ...(source.streamed && { streamed: source.streamed }),
+    comments: () => source.comments(),
+    raw: (pointer) => source.raw(pointer),
+    locate(pointer, key) {
+      const offsets = /^\/#(\d+)-(\d+)(?:\/|$)/.exec(pointer);
+      return offsets ? { start: Number(offsets[1]), end: Number(offsets[2]) } : source.locate(pointer, key);
+    },
+  };
+}
+
+export const below = (pointer: string, key: string | number): string => `${pointer}/${token(key)}`;

@@ -1,0 +1,38 @@
+/** Reads the spec of equal replicas once. A dump lists the pods of a workload one after the other. */
+import type { LabelMap } from '../../../kubernetes/selector.js';
+import type { Cursor } from '../../../model/cursor.js';
+import type { Json } from '../../../model/values.js';
+import { type PodFacts, podFacts, volumesOf } from './podspec.js';
+
+/** `podFacts` for the pods of one document. Replicas share the objects in the result. */
+export type ReplicaReader = (spec: Cursor, labels: LabelMap | undefined) => PodFacts;
+
+/** These differ between replicas, if only in the name of the token volume. `podFacts` reads just `volumes`, which is not shared. */
+const OWN_FIELDS: ReadonlySet<string> = new Set(['nodeName', 'hostname', 'volumes']);
+const OWN_CONTAINER_FIELDS: ReadonlySet<string> = new Set(['volumeMounts']);
+
+export function createReplicaReader(): ReplicaReader {
+  let last: { readonly spec: Json; readonly labels: LabelMap | undefined; readonly facts: PodFacts } | undefined;
+  return (spec, labels) => {
+    if (last && isSame(labels, last.labels) && isSame(spec.value, last.spec, OWN_FIELDS))
+      return spec.value.volumes === last.spec.volumes ? last.facts : { ...last.facts, volumes: volumesOf(spec) };
+    last = { spec: spec.value, labels, facts: podFacts(spec, labels) };
+    return last.facts;
+  };
+}
+
+/** Deep equality, apart from the values of the `ignored` fields of a mapping, or of the mappings in a list. */
+function isSame(a: unknown, b: unknown, ignored?: ReadonlySet<string>): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, index) => isSame(item, b[index], ignored));
+  let fields = 0;
+  for (const key in a) {
+    fields++;
+    if (!Object.hasOwn(b, key)) return false;
+    if (ignored?.has(key)) continue;
+    const below = ignored === OWN_FIELDS && (key === 'containers' || key === 'initContainers') ? OWN_CONTAINER_FIELDS : undefined;
+    if (!isSame((a as Json)[key], (b as Json)[key], below)) return false;
+  }
+  return !Array.isArray(b) && fields === Object.keys(b).length;
+}

@@ -1,0 +1,183 @@
+/** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
+
+import { registered } from '../../../model/registry.js';
+import { lookUp } from '../../../model/values.js';
+import { isOrdinary } from '../../../source/secrets/values.js';
+import { simpleCommands } from '../../../source/shell.js';
+import { isKnownCommand } from '../commands/steps.js';
+import { detached } from '../delays.js';
+import { directiveSteps } from '../directive.js';
+import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
+import type { RunbookStep } from '../runbook.js';
+import { markSecret, markVariable } from '../secrets.js';
+import { assume } from './assumptions.js';
+import { noteFailingCheck, requireTaskOperands } from './checks.js';
+import { cached } from './documents.js';
+import { isLocalhost } from './inventory.js';
+import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
+import { render } from './jinja/evaluate.js';
+import { isUnknown, isYes, listOf, mappingOf, Missing, numberOf, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
+import { type Call, type Outcome, resultOf, waitSteps } from './modules/call.js';
+import { isPassive, runModule } from './modules/modules.js';
+import { identifiesHost } from './modules/own-node.js';
+import { isRetried } from './modules/shell.js';
+import { namesRepository, noteRepository } from './modules/versions.js';
+import { withoutOtherHosts } from './other-hosts.js';
+import { noteTaskRun } from './skipped.js';
+import { type HostState, report, type Scope, type Target } from './state.js';
+import { argumentsOf, type Task } from './task.js';
+import { environmentOf, nodeOf, OMIT } from './variables.js';
+
+const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
+
+function callOf(iteration: Iteration): Call {
+  const { task, scope, target, environment } = iteration;
+  const { run } = scope.batch;
+  const host = textOf(keywordOf(iteration, 'delegate_to')).replace(OMIT, '') || target.host;
+  const isLocal = isLocalhost(host) || keywordOf(iteration, 'connection') === 'local';
+  const args = cached(() => argumentsOf(task, scope, environment));
+  return {
+    ...iteration,
+    run,
+    host,
+    at: task.at,
+    node: isLocal ? run.context.variables.get('HOSTNAME') : nodeOf(scope.batch, host),
+    args: () => args(''),
+  };
+}
+
+/** A gate whose failure is ignored holds the play only while it is retried. The defaults are in ansible-core's playbook/task.py. */
+function withRetryLimit(call: Call, steps: readonly RunbookStep[]): readonly RunbookStep[] {
+  const isIgnored = isYes(keywordOf(call, 'ignore_errors')) || call.task.fields['failed_when'] === false;
+  if (!isIgnored || !isRetried(call) || call.task.module === 'wait_for') return steps;
+  const seconds = numberOf(keywordOf(call, 'retries') ?? 3) * numberOf(keywordOf(call, 'delay') ?? 5);
+  const limit = (step: RunbookStep): RunbookStep => ({
+    ...step,
+    document: { ...step.document, continueAfter: `${Math.ceil(seconds) || 0}s` },
+  });
+  const waitsItself = /\b(?:wait|rollout status)\b/.test(textOf(call.task.args));
+  return steps.map((step) => (typeof step.document['gate'] === 'string' && !waitsItself ? limit(step) : step));
+}
+
+/** In a `premortem:` comment, `$NODE` is the node of the play's host, and `"$name"` is the value of a variable. */
+function expandDirective({ task, scope, target, environment }: Call): string | undefined {
+  return task.directive
+    ?.replace(/\$NODE\b/g, () => nodeOf(scope.batch, target.host))
+    .replace(/"\$(\w+)"/g, (written, name: string) => {
+      const value = environment.variable(name);
+      return value instanceof Missing ? written : JSON.stringify(listOf(value).map(textOf).join(' '));
+    });
+}
+
+/** `no_log` does not say which argument is secret. Those of commands that premortem understands are known by their options. */
+function hiddenArguments({ task }: Call, { steps }: Outcome): string[] {
+  const written = JSON.stringify(task.args ?? '');
+  return leavesOf(steps)
+    .filter(({ document }) => document['action'] === 'run' && !isKnownCommand(document, true))
+    .flatMap(({ document }) => simpleCommands(textOf(document['command'])))
+    .flatMap(({ words, environment }) => [...words.slice(1), ...Object.values(environment)])
+    .map((word) => word.replace(/^[\w.-]+=(?=[^=])/, ''))
+    .filter((word) => !/^-|:\/\//.test(word) && !(isOrdinary(word) && written.includes(word)));
+}
+
+/** Marks the credentials of a task: the facts that it sets, and what `no_log` hides. */
+function markCredentials(call: Call, outcome: Outcome): void {
+  const { context } = call.run;
+  const facts = outcome.facts ?? {};
+  for (const [name, value] of Object.entries(facts)) markVariable(context, name, value, textOf(mappingOf(call.task.args)[name] ?? ''));
+  if (!isYes(keywordOf(call, 'no_log'))) return;
+  markSecret(context, hiddenArguments(call, outcome));
+  if (call.task.module === 'set_fact') markSecret(context, facts);
+}
+
+function perform(call: Call): Outcome {
+  const { task, run, node, at } = call;
+  noteTaskRun(run, task);
+  noteRepository(call);
+  const directive = expandDirective(call);
+  const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node]);
+  const outcome = declared ? { steps: declared } : runModule(call);
+  markCredentials(call, outcome);
+  if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
+  const poll = keywordOf(call, 'poll');
+  const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
+  const steps = withRetryLimit(call, withoutOtherHosts(call, outcome.steps));
+  for (const { document } of leavesOf(steps))
+    if (document['action'] === 'shutdown') for (const name of namedNodes(document)) run.stopped.add(name);
+  if (!isDetached) return { ...outcome, steps: assume(call, steps) };
+  const host = run.host(call.target.host);
+  if (host.jobs?.at !== at) host.jobs = { at, branches: [] };
+  host.jobs.branches.push(steps.every(onlyWaits) ? assume(call, steps) : steps);
+  return { ...outcome, steps: assume(call, detached(steps)) };
+}
+
+function setFact({ facts, revisions }: HostState, name: string, value: unknown): void {
+  facts.set(name, value);
+  revisions.set(name, (revisions.get(name) ?? 0) + 1);
+}
+
+/** `sharing`: the hosts that get the results. */
+function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly Target[]): { steps: RunbookStep[]; throttle: number } {
+  const { run, notified } = scope.batch;
+  const steps: RunbookStep[] = [];
+  const results: OpenMapping[] = [];
+  const name = textOf(task.fields['register']);
+  let throttle = 0;
+  for (const iteration of iterationsOf(task, scope, target)) {
+    const call = callOf(iteration);
+    const outcome = perform(call);
+    const result = resultOf(call, outcome);
+    const { pause } = mappingOf(task.fields['loop_control']);
+    if (results.length > 0 && pause) steps.push(...waitSteps(call, render(pause, call.environment)));
+    steps.push(...outcome.steps);
+    run.context.spend(task.at, outcome.steps.length * 10);
+    results.push(result);
+    // Within a loop, the variable has the result of the previous item.
+    if (name && loopKeyOf(task)) setFact(run.host(target.host), name, result);
+    run.host(target.host).tasksRun++;
+    throttle = Number(textOf(keywordOf(call, 'throttle')));
+    if (Number.isNaN(throttle) && steps.length > 0)
+      report(run, 'info', task.at, 'throttle is unknown and is assumed to be absent', 'set its variables with --var');
+    for (const { host } of isYes(keywordOf(call, 'delegate_facts')) ? [call] : sharing)
+      for (const [name, value] of Object.entries(outcome.facts ?? {})) setFact(run.host(host), name, value);
+    for (const topic of listOf(keywordOf(call, 'notify')).map(textOf)) {
+      if (isUnknown(topic))
+        report(run, 'warning', task.at, `the handler ${topic} is unknown and is not simulated`, 'set its variables with --var');
+      const changed = result.get('changed');
+      const hosts = notified.get(topic) ?? new Map<string, boolean>();
+      if (changed !== false && !registered('platformAnsible').some(({ isUnchanged }) => isUnchanged?.(call, topic)))
+        notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
+    }
+  }
+  const ofLoop = partlyKnown(name, { results });
+  if (name) for (const { host } of sharing) setFact(run.host(host), name, loopKeyOf(task) ? ofLoop : (results[0] ?? SKIPPED));
+  const state = run.host(target.host);
+  const assigned = task.module === 'set_fact' ? Object.keys(mappingOf(task.args)) : name ? [name] : [];
+  if (assigned.length > 0 && sharing.length === 1 && identifiesHost(task, state)) for (const key of assigned) state.identities.add(key);
+  return { steps, throttle };
+}
+
+export function runAction(task: Task, scope: Scope, targets: readonly Target[]): void {
+  const { run, tasks } = scope.batch;
+  noteFailingCheck(task, scope, targets[0]!);
+  requireTaskOperands(task, scope, targets[0]!);
+  if (
+    isPassive(task.module) &&
+    !namesRepository(task) &&
+    !task.directive &&
+    !task.fields['register'] &&
+    !task.fields['until'] &&
+    !scope.keywords['notify']
+  )
+    return;
+  const runOnce = render(scope.keywords['run_once'], environmentOf(scope, targets[0]!, task.at));
+  const isOnce = isYes(runOnce) || task.module === 'pause' || task.module === 'add_host';
+  const byHost = new Map<string, readonly RunbookStep[]>();
+  let width = run.forks;
+  for (const target of isOnce ? targets.slice(0, 1) : targets) {
+    const { steps, throttle } = runOnHost(task, scope, target, isOnce ? targets : [target]);
+    if (steps.length > 0) byHost.set(target.host, steps);
+    if (throttle >= 1) width = Math.min(run.forks, Math.floor(throttle));
+  }
+  if (byHost.size > 0) tasks.push({ byHost, width, at: task.at });
+}

@@ -1,0 +1,93 @@
+/** Decides whether and how often a task runs on a host: tags, loops and conditions. */
+import { isList } from '../../../model/values.js';
+import { unknownValue } from '../../../source/shell.js';
+import { LIMITS } from '../context.js';
+import { RunbookError } from '../runbook.js';
+import { asList } from './inputs.js';
+import { type Environment, render } from './jinja/evaluate.js';
+import {
+  candidatesOf,
+  isUnknown,
+  listOf,
+  mappingOf,
+  namesOf,
+  type OpenMapping,
+  partlyKnown,
+  Selection,
+  textOf,
+  unknownFrom,
+} from './jinja/values.js';
+import type { Scope, Target } from './state.js';
+import { shortName, type Task } from './task.js';
+import { environmentOf, unknownConditions } from './variables.js';
+
+export interface Iteration {
+  readonly task: Task;
+  readonly scope: Scope;
+  readonly target: Target;
+  readonly environment: Environment;
+}
+
+export function matchesTags({ batch, tags: written }: Scope): boolean {
+  const tags = namesOf(written);
+  const [only = [], skipped = []] = ['tags', 'skip-tags'].map((option) => namesOf(batch.run.options.all(option)));
+  const implied = tags.includes('never') ? [] : ['all', tags.length > 0 ? 'tagged' : 'untagged'];
+  const matches = (wanted: readonly string[]): boolean => wanted.some((tag) => tags.includes(tag) || implied.includes(tag));
+  return (
+    matches(['always', ...(only.length > 0 ? only : ['all'])]) &&
+    !matches(skipped.filter((tag) => tag !== 'all' || !tags.includes('always')))
+  );
+}
+
+export const loopKeyOf = ({ fields }: Task): string | undefined =>
+  Object.keys(fields).find((key) => key === 'loop' || key.startsWith('with_'));
+
+const positionOf = ({ length }: readonly unknown[], index: number): OpenMapping =>
+  partlyKnown('ansible_loop', { index: index + 1, index0: index, first: index === 0, last: index === length - 1, length });
+
+/** A loop over an unknown list has one iteration, with an unknown item. One over a selection has an iteration for each candidate. */
+function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
+  const key = loopKeyOf(task);
+  if (key === undefined) return [target];
+  const environment = environmentOf(scope, target, task.at);
+  const written = asList(scope.batch.run, render(task.fields[key], environment));
+  const selection = listOf(written).find((term) => term instanceof Selection);
+  const terms =
+    written instanceof Selection ? written.candidates : isList(written) ? written.map((term) => candidatesOf(term) ?? term) : written;
+  const known = isUnknown(terms) ? undefined : environment.lookup(key === 'loop' ? 'list' : shortName(key.slice(5)), listOf(terms));
+  const items = known ?? [unknownFrom(terms)];
+  if (items.length > LIMITS.iterations) throw new RunbookError(task.at, `the loop has more than ${LIMITS.iterations} iterations`);
+  const { loop_var: itemName = 'item', index_var: indexName = '', extended } = mappingOf(task.fields['loop_control']);
+  const assumptions = selection
+    ? [...target.assumptions, `the item is in ${textOf(task.fields[key]).replaceAll(/^\W+|\s*\|.*|\W+$/gs, '')}`]
+    : target.assumptions;
+  return items.map((item, index) => ({
+    ...target,
+    assumptions,
+    loopVariables: {
+      ...target.loopVariables,
+      [textOf(itemName)]: item,
+      [textOf(indexName)]: index,
+      ...(extended !== undefined && { ansible_loop: positionOf(items, index) }),
+    },
+  }));
+}
+
+/** The iterations that are not skipped. Each condition is evaluated after the previous iteration has run. */
+export function* iterationsOf(task: Task, scope: Scope, outer: Target): Generator<Iteration> {
+  for (const target of loopTargetsOf(task, scope, outer)) {
+    scope.batch.run.context.spend(task.at, 0.25);
+    const environment = environmentOf(scope, target, task.at);
+    const { tentative } = scope.batch.run.host(target.host);
+    const isTentative = (name: string): boolean => tentative.has(name) && !Object.hasOwn(scope.batch.run.extraVariables, name);
+    const unknown = unknownConditions(scope.conditions, {
+      ...environment,
+      variable: (name) => (isTentative(name) ? unknownValue(name) : environment.variable(name)),
+    });
+    if (unknown) yield { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...unknown] } };
+  }
+}
+
+/** The rendered value of an inherited keyword or of a keyword of the task. */
+export const keywordOf = ({ scope, task, environment }: Iteration, name: string): unknown =>
+  render(scope.keywords[name] ?? task.fields[name], environment);

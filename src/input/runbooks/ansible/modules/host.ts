@@ -1,0 +1,111 @@
+/** Modules that change a host: reboots, services and files. */
+import { balancerServices } from '../../../../kubernetes/balancers/vendors.js';
+import { lazyRegexWith } from '../../../../model/regex.js';
+import { distributionNames, componentByUnitAlias } from '../../../../kubernetes/platforms/names.js';
+import { lookUp } from '../../../../model/values.js';
+import { baseName } from '../../../../source/paths.js';
+import { hasUnknown, parseShell, unknownValue } from '../../../../source/shell.js';
+import { installerScriptAt } from '../../commands/installers.js';
+import { inParallel } from '../../groups.js';
+import { isShellFile } from '../../shell/calls.js';
+import { render } from '../jinja/evaluate.js';
+import { isUnknown, textOf } from '../jinja/values.js';
+import { findFiles } from '../search.js';
+import { report } from '../state.js';
+import { placeFile } from './binaries.js';
+import { adviceFor, type Call, NOTHING, notSimulated, type Outcome, waitSteps } from './call.js';
+import { editConfiguration } from './edits.js';
+import { writeManifest } from './manifests.js';
+import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
+import { commandLine, noteUnrecognized, runEquivalent, runShell } from './shell.js';
+
+/** Our own threshold, in seconds: a post_reboot_delay up to this is taken to pass while the host is down. */
+const LONGEST_IGNORED_DELAY = 60;
+const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
+const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
+/** Units that a node, its network, its storage or the API depends on. */
+export const vitalUnitPattern = lazyRegexWith(
+  'i',
+)`kube|k8s|${distributionNames}|etcd|containerd|cri-?o|docker|${balancerServices}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`;
+
+/** The module returns when the host has booted and `test_command` succeeds. */
+export function reboot(call: Call): Outcome {
+  const { node, at, task } = call;
+  if (node === undefined || isUnknown(node)) return notSimulated(call, node ?? unknownValue('HOSTNAME'));
+  const { pre_reboot_delay: before, post_reboot_delay: after, test_command: test, reboot_command: command } = call.args();
+  const checks = asksOwnApiServer(call, textOf(test))
+    ? ownApiServerGates(call, node)
+    : test === undefined
+      ? []
+      : runShell({ ...call, task: { ...task, fields: { retries: 1 } } }, textOf(test)).steps;
+  const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
+  const step = { at, document: { action: staysOff ? 'shutdown' : 'reboot', nodes: [node] } };
+  // The delay before is rounded down to minutes, and the delay after counts from the reboot command (plugins/action/reboot.py).
+  const rebooting = inParallel([[step], waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0)], at);
+  return { steps: [...waitSteps(call, Math.floor(Number(textOf(before)) / 60), 'm'), ...rebooting, ...checks], result: { rebooted: true } };
+}
+
+export function service(call: Call): Outcome {
+  const { name, service: alias, unit: other, state } = call.args();
+  const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
+  const unit = (hasUnknown(written) && distributionUnit(call, written)) || (componentByUnitAlias().get(written) ?? written);
+  const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
+  if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
+  if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return NOTHING;
+  if (isUnknown(unit)) return notSimulated(call, unit);
+  if (isUnitOfOtherRole(call, unit)) return NOTHING;
+  if (isUnknown(state))
+    report(call.run, 'info', call.at, `assuming that ${unit} is restarted, because its state is unknown`, adviceFor(state));
+  // NetworkManager leaves active interfaces up while it restarts (remove_device in its nm-manager.c).
+  const isHarmless = unit.startsWith('NetworkManager') && state !== 'stopped';
+  if (vitalUnitPattern().test(unit) && !isHarmless)
+    return runEquivalent(call, commandLine('systemctl', lookUp(VERBS, textOf(state)) ?? 'restart', unit));
+  noteUnrecognized(call, `service ${unit}`);
+  return NOTHING;
+}
+
+/** A later task may run a script that is copied to its host. */
+function rememberScript(call: Call, path: string, source: string): void {
+  const { run, task, scope, at } = call;
+  const isTemplate = task.module === 'template';
+  const installer = installerScriptAt(source);
+  if (installer) run.host(call.host).scripts.set(path, installer);
+  if (!isTemplate && task.module !== 'copy') return;
+  if (!/(?:^|\/)[\w-]+$|\.(?:ba)?sh$|\/$/.test(path)) return;
+  const [found] = source === '' || hasUnknown(source) ? [] : findFiles(source, isTemplate ? 'templates' : 'files', scope, at);
+  const written = found === undefined ? textOf(call.args()['content']) : run.context.files.read(found)!;
+  const destination = path.endsWith('/') ? path + baseName(source) : path;
+  if (written === '' || !isShellFile(destination, written)) return;
+  const text = isTemplate ? textOf(render(written, call.environment)) : written;
+  if (parseShell(text).problems.length === 0) run.host(call.host).scripts.set(destination, text);
+}
+
+/** Files matter if they are static Pod manifests, the configuration or state of a component, or the binary of the kubelet. */
+export function file(call: Call): Outcome {
+  const args = call.args();
+  const path = textOf(args['dest'] ?? args['path'] ?? args['name']);
+  const source = textOf(args['src'] ?? args['url']);
+  rememberScript(call, path, source);
+  const applied = writeManifest(call, path, source);
+  if (applied) return applied;
+  const installation = source === '' ? [] : placeFile(call, path.endsWith('/') ? path + baseName(source) : path, source);
+  if (call.node === undefined) return NOTHING;
+  const edited = editConfiguration(call, path, source);
+  if (edited) return edited;
+  if (/^\/etc\/kubernetes\/manifests\/(?!(?:kube-[\w-]+|etcd)\.ya?ml$)[\w.-]+$/.test(path)) {
+    noteUnrecognized(call, `static Pod ${baseName(path)}`);
+    return NOTHING;
+  }
+  if (call.task.module === 'file' && !/link|hard/.test(textOf(args['state'])))
+    return args['state'] === 'absent' && /^\/(?:etc\/kubernetes|var\/lib)/.test(path)
+      ? runEquivalent(call, commandLine('rm', '-rf', path))
+      : NOTHING;
+  if (path.startsWith('/etc/kubernetes/manifests')) {
+    const name = baseName(/\.\w+$/.test(path) ? path : source);
+    return runEquivalent(call, commandLine('cp', name, `/etc/kubernetes/manifests/${name}`));
+  }
+  return { steps: installation };
+}
+
+/** Any name serves, as long as later tasks find the files that were put there. */
+export const tempfile = ({ task }: Call): Outcome => ({ steps: [], result: { path: `/tmp/ansible.${task.at.start}` } });

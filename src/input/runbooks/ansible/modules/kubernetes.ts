@@ -1,0 +1,165 @@
+/** The kubernetes.core modules, as the equivalent kubectl and helm commands. */
+import { jsonOrUndefined } from '../../../../model/values.js';
+import { hasUnknown } from '../../../../source/shell.js';
+import { fromYaml } from '../jinja/filters.js';
+import { isUnknown, isYes, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
+import { report } from '../state.js';
+import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
+import { applyManifest, contentOf } from './manifests.js';
+import { commandLine, isRetried, noteUnrecognized, runEquivalent, runShell, withoutNulls } from './shell.js';
+
+/** The default wait_timeout, from kubernetes.core's plugins/doc_fragments/k8s_wait_options.py. */
+const WAIT_SECONDS = 120;
+
+const flag = (name: string, value: unknown): string[] => (value === undefined ? [] : [`--${name}=${listOf(value).map(textOf).join(',')}`]);
+const kubectl = (call: Call, ...words: readonly unknown[]): Outcome => runEquivalent(call, commandLine('kubectl', ...words));
+
+function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping; labels: Mapping } {
+  const written = args['definition'] ?? args['resource_definition'];
+  const definition = mappingOf(typeof written === 'string' ? fromYaml(written) : written);
+  const {
+    name,
+    namespace,
+    label_selectors: selectors,
+    field_selectors: fields,
+  } = { ...mappingOf(definition['metadata']), ...args } as Mapping;
+  // A custom resource may have the name of a built-in kind, as the Node of Longhorn does.
+  const [, group] = /^([\w.-]+\.[\w-]+)\//.exec(textOf(args['api_version'] ?? definition['apiVersion'])) ?? [];
+  return {
+    kind: [textOf(args['kind'] ?? definition['kind']).toLowerCase(), ...(group ? [group] : [])].join('.'),
+    words: [
+      ...listOf(name).map(textOf),
+      ...flag('namespace', namespace),
+      ...flag('selector', selectors),
+      ...flag('field-selector', fields),
+    ],
+    spec: mappingOf(definition['spec']),
+    labels: mappingOf(mappingOf(definition['metadata'])['labels']),
+  };
+}
+
+export function drain(call: Call): Outcome {
+  const { name, state = 'drain', delete_options: deleteOptions, pod_selectors: selectors } = call.args();
+  if (hasUnknown(textOf(state))) return notSimulated(call, state);
+  if (state !== 'drain') return kubectl(call, state, name);
+  const options = mappingOf(deleteOptions);
+  // See delete_or_evict_pods in kubernetes.core's plugins/modules/k8s_drain.py.
+  if (options['wait_timeout'] == null)
+    report(
+      call.run,
+      'warning',
+      call.at,
+      'without wait_timeout, k8s_drain returns before the pods have terminated; it is simulated as if it waited',
+      'set delete_options.wait_timeout',
+    );
+  const switches = ['force', 'ignore_daemonsets', 'delete_emptydir_data', 'disable_eviction'].filter((option) => isYes(options[option]));
+  const flags = [
+    ...switches.map((option) => `--${option.replaceAll('_', '-')}`),
+    ...flag('grace-period', options['terminate_grace_period']),
+    ...flag('pod-selector', selectors),
+  ];
+  return kubectl(call, 'drain', name, flags);
+}
+
+export function scale(call: Call): Outcome {
+  const { kind, words } = objectOf(call.args());
+  return kubectl(call, 'scale', kind, words, flag('replicas', call.args()['replicas']));
+}
+
+const taintsOf = (taints: unknown): string[] =>
+  listOf(taints)
+    .map(mappingOf)
+    .map(({ key, value, effect }) => `${textOf(key)}${value ? `=${textOf(value)}` : ''}${effect ? `:${textOf(effect)}` : ''}`);
+
+export function taint(call: Call): Outcome {
+  const { name, taints, state } = call.args();
+  return kubectl(
+    call,
+    'taint',
+    'node',
+    name,
+    taintsOf(taints).map((text) => (state === 'absent' ? `${text}-` : text)),
+  );
+}
+
+/** The text of what the k8s module applies. */
+function manifestOf(call: Call): string {
+  const { definition, resource_definition: given = definition, template, src, kind, api_version: apiVersion } = call.args();
+  if (typeof given === 'string') return given;
+  if (given !== undefined)
+    return listOf(given)
+      .map((item) => textOf({ apiVersion, kind, ...mappingOf(item) }))
+      .join('\n---\n');
+  const written = call.run.host(call.host).manifests.get(textOf(src));
+  return written ?? contentOf(call, textOf(mappingOf(template)['path'] ?? template ?? src), template !== undefined) ?? '';
+}
+
+export function object(call: Call): Outcome {
+  const { kind, words, spec, labels } = objectOf(call.args());
+  const manifest = call.args()['src'] ?? '-';
+  if (call.args()['state'] === 'absent') return kubectl(call, 'delete', kind ? [kind, ...words] : ['-f', manifest]);
+  const controlled = applyManifest(call, manifestOf(call));
+  if (controlled) return controlled;
+  if (textOf(spec).includes('restartedAt')) return kubectl(call, 'rollout', 'restart', kind, words);
+  if (kind === 'node' && Object.keys(spec).join() === 'taints' && listOf(spec['taints']).length > 0)
+    return kubectl(call, 'taint', 'node', words, taintsOf(spec['taints']));
+  if (kind === 'node' && Object.keys(spec).length === 0 && Object.keys(labels).length > 0)
+    return kubectl(
+      call,
+      'label',
+      'node',
+      words,
+      Object.entries(labels).map(([key, value]) => (value === null ? `${key}-` : `${key}=${textOf(value)}`)),
+    );
+  if (kind === 'node' && 'unschedulable' in spec) return kubectl(call, isYes(spec['unschedulable']) ? 'cordon' : 'uncordon', words);
+  if (isYes(call.args()['wait']) && !['definition', 'resource_definition', 'src', 'template'].some((key) => key in call.args()))
+    return info(call);
+  if (Object.keys(spec).join() === 'replicas') return kubectl(call, 'scale', kind, words, flag('replicas', spec['replicas']));
+  if (/^(?:|node|deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'apply', '-f', manifest);
+  noteUnrecognized(call, call.task.module);
+  return NOTHING;
+}
+
+export function jsonPatch(call: Call): Outcome {
+  const { kind, words } = objectOf(call.args());
+  const [change, other] = listOf(call.args()['patch']).map(mappingOf);
+  if (kind === 'node' && change?.['path'] === '/spec/unschedulable' && !other && !isUnknown(change['value']))
+    return kubectl(call, isYes(change['value']) ? 'cordon' : 'uncordon', words);
+  return kubectl(call, 'patch', kind, words, '--type=json', '-p', textOf(call.args()['patch']));
+}
+
+export function exec(call: Call): Outcome {
+  const { namespace, pod, command } = call.args();
+  return runShell(call, `${commandLine('kubectl', 'exec', flag('namespace', namespace), pod)} -- ${textOf(command)}`);
+}
+
+export function helm(call: Call): Outcome {
+  const args = call.args();
+  const release = args['release_name'] ?? args['name'];
+  const namespace = flag('namespace', args['release_namespace'] ?? args['namespace']);
+  if ((args['release_state'] ?? args['state']) === 'absent')
+    return runEquivalent(call, commandLine('helm', 'uninstall', release, namespace));
+  const options = [...namespace, ...flag('version', args['chart_version']), ...(isYes(args['wait']) ? ['--wait'] : [])];
+  return runEquivalent(call, commandLine('helm', 'upgrade', '--install', release, args['chart_ref'], options));
+}
+
+export function info(call: Call): Outcome {
+  const args = call.args();
+  const { kind, words } = objectOf(args);
+  const { type = kind === 'pod' ? 'Ready' : undefined, status = true } = mappingOf(args['wait_condition']);
+  if (isYes(args['wait']) && type !== undefined)
+    return kubectl(
+      call,
+      'wait',
+      `--for=condition=${textOf(type)}${isYes(status) ? '' : `=${textOf(status)}`}`,
+      kind,
+      words.length > 0 ? words : '--all',
+      `--timeout=${textOf(args['wait_timeout'] ?? WAIT_SECONDS)}s`,
+    );
+  if (isYes(args['wait']) && /^(?:deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'rollout', 'status', kind, words);
+  if (!isRetried(call) && kind !== 'node') return NOTHING;
+  return runShell(call, commandLine('kubectl', 'get', kind, words, '-o', 'json'), ({ stdout }) => {
+    const found = jsonOrUndefined(withoutNulls(stdout));
+    return found === undefined ? {} : { failed: false, resources: mappingOf(found)['items'] ?? [found] };
+  });
+}

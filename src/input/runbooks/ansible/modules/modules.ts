@@ -1,0 +1,88 @@
+/** The table of Ansible modules. */
+import { balancerVendors } from '../../../../kubernetes/balancers/vendors.js';
+import { lazy } from '../../../../model/memoize.js';
+import { lazyRegex } from '../../../../model/regex.js';
+import { providerNames } from '../../../../kubernetes/platforms/names.js';
+import { lookUp } from '../../../../model/values.js';
+import { showUnknown } from '../../../../source/shell.js';
+import { looksDisruptive } from '../../commands/steps.js';
+import { containsUnknown, isYes, textOf, wordSet } from '../jinja/values.js';
+import { report } from '../state.js';
+import { adviceFor, type Call, type Module, NOTHING, type Outcome } from './call.js';
+import { command, script } from './commands.js';
+import { file, reboot, service, tempfile } from './host.js';
+import { drain, exec, helm, info, jsonPatch, object, scale, taint } from './kubernetes.js';
+import { powerMachine } from './machines.js';
+import { packages, snap } from './packages.js';
+import { stat } from './probes.js';
+import { noteUnrecognized } from './shell.js';
+import { addHost, groupBy, includeVariables, setFact } from './variables.js';
+import { asyncStatus, pause, ping, uri, waitFor, waitForConnection, waitForNewBoot } from './waits.js';
+
+const aliases = (names: string, module: Module): Record<string, Module> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, module]));
+
+const MODULES: Readonly<Record<string, Module>> = {
+  ...aliases('command shell raw expect', command),
+  ...aliases('reboot win_reboot shutdown', reboot),
+  ...aliases('service systemd systemd_service sysvinit', service),
+  ...aliases('package apt yum dnf dnf5 zypper pacman apk', packages),
+  ...aliases('file copy template get_url lineinfile blockinfile replace', file),
+  snap,
+  tempfile,
+  stat,
+  script,
+  pause,
+  ping,
+  uri,
+  wait_for: waitFor,
+  wait_for_connection: waitForConnection,
+  async_status: asyncStatus,
+  k8s: object,
+  k8s_drain: drain,
+  k8s_exec: exec,
+  ...aliases('k8s_info k8s_facts', info),
+  k8s_json_patch: jsonPatch,
+  helm,
+  k8s_scale: scale,
+  k8s_taint: taint,
+  set_fact: setFact,
+  include_vars: includeVariables,
+  group_by: groupBy,
+  add_host: addHost,
+};
+
+/** Modules that only read, notify, or write files that take effect later. Checks are assumed to pass. */
+const PASSIVE = wordSet(`debug assert fail setup find slurp fetch getent set_stats validate_argument_spec mail slack
+  user group authorized_key known_hosts git archive unarchive synchronize assemble ini_file acl apt_key apt_repository deb822_repository
+  yum_repository rpm_key dpkg_selections yum_versionlock dnf_versionlock debconf pip timezone helm_repository k8s_log`);
+/** In the name or the requested state of an unknown module. */
+const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
+const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
+/** Modules that manage machines, load balancers or releases. */
+const infrastructurePattern = lazyRegex`^(?:ec2|elb|autoscaling|${providerNames}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${balancerModules}|terraform|helm|k8s|nmcli)`;
+
+export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
+
+function unknownModule(call: Call): Outcome {
+  const { module } = call.task;
+  const { state, command: operation, action, job, restart } = call.args();
+  const isInfrastructure = infrastructurePattern().test(module);
+  const isDisruptive =
+    (state !== 'absent' && looksDisruptive(showUnknown(textOf(job)))) ||
+    isYes(restart) ||
+    DISRUPTIVE.test(textOf([module, state, operation, action])) ||
+    (isInfrastructure && /absent|disabled/.test(textOf(state)));
+  const machine = [call.args()['name'], call.args()['vmid']];
+  const advice = containsUnknown(machine) ? adviceFor(machine) : 'describe the task in a premortem: comment';
+  const message = `the module ${module} ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`;
+  if (isDisruptive || isInfrastructure) report(call.run, isDisruptive ? 'error' : 'warning', call.at, message, advice);
+  else noteUnrecognized(call, module);
+  return NOTHING;
+}
+
+export function runModule(call: Call): Outcome {
+  const { module } = call.task;
+  const known = waitForNewBoot(call) ?? (isPassive(module) ? NOTHING : lookUp(MODULES, module)?.(call));
+  return known ?? powerMachine(call) ?? unknownModule(call);
+}

@@ -1,0 +1,104 @@
+/** Modules that wait. */
+import { showUnknown } from '../../../../source/shell.js';
+import { installerScriptAt } from '../../commands/installers.js';
+import { inParallel } from '../../groups.js';
+import { resolveHost } from '../../hosts.js';
+import { isLocalhost } from '../inventory.js';
+import { listOf, textOf } from '../jinja/values.js';
+import { report } from '../state.js';
+import { nodeOf } from '../variables.js';
+import { type Call, gateSteps, NOTHING, type Outcome, waitSteps } from './call.js';
+import { commandLine, isRetried, runEquivalent, runShell } from './shell.js';
+
+/** The default timeout of wait_for, from its documentation in ansible-core. */
+const WAIT_FOR_SECONDS = 300;
+
+const NOTIFICATION_SERVICE = /^https?:\/\/[\w.-]*(?:ntfy|slack|discord|telegram|gotify|pushover|hc-ping)\b/;
+
+export function pause(call: Call): Outcome {
+  const { seconds, minutes } = call.args();
+  if ((seconds ?? minutes) === undefined)
+    report(
+      call.run,
+      'info',
+      call.at,
+      'assuming that the operator continues at once',
+      'describe what the operator waits for in a premortem: comment',
+    );
+  return { steps: [...waitSteps(call, minutes, 'm'), ...waitSteps(call, seconds)] };
+}
+
+export const waitForConnection = (call: Call): Outcome => ({
+  steps: [...waitSteps(call, call.args()['delay']), ...(call.node === undefined ? [] : gateSteps(call, 'host-up', call.node))],
+});
+
+export const ping = (call: Call): Outcome =>
+  isRetried(call) && call.node !== undefined ? { steps: gateSteps(call, 'host-up', call.node) } : NOTHING;
+
+/** Polls a host until its boot ID differs, or its uptime is small. A new boot ID of a Node object is left to the shell interpreter. */
+export function waitForNewBoot(call: Call): Outcome | undefined {
+  const { task, node } = call;
+  const until = textOf(task.fields['until']);
+  if (node === undefined || until === '') return undefined;
+  const read = task.module === 'setup' ? until : textOf(task.args);
+  const isUptime = /\/proc\/uptime|uptime_seconds/.test(read) && /^[^>]*<[^>]*$/.test(until);
+  const isBootId = task.module === 'slurp' && read.includes('random/boot_id') && until.includes('!=');
+  if ((!isUptime && !isBootId) || / or /.test(until) || /\bssh\b/.test(read)) return undefined;
+  return { steps: gateSteps(call, 'node-rebooted', node) };
+}
+
+/** An open port shows that the host is up, but not that the service behind it is ready. */
+export function waitFor(call: Call): Outcome {
+  const { host = 'localhost', port, path, state = 'started', delay, timeout = WAIT_FOR_SECONDS } = call.args();
+  const before = waitSteps(call, delay);
+  if ((port ?? path) === undefined) return { steps: [...before, ...waitSteps(call, timeout)] };
+  const node = resolveHost(
+    call.run.context.inventory,
+    isLocalhost(textOf(host)) ? (call.node ?? '') : nodeOf(call.scope.batch, textOf(host)),
+  );
+  const isSsh = node !== undefined && state !== 'drained' && /^22$|ansible_(?:ssh_)?port/.test(textOf(port));
+  if (isSsh) return { steps: [...before, ...gateSteps(call, /stopped|absent/.test(textOf(state)) ? 'host-down' : 'host-up', node)] };
+  const isRemote = node !== undefined && node !== call.node && port !== undefined && /started|present/.test(textOf(state));
+  const reachable = isRemote ? gateSteps(call, 'host-up', node) : [];
+  return { steps: [...before, ...reachable, ...gateSteps(call, { command: showUnknown(commandLine('wait_for', port ?? path)) })] };
+}
+
+export function uri(call: Call): Outcome {
+  const { url, method = 'GET', status_code: accepted = 200 } = call.args();
+  if (NOTIFICATION_SERVICE.test(textOf(url))) return NOTHING;
+  if (!/^(?:GET|HEAD)$/i.test(textOf(method))) return runEquivalent(call, commandLine('curl', '-X', method, url));
+  // The address stands for the text of an installer.
+  if (installerScriptAt(textOf(url))) return { steps: [], result: { content: url } };
+  if (!isRetried(call)) return NOTHING;
+  if (/:23(?:79|81)\/health$/.test(textOf(url))) return { steps: gateSteps(call, 'etcd-healthy') };
+  const healthy = Number(textOf(listOf(accepted)[0]));
+  const { steps } = runShell(call, commandLine('curl', '-fsk', textOf(url).replace(/\?verbose.*/, '')), ({ status, stdout }) =>
+    status === undefined
+      ? {}
+      : { status: status === 0 ? healthy : -1, failed: status !== 0, ...(!textOf(url).includes('?') && { content: stdout }) },
+  );
+  return { steps };
+}
+
+/**
+ * Polling for a background task awaits it, on all hosts at once. After other steps, the plan is simulated with more overlap than it has.
+ */
+export function asyncStatus(call: Call): Outcome {
+  const { run, at, scope, target } = call;
+  const { tasks } = scope.batch;
+  const { jobs } = run.host(target.host);
+  const latest = tasks.at(-1);
+  if (jobs && latest?.at === jobs.at && isRetried(call)) {
+    const byHost = new Map(latest.byHost).set(target.host, inParallel(jobs.branches, jobs.at));
+    tasks.splice(-1, 1, { ...latest, byHost, width: byHost.size });
+    return NOTHING;
+  }
+  report(
+    run,
+    'info',
+    at,
+    'async_status is not simulated: the play is assumed to continue at once',
+    'describe what it waits for in a premortem: comment',
+  );
+  return NOTHING;
+}

@@ -1,0 +1,135 @@
+/** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
+import { lazyRegex } from '../../../model/regex.js';
+import { distributionNames, fromPlatforms } from '../../../kubernetes/platforms/names.js';
+import type { FileSpan } from '../runbook.js';
+import { joinPath } from './documents.js';
+import { loopKeyOf, matchesTags } from './iterations.js';
+import { listOf, namesOf, textOf } from './jinja/values.js';
+import { dirName } from '../../../source/paths.js';
+import { findFiles, findRole } from './search.js';
+import { emptyGroupsOf, failsForLackOfInventory, settingFor, settingsFor } from './settings.js';
+import { asking, report, type Run, type Scope, type Target } from './state.js';
+import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
+import { environmentOf } from './variables.js';
+
+export interface SkippedTask {
+  readonly at: FileSpan;
+  /** It reboots or drains. Restarts and upgrades are skipped too often in large roles to report each. */
+  readonly stopsWorkloads: boolean;
+  /** The tag that selects a task that is tagged `never`. */
+  tag?: string | undefined;
+  /** `NAME=VALUE` for the variables that keep it from running. */
+  settings: readonly string[];
+  /** Its condition depends on host names, groups or host variables, which a derived inventory may have wrong. */
+  readonly isInDoubt: boolean;
+  hasRun: boolean;
+}
+
+const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?![\w-])/;
+const changesNodePattern = lazyRegex`delete node|member remove|${() => fromPlatforms(({ nodeCommand }) => nodeCommand)}`;
+/** In the arguments of a package module: all packages, or a version of the kubelet. */
+const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
+const nodeUnitPattern = lazyRegex`\b(?:kubelet|${distributionNames}|containerd|crio)\b`;
+/** A line of a task file that calls a disruptive module or command. */
+const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
+/** Tags that undo the procedure are not proposed together with the others. */
+const UNDOES = /rollback|revert|restore|reset|uninstall/;
+const MAX_FILES = 30;
+
+const keyOf = ({ at }: Task): string => `${at.file}:${at.start}`;
+
+function stopsWorkloads({ module, args }: Task): boolean {
+  if (COMMAND_MODULES.has(module)) return STOPS_WORKLOADS.test(textOf(args));
+  return module === 'reboot' || module === 'shutdown' || (module === 'k8s_drain' && !textOf(args).includes('cordon'));
+}
+
+function changesNode({ module, args }: Task): boolean {
+  if (/^(?:package|apt|yum|dnf5?|zypper|pacman)$/.test(module)) return UPGRADES_NODE.test(textOf(args));
+  const isCommand = COMMAND_MODULES.has(module);
+  if (!isCommand && !/^(?:service|systemd)/.test(module)) return false;
+  const text = textOf(args);
+  return (isCommand && changesNodePattern().test(text)) || (nodeUnitPattern().test(text) && /\b(?:restart|stop)/.test(text));
+}
+
+/** The files of an include that does not run are only searched, because they need not be valid. */
+function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
+  const { files } = scope.batch.run.context;
+  const args = argumentsOf(task, scope, environmentOf(scope, target, task.at));
+  const role = task.module === 'include_role' ? findRole(textOf(args['name']), scope) : undefined;
+  const pending = new Set(
+    role === undefined
+      ? findFiles(textOf(args['file'] ?? args['_raw']), 'tasks', scope, task.at)
+      : ['yml', 'yaml'].map((extension) => `${role}/tasks/${textOf(args['tasks_from'] ?? 'main').replace(/\.ya?ml$/, '')}.${extension}`),
+  );
+  for (const file of pending) {
+    const lines = (files.read(file) ?? '').split('\n').filter((line) => line.length < 1000 && !/^[ -]*(?:#|name:|msg:)/.test(line));
+    scope.batch.run.context.spend(task.at, lines.length / 20);
+    if (lines.some((line) => DISRUPTIVE_LINE.test(line) || changesNodePattern().test(line))) return true;
+    for (const name of lines.flatMap((line) => /(?:_tasks|file|include): *['"]?([\w./-]+\.ya?ml)/.exec(line)?.[1] ?? []))
+      if (pending.size < MAX_FILES) pending.add(joinPath(dirName(file), name));
+  }
+  return false;
+}
+
+/** Later tasks may loop over its results. */
+function noteEmptyLoop(task: Task, scope: Scope): void {
+  const settings = task.fields['register'] ? emptyGroupsOf(task.fields[loopKeyOf(task) ?? ''], scope) : [];
+  if (settings.length > 0) scope.batch.run.omissions.push({ at: task.at, what: 'this loop', settings });
+}
+
+/** Call before a task is run or skipped. `isInclude`: it includes tasks at run time. */
+export function noteTask(task: Task, scope: Scope, target: Target, isInclude: boolean): void {
+  const { skippedTasks, options } = scope.batch.run;
+  const known = skippedTasks.get(keyOf(task));
+  if (task.directive || known?.hasRun || known?.settings.length) return;
+  if (!known && !(isInclude ? includesDisruption(task, scope, target) : stopsWorkloads(task) || changesNode(task)))
+    return noteEmptyLoop(task, scope);
+  const tags = namesOf(scope.tags);
+  const isOptional = tags.includes('never') && !matchesTags(scope) && options.all('tags').length + options.all('skip-tags').length === 0;
+  skippedTasks.set(keyOf(task), {
+    at: task.at,
+    stopsWorkloads: stopsWorkloads(task),
+    tag: isOptional ? (tags.findLast((tag) => tag !== 'never') ?? 'never') : undefined,
+    settings: settingsFor(task, scope, target),
+    isInDoubt: scope.batch.run.inventory.isDerived && matchesTags(scope) && failsForLackOfInventory(scope, target, task.at),
+    hasRun: false,
+  });
+}
+
+export function noteTaskRun({ skippedTasks }: Run, task: Task): void {
+  const entry = skippedTasks.get(keyOf(task));
+  if (entry) entry.hasRun = true;
+}
+
+/** `isIdle`: no disruptive step is left. */
+export function reportSkipped(run: Run, isIdle: boolean): void {
+  const skipped = [...run.skippedTasks.values()].filter(({ hasRun }) => !hasRun);
+  const tags = skipped.flatMap(({ tag }) => (tag === undefined || UNDOES.test(tag) ? [] : tag));
+  for (const { at, tag, settings, isInDoubt, stopsWorkloads: isAlwaysReported } of skipped) {
+    if (tag !== undefined) {
+      const selected = [...new Set([...(isIdle ? [] : ['all']), ...(UNDOES.test(tag) ? [tag] : tags)])].join(',');
+      const advice = run.isInScript
+        ? asking(settings, (options) => `if it will run, pass ${options && `${options} `}--tags ${selected} to ansible-playbook`)
+        : asking([...settings, `TAGS=${selected}`], (options) => `if it will run, pass ${options}`);
+      report(run, isIdle || !UNDOES.test(tag) ? 'warning' : 'info', at, `this task is skipped unless the tag ${tag} is selected`, advice);
+    } else if (isInDoubt && !isIdle) {
+      const advice = asking(settings, (options) => `if it will run, pass ${options && `${options}, or `}the inventory with -- -i FILE`);
+      const message = 'this task is skipped on every host, but the missing Ansible inventory may enable it';
+      report(run, 'warning', at, message, advice);
+    } else if (isAlwaysReported || settings.length > 0) {
+      const advice = asking(
+        settings,
+        (options) => `if it will run, pass ${options || 'its variables with --var or its tags with --var TAGS'}`,
+      );
+      if (isAlwaysReported || isIdle) report(run, isIdle ? 'warning' : 'info', at, 'this task is skipped on every host', advice);
+    }
+  }
+}
+
+/** For `meta: end_play` and the like, if a variable would let the play continue. */
+export function noteEarlyEnd({ at, fields }: Task, scope: Scope, target: Target): void {
+  const settings = listOf(fields['when'] ?? scope.conditions).flatMap(
+    (condition) => settingFor(`not (${textOf(condition)})`, scope, target, at) ?? [],
+  );
+  if (settings.length > 0) scope.batch.run.omissions.push({ at, what: 'the rest of this play', settings: settings.slice(0, 1) });
+}

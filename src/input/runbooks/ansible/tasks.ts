@@ -1,0 +1,162 @@
+/** Runs task lists on a batch of hosts: blocks, includes, roles and handlers. */
+import { baseName } from '../../../source/paths.js';
+import { hasUnknown, showUnknown } from '../../../source/shell.js';
+import { runAction } from './action.js';
+import { child, children, type Located, spanOf } from './documents.js';
+import { notifiedHandlers } from './handlers.js';
+import { type Iteration, iterationsOf, matchesTags } from './iterations.js';
+import { isYes, type Mapping, mappingOf, textOf, wordSet } from './jinja/values.js';
+import { ALTERNATIVE } from './lookups.js';
+import { declareGroup } from './modules/variables.js';
+import { loadRole, type Role } from './roles.js';
+import { findFiles } from './search.js';
+import { adviceToSet, choicesIn } from './settings.js';
+import { noteEarlyEnd, noteTask, noteTaskRun } from './skipped.js';
+import { type Batch, report, type Scope, type Target } from './state.js';
+import { argumentsOf, enter, parseTask, type Task } from './task.js';
+import { traceTask } from './trace.js';
+import { environmentOf } from './variables.js';
+
+const IMPORTS = wordSet('import_tasks import_role');
+const INCLUDES = wordSet('include include_tasks include_role');
+/** A block that only checks this fails if a reboot is needed, which is no error. */
+const REBOOT_CHECK = /needs-restarting|needs-rebooting|needrestart|reboot-required/;
+
+export function runTasks(list: Located, scope: Scope, targets: readonly Target[]): void {
+  for (const node of children(list, 'tasks')) runNode(node, scope, targets);
+}
+
+function runNode(node: Located, outer: Scope, candidates: readonly Target[]): void {
+  const { ended, run } = outer.batch;
+  const targets = candidates.filter(({ host }) => !ended.has(host));
+  if (targets.length === 0) return;
+  if (child(node, 'block').value !== undefined) return runBlock(node, enter(outer, mappingOf(node.value)), targets);
+  const task = parseTask(node);
+  const scope = enter(outer, task.fields);
+  run.context.spend(task.at);
+  traceTask(task, scope);
+  if (IMPORTS.has(task.module) && !task.directive)
+    return runIncluded(task, argumentsOf(task, scope, environmentOf(scope, targets[0]!, task.at)), scope, targets);
+  noteTask(task, scope, targets[0]!, INCLUDES.has(task.module));
+  if (task.module === 'group_by') declareGroup(run, task);
+  if (run.startAt === task.fields['name']) run.startAt = undefined;
+  if (run.startAt !== undefined || !(matchesTags(scope) || task.module === 'include')) return;
+  if (task.directive || !(INCLUDES.has(task.module) || task.module === 'meta')) return runAction(task, scope, targets);
+  const iterations = targets.map((target) => [...iterationsOf(task, scope, target)]);
+  if (iterations.some(({ length }) => length > 0)) noteTaskRun(run, task);
+  if (task.module === 'meta') runMeta(task, scope.batch, iterations.flat());
+  else runInclude(task, task.module === 'include' ? scope : outer, isYes(scope.keywords['run_once']) ? iterations.slice(0, 1) : iterations);
+}
+
+function runBlock(node: Located, scope: Scope, targets: readonly Target[]): void {
+  const [block, rescue] = [child(node, 'block'), child(node, 'rescue')];
+  const before = scope.batch.tasks.length;
+  if (rescue.value ?? child(node, 'always').value)
+    scope.batch.run.context.trace?.({ at: spanOf(node), obstacle: 'the handling of a failure' });
+  runTasks(block, scope, targets);
+  if (rescue.value !== undefined && scope.batch.tasks.length === before && REBOOT_CHECK.test(textOf(block.value)))
+    runTasks(
+      rescue,
+      scope,
+      targets.map((target) => ({ ...target, assumptions: [...target.assumptions, 'the check for a reboot fails'] })),
+    );
+  else if (/reboot|shutdown|restart|stop|drain|delete|reset|include|import/.test(textOf(rescue.value)))
+    report(
+      scope.batch.run,
+      'info',
+      spanOf(rescue, true),
+      'rescue tasks are not simulated, because the block is assumed to succeed',
+      'lint them as a playbook of their own',
+    );
+  runTasks(child(node, 'always'), scope, targets);
+}
+
+/** Hosts that include the same file with the same loop item run it together. The include's own keywords are not inherited. */
+function runInclude(task: Task, outer: Scope, iterationsByHost: readonly (readonly Iteration[])[]): void {
+  const groups = new Map<string, { args: Mapping; targets: Target[] }>();
+  for (const iterations of iterationsByHost)
+    for (const { scope, environment, target } of iterations) {
+      const args = argumentsOf(task, scope, environment);
+      const key = textOf([args['file'], args['_raw'], args['name'], args['tasks_from'], target.loopVariables]);
+      if (!groups.has(key)) groups.set(key, { args, targets: [] });
+      groups.get(key)!.targets.push(target);
+    }
+  for (const { args, targets } of groups.values()) {
+    const parameters = [...outer.parameters, task.module === 'include' ? args : {}, mappingOf(task.fields['vars'])];
+    runIncluded(task, args, enter({ ...outer, parameters }, mappingOf(mappingOf(task.args)['apply'])), targets);
+  }
+}
+
+function runIncluded({ module, at }: Task, args: Mapping, scope: Scope, targets: readonly Target[]): void {
+  const { run, publicRoles } = scope.batch;
+  if (module.endsWith('_role')) {
+    const roles = loadRole(textOf(args['name'] ?? args['role']), scope, at, args);
+    if (module === 'import_role' || isYes(args['public'])) for (const { folder } of roles) publicRoles.add(folder);
+    return run.context.nested(at, () => runRoles(roles, targets));
+  }
+  const name = textOf(args['file'] ?? args['_raw']);
+  const files = findFiles(name, 'tasks', scope, at);
+  if (files.length === 0 && !name.includes(ALTERNATIVE))
+    report(
+      run,
+      'error',
+      at,
+      `the task file ${name} is not in the repository and is not simulated`,
+      'check the path, or set its variables with --var',
+    );
+  for (const file of files) {
+    const assumed = hasUnknown(name)
+      ? [`${showUnknown(baseName(name.split(ALTERNATIVE)[0]!)).replaceAll(/[${}]/g, '')} == '${baseName(file)}'`]
+      : [];
+    const including = targets.map((target) => ({ ...target, assumptions: [...target.assumptions, ...assumed] }));
+    run.context.nested(at, () => runTasks(run.documents.read(file)!, scope, including));
+  }
+}
+
+export function runRoles(roles: readonly Role[], targets: readonly Target[]): void {
+  for (const { scope, tasks, identity } of roles) {
+    const { completedRoles, run } = scope.batch;
+    const pending = targets.filter(({ host }) => identity === undefined || !completedRoles.has(identity + host));
+    const before = pending.map(({ host }) => run.host(host).tasksRun);
+    for (const list of tasks) runTasks(list, scope, pending);
+    // A role whose tasks were all skipped has not run.
+    for (const [index, { host }] of pending.entries())
+      if (identity && run.host(host).tasksRun !== before[index]) completedRoles.add(identity + host);
+  }
+}
+
+function runMeta(task: Task, batch: Batch, iterations: readonly Iteration[]): void {
+  const operation = textOf(task.args);
+  if (operation === 'flush_handlers')
+    return batch.run.context.nested(task.at, () =>
+      flushHandlers(
+        batch,
+        iterations.map(({ target }) => target.host),
+      ),
+    );
+  if (!operation.startsWith('end_')) return;
+  const leader = batch.hosts.find((host) => !batch.ended.has(host));
+  for (const { target, scope } of iterations) {
+    if (target.assumptions.length === 0 && target.host === leader) noteEarlyEnd(task, scope, target);
+    const choices = choicesIn(target.assumptions, scope, target, task.at);
+    if (choices.length > 0)
+      report(batch.run, 'warning', task.at, `assuming that the play continues after ${operation}`, adviceToSet(choices));
+    else if (target.assumptions.length > 0 || operation === 'end_role')
+      report(
+        batch.run,
+        'info',
+        task.at,
+        `assuming that the play continues after ${operation}`,
+        'set the variables of its condition with --var',
+      );
+    else if (operation === 'end_host') batch.ended.add(target.host);
+    else if (target.host === leader) {
+      for (const host of batch.hosts) batch.ended.add(host);
+      batch.endsPlay = operation === 'end_play';
+    }
+  }
+}
+
+export function flushHandlers(batch: Batch, hosts: readonly string[]): void {
+  for (const { node, scope, targets } of notifiedHandlers(batch, hosts)) runNode(node, { ...scope, tags: ['always'] }, targets);
+}

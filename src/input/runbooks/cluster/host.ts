@@ -1,0 +1,69 @@
+/** What commands and files on a node say about its role and its last boot. */
+import { unitsOf } from '../../../kubernetes/platforms/names.js';
+import type { Output } from '../text/evaluation.js';
+import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
+import { parseArguments } from '../commands/flags.js';
+import { distributionUnitOf, hasFile, isInstalledByRole, roleOf, runsUnit } from './roles.js';
+import { bootIdOf, bootsOf, type ClusterView, EPOCH, outcome } from './view.js';
+
+/** Longer than any uptime for which a script would skip a node. */
+const INITIAL_UPTIME = 100_000_000;
+/** Later than any time that a script has read before the reboot. */
+const BOOT_INTERVAL = 1_000_000;
+
+function bootTime(view: ClusterView, host: string): number {
+  const boots = bootsOf(view, host);
+  return EPOCH + (boots === 0 ? -INITIAL_UPTIME : boots * BOOT_INTERVAL);
+}
+
+/** The content of a file below /proc, as in proc(5). */
+export function procFile(view: ClusterView, host: string, path: string): string | undefined {
+  if (path === '/proc/sys/kernel/random/boot_id') return `${bootIdOf(view, host)}\n`;
+  if (path !== '/proc/uptime') return undefined;
+  const seconds = bootsOf(view, host) === 0 ? INITIAL_UPTIME : 1;
+  return `${seconds}.00 ${seconds}.00\n`;
+}
+
+/** Whether a file exists, if that follows from the role of the node. */
+export const hostHasFile = (view: ClusterView, host: string, path: string): boolean | undefined =>
+  view.changes.get(host)?.hasStopped ? undefined : hasFile(roleOf(view.inventory, host), path);
+
+export const UNIT_HEADING = 'UNIT\n';
+
+/** Of a list of units, only the lines for the units of distributions are known. */
+function listUnits(verb: string, view: ClusterView, host: string): Output | undefined {
+  const role = roleOf(view.inventory, host);
+  if (!role?.distribution || view.changes.get(host)?.hasStopped || (verb === 'list-unit-files' && !role.distribution.hasOneUnit))
+    return undefined;
+  const unit = distributionUnitOf(role);
+  return outcome(true, UNIT_HEADING + (unit ? `${unit}.service ${UNKNOWN_FIELD}\n` : '') + OMITTED_LINES);
+}
+
+function systemctl(args: readonly string[], view: ClusterView, host: string): Output | undefined {
+  const { operands, has } = parseArguments(args, '*');
+  const [verb = '', unit = ''] = operands;
+  if (/^list-unit(?:s|-files)$/.test(verb)) return unit === '' ? listUnits(verb, view, host) : undefined;
+  const { hasStopped, upgrades } = view.changes.get(host) ?? {};
+  // Steps are assumed to succeed, so a check after a restart finds the unit running.
+  const isBack =
+    upgrades !== undefined && verb !== 'cat' && verb !== 'is-enabled' && /^(?:kubelet|containerd|crio)(?:\.service)?$/.test(unit);
+  const runs = operands.length === 2 && !hasStopped ? isBack || runsUnit(roleOf(view.inventory, host), unit) : undefined;
+  if (runs === undefined) return undefined;
+  if (verb === 'is-active') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'active\n', 'inactive\n');
+  if (verb === 'is-enabled') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'enabled\n', 'disabled\n');
+  return verb === 'status' || (verb === 'cat' && isInstalledByRole(unit)) ? outcome(runs) : undefined;
+}
+
+export function probeHost(program: string, args: readonly string[], view: ClusterView, host: string): Output | undefined {
+  if (program === 'systemctl') return systemctl(args, view, host);
+  const line = [program, ...args].join(' ');
+  if (/^(?:pgrep|pidof) (?:-[fx] )?kube-apiserver$/.test(line)) {
+    const role = roleOf(view.inventory, host);
+    if (role?.isServer === false) return outcome(false);
+    return role && !unitsOf(role.distribution)?.embedsControlPlane && !view.changes.get(host)?.hasStopped ? outcome(true) : undefined;
+  }
+  if (line === 'stat -c %Y /proc/1') return outcome(true, `${bootTime(view, host)}\n`);
+  if (!/^(?:uptime (?:-s|--since)|who -b)$/.test(line)) return undefined;
+  const time = new Date(bootTime(view, host) * 1000).toISOString().replace('T', ' ');
+  return outcome(true, program === 'who' ? `system boot  ${time.slice(0, 16)}\n` : `${time.slice(0, 19)}\n`);
+}

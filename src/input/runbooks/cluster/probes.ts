@@ -1,0 +1,98 @@
+/** Commands that look at the cluster or at a host, and what they print. */
+import { registered } from '../../../model/registry.js';
+import { findResult } from '../../../model/collections.js';
+import { lookUp } from '../../../model/values.js';
+import { type Inventory, isControlPlane } from '../../../model/inventory.js';
+import { memoize } from '../../../model/memoize.js';
+import { distributionOf } from '../../../kubernetes/platforms/detect.js';
+import { kubectlSubcommandsOf } from '../../../kubernetes/platforms/names.js';
+import { traitsOf } from '../commands/programs.js';
+import { nodesOf, resolveHost } from '../hosts.js';
+import { attempt, giveUp, joinLines, type Output } from '../text/evaluation.js';
+import { parseArguments } from '../commands/flags.js';
+import { OMITTED_LINES } from '../text/fields.js';
+import { probeHost } from './host.js';
+import { kubectlGet, kubectlOptions } from './kubectl-get.js';
+import { type Listed, listNodes } from './objects.js';
+import { etcdMember } from './etcd-member.js';
+import { type ClusterView, outcome } from './view.js';
+
+const controlPlaneOf = memoize((inventory: Inventory) =>
+  nodesOf(inventory).flatMap(({ name, node }) => (isControlPlane(node) ? name : [])),
+);
+
+/** The API server that answers kubectl, if there is no choice and a step has touched it. */
+function soleApiServer({ inventory, changes }: ClusterView, host: string | undefined): string | undefined {
+  if (!inventory || ![...changes.values()].some(({ upgrades }) => upgrades)) return undefined;
+  const servers = controlPlaneOf(inventory);
+  const isLocal = host !== undefined && servers.includes(host) && distributionOf(inventory)?.localKubeconfigFolder !== undefined;
+  const server = isLocal ? host : servers.length === 1 ? servers[0]! : '';
+  return changes.get(server)?.upgrades ? server : undefined;
+}
+
+function describe({ name, labels = {}, details }: Listed): string {
+  const { columns, wide } = details();
+  return joinLines([
+    `Name:               ${name}`,
+    `Roles:              ${columns['ROLES']}`,
+    ...Object.entries(labels).map((label, index) => (index === 0 ? 'Labels:' : '').padEnd(20) + label.join('=')),
+    `Unschedulable:      ${columns['STATUS']!.includes('SchedulingDisabled')}`,
+    `  InternalIP:  ${wide!['INTERNAL-IP']}`,
+    `  Hostname:    ${name}`,
+  ]);
+}
+
+/** The lines of `kubectl describe node` that give names, roles and addresses. */
+function describeNodes([, kind = '', ...names]: readonly string[], view: ClusterView): string {
+  if (!/^(?:no|nodes?)$/.test(kind)) giveUp();
+  return listNodes(view, names)
+    .map((node) => describe(node) + OMITTED_LINES)
+    .join('');
+}
+
+function kubectl(args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
+  const options = kubectlOptions(args);
+  const [verb = ''] = options.operands;
+  if (!['get', 'describe', 'version', 'cluster-info', 'whoami'].includes(verb)) return undefined;
+  const server = options.value('s', 'server');
+  const sole = server === undefined && !options.has('client') ? soleApiServer(view, host) : undefined;
+  if (sole !== undefined && !view.observe('apiserver-ready', sole)) return outcome(false);
+  if (verb === 'describe')
+    return options.given.length > 0 ? undefined : attempt(() => outcome(true, describeNodes(options.operands, view)));
+  if (verb !== 'get') return outcome(true);
+  if (!options.has('raw')) return attempt(() => outcome(true, kubectlGet(options, view)));
+  if (server !== undefined && options.value('raw') === '/readyz/etcd') return etcdMember(serverAt(`${server}/readyz`, view, host), view);
+  if (server !== undefined) return curl(['-f', server + options.value('raw')], view, host);
+  // A request through the load balancer says nothing about any one API server.
+  return sole !== undefined && /^\/(?:readyz|healthz|livez)$/.test(options.value('raw')!) ? outcome(true, 'ok') : undefined;
+}
+
+/** The node whose health endpoint a URL is. */
+function serverAt(url: string, view: ClusterView, host: string | undefined): string | undefined {
+  const address = /^https:\/\/([^/:]+):6443\/(?:readyz|healthz|livez)$/.exec(url)?.[1];
+  return address === 'localhost' || address === '127.0.0.1' ? host : address && resolveHost(view.inventory, address);
+}
+
+function curl(args: readonly string[], view: ClusterView, host?: string): Output | undefined {
+  const options = parseArguments(args, 'o= w= m= H= connect-timeout= max-time= *');
+  const [node] = options.operands.flatMap((url) => serverAt(url, view, host) ?? []);
+  if (!node) return undefined;
+  return outcome(view.observe('apiserver-ready', node), options.has('w') ? '200' : 'ok', options.has('w') ? '000' : '');
+}
+
+function reachability(args: readonly string[], view: ClusterView): Output | undefined {
+  const [node] = args.flatMap((arg) => resolveHost(view.inventory, arg) ?? []);
+  return node === undefined ? undefined : outcome(view.observe('host-up', node));
+}
+
+/** Undefined if the command is no probe, or if its result cannot be computed. `host` is where it runs. */
+export function probe(program: string, args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
+  if (traitsOf(program).isKubectl) return kubectl(args, { ...view, query: [program, ...args].join(' ') }, host);
+  if (kubectlSubcommandsOf(program)?.includes(args[0]!)) return probe('kubectl', args.slice(1), view, host);
+  if (program === 'curl') return curl(args, view, host);
+  if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseArguments(args, '*').has('z')))
+    return reachability(args, view);
+  const query = findResult(registered('platformQueries'), (queries) => lookUp(queries, program));
+  if (query) return query(args, view);
+  return host === undefined ? undefined : probeHost(program, args, view, host);
+}

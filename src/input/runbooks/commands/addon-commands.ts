@@ -1,0 +1,13 @@
+import type { AddonSetting } from '../../../model/effects.js';
+import type { KubectlPart } from '../subject-parts.js';
+import { INERT, type Program, type Reading } from './program.js';
+import type { Objects } from './programs/kubectl/objects.js';
+
+/** What the `commands.ts` of an add-on exports. Each function returns undefined for objects that are not the add-on's. */
+export interface AddonCommands extends Partial<KubectlPart> {
+  /** The add-on's programs. A key may list several names, separated by spaces. */
+  readonly programs?: Readonly<Record<string, Program>>;
+  readonly delete?: (objects: Objects) => Reading | undefined;
+}
+
+export const addonSetting = (setting: AddonSetting): Reading => ({ ...INERT, addonSetting: setting });

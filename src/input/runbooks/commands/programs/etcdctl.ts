@@ -1,0 +1,58 @@
+/** etcdctl and etcdutl. Flags follow `etcdctl defrag --help`. */
+import { hasUnknown } from '../../../../source/shell.js';
+import type { Arguments } from '../flags.js';
+import {
+  aliases,
+  always,
+  clusterStep,
+  defineProgram,
+  described,
+  hostStep,
+  INERT,
+  type Program,
+  READ_ONLY,
+  tagged,
+  UNKNOWN,
+} from '../program.js';
+
+const LOCAL = /^(?:https?:\/\/)?(?:127\.0\.0\.1|localhost)\b/;
+const endpointsOf = ({ all }: Arguments): string[] => all('endpoints').flatMap((list) => list.split(','));
+/** A list of three or more endpoints is assumed to be complete. */
+const reachesEveryMember = (args: Arguments): boolean => args.has('cluster') || endpointsOf(args).length >= 3;
+
+const read = defineProgram({
+  modelled: 'endpoints= cluster h|help',
+  irrelevant: `cacert= cert= key= user= password= command-timeout= dial-timeout= keepalive-time= keepalive-timeout= debug hex
+    insecure-skip-tls-verify insecure-transport w|write-out=`,
+  readOnly: 'endpoint status, endpoint hashkv, member list, alarm list, get, version, snapshot status',
+  inert: 'alarm disarm, compact, compaction, move-leader',
+  subcommands: {
+    'endpoint health': {
+      read: (args) =>
+        reachesEveryMember(args) ? { ...clusterStep({ action: 'gate', gate: 'etcd-healthy' }), immediate: true } : READ_ONLY,
+    },
+    defrag: {
+      // With --cluster, the endpoints only serve to find the members.
+      irrelevant: 'endpoints=',
+      read(args) {
+        if (reachesEveryMember(args)) return clusterStep({ action: 'defrag' });
+        return endpointsOf(args).every((endpoint) => LOCAL.test(endpoint)) ? hostStep({ action: 'defrag' }) : UNKNOWN;
+      },
+    },
+    'snapshot save': { read: () => tagged({ ...INERT, immediate: false }, { 'backs-up-etcd': true }) },
+    ...aliases('del, put, txn, lease revoke', always(described('changes the data in etcd', true))),
+    ...aliases('check perf, check datascale', always(described('load-tests etcd with writes', true))),
+    ...aliases(
+      'auth enable, auth disable, user delete, role delete, role revoke-permission, user revoke-role, member update, downgrade enable',
+      always(described('changes the configuration of etcd', true)),
+    ),
+    'member remove': { needsTarget: true, read: () => tagged(UNKNOWN, { 'may-remove-etcd-member': true }) },
+  },
+});
+
+export const etcdctl: Program = (args, command) => {
+  const endpoints = command.environment['ETCDCTL_ENDPOINTS'];
+  // An unknown word in front of the subcommand usually holds the certificate flags.
+  const known = args.filter((word, index) => index > 0 || !hasUnknown(word[0] ?? '') || args.includes('defrag'));
+  return read(endpoints === undefined ? known : [`--endpoints=${endpoints}`, ...known], command);
+};

@@ -1,0 +1,59 @@
+/** Flags follow `helm SUBCOMMAND --help`. */
+import type { Rolled } from '../../../../model/edits.js';
+import { hasUnknown } from '../../../../source/shell.js';
+import type { Arguments } from '../flags.js';
+import { always, type DeclaredFlags, defineProgram, described, type Program, type Reading, type Subcommand, UNKNOWN } from '../program.js';
+
+const uninstall: Subcommand = {
+  modelled: 'cascade=',
+  irrelevant: 'description= ignore-not-found keep-history no-hooks timeout= wait',
+  read: ({ operands, value }) =>
+    value('cascade') === 'orphan' ? UNKNOWN : { effect: { kind: 'uninstall', releases: operands, namespace: value('namespace') } },
+};
+
+const RELEASE_FLAGS = 'wait wait-for-jobs timeout= history-max= cleanup-on-fail no-hooks';
+
+function rollsRelease(verb: string, { operands: [name = ''], value }: Arguments, newImages: Rolled['newImages']): Reading {
+  const namespace = value('namespace');
+  const rolls = !hasUnknown(name + namespace) && { rolls: { kind: 'Release', name, namespace, newImages } as const };
+  return { ...described(`${verb} a Helm release`), keepsWorkloads: true, ...rolls };
+}
+
+/** Those that decide the content of the release are read in `local-charts.ts`. */
+export const UPGRADE_FLAGS: DeclaredFlags = {
+  modelled: `version= reuse-values reset-values reset-then-reuse-values f|values= set= set-file= set-json= set-literal= set-string= repo=
+    post-renderer=`,
+  irrelevant: `${RELEASE_FLAGS} i|install atomic rollback-on-failure create-namespace username= password= description= l|labels= o|output=`,
+};
+
+const upgrade: Subcommand = {
+  ...UPGRADE_FLAGS,
+  read(args) {
+    const chart = args.operands[1] ?? '';
+    // Without a version, Helm takes the latest of a repository.
+    const isNewVersion = args.has('version') || !/^[./]/.test(chart);
+    return { ...rollsRelease('upgrades', args, isNewVersion), chart: { name: chart.split('/').at(-1)!, version: args.value('version') } };
+  },
+};
+
+export const HELM_FLAGS: DeclaredFlags = {
+  modelled: 'n|namespace= dry-run h|help',
+  irrelevant: `burst-limit= debug kube-apiserver= kube-as-group= kube-as-user= kube-ca-file= kube-context= kube-insecure-skip-tls-verify
+    kube-tls-server-name= kube-token= kubeconfig= qps= registry-config= repository-cache= repository-config=`,
+};
+
+export const helm: Program = defineProgram({
+  ...HELM_FLAGS,
+  readOnly: 'list, ls, status, history, get, version, diff, template, lint, search, show, env, repo list, plugin list',
+  inert: 'repo, dependency, dep, pull, fetch, package, registry, plugin',
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    uninstall,
+    un: uninstall,
+    delete: uninstall,
+    del: uninstall,
+    upgrade,
+    install: always(described('installs a Helm release')),
+    rollback: { irrelevant: RELEASE_FLAGS, read: (args) => rollsRelease('rolls back', args, 'earlier') },
+  },
+});

@@ -1,0 +1,162 @@
+/** kubectl and oc. Flags follow `kubectl options` and `kubectl SUBCOMMAND --help` of 1.34. */
+import { registered } from '../../../../../model/registry.js';
+import { findResult } from '../../../../../model/collections.js';
+import { lazy } from '../../../../../model/memoize.js';
+import { hasUnknown } from '../../../../../source/shell.js';
+import { type Arguments, parseArguments } from '../../flags.js';
+import {
+  aliases,
+  always,
+  type DeclaredFlags,
+  declaredFlags,
+  defineProgram,
+  described,
+  INERT,
+  type Program,
+  QUICK_CHANGE,
+  type Reading,
+  type Subcommand,
+  tagged,
+} from '../../program.js';
+import { withWaitGates } from '../node-pools.js';
+import { deleteObjects } from './delete.js';
+import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
+import { rolloutStatus, wait } from './wait.js';
+import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
+import { refuseSelector } from './selectors.js';
+
+const extensions = lazy(() => [...registered('addonCommands'), ...registered('platformKubectl')]);
+
+export const KUBECTL_FLAGS: DeclaredFlags = {
+  modelled: 'n|namespace= dry-run h|help',
+  // Objects without a namespace ignore that flag.
+  irrelevant: `n|namespace= as= as-group= as-uid= cache-dir= certificate-authority= client-certificate= client-key= cluster= context= disable-compression
+    insecure-skip-tls-verify kubeconfig= kuberc= log-flush-frequency= match-server-version password= profile= profile-output= request-timeout=
+    s|server= tls-server-name= token= user= username= v= vmodule= warnings-as-errors
+    o|output= template= allow-missing-template-keys show-managed-fields field-manager=`,
+};
+
+/** Annotations that only pause automation, or are notes. */
+const INERT_ANNOTATION = /\/(?:scale-down-disabled|do-not-disrupt|skip-remediation|kured-node-lock|change-cause|description)=/;
+
+const annotate: Subcommand = {
+  irrelevant: 'overwrite all l|selector=',
+  read({ operands }) {
+    const sets = (annotation: RegExp): boolean => operands.some((operand) => annotation.test(operand));
+    const changes = operands.filter((operand) => /=|-$/.test(operand));
+    const isInert = changes.length > 0 && changes.every((change) => INERT_ANNOTATION.test(change));
+    return tagged(
+      { ...(isInert ? INERT : { ...QUICK_CHANGE, description: 'changes annotations' }), keepsWorkloads: true },
+      {
+        'pauses-scale-down': sets(/\/(?:scale-down-disabled|do-not-disrupt)=true$/),
+        'pauses-remediation': sets(/\/(?:skip-remediation|paused)=/),
+        'pauses-kured': sets(/\/kured-node-lock=/),
+      },
+    );
+  },
+};
+
+/** A merge patch or JSON patch that only cordons, uncordons or scales. */
+function patchAsCommand(body: string, args: Arguments): Reading | undefined {
+  const match = /^\{spec:\{(\w+):(\w+)\}\}$/.exec(body) ?? /^\[\{op:(?:add|replace),path:\/spec\/(\w+),value:(\w+)\}\]$/.exec(body);
+  const [, field, value = ''] = match ?? [];
+  if (field === 'replicas') return scale.read({ ...args, value: (name) => (name === 'replicas' ? value : args.value(name)) });
+  if (field !== 'unschedulable' || !/^(?:true|false|null)$/.test(value)) return undefined;
+  return { ...onNodes(args.operands, args, { action: value === 'true' ? 'cordon' : 'uncordon' }), immediate: true };
+}
+
+const patch: Subcommand = {
+  modelled: 'p|patch=',
+  irrelevant: 'type=',
+  read(args) {
+    const { operands, value } = args;
+    const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
+    const equivalent = patchAsCommand(body, args) ?? findResult(extensions(), (part) => part.patch?.(body, args));
+    if (equivalent) return equivalent;
+    const sets = (field: RegExp): boolean => field.test(body) && !body.includes('op:remove');
+    if (/^(?:cj|cronjobs?)\b/.test(operands[0] ?? '') && body === '{spec:{suspend:true}}') return INERT;
+    return tagged(
+      {
+        description: 'patches an object',
+        ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
+      },
+      {
+        'pauses-remediation': extensions().some((part) => part.pausesRemediation?.(operands[0] ?? '', sets)),
+        'pauses-kured': operands.some((operand) => operand.endsWith('kured')) && sets(/nodeSelector(?!:null)/),
+      },
+    );
+  },
+};
+
+const apply: Subcommand = {
+  modelled: 'wait f|filename=',
+  read: ({ has, all }) => ({
+    ...described(
+      'applies a manifest',
+      has('filename') && all('filename').every((file) => extensions().some((part) => part.harmlessManifest?.test(file)))
+        ? false
+        : undefined,
+    ),
+    immediate: !has('wait'),
+    manifest: all('filename')[0],
+  }),
+};
+const CREATES: Reading = { ...described('creates an object', false), immediate: true };
+
+/** The type of a Secret precedes its name. A flag in front of the name may have left its value among the operands. */
+const create = (kind: string, reading: Reading): Subcommand => ({
+  ignoresFlags: true,
+  read({ operands, value }) {
+    const names = operands.slice(kind === 'Secret' ? 1 : 0);
+    const namespace = value('namespace');
+    const isKnown = names.length === 1 && !hasUnknown(names[0]! + namespace);
+    return isKnown ? { ...reading, creates: [{ kind, name: names[0]!, namespace }] } : reading;
+  },
+});
+
+const pauseOrResume: Subcommand = { read: () => ({ ...QUICK_CHANGE, keepsWorkloads: true }) };
+const NODE_COMMANDS = { drain, cordon: cordon('cordon'), uncordon: cordon('uncordon'), taint: labelOrTaint('taint') };
+
+const kubectlReader = lazy(() =>
+  defineProgram({
+    ...KUBECTL_FLAGS,
+    readOnly: `get, describe, logs, top, version, explain, diff, events, cluster-info, api-resources, api-versions, auth can-i, auth whoami,
+    rollout history, kustomize, whoami, status, adm top, adm node-logs, adm inspect, adm release info, completion, options, port-forward, proxy, plugin list,
+    config view, config current-context, config get-contexts, config get-clusters, config get-users`,
+    inert: `config, certificate approve, adm certificate approve, adm must-gather, login, logout, project, krew`,
+    subcommands: {
+      ...NODE_COMMANDS,
+      ...Object.fromEntries(Object.entries(NODE_COMMANDS).map(([name, subcommand]) => [`adm ${name}`, subcommand])),
+      label: labelOrTaint('label'),
+      delete: deleteObjects,
+      scale,
+      'set image': setImage,
+      ...aliases('set env, set resources', setTemplate),
+      'rollout restart': rollout,
+      'rollout undo': undo,
+      'rollout status': rolloutStatus,
+      'rollout pause': pauseOrResume,
+      'rollout resume': pauseOrResume,
+      wait,
+      ...Object.assign({}, ...extensions().map(({ subcommands }) => subcommands)),
+      annotate,
+      patch,
+      apply,
+      'create deployment': create('Deployment', CREATES),
+      'create job': create('Job', CREATES),
+      'create secret': create('Secret', CREATES),
+      'create configmap': create('ConfigMap', CREATES),
+      'create serviceaccount': create('ServiceAccount', INERT),
+      ...aliases('create namespace, create ns, create token', always({ ...INERT, creates: [] })),
+      create: apply,
+      replace: apply,
+      set: { read: () => QUICK_CHANGE },
+    },
+  }),
+);
+
+const SELECTOR_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} A l|selector= pod-selector= field-selector=`;
+
+export const kubectl: Program = withWaitGates(
+  (args, command) => refuseSelector(parseArguments(args, SELECTOR_FLAGS)) ?? kubectlReader()(args, command),
+);

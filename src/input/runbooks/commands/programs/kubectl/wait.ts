@@ -1,0 +1,60 @@
+/** kubectl subcommands that are gates. */
+import type { WorkloadQuery } from '../../../../../model/effects.js';
+import type { Arguments } from '../../flags.js';
+import { clusterStep, READ_ONLY, type Reading, type Subcommand } from '../../program.js';
+import { onNodes } from './nodes.js';
+import { objectsOf, queryOf } from './objects.js';
+
+/** `kubectl wait --help` */
+export const DEFAULT_WAIT_TIMEOUT = '30s';
+const OTHER_WAIT: Reading = { ...READ_ONLY, immediate: false };
+const NODE_GATES: ReadonlyMap<string, string> = new Map([
+  ['condition=ready', 'node-ready'],
+  ['condition=ready=false', 'node-not-ready'],
+  ['condition=ready=unknown', 'node-not-ready'],
+]);
+
+const podsReady = (query: WorkloadQuery | undefined): Reading =>
+  query ? { effect: { kind: 'workloads', action: 'gate', query } } : OTHER_WAIT;
+
+/** All pods of the cluster, except those that have finished. */
+const isEveryRunningPod = ({ operands, has, value }: Arguments): boolean =>
+  objectsOf(operands).kinds.join() === 'Pod' &&
+  has('all-namespaces') &&
+  !has('selector') &&
+  /^(?:,?status\.phase!=(?:Succeeded|Failed))+$/.test(value('field-selector') ?? '');
+
+/** Without names, it is taken to wait for every object of the kind. */
+function completion(args: Arguments): Reading {
+  const { kinds, named } = objectsOf(args.operands);
+  const namespace = args.has('all-namespaces') ? '*' : args.value('namespace');
+  const awaited = named.length > 0 ? named : kinds.map((kind) => ({ kind, name: '*' }));
+  return { ...OTHER_WAIT, waits: true, objects: { verb: 'await-completion', namespace, named: awaited } };
+}
+
+export const wait: Subcommand = {
+  modelled: 'for= l|selector= field-selector= all A|all-namespaces timeout=',
+  read(args) {
+    const condition = (args.value('for') ?? '').toLowerCase().replace(/=true$/, '');
+    const timeout = args.value('timeout') ?? DEFAULT_WAIT_TIMEOUT;
+    const gate = NODE_GATES.get(condition);
+    const nodeGate = onNodes(args.operands, args, { action: 'gate', gate });
+    if (gate !== undefined && nodeGate.effect.kind !== 'unknown') return { ...nodeGate, timeout, waits: true };
+    if (condition === 'condition=complete') return completion(args);
+    if (condition === 'condition=ready' && isEveryRunningPod(args))
+      return { ...clusterStep({ action: 'gate', gate: 'pods-ready' }), timeout, waits: true };
+    const waitsForPods = /^condition=(?:ready|available)$/.test(condition) && !args.has('field-selector');
+    return { ...(waitsForPods ? { ...podsReady(queryOf(objectsOf(args.operands), args)), timeout } : OTHER_WAIT), waits: true };
+  },
+};
+
+export const rolloutStatus: Subcommand = {
+  modelled: 'l|selector= w|watch timeout=',
+  irrelevant: 'revision=',
+  read(args) {
+    if (args.value('watch') === 'false') return READ_ONLY;
+    // Zero, the default, waits forever.
+    const timeout = args.value('timeout') ?? '0';
+    return { ...podsReady(queryOf(objectsOf(args.operands), args, true)), ...(/[1-9]/.test(timeout) && { timeout }) };
+  },
+};

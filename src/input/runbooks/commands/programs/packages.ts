@@ -1,0 +1,111 @@
+/** Package managers. */
+import { lazyRegex } from '../../../../model/regex.js';
+import { kubeletPackages, setupTools } from '../../../../kubernetes/platforms/names.js';
+import { distributionPackage } from '../installers.js';
+import {
+  aliases,
+  always,
+  defineProgram,
+  described,
+  INERT,
+  type Program,
+  type Reading,
+  SLOW_INERT,
+  type Subcommand,
+  tagged,
+} from '../program.js';
+import { versionIn } from '../versions.js';
+
+/** Packages and units that upgrade a host on a schedule. */
+export const AUTOMATIC_UPGRADES = /^(?:apt-daily|unattended-upgrades|dnf-automatic|yum-cron)/;
+/** Packages that have no service. */
+const clientToolPattern = lazyRegex`^(?:${setupTools}|kubectl)(?:$|[=-])|^(?:apt-transport-https|ca-certificates|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|git|gnupg2?|gpg|htop|jq|software-properties-common|unzip|vim|wget)$`;
+const withVersionPattern = lazyRegex`^${kubeletPackages}[=-]\d`;
+/** The packages of container runtimes, with an optional epoch and version. */
+const RUNTIME =
+  /^(?:(containerd)(?:\.io)?|(cri-o)|(cri-dockerd)|(docker)(?:-ce|\.io|-engine)?)(?:$|=|-(?=[\d\uFDD0]))(?:\d+:)?(\d+\.\d+(?:\.\d+)?)?/;
+const RUNTIME_CLIENT = /^docker-(?:ce-cli|\w+-plugin|ce-rootless-extras)\b/;
+
+function runtimesIn(packages: readonly string[]): Pick<Reading, 'installs'> {
+  const components = packages.flatMap((name) => {
+    const match = RUNTIME.exec(name);
+    return match ? [{ component: match.slice(1, 5).join('').replace('cri-o', 'crio'), version: match[5] }] : [];
+  });
+  const isPartial = packages.some((name) => ![RUNTIME, RUNTIME_CLIENT, clientToolPattern()].some((pattern) => pattern.test(name)));
+  return components.length > 0 ? { installs: { components, isPartial } } : {};
+}
+
+const UPGRADES = described('upgrades packages and may restart their services', false);
+
+const install: Subcommand = {
+  read({ operands }) {
+    const distribution = distributionPackage(operands);
+    if (distribution) return distribution;
+    if (operands.length > 0 && operands.every((name) => clientToolPattern().test(name))) return SLOW_INERT;
+    const [kubelet] = operands.flatMap((name) => (/^kubelet[=-]/.test(name) && versionIn(name.slice('kubelet='.length))) || []);
+    const system = operands.some((name) => /^(?:containerd|docker|cri-o|kernel|linux-image)/.test(name));
+    // Installing systemd has the side effects of a full upgrade.
+    const upgradesSystemd = operands.some((name) => /^systemd(?:$|[=-]\d)/.test(name));
+    return tagged(
+      { effect: { kind: 'install-packages', kubelet, system }, description: 'installs packages', ...runtimesIn(operands) },
+      { 'upgrades-packages': upgradesSystemd },
+    );
+  },
+};
+const alsoOthers = ({ installs }: Pick<Reading, 'installs'>): Pick<Reading, 'installs'> =>
+  installs ? { installs: { ...installs, isPartial: true } } : {};
+/** `apt-get upgrade kubelet=...` installs that version, and upgrades all other packages as well. */
+const upgrade: Subcommand = {
+  read: (args) =>
+    distributionPackage(args.operands) ??
+    tagged(
+      args.operands.some((name) => withVersionPattern().test(name))
+        ? install.read(args)
+        : { ...UPGRADES, ...alsoOthers(runtimesIn(args.operands)) },
+      {
+        'upgrades-packages': true,
+      },
+    ),
+};
+const remove: Subcommand = {
+  read: ({ operands }) =>
+    tagged(described('removes packages'), { 'stops-automatic-upgrades': operands.some((name) => AUTOMATIC_UPGRADES.test(name)) }),
+};
+
+const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string, metadataVerbs: string): Program =>
+  defineProgram({
+    modelled: `${dryRun}|dry-run`,
+    irrelevant: `y q|quiet ${irrelevant}`,
+    readOnly:
+      'list, search, show, info, policy, showhold, check-update, repolist, needs-restarting, updateinfo, list-updates, list-patches, needs-rebooting, ps',
+    simulatesDespiteUnknownFlags: true,
+    subcommands: {
+      install,
+      reinstall: install,
+      remove,
+      purge: remove,
+      ...aliases(upgradeVerbs, upgrade),
+      ...aliases(metadataVerbs, always(INERT)),
+      autoremove: { irrelevant: 'purge', read: (args) => (args.operands.length > 0 ? remove.read(args) : SLOW_INERT) },
+    },
+  });
+
+export const apt: Program = packageManager(
+  's|simulate|d|download-only',
+  'yes assume-yes o|option= t|target-release= f|fix-broken allow-change-held-packages allow-downgrades allow-unauthenticated only-upgrade reinstall no-install-recommends force-yes allow-releaseinfo-change auto-remove autoremove with-new-pkgs m|fix-missing',
+  'upgrade, full-upgrade, dist-upgrade, safe-upgrade',
+  'update, hold, unhold, clean, autoclean',
+);
+
+export const dnf: Program = packageManager(
+  'assumeno|downloadonly',
+  'assumeyes disableexcludes= setopt= enablerepo= disablerepo= x|exclude= nogpgcheck refresh best nobest disableplugin= showduplicates skip-broken security',
+  'update, upgrade, upgrade-minimal, update-minimal, distro-sync, dsync, up',
+  'makecache, clean, versionlock, config-manager',
+);
+
+export const zypper: Program = packageManager('D', 'n|non-interactive no-confirm', 'update, up, patch, dist-upgrade, dup', 'refresh, ref');
+
+export const automaticUpgrade: Program = defineProgram({ modelled: 'dry-run', subcommands: { '': upgrade } });
+
+export const apk: Program = packageManager('s|simulate', 'U|update-cache a|available no-cache', 'upgrade', 'update');

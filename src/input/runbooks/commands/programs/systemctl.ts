@@ -1,0 +1,112 @@
+/** systemctl and service. Flags follow `systemctl --help`. */
+import { broadestComponent, simulatedComponents } from '../../../../kubernetes/platforms/components.js';
+import { componentByUnitAlias } from '../../../../kubernetes/platforms/names.js';
+import { lazy } from '../../../../model/memoize.js';
+import {
+  defineProgram,
+  described,
+  hostStep,
+  INERT,
+  type Program,
+  QUICK_CHANGE,
+  type Reading,
+  type Subcommand,
+  tagged,
+} from '../program.js';
+import { AUTOMATIC_UPGRADES } from './packages.js';
+
+type Operation = 'start' | 'stop' | 'restart';
+
+/** Units that neither Kubernetes nor its pods depend on. */
+const AUXILIARY =
+  /^(?:sshd?|crond?|rsyslog|systemd-journald|avahi-daemon|fail2ban|qemu-guest-agent|promtail|(?:prometheus-)?node[-_]exporter|packagekit)$/;
+/** Units that load their own rules when they start, and may flush all rules when they stop. */
+const FIREWALL = /^(?:firewalld|nftables|ip6?tables|ufw|netfilter-persistent)$/;
+const unitNames = lazy((): ReadonlyMap<string, string> => new Map([...componentByUnitAlias(), ['docker.socket', 'docker']]));
+
+function effectOn(operation: Operation, units: readonly string[]): Reading {
+  // Starting a timer or an automatic upgrade may run anything.
+  const isAuxiliary = (unit: string): boolean =>
+    AUXILIARY.test(unit) || (operation === 'stop' && (unit.endsWith('.timer') || AUTOMATIC_UPGRADES.test(unit)));
+  if (units.length > 0 && units.every(isAuxiliary)) return INERT;
+  if (operation !== 'stop' && units.join() === 'systemd-resolved') return INERT;
+  const component = broadestComponent(units.filter((unit) => !isAuxiliary(unit)));
+  if (component === undefined || !simulatedComponents().has(component)) return described(`${operation}s a service`);
+  return hostStep({ action: 'restart', component, ...(operation !== 'restart' && { operation }) });
+}
+
+export function onUnits(operation: Operation, operands: readonly string[]): Reading {
+  const units = operands.map((unit) => unit.replace(/\.service$/, '')).map((unit) => unitNames().get(unit) ?? unit);
+  return tagged(
+    { ...effectOn(operation, units), immediate: true, ...(units.some((unit) => FIREWALL.test(unit)) && { endangersNode: true }) },
+    {
+      'restarts-networkd': units.includes('systemd-networkd'),
+      'flushes-firewall': operation === 'restart' && units.includes('firewalld'),
+      'stops-automatic-upgrades': operation === 'stop' && units.some((unit) => AUTOMATIC_UPGRADES.test(unit)),
+    },
+  );
+}
+
+const unitCommand = (operation: Operation): Subcommand => ({
+  needsTarget: true,
+  irrelevant: 'f|force',
+  read: ({ operands }) => onUnits(operation, operands),
+});
+
+const disabled = (operands: readonly string[]): Reading =>
+  onUnits('stop', operands).effect.kind === 'inert'
+    ? INERT
+    : {
+        ...described('keeps a service from starting'),
+        endangersNode: operands.some((unit) => onUnits('stop', [unit]).effect.kind === 'host-step'),
+      };
+
+const disable = (masks: boolean): Subcommand => ({
+  modelled: 'now',
+  read: ({ operands, has }) =>
+    tagged(has('now') ? onUnits('stop', operands) : { ...disabled(operands), immediate: true }, {
+      'stops-automatic-upgrades': operands.some((unit) => AUTOMATIC_UPGRADES.test(unit)),
+      'disables-swap-at-boot': masks && operands.some((unit) => unit.includes('swap')),
+    }),
+});
+
+/** `--force` skips the shutdown of services. Given twice, it does not terminate processes either. */
+const power = (action: 'reboot' | 'shutdown'): Subcommand => ({
+  modelled: 'f|force',
+  irrelevant: 'job-mode= i|ignore-inhibitors check-inhibitors= message= no-wall',
+  read: ({ all }) => hostStep({ action, ...(all('force').length > 1 && { mode: 'abrupt' }) }),
+});
+
+const read = defineProgram({
+  modelled: 'dry-run h|help',
+  irrelevant: 'q|quiet no-pager no-ask-password no-block no-legend no-warn system l|full',
+  readOnly: `status, show, cat, is-active, is-enabled, is-failed, is-system-running, list-units, list-unit-files, list-timers, list-jobs,
+    list-dependencies, list-sockets`,
+  inert: 'reset-failed, daemon-reexec',
+  subcommands: {
+    'start reboot.target': power('reboot'),
+    start: unitCommand('start'),
+    stop: unitCommand('stop'),
+    restart: unitCommand('restart'),
+    'try-restart': unitCommand('restart'),
+    'reload-or-restart': unitCommand('restart'),
+    reload: { read: ({ operands }) => ({ ...onUnits('restart', operands), ...QUICK_CHANGE, description: 'reloads a service' }) },
+    enable: { modelled: 'now', read: ({ operands, has }) => (has('now') ? onUnits('start', operands) : INERT) },
+    disable: disable(false),
+    mask: disable(true),
+    unmask: { read: () => INERT },
+    'daemon-reload': { read: () => INERT },
+    reboot: power('reboot'),
+    'soft-reboot': power('reboot'),
+    kexec: power('reboot'),
+    'isolate reboot': power('reboot'),
+    'isolate reboot.target': power('reboot'),
+    poweroff: power('shutdown'),
+    halt: power('shutdown'),
+  },
+});
+
+/** Without a subcommand, it lists units. */
+export const systemctl: Program = (args, command) => read(args.every((word) => word.startsWith('-')) ? ['list-units'] : args, command);
+
+export const service: Program = ([unit = '', verb = '', ...rest], command) => systemctl([verb, unit, ...rest], command);

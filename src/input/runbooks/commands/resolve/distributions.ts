@@ -1,0 +1,97 @@
+import { distributionOn } from '../../../../kubernetes/platforms/components.js';
+import { registered } from '../../../../model/registry.js';
+import { callsOf, type CommandEffects, type Install } from '../../../../model/effects.js';
+import { findNode, type Inventory, isControlPlane } from '../../../../model/inventory.js';
+import { type Place, placeOf } from '../../../../model/place.js';
+import type { ActionStep, NodeTarget, Plan } from '../../../../model/plan.js';
+import { targetMatchesNode } from '../../../../model/targets.js';
+import { hostStepOf } from '../idioms.js';
+import { significantCalls } from '../parse.js';
+import { soleEffect } from '../run-step.js';
+import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+
+/** Undefined if a command installs neither k3s nor RKE2, or does more than that. */
+export function installOf({ calls, flow }: CommandEffects): Install | undefined {
+  let install: Install | undefined;
+  for (const call of flow === 'sequential' ? significantCalls(calls) : []) {
+    const { effect, program } = call;
+    const { component, operation } = hostStepOf(call);
+    const isPreparation =
+      effect.kind === 'download-installer' ||
+      (effect.kind === 'inert' && program === 'systemctl') ||
+      program === 'chmod' ||
+      program === 'export';
+    if (effect.kind === 'install') install = effect;
+    else if (install && distributionOn(String(component)) && operation !== 'stop') install = { ...install, starts: true };
+    else if (!isPreparation) return undefined;
+  }
+  return install;
+}
+
+/** The default duration of a `restart` step. */
+export const SERVICE_START = { least: 5000, likely: 15_000, most: 60_000 };
+
+/** The installer of k3s sets up a server unless it is given `K3S_URL` or `agent` (k3s-io/k3s `install.sh`, setup_env). */
+const installsServer = (step: ActionStep): boolean =>
+  callsOf(step).some(({ effect }) => effect.kind === 'install' && effect.starts && effect.role === 'control-plane');
+
+const reachesWorker = (inventory: Inventory, target: NodeTarget): boolean =>
+  inventory.nodes.some(
+    (node) => !isControlPlane(node) && (target.names.some((name) => findNode(inventory, name) === node) || targetMatchesNode(target, node)),
+  );
+
+interface Installed {
+  readonly version: string | undefined;
+  readonly place: Place;
+}
+
+/**
+ * After an installation, the next start of a distribution is an upgrade. A host that is not in the inventory, or was uninstalled, joins the
+ * cluster.
+ */
+export function withDistributions(plan: Plan, inventory: Inventory): Plan {
+  const uninstalled = new Set<string>();
+  const isNew = (nodes: NodeTarget | undefined): boolean =>
+    nodes !== undefined &&
+    nodes.names.length > 0 &&
+    nodes.names.every((name) => uninstalled.has(name) || findNode(inventory, name) === undefined);
+  const join = (step: ActionStep, target: NodeTarget, role: Install['role']): ActionStep => {
+    for (const name of target.names) uninstalled.delete(name);
+    return asJoin(step, role);
+  };
+  let pending: Installed | undefined;
+  return rewriteActions(plan, (step, batch) => {
+    const target = step.nodes ?? batch;
+    const effect = soleEffect(inferredEffects(step));
+    if (effect?.kind === 'uninstall-node') for (const name of target?.names ?? []) uninstalled.add(name);
+    if (effect?.kind === 'kill-all' && target)
+      return [{ ...simulatedAs(step, { action: 'restart', component: effect.component, operation: 'stop' }), stopsContainers: true }];
+    const install = installOf(inferredEffects(step));
+    if (install && target) {
+      const installed = { version: install.version, place: placeOf(step, 'command') };
+      if (install.starts && isNew(target)) return [join(step, target, install.role)];
+      const caveats = [...(step.caveats ?? []), ...registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
+      if (install.starts)
+        return [asUpgrade(installsServer(step) && reachesWorker(inventory, target) ? { ...step, caveats } : step, installed)];
+      pending = installed;
+      return [{ ...step, affects: {} }];
+    }
+    const runsOn = step.action === 'restart' ? distributionOn(step.component) : undefined;
+    if (runsOn === undefined || pending === undefined || step.operation === 'stop') return undefined;
+    if (target && isNew(target)) return [join(step, target, runsOn === 'agents' ? 'worker' : 'control-plane')];
+    return [{ ...asUpgrade(step, pending), onlyRestarts: true }];
+  });
+}
+
+function asUpgrade({ operation, ...step }: ActionStep, { version, place }: Installed): ActionStep {
+  // A stopped service stays down for the whole step, and the new version is already installed.
+  const duration = step.duration ?? (operation === 'start' ? SERVICE_START : undefined);
+  const upgrade = simulatedAs(
+    { ...step, ...(duration && { duration }) },
+    { action: 'upgrade', ...(version !== undefined && { to: version }) },
+  );
+  return { ...upgrade, at: { ...upgrade.at, fields: { ...upgrade.at.fields, component: 'command', to: place } } };
+}
+
+const asJoin = ({ component: _component, operation: _operation, ...step }: ActionStep, role: Install['role']): ActionStep =>
+  simulatedAs(step, { action: 'add', role });

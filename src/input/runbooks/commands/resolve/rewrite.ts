@@ -1,0 +1,44 @@
+/** Helpers for replacing `run` steps once the inventory is known. */
+import type { CommandEffects } from '../../../../model/effects.js';
+import type { ActionStep, NodeTarget, Plan, Step } from '../../../../model/plan.js';
+import { hasUnknown } from '../../../../source/shell.js';
+import { isNodeVariable } from '../parse.js';
+
+const NO_EFFECTS: CommandEffects = { calls: [], flow: 'complex' };
+
+/** The effects of a step's command, unless `affects` overrides them or it runs on an unknown host. */
+export function inferredEffects({ affects, effects = NO_EFFECTS }: ActionStep): CommandEffects {
+  const hasUnknownHost = effects.calls.some(({ host = '' }) => hasUnknown(host) && !isNodeVariable(host));
+  return affects === undefined && !hasUnknownHost ? effects : NO_EFFECTS;
+}
+
+/** A step without its command, and with fields whose source position is that command. */
+export function simulatedAs({ command: _command, effects: _effects, ...step }: ActionStep, fields: Partial<ActionStep>): ActionStep {
+  const positions = Object.fromEntries(Object.keys(fields).map((field) => [field, 'command']));
+  return { ...step, ...fields, at: { ...step.at, fields: { ...step.at.fields, ...positions } } };
+}
+
+/**
+ * Replaces each action step for which `replace` returns steps. `batch` is the target of the enclosing `each`.
+ * An unchanged plan keeps its identity.
+ */
+export function rewriteActions(
+  plan: Plan,
+  replace: (step: ActionStep, batch: NodeTarget | undefined) => readonly Step[] | undefined,
+): Plan {
+  let changed = false;
+  function rewrite(step: Step, batch: NodeTarget | undefined, inParallel: boolean): readonly Step[] {
+    if (step.kind !== 'action') {
+      const inner = step.kind === 'each' ? step.nodes : batch;
+      return [{ ...step, steps: step.steps.flatMap((child) => rewrite(child, inner, step.kind === 'parallel')) }];
+    }
+    const steps = replace(step, batch);
+    if (!steps) return [step];
+    changed = true;
+    return inParallel && steps.length > 1
+      ? [{ kind: 'sequence', id: `${step.id}/steps`, at: step.at, gates: [], unwritten: true, steps }]
+      : steps;
+  }
+  const steps = plan.steps.flatMap((step) => rewrite(step, undefined, false));
+  return changed ? { ...plan, steps } : plan;
+}

@@ -1,0 +1,123 @@
+/** The interface of this folder for runbook readers. */
+import { broadestComponent, distributionOn, simulatedComponents } from '../../../kubernetes/platforms/components.js';
+import { isReadOnly, isReadOnlyCall } from '../../../model/effects.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { editingCall } from '../edits/commands.js';
+import { configurationFile } from '../edits/files.js';
+import type { StepDocument } from '../runbook.js';
+import { parseCommand, significantCalls } from './parse.js';
+import { installOf } from './resolve/distributions.js';
+import { upgradeOf } from './resolve/package-upgrades.js';
+import { powerStep } from './resolve/power.js';
+import { manifestsOperation } from './resolve/static-pods.js';
+import { selectWorkloads } from './resolve/workloads.js';
+import { plainCommand, soleEffect } from './run-step.js';
+
+export { plainCommand };
+
+export const isReadOnlyCommand = (text: string): boolean => isReadOnly({ effects: parseCommand(text) });
+
+/** Whether any part of a command shows a sign of being disruptive. */
+export const looksDisruptive = (text: string): boolean => parseCommand(text).calls.some((call) => call.looksDisruptive);
+
+/** Whether a command changes something that its node or Kubernetes depends on. */
+export const endangersNode = (text: string): boolean => parseCommand(text).calls.some((call) => call.endangersNode);
+
+/** Whether a program refuses the arguments of a command. */
+export const isRefused = (text: string): boolean => parseCommand(text).calls.some((call) => call.fails);
+
+/** Whether a command is only a name, and would do nothing as it is written. */
+export function isOnlyName(text: string): boolean {
+  const { calls } = parseCommand(text);
+  return calls.length === 1 && calls[0]!.isOnlyName === true;
+}
+
+/** Whether a command downloads the binary of a component, which a later one may install. */
+export const downloadsBinary = (text: string): boolean => parseCommand(text).calls.some((call) => call.downloads);
+
+export interface CommandContext {
+  /** Absent on the operator's machine. */
+  readonly hosts?: readonly string[] | undefined;
+  readonly inventory?: Inventory | undefined;
+  /** The command with its input, if that matters. */
+  readonly text?: string;
+  /** An operator types the command instead of a script running it. */
+  readonly isTyped?: boolean;
+  /** The script continues if the command fails. */
+  readonly ignoresFailure?: boolean;
+}
+
+/**
+ * `systemctl` with several components, which a runbook may later start one by one.
+ * One command for each unit. Undefined if a single step stands for all of them, or if one is no component.
+ */
+function commandsByUnit(command: SimpleCommand): SimpleCommand[] | undefined {
+  const [program = '', verb = '', ...operands] = command.words;
+  if (program !== 'systemctl' || !/^(?:stop|start|restart)$/.test(verb)) return undefined;
+  const units = [...new Set(operands.map((unit) => unit.replace(/\.service$/, '')))];
+  if (units.length < 2 || !units.every((unit) => simulatedComponents().has(unit))) return undefined;
+  const broadest = broadestComponent(units);
+  if (broadest !== undefined && (verb === 'restart' || distributionOn(broadest) !== undefined)) return undefined;
+  return units.map((unit) => ({ ...command, words: [program, verb, unit] }));
+}
+
+/** The steps of one program call: none if it is read-only, and a `run` step if no other step is equivalent. */
+export function commandSteps(command: SimpleCommand, context: CommandContext): StepDocument[] {
+  const separate = context.hosts && commandsByUnit(command);
+  if (separate) return separate.flatMap((one) => commandSteps(one, { ...context, text: formatCommand(one) }));
+  const { text = formatCommand(command) } = context;
+  const { timeout = '', effect } = parseCommand(text).calls[0] ?? {};
+  const isKnownGate = (step: StepDocument): boolean =>
+    typeof step['gate'] === 'string' || (effect?.kind === 'cluster-step' && step['action'] === 'gate');
+  const expires = context.ignoresFailure && /^(?:0|(?:\d+[hms])+)$/.test(timeout);
+  return stepsOf(text, context).map((step) =>
+    expires && isKnownGate(step) ? { ...step, continueAfter: timeout === '0' ? '0s' : timeout } : step,
+  );
+}
+
+function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): StepDocument[] {
+  const run = { action: 'run', command: text, ...(hosts && { nodes: hosts }) };
+  const effects = parseCommand(text);
+  const document = plainCommand(run, hosts !== undefined);
+  if (effects.calls.some((call) => call.unknownFlags?.length || call.unreadContent || call.unknownVersion !== undefined))
+    return [document['action'] === 'reboot' ? { ...run, async: true } : run];
+  const effect = soleEffect(effects);
+  if (effect?.kind === 'workloads' && effect.action === 'gate' && inventory) {
+    const pods = selectWorkloads(effect.query, inventory).references;
+    return [pods.length > 0 ? { action: 'gate', gate: 'pods-ready', pods } : { action: 'gate', gate: { command: text } }];
+  }
+  const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
+  // An operator who types a command sees the machine go down and come back.
+  if (power) return [isTyped ? { ...power, async: false } : power];
+  if (effect?.kind === 'node-api' || effect?.kind === 'workloads') return [run];
+  // In a runbook, an unknown variable does not stand for the current node.
+  if (effect?.kind === 'cluster-step' && isReadOnly({ effects }) && hasUnknown(JSON.stringify(effect.document)))
+    return [{ action: 'gate', gate: { command: text } }];
+  if (document['action'] === 'run') return significantCalls(effects.calls).every(isReadOnlyCall) ? [] : [run];
+  return [differsFromNativeStep(document) ? run : document];
+}
+
+/** Such as `kubectl drain a b`, which cordons both nodes and then drains one at a time. */
+function differsFromNativeStep({ action, nodes }: StepDocument): boolean {
+  if (action === 'drain') return !Array.isArray(nodes) || nodes.length > 1;
+  return ['add', 'remove', 'replace', 'upgrade', 'configure'].includes(String(action));
+}
+
+/** Whether the command of a `run` step is simulated as a whole. */
+export function isKnownCommand(document: StepDocument, hasNodes: boolean): boolean {
+  const effects = parseCommand(String(document['command']));
+  const plain = plainCommand(document, hasNodes);
+  if (plain['action'] !== 'run' || plain['affects'] !== document['affects'] || (plain !== document && isReadOnly({ effects }))) return true;
+  if (
+    ['node-api', 'workloads', 'delete-nodes', 'reset-node', 'uninstall-node', 'kill-all', 'reboot-pools', 'cluster-upgrade'].includes(
+      soleEffect(effects)?.kind ?? '',
+    )
+  )
+    return true;
+  const editing = editingCall(effects);
+  const file = editing && configurationFile(editing.edit.target);
+  if (file && file.manifest !== 'staged' && (hasNodes || editing.targetHost !== undefined || file.name.startsWith('ConfigMap ')))
+    return true;
+  return (upgradeOf(effects) ?? installOf(effects) ?? manifestsOperation(effects)) !== undefined;
+}

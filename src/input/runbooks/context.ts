@@ -1,0 +1,92 @@
+import { unlessThrows } from '../../model/values.js';
+import { MAX_RUNBOOK_CHARACTERS } from '../../source/limits.js';
+import {
+  type Answer,
+  type FileSpan,
+  type RepositoryFiles,
+  type RunbookContext,
+  RunbookError,
+  type RunbookGuess,
+  type RunbookProblem,
+} from './runbook.js';
+
+/** Our own limits, stated in docs/inputs.md. */
+export const LIMITS = {
+  characters: MAX_RUNBOOK_CHARACTERS,
+  operations: 500_000,
+  nesting: 40,
+  groups: 200,
+  steps: 5_000,
+  iterations: 10_000,
+} as const;
+
+export const NO_FILES: RepositoryFiles = { read: () => undefined, list: () => [] };
+
+/** What a reader has recorded in its context. */
+export interface Recorded {
+  readonly problems: readonly RunbookProblem[];
+  readonly guesses: readonly (RunbookGuess & { readonly answer: Answer | undefined })[];
+  readonly skipped: readonly { readonly at: FileSpan; readonly reason: string }[];
+  readonly commands: ReadonlyMap<string, FileSpan>;
+}
+
+/** A context for reading one runbook. `answerTo` looks up the user's answer to a guess. */
+export function createContext(
+  given: Partial<Pick<RunbookContext, 'inventory' | 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace'>> & {
+    readonly answerTo?: RunbookContext['guess'];
+  } = {},
+  operations: number = LIMITS.operations,
+): RunbookContext & Recorded {
+  const guesses: Recorded['guesses'][number][] = [];
+  const skipped: Recorded['skipped'][number][] = [];
+  const commands = new Map<string, FileSpan>();
+  const answers = new Map<string, Answer | undefined>();
+  const problems: RunbookProblem[] = [];
+  const reported = new Set<string>();
+  let spent = 0;
+  let depth = 0;
+  return {
+    inventory: given.inventory,
+    files: given.files ?? NO_FILES,
+    variables: given.variables ?? new Map(),
+    args: given.args ?? [],
+    secrets: given.secrets ?? new Set(),
+    aliases: given.aliases ?? new Map(),
+    trace: given.trace,
+    problems,
+    guesses,
+    skipped,
+    commands,
+    interpreted: (at) => void commands.set(`${at.start}:${at.file}`, at),
+    guess(guess) {
+      const key = `${guess.at.file}:${guess.at.start}:${guess.at.end}`;
+      if (!answers.has(key)) {
+        answers.set(key, given.answerTo?.(guess));
+        guesses.push({ ...guess, answer: answers.get(key) });
+      }
+      return answers.get(key);
+    },
+    skip: (at, reason) => void skipped.push({ at, reason }),
+    report(problem) {
+      const key = `${problem.at.file}:${problem.at.start}:${problem.severity}:${problem.message}`;
+      if (!reported.has(key)) problems.push(problem);
+      reported.add(key);
+    },
+    spend(at, cost = 1) {
+      spent += cost;
+      if (spent > operations) throw new RunbookError(at, `the runbook expands to more than ${operations} operations`);
+    },
+    nested(at, read) {
+      if (depth >= LIMITS.nesting) throw new RunbookError(at, `calls and includes are nested more than ${LIMITS.nesting} levels deep`);
+      depth++;
+      try {
+        return read();
+      } finally {
+        depth--;
+      }
+    },
+  };
+}
+
+/** Undefined if the runbook is invalid or exceeds a limit. */
+export const unlessRefused = <T>(read: () => T): T | undefined => unlessThrows(read, RunbookError);

@@ -1,0 +1,61 @@
+/** Runbook steps as the documents of a ChangePlan. */
+import { PATCHING, withoutCommand } from '../../model/stand-ins.js';
+import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
+import { showUnknown } from '../../source/shell.js';
+import { namedNodes } from './groups.js';
+import type { FileSpan, RunbookStep, StepDocument } from './runbook.js';
+
+/** The field under which a group lists its steps. */
+export const listField = (document: StepDocument): string => ['parallel', 'sequence'].find((field) => field in document) ?? 'steps';
+
+/** Says what a step does and not where it stands, so that findings keep their fingerprints when lines move. */
+function defaultId({ document, steps }: RunbookStep): string {
+  if (steps) return 'each' in document ? 'each' : listField(document);
+  const { action, component, workload, command } = document;
+  const nodes = namedNodes(document);
+  const program =
+    typeof command === 'string'
+      ? simulatedCommand(command)
+          .split(' ')
+          .find((word) => !word.includes('='))
+      : undefined;
+  const parts = [action, component ?? workload ?? program, nodes.length === 1 && nodes[0]].filter((part) => typeof part === 'string');
+  return (
+    parts
+      .map((part) =>
+        part
+          .split('/')
+          .at(-1)!
+          .replaceAll(/[^\w.-]/g, ''),
+      )
+      .filter(Boolean)
+      .join('-') || 'step'
+  );
+}
+
+/** Gives every step a unique id, and spells out unknown values. */
+export function withIds(steps: readonly RunbookStep[], used = new Map<string, number>()): RunbookStep[] {
+  return steps.map((step) => {
+    const { id: given, ...fields } = JSON.parse(showUnknown(JSON.stringify(step.document))) as StepDocument;
+    const base = typeof given === 'string' && given !== '' ? given : defaultId(step);
+    let id = base;
+    while (used.has(id)) {
+      used.set(base, used.get(base)! + 1);
+      id = `${base}.${used.get(base)}`;
+    }
+    used.set(id, 1);
+    if (base !== given && fields['command'] === withoutCommand(PATCHING.work)) id = id.replace(PATCHING.releasedId, PATCHING.id);
+    return { ...step, document: { id, ...fields }, ...(step.steps && { steps: withIds(step.steps, used) }) };
+  });
+}
+
+export const documentsOf = (steps: readonly RunbookStep[]): StepDocument[] =>
+  steps.map(({ document, steps: inner }) => (inner ? { ...document, [listField(document)]: documentsOf(inner) } : document));
+
+/** The reverse of `documentsOf`, for steps that all stand at one place. */
+export function stepOf(document: StepDocument, at: FileSpan): RunbookStep {
+  const field = listField(document);
+  const { [field]: inner, ...own } = document;
+  if (!Array.isArray(inner)) return { at, document };
+  return { at, document: field === 'steps' ? own : { [field]: [] }, steps: inner.map((one: StepDocument) => stepOf(one, at)) };
+}

@@ -1,0 +1,125 @@
+/** Reads a runbook for one cluster. Its steps go through the ordinary plan reader, and their places are mapped back to the runbook. */
+import { asUnread, type Finding } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import { tokens } from '../../model/place.js';
+import type { Pair, Plan, Step } from '../../model/plan.js';
+import type { RunbookReading } from '../../model/reading.js';
+import { showUnknown } from '../../source/shell.js';
+import { syntaxFinding } from '../read/explain/problem.js';
+import type { Parsed, Reading } from '../read/fragment.js';
+import { readPlan } from './plan/plan.js';
+import { documentsOf, listField } from './documents.js';
+import { runbookSteps } from './interpret.js';
+import { planDocument, planName, type Runbook } from './open.js';
+import { placeAt, problemFinding, unresolvedFindings } from './problems.js';
+import { guessFinding } from './readings/guesses.js';
+import { needsInventory } from './run-step.js';
+import { RunbookError, type RunbookStep } from './runbook.js';
+
+interface Expanded {
+  readonly plan?: Plan;
+  readonly findings: readonly Finding[];
+  readonly reading?: RunbookReading;
+}
+
+/** The plan that stands for a runbook until its cluster is known. */
+export const pendingPlan = ({ file, factsOnly }: Parsed): Reading => ({
+  fragments: [],
+  plans: factsOnly ? [] : [{ kind: 'ChangePlan', name: planName(file), at: { file, pointer: '/0' }, inventory: [], steps: [] }],
+  problems: [],
+  invalid: false,
+});
+
+/** The step that a pointer into the generated document leads to. */
+function stepAt(steps: readonly RunbookStep[], pointer: string): RunbookStep | undefined {
+  const [, , , first, ...path] = tokens(pointer);
+  let step = steps[Number(first)];
+  while (step?.steps && path.shift() === listField(step.document) && path.length > 0) step = step.steps[Number(path.shift())];
+  return step;
+}
+
+function relocate(step: Step, written: readonly RunbookStep[]): Step {
+  const { at, fields = {} } = stepAt(written, step.at.pointer)!;
+  const places = Object.entries(fields).flatMap(([field, span]) =>
+    (field === 'gate' ? ['gate', 'gates'] : [field]).map(
+      (name) => [name, { file: span.file, pointer: `${placeAt(span).pointer}/${field}` }] as const,
+    ),
+  );
+  const relative = Object.entries(step.at.fields ?? {}).filter(([, place]) => typeof place === 'string');
+  const origin = { ...placeAt(at), fields: Object.fromEntries([...relative, ...places]) };
+  return step.kind === 'action'
+    ? { ...step, at: origin }
+    : { ...step, at: origin, steps: step.steps.map((inner) => relocate(inner, written)) };
+}
+
+function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
+  try {
+    const { steps, problems, reading } = runbookSteps(parsed, runbook, inventory);
+    const native = readPlan('ChangePlan', planDocument(parsed.file, documentsOf(steps)), 0, parsed);
+    const invalid = (steps.length === 0 ? [] : native.problems).map((finding): Finding => {
+      const [{ place, ...evidence }] = finding.evidence;
+      const step = stepAt(steps, place.pointer);
+      return { ...finding, evidence: [{ ...evidence, place: step ? placeAt(step.at) : place }] };
+    });
+    const [plan] = native.plans;
+    const about = { plan: planName(parsed.file), cluster: inventory.name };
+    const unconfirmed = reading.guesses
+      .filter(({ answer }) => !answer)
+      .map((guess) => guessFinding(guess, guess.place, 'confirm, correct or skip it with premortem review'));
+    const { isProse } = runbook.reader;
+    const found = problems.map((one) => problemFinding(one, placeAt(one.at)));
+    const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
+    return {
+      reading,
+      ...(plan && { plan: { ...plan, ...(isProse && { isProse }), steps: plan.steps.map((step) => relocate(step, steps)) } }),
+      findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
+    };
+  } catch (error) {
+    if (!(error instanceof RunbookError)) throw error;
+    return { findings: [syntaxFinding(error.at.file, { message: showUnknown(error.message), span: error.at })] };
+  }
+}
+
+function queriesCluster(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.entries(value).some(([key, inner]) =>
+    key === 'command' && typeof inner === 'string' ? needsInventory(inner) : queriesCluster(inner),
+  );
+}
+
+/** A ChangePlan is read again for its cluster if one of its commands queries that. */
+function completeNative({ plan, inventory }: Pair, parsed: Parsed): Expanded {
+  const index = Number(tokens(plan.at.pointer)[0]);
+  const document = parsed.documents[index];
+  const reading = queriesCluster(document) ? readPlan(plan.kind, document, index, parsed, inventory) : undefined;
+  const { steps } = reading?.plans[0] ?? plan;
+  const reported = new Set(reading && readPlan(plan.kind, document, index, parsed).problems.map((finding) => JSON.stringify(finding)));
+  const assumptions = reading?.problems.filter((finding) => !reported.has(JSON.stringify(finding))) ?? [];
+  return {
+    plan: steps === plan.steps ? plan : { ...plan, steps },
+    findings: [...assumptions, ...unresolvedFindings(document, plan.at)].map((finding) => ({
+      ...finding,
+      plan: plan.name,
+      cluster: inventory.name,
+    })),
+  };
+}
+
+/** Fills in the steps that depend on the cluster. A pair whose runbook is invalid is left out. */
+export function expandRunbooks(
+  pairs: readonly Pair[],
+  files: readonly Parsed[],
+): { pairs: Pair[]; findings: Finding[]; readings: RunbookReading[] } {
+  const byFile = new Map(files.map((parsed) => [parsed.file, parsed]));
+  const findings = new Map<string, Finding>();
+  const readings: RunbookReading[] = [];
+  const expanded = pairs.flatMap((pair) => {
+    const parsed = byFile.get(pair.plan.at.file);
+    if (!parsed) return pair;
+    const result = parsed.runbook ? expand(parsed, parsed.runbook, pair.inventory) : completeNative(pair, parsed);
+    for (const finding of result.findings) findings.set(JSON.stringify(finding), finding);
+    if (result.reading) readings.push(result.reading);
+    return result.plan ? { ...pair, plan: result.plan } : [];
+  });
+  return { pairs: expanded, findings: [...findings.values()], readings };
+}

@@ -1,0 +1,139 @@
+/** Runs a runbook's reader for one cluster, within the limits and with the user's answers to its guesses. */
+import { parseAnswer } from '../../model/answer.js';
+import type { Call } from '../../model/effects.js';
+import type { Inventory } from '../../model/inventory.js';
+import { memoize } from '../../model/memoize.js';
+import { token } from '../../model/place.js';
+import type { Answer, RunbookReading } from '../../model/reading.js';
+import { excerptUpTo, runbookTooLarge } from '../../source/limits.js';
+import { firstLine } from '../../source/lines.js';
+import { locationOf } from '../../source/location.js';
+import { parseYaml } from '../../source/yaml/parse.js';
+import { parseCommand } from './commands/parse.js';
+import type { Parsed } from '../read/fragment.js';
+import { createContext, LIMITS, unlessRefused } from './context.js';
+import { withIds } from './documents.js';
+import { leavesOf, onlyWaits } from './groups.js';
+import { caveatsOf, withAllVariables } from './missing-variables.js';
+import { type Runbook, runbookText } from './open.js';
+import { placeAt } from './problems.js';
+import { stepsRestingOn, summaryOf } from './readings/guesses.js';
+import { guessKeys } from './readings/keys.js';
+import { lineStatuses } from './readings/lines.js';
+import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep } from './runbook.js';
+import { simplify } from './simplify.js';
+
+export interface Interpreted {
+  readonly steps: readonly RunbookStep[];
+  readonly problems: readonly RunbookProblem[];
+  readonly reading: RunbookReading;
+}
+
+/** The limit for a reading that only looks for more missing variables. */
+const TRIAL_OPERATIONS = LIMITS.operations / 10;
+
+function refuse(file: string, refusal: string | undefined): void {
+  if (refusal !== undefined) throw new RunbookError({ file, start: 0, end: 0 }, refusal);
+}
+
+function checkDepth(steps: readonly RunbookStep[], depth = 0): void {
+  for (const step of steps) {
+    if (depth > LIMITS.groups) throw new RunbookError(step.at, `concurrent steps are nested more than ${LIMITS.groups} levels deep`);
+    checkDepth(step.steps ?? [], depth + 1);
+  }
+}
+
+/** A wait, or housekeeping such as `helm repo update`. */
+function changesNothing(step: RunbookStep): boolean {
+  const { action, command } = step.document;
+  if (action !== 'run') return onlyWaits(step);
+  const isHousekeeping = ({ effect, tags, description }: Call): boolean => effect.kind === 'inert' && !tags?.length && !description;
+  return parseCommand(String(command)).calls.every(isHousekeeping);
+}
+
+const answersFileOf = (runbook: string): string => `${runbook}.answers.yaml`;
+
+/**
+ * Reads the file beside a runbook that holds the user's answers to its guesses.
+ * The answers by key. Throws a RunbookError for an invalid file.
+ */
+function readAnswers(file: string, text: string): ReadonlyMap<string, Answer> {
+  if (!/^\s*[^\s#]/m.test(text)) return new Map();
+  const { source, documents, problems } = parseYaml(file, text);
+  const [problem] = problems;
+  if (problem) throw new RunbookError({ file, ...problem.span }, problem.message);
+  const document = documents[0] ?? {};
+  if (documents.length > 1 || typeof document !== 'object' || Array.isArray(document))
+    throw new RunbookError({ file, ...source.locate('/0') }, 'expected one mapping from the keys of guesses to answers');
+  return new Map(
+    Object.entries(document).map(([key, value]: [string, unknown]) => {
+      const answer = parseAnswer(value);
+      if ('problem' in answer) throw new RunbookError({ file, ...source.locate(`/0/${token(key)}`) }, answer.problem);
+      return [key, answer];
+    }),
+  );
+}
+
+function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {
+  const { text } = source;
+  const { reader, files, included } = runbook;
+  const read = (path: string): string | undefined => {
+    const content = files.read(path);
+    if (content === undefined) return undefined;
+    const refusal = runbookTooLarge(content);
+    if (!included.has(path)) included.set(path, runbookText({ file: path, text: refusal ? excerptUpTo(content, 0) : content }, reader));
+    refuse(path, refusal);
+    return content;
+  };
+  refuse(file, runbook.refusal);
+  const sourceOf = (path: string): Parsed['source'] => included.get(path)?.source ?? source;
+  const keysIn = memoize((of: Parsed['source']) => guessKeys(of.text));
+  const keyOf = (guess: RunbookGuess): string => keysIn(sourceOf(guess.at.file))(guess);
+  const answersFile = answersFileOf(file);
+  const answersText = read(answersFile);
+  const answers = readAnswers(answersFile, answersText ?? '');
+  const answerTo: RunbookContext['guess'] = (guess) => answers.get(keyOf(guess));
+  const context = createContext({ ...runbook, inventory, answerTo, files: { ...files, read, peek: files.read } });
+  const at = { file, ...firstLine(text) };
+  try {
+    const steps = simplify(reader.read({ file, text }, context));
+    const leaves = leavesOf(steps);
+    if (leaves.length > LIMITS.steps)
+      throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);
+    checkDepth(steps);
+    if (leaves.every(changesNothing) && !context.problems.some(({ severity }) => severity === 'error'))
+      context.report({
+        at,
+        severity: 'error',
+        message: 'no step of this runbook changes this cluster',
+        advice: 'check its arguments (for a playbook also -- --tags), its variables and the nodes that it selects',
+      });
+    const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
+      const trial = createContext({ ...runbook, inventory, variables, answerTo }, TRIAL_OPERATIONS);
+      const found = unlessRefused(() => reader.read({ file, text }, trial));
+      return found && [...trial.problems, ...caveatsOf(found)];
+    });
+    const named = withIds(steps);
+    const guesses = context.guesses.map((guess) => ({
+      ...summaryOf(guess),
+      key: keyOf(guess),
+      place: placeAt(guess.at),
+      steps: stepsRestingOn(guess.at, named).map(({ document }) => String(document['id'])),
+      ...(guess.answer && { answer: guess.answer }),
+    }));
+    const lines = lineStatuses(steps, context, (span) => locationOf(sourceOf(span.file), span).line);
+    const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
+    return { steps: named, problems, reading };
+  } catch (error) {
+    throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;
+  }
+}
+
+const stepsByCluster = memoize((_: Parsed) => new WeakMap<Inventory, Interpreted>());
+
+/** Throws a RunbookError for invalid syntax and exceeded limits. */
+export function runbookSteps(parsed: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {
+  const known = stepsByCluster(parsed);
+  if (!known.has(inventory)) known.set(inventory, readSteps(parsed, runbook, inventory));
+  return known.get(inventory)!;
+}

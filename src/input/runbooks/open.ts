@@ -1,0 +1,78 @@
+/** A runbook as an input file. Its steps depend on the cluster, so until it is paired with one it is a plan without steps. */
+import { excerptUpTo, runbookTooLarge } from '../../source/limits.js';
+import { firstLine } from '../../source/lines.js';
+import { withOffsets } from '../read/explain/problem.js';
+import type { Input, Parsed } from '../read/fragment.js';
+import { API_VERSION } from '../read/native/kind.js';
+import type { ChartRenderer } from './commands/local-charts.js';
+import { NO_FILES } from './context.js';
+import type { RunbookContext, RunbookReader } from './runbook.js';
+
+export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace'> {
+  readonly reader: RunbookReader;
+  /** The limit that its text exceeds. Only an excerpt is then kept. */
+  readonly refusal: string | undefined;
+  /** The other files that it has read so far. */
+  readonly included: Map<string, Parsed>;
+}
+
+declare module '../read/fragment.js' {
+  interface Parsed {
+    /** Set if the file is a runbook that was named as a plan. */
+    readonly runbook?: Runbook;
+    /** Set for a plan whose commands may call Ansible or apply manifests. */
+    readonly repository?: Runbook['files'];
+    /** Set for a plan whose commands may upgrade a local Helm chart. */
+    readonly renderChart?: ChartRenderer;
+  }
+}
+
+export const planName = (file: string): string => file.slice(file.lastIndexOf('/') + 1).replace(/(?<=.)\.\w+$/, '');
+
+export const planDocument = (file: string, steps: readonly unknown[]): object => ({
+  apiVersion: API_VERSION,
+  kind: 'ChangePlan',
+  metadata: { name: planName(file) },
+  spec: { steps },
+});
+
+/** A file whose places are offsets. Its syntax is never `yaml`, so that nothing edits it as a plan. */
+export function runbookText(input: Input, reader: RunbookReader): Parsed {
+  const source = withOffsets({
+    ...input,
+    locate: () => firstLine(input.text),
+    raw: () => undefined,
+    comments: () => reader.comments?.(input) ?? [],
+  });
+  return { file: input.file, source, syntax: 'runbook', documents: [], problems: [] };
+}
+
+export function openRunbook(
+  input: Input,
+  reader: RunbookReader,
+  given: Partial<Pick<Runbook, 'files' | 'variables' | 'args'>> = {},
+): Parsed {
+  const refusal = runbookTooLarge(input.text);
+  return {
+    ...runbookText(refusal === undefined ? input : { ...input, text: excerptUpTo(input.text, 0) }, reader),
+    documents: [planDocument(input.file, [])],
+    runbook: {
+      files: NO_FILES,
+      variables: new Map(),
+      args: [],
+      ...given,
+      reader,
+      refusal,
+      included: new Map(),
+      secrets: new Set(),
+      aliases: new Map(),
+    },
+  };
+}
+
+/** The files, and what the runbooks among them have included. Complete only after `read`. */
+export function withIncludes(files: readonly Parsed[]): readonly Parsed[] {
+  const included = new Map(files.flatMap(({ runbook }) => [...(runbook?.included ?? [])]));
+  for (const { file } of files) included.delete(file);
+  return included.size === 0 ? files : [...files, ...included.values()];
+}

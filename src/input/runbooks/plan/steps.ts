@@ -1,0 +1,233 @@
+import { platformNamed } from '../../../kubernetes/platforms/detect.js';
+import { actionsWith, hasTrait } from '../../../model/actions.js';
+import { type Range, range } from '../../../model/duration.js';
+import type { Finding } from '../../../model/finding.js';
+import type { Origin, Place } from '../../../model/place.js';
+import type { Action, ActionStep, Gate, NodeTarget, Step, TypedCommand, WrittenCommand } from '../../../model/plan.js';
+import { definedFields } from '../../../model/values.js';
+import { identified } from '../../../model/wording.js';
+import { below, problem } from '../../read/explain/problem.js';
+import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
+import { commandCaveats } from '../commands/caveats.js';
+import { parseCommand } from '../commands/parse.js';
+import { plainCommand, plainGate } from '../commands/run-step.js';
+import { writtenCommand } from '../commands/written.js';
+import { listField } from '../documents.js';
+import { problemFinding } from '../problems.js';
+import { partsOf, type Surroundings } from '../run-step.js';
+import { asKubeProxyRestart } from './kube-proxy.js';
+
+type StepFields = Readonly<Record<string, unknown>>;
+
+/** The actions that stop a host or process, and so inherit the plan's default `mode` (graceful or abrupt). A `run` step does not. */
+const STOPPING_ACTIONS = actionsWith('stopsHost', 'restartsProcess');
+/** The maximum length of a step's command in characters, which limits the time spent on parsing it. */
+const MAX_COMMAND_LENGTH = 10_000;
+/** For each field of a plan's `defaults`, a test for whether a step inherits the field. */
+const INHERITS_PLAN_DEFAULT: Readonly<Record<string, (action: Action, step: StepFields) => boolean>> = {
+  mode: (action) => STOPPING_ACTIONS.has(action),
+  duration: (action) => action !== 'gate',
+  downtime: (action) => hasTrait(action, 'hostReturns'),
+  wait: () => true,
+  gate: (action) => action !== 'gate',
+  rollback: (action) => !hasTrait(action, 'onlyWaits'),
+  batch: (_, step) => 'nodes' in step || 'role' in step,
+  maxUnavailable: (_, step) => 'nodes' in step || 'role' in step,
+};
+
+/** Converts schema-valid step documents to steps: applies defaults, assigns ids and converts durations to milliseconds. */
+export function stepsOf(
+  documents: readonly unknown[],
+  defaults: StepFields,
+  at: Origin,
+  defaultsAt: Origin,
+  surroundings: Surroundings = {},
+): { steps: Step[]; problems: Finding[]; commands: ReadonlyMap<string, WrittenCommand>; typed: ReadonlyMap<string, TypedCommand> } {
+  const problems: Finding[] = [];
+  const commands = new Map<string, WrittenCommand>();
+  const typed = new Map<string, TypedCommand>();
+  /** Converts a list of step documents to steps. `inEach`: whether the steps act on the nodes of an enclosing `each` loop. */
+  const readSteps = (list: readonly unknown[], origin: Origin, prefix: string, inEach: boolean): Step[] =>
+    list.flatMap((written, index) => {
+      const document = written as StepFields;
+      const at = { file: origin.file, pointer: `${origin.pointer}/${index}` };
+      const { command } = document;
+      if (typeof command === 'string' && command.length > MAX_COMMAND_LENGTH) {
+        const message = identified(
+          `the command has ${command.length} characters, and the limit is ${MAX_COMMAND_LENGTH}: move it to a script`,
+          'command-too-long',
+          command.length,
+          MAX_COMMAND_LENGTH,
+        );
+        problems.push(problem('input/schema', { file: at.file, pointer: below(at.pointer, 'command') }, message, 'too long'));
+        return [];
+      }
+      const defaultId = `${prefix}${index + 1}`;
+      const nodes = targetOf(document);
+      const hasNodes = inEach || nodes !== undefined;
+      const parts = partsOf(document, hasNodes, surroundings, (assumption) =>
+        problems.push(problemFinding(assumption, { file: at.file, pointer: below(at.pointer, 'command') })),
+      );
+      const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
+      if (document['action'] === 'run' && typeof command === 'string') {
+        const common = parts && commonFields({ gate: defaults['gate'], wait: defaults['wait'], ...document }, at, id);
+        const batch = nodes && ((defaults['batch'] ?? (defaults['maxUnavailable'] && 1)) as number | undefined);
+        const whole = common && ({ kind: 'action', action: 'run', ...common, ...definedFields({ nodes, batch }) } as const);
+        const place = { file: at.file, pointer: below(at.pointer, 'command') };
+        typed.set(id, { text: command, hasNodes, place, isDeclared: document['affects'] !== undefined, ...(whole && { whole }) });
+      }
+      if (!parts) return readStep(document, at, defaultId, inEach);
+      return parts.map((part, turn) => readPart(part, at, parts.length === 1 ? id : `${id}/${turn + 1}`, inEach, document));
+    });
+
+  /** Reads one action or group that the command of the step `whole` was split into. Its source location is that command. */
+  function readPart(part: StepFields, origin: Origin, id: string, inEach: boolean, whole: StepFields): Step {
+    if ('action' in part) return readAction(part, origin, id, inEach, whole);
+    const field = listField(part);
+    const steps = (part[field] as StepFields[]).map((inner, index) =>
+      readPart(inner, origin, `${id}/${index + 1}`, inEach || 'each' in part, whole),
+    );
+    const group = readStep({ ...part, [field]: [] }, origin, id, inEach) as Exclude<Step, ActionStep>;
+    return { ...group, at: { ...origin, fields: { nodes: 'command', batch: 'command' } }, unwritten: true, steps };
+  }
+
+  function readStep(document: StepFields, origin: Origin, defaultId: string, inEach: boolean): Step {
+    const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
+    for (const kind of ['parallel', 'sequence'] as const) {
+      if (!(kind in document)) continue;
+      const steps = readSteps(document[kind] as unknown[], { file: origin.file, pointer: `${origin.pointer}/${kind}` }, `${id}/`, inEach);
+      return { kind, ...commonFields(document, origin, id), steps };
+    }
+    if ('each' in document) {
+      const each = document['each'] as StepFields;
+      const fields = { nodes: each['nodes'] === undefined ? 'each' : 'each/nodes', batch: 'each/batch' };
+      return {
+        kind: 'each',
+        ...commonFields(document, { ...origin, fields }, id),
+        nodes: targetOf(each) ?? { names: [], labels: {} },
+        // `withBatchSizes` applies `maxUnavailable` once the inventory is known.
+        batch: typeof each['batch'] === 'number' ? each['batch'] : each['maxUnavailable'] === undefined ? 1 : Number.POSITIVE_INFINITY,
+        ...(each['maxUnavailable'] !== undefined && { maxUnavailable: each['maxUnavailable'] as number | string }),
+        steps: readSteps(document['steps'] as unknown[], { file: origin.file, pointer: `${origin.pointer}/steps` }, `${id}/`, true),
+      };
+    }
+    return readAction(document, origin, id, inEach);
+  }
+
+  /** Converts the document of one action to a step, with defaults. If a command was split into actions, `whole` is the original step. */
+  function readAction(written: StepFields, origin: Origin, id: string, inEach: boolean, whole = written): ActionStep {
+    const document = plainCommand(written, inEach || targetOf(written) !== undefined);
+    const name = document['action'] as Action;
+    const fields: Record<string, string | Place> = {
+      gates: 'gate',
+      ...(document !== whole && locateFieldsAtCommand(document, whole)),
+      ...(name === 'gate' && written['gate'] === undefined && { gate: 'command' }),
+    };
+    const filled: Record<string, unknown> = { ...document };
+    for (const [field, takesDefault] of Object.entries(INHERITS_PLAN_DEFAULT)) {
+      if (filled[field] !== undefined || defaults[field] === undefined || !takesDefault(name, document)) continue;
+      filled[field] = defaults[field];
+      fields[field] = { file: defaultsAt.file, pointer: below(defaultsAt.pointer, field) };
+    }
+    // In an `add` step, `role` is assigned to the new nodes and selects none.
+    const target = targetOf(name === 'add' ? { ...filled, role: undefined } : filled);
+    if (target)
+      fields['nodes'] ??= fields['node'] ?? (filled['node'] !== undefined ? 'node' : filled['nodes'] !== undefined ? 'nodes' : 'role');
+    const operation = filled['operation'] ?? (name === 'label' ? filled['label'] : name === 'taint' ? filled['taint'] : undefined);
+    const effects = typeof written['command'] === 'string' ? parseCommand(written['command']) : undefined;
+    const caveats = effects && (name !== 'run' || written['affects'] === undefined) ? commandCaveats(effects) : [];
+    const own = effects && writtenCommand(written['command'] as string, effects, filled['command'] === undefined);
+    if (own) commands.set(id, { ...own, isDeclared: written['affects'] !== undefined });
+    const pods = filled['pods'];
+    const get = <T>(field: string): T | undefined => filled[field] as T | undefined;
+    const rollout = get<NonNullable<ActionStep['rollout']>>('rollout');
+    const step: ActionStep = {
+      kind: 'action',
+      // The source location is an object literal: in V8 11.3, an extended spread gets its own hidden class, which slows each access.
+      ...commonFields(filled, { file: origin.file, pointer: origin.pointer, fields }, id),
+      action: name,
+      ...definedFields({
+        nodes: target,
+        role: name === 'add' ? canonicalRole(get<string>('role')) : undefined,
+        join: get<NonNullable<ActionStep['join']>>('join'),
+        batch: get<number>('batch'),
+        maxUnavailable: get<number | string>('maxUnavailable'),
+        rollout,
+        keepsEtcdMember: rollout && platformNamed(rollout.platform).findEtcdManager && true,
+        osImage: get<string>('osImage'),
+        fault: get<true>('unplanned'),
+        mode: get<'graceful' | 'abrupt'>('mode'),
+        duration: readRange(filled, 'duration', origin),
+        downtime: readRange(filled, 'downtime', origin),
+        pods: pods === undefined ? undefined : typeof pods === 'string' ? [pods] : (pods as readonly string[]),
+        replacement: get<NonNullable<ActionStep['replacement']>>('replacement'),
+        component: canonicalComponent(get<string>('component')),
+        to: get<string>('to'),
+        workload: get<string>('workload'),
+        replicas: get<number>('replicas'),
+        manifest: get<string>('manifest'),
+        set: get<Readonly<Record<string, unknown>>>('set'),
+        loadBalancer: get<string>('loadBalancer'),
+        member: get<string>('member'),
+        operation: operation === undefined ? undefined : typeof operation === 'string' ? operation : JSON.stringify(operation),
+        flags: get<Readonly<Record<string, unknown>>>('flags'),
+        repeats: get<boolean>('repeats'),
+        command: get<string>('command'),
+        effects: filled['command'] === undefined ? undefined : effects,
+        caveats: caveats.length > 0 ? caveats : undefined,
+        affects: get<NonNullable<ActionStep['affects']>>('affects'),
+        continueAfter: readRange(filled, 'continueAfter', origin)?.likely,
+        async: get<boolean>('async'),
+      }),
+      ...(name === 'reboot' && filled['async'] === undefined && lacksWaitForHost(whole) && { unawaited: true as const }),
+    };
+    return asKubeProxyRestart(step);
+  }
+
+  function commonFields(document: StepFields, origin: Origin, id: string): Pick<ActionStep, 'id' | 'at' | 'gates' | 'wait' | 'rollback'> {
+    const gate = document['gate'];
+    return {
+      id,
+      at: origin,
+      gates: gate === undefined ? [] : (Array.isArray(gate) ? (gate as Gate[]) : [gate as Gate]).map((item) => plainGate(item)),
+      ...definedFields({ wait: readRange(document, 'wait', origin), rollback: document['rollback'] as string | undefined }),
+    };
+  }
+
+  /** Reads a duration range, and reports one whose values are out of order. */
+  function readRange(document: StepFields, field: string, origin: Origin): Range | undefined {
+    const value = range(document[field] as Parameters<typeof range>[0]);
+    if (!value || (value.least <= value.likely && value.likely <= value.most)) return value;
+    const message = identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field);
+    problems.push(problem('input/schema', { file: origin.file, pointer: below(origin.pointer, field) }, message, 'out of order'));
+    return undefined;
+  }
+
+  return { steps: readSteps(documents, at, 'step-', false), problems, commands, typed };
+}
+
+/** Whether a `run` step has no field that tells when its host is back. */
+const lacksWaitForHost = (written: StepFields): boolean =>
+  written['action'] === 'run' && ['async', 'duration', 'downtime', 'wait', 'gate'].every((field) => written[field] === undefined);
+
+/** Maps each step field that was inferred from the step's command to `command`, so that findings point at the command. */
+const locateFieldsAtCommand = (document: StepFields, written: StepFields): Record<string, string> => ({
+  action: 'command',
+  component: 'command',
+  operation: 'command',
+  ...Object.fromEntries(
+    Object.keys(document)
+      .filter((field) => field !== 'gate' && document[field] !== written[field])
+      .map((field) => [field, 'command']),
+  ),
+});
+
+function targetOf(document: StepFields): NodeTarget | undefined {
+  const { node, nodes, role, labels } = document;
+  if (typeof node === 'string') return { names: [node] };
+  if (typeof nodes === 'string') return { names: [nodes] };
+  if (Array.isArray(nodes)) return { names: nodes as string[] };
+  const selector = (nodes ?? { role, labels }) as { role?: string; labels?: Record<string, string>; names?: string[] };
+  if (selector.role === undefined && selector.labels === undefined && selector.names === undefined) return undefined;
+  return { names: selector.names ?? [], ...definedFields({ role: canonicalRole(selector.role), labels: selector.labels }) };
+}

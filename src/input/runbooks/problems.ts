@@ -1,0 +1,27 @@
+import type { Finding } from '../../model/finding.js';
+import type { Place } from '../../model/place.js';
+import { identified } from '../../model/wording.js';
+import { showUnknown } from '../../source/shell.js';
+import { offsets, problem } from '../read/explain/problem.js';
+import { guessFinding } from './readings/guesses.js';
+import type { FileSpan, RunbookProblem } from './runbook.js';
+
+type Unresolved = Pick<RunbookProblem, 'severity' | 'message'> & { readonly guess?: Parameters<typeof guessFinding>[0] };
+
+export const placeAt = ({ file, start, end }: FileSpan): Place => offsets(file, start, end);
+
+export function problemFinding({ severity, message, advice }: Omit<RunbookProblem, 'at'>, place: Place): Finding {
+  return problem('input/plan', place, identified(showUnknown(message), 'runbook-problem', severity), showUnknown(advice), severity);
+}
+
+/** What `import` could not turn into steps stays a finding of the imported plan, until its entry under `unresolved` is deleted. */
+export function unresolvedFindings(document: unknown, { file, pointer }: Place): Finding[] {
+  const { unresolved } = (document as { spec?: { unresolved?: Unresolved[] } } | undefined)?.spec ?? {};
+  const advice = 'correct the steps, then delete this entry';
+  return [unresolved ?? []].flat().map((entry, index) => {
+    const place = { file, pointer: `${pointer}/spec/unresolved/${index}/message` };
+    return entry.guess
+      ? guessFinding(entry.guess, place, 'check the steps, then delete this entry')
+      : problemFinding({ ...entry, advice }, place);
+  });
+}

@@ -1,0 +1,114 @@
+/** What every runbook format implements: text in, ChangePlan step documents with source positions out. */
+import type { Severity } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import type { Answer, GuessSummary } from '../../model/reading.js';
+import type { Comment, Span } from '../../source/source.js';
+import type { Input } from '../read/fragment.js';
+
+export interface FileSpan extends Span {
+  readonly file: string;
+}
+
+/** A step as it is written in a ChangePlan. Steps without an `id` get one, and duplicates are numbered. */
+export type StepDocument = Readonly<Record<string, unknown>>;
+
+export interface RunbookStep {
+  /** Of a group, everything but its steps: `{ each: {...} }`, `{ parallel: [] }` or `{ sequence: [] }`. */
+  readonly document: StepDocument;
+  readonly at: FileSpan;
+  /** Fields that were written elsewhere, such as the `batch` of an `each`. */
+  readonly fields?: Readonly<Record<string, FileSpan>>;
+  /** The steps of a group. */
+  readonly steps?: readonly RunbookStep[];
+  /** The seconds between the command and its action, as in `shutdown -r +5`. The runbook continues meanwhile. */
+  readonly delay?: number;
+}
+
+export interface RunbookProblem {
+  readonly at: FileSpan;
+  /** `error`: something disruptive is not simulated. `warning`: something was not understood. `info`: an assumption. */
+  readonly severity: Severity;
+  readonly message: string;
+  /** What to do about it; printed beside the source line. */
+  readonly advice: string;
+  /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
+  readonly missingVariables?: readonly string[];
+}
+
+/** A reading that rests on prose. The user confirms or corrects it. */
+export interface RunbookGuess extends GuessSummary {
+  /** The instruction, heading, row or block. Its text is the key of the answer. */
+  readonly at: FileSpan;
+}
+
+export type { Answer };
+
+/** The repository around a runbook. Paths are written like the runbook's own; whatever is outside the repository does not exist. */
+export interface RepositoryFiles {
+  readonly read: (file: string) => string | undefined;
+  /** Reads a file without making it a part of the runbook. */
+  readonly peek?: (file: string) => string | undefined;
+  /** Sorted names in a folder; those of folders end with a slash. */
+  readonly list: (folder: string) => readonly string[];
+}
+
+export interface TracedCall {
+  /** Expanded, and with the variables that are set for it. */
+  readonly words: readonly string[];
+  readonly host: string | undefined;
+}
+
+/** A command that a runbook runs, or a part of it that no plan can express, as a noun phrase. */
+export type Traced = { readonly at: FileSpan } & (TracedCall | { readonly obstacle: string });
+
+export interface RunbookContext {
+  /** Set while a translation of the runbook is checked. */
+  readonly trace?: ((entry: Traced) => void) | undefined;
+  /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */
+  readonly inventory: Inventory | undefined;
+  readonly files: RepositoryFiles;
+  /** From `--var`. */
+  readonly variables: ReadonlyMap<string, string>;
+  /** What follows `--`: the arguments of a script, or the options of ansible-playbook. */
+  readonly args: readonly string[];
+  /** Values that were used as credentials. Readers add to it, and reports mask them. */
+  readonly secrets: Set<string>;
+  /** The node of each Ansible host that has another name. The reader adds to it, and `fix` names nodes with it. */
+  readonly aliases: Map<string, string>;
+  /** Equal problems are reported once. */
+  readonly report: (problem: RunbookProblem) => void;
+  /** Records a guess, and returns the user's answer if there is one. The first guess for a span counts. */
+  readonly guess: (guess: RunbookGuess) => Answer | undefined;
+  /** Records disruptive text that is left out for a definite reason, such as a `premortem: skip` comment. */
+  readonly skip: (at: FileSpan, reason: string) => void;
+  /** Records a command that was interpreted, whether or not it became a step. */
+  readonly interpreted: (at: FileSpan) => void;
+  /** Counts work against the limit on operations. Call it in every loop that the input controls. */
+  readonly spend: (at: FileSpan, operations?: number) => void;
+  /** Runs an include or a call under the limit on nesting. */
+  readonly nested: <T>(at: FileSpan, read: () => T) => T;
+}
+
+export interface RunbookReader {
+  readonly format: string;
+  /** The format is written for people, so what cannot be read is reported apart from the risks. */
+  readonly isProse?: true;
+  /** Whether a file that the user named is of this format. Must be cheap, and false for cluster data. */
+  readonly accepts: (input: Input) => boolean;
+  /** Called once for each cluster. May throw `RunbookError`. */
+  readonly read: (input: Input, context: RunbookContext) => readonly RunbookStep[];
+  /** The comments that may suppress findings. */
+  readonly comments?: (input: Input) => readonly Comment[];
+  /** Decodes a file that is not UTF-8; undefined if it is not of this format. */
+  readonly decode?: (file: string, bytes: Uint8Array) => string | undefined;
+}
+
+/** Invalid syntax or an exceeded limit: the runbook is not simulated, and the exit status is 2. */
+export class RunbookError extends Error {
+  readonly at: FileSpan;
+
+  constructor(at: FileSpan, message: string) {
+    super(message);
+    this.at = at;
+  }
+}

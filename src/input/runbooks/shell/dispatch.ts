@@ -1,0 +1,168 @@
+/** Decides what an expanded command is: a function, a builtin, a wrapper, another script, a query or a program with effects. */
+import { registered } from '../../../model/registry.js';
+import { lookUp } from '../../../model/values.js';
+import { baseName } from '../../../source/paths.js';
+import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { hasSideEffect } from '../commands/call.js';
+import { hostChangeOf } from '../commands/host-changes.js';
+import { isNodePath } from '../commands/node-paths.js';
+import { isKnownProgram, isTool, programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
+import { endangersNode } from '../commands/steps.js';
+import { listInventory } from '../ansible/command.js';
+import { runRecipes } from '../recipes/call.js';
+import { FILTERS } from '../text/filters.js';
+import { withoutAliases } from './aliases.js';
+import { BUILTINS } from './builtins.js';
+import { callFunction, callScript, findScript, isShellFile, shellInvocation, source } from './calls.js';
+import { rememberCopies } from './copies.js';
+import { afterWriting, runProgram } from './effects.js';
+import { runsOutput, runUnavailable } from './installers.js';
+import { applyUpgradePlans, awaitStaticPods, withSelectedNodes } from './kubectl.js';
+import { runMake } from './make.js';
+import { answerNextWave } from './next-wave.js';
+import { nodeShellFor } from './node-shells.js';
+import { runText } from './processes.js';
+import { query } from './queries.js';
+import { RUNNERS } from './runners.js';
+import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script.js';
+import { print, report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { addSteps } from './steps.js';
+import { withTimeLimit } from './time-limits.js';
+import { traceCommand } from './trace.js';
+import { timerFor } from './timers.js';
+import { TOOLS } from './tools.js';
+import { givenOutput } from './unknowns.js';
+import { withEnvironment } from './variables.js';
+import { date, killsOwnJobs } from './waiting.js';
+import { inputOf, leaveInput } from './streams.js';
+
+/** Whether the status of a filter depends on its input. */
+const mayFail = (program: string, args: readonly string[]): boolean =>
+  /grep$|^cat$/.test(program) || args.some((arg) => (program.endsWith('q') ? /^-(?:[a-z]*e|-exit)/.test(arg) : /\bexit\b/.test(arg)));
+
+/** After `cd /etc/kubernetes/manifests`, the effect of `mv etcd.yaml /tmp` depends on the folder. */
+function withFullPaths({ directory }: State, command: SimpleCommand): SimpleCommand {
+  if (!/^\/(?:etc|var|usr|opt|boot)(?:\/|$)/.test(directory)) return command;
+  if (!/^(?:mv|cp|rm|vim?|nano|sed|tee)$/.test(command.words[0]!)) {
+    const located = { ...command, environment: { ...command.environment, PWD: directory } };
+    return endangersNode(formatCommand(located)) && !endangersNode(formatCommand(command)) ? located : command;
+  }
+  const firstPath = command.words[0] === 'sed' ? command.words.length - 1 : 1;
+  const fullPath = (word: string): string => pathIn(directory, word) + (/[./]$/.test(word) ? '/' : '');
+  return { ...command, words: command.words.map((word, index) => (index >= firstPath && /^[\w.*]/.test(word) ? fullPath(word) : word)) };
+}
+
+/** The command that is equivalent to writing a key to /proc/sysrq-trigger (Linux, Documentation/admin-guide/sysrq.rst). */
+function systemRequest(program: string, { words, writes, input }: SimpleCommand): string[] | undefined {
+  if (!(program === 'tee' ? words : writes).includes('/proc/sysrq-trigger')) return undefined;
+  const key = program === 'tee' ? input : /^(?:echo|printf)$/.test(program) ? words.at(-1) : undefined;
+  return lookUp({ b: ['reboot', '-f'], o: ['poweroff', '-f'], s: ['sync'] }, key?.trim() ?? '');
+}
+
+function runExternal(state: State, program: string, command: SimpleCommand): Status {
+  const [name = '', ...args] = command.words;
+  const { context, openShell } = state.session;
+  const playbook = program === 'ansible-playbook' ? args.findLast((arg) => /^[^@=-][^=]*\.ya?ml$/.test(arg)) : undefined;
+  const directory = playbook === undefined ? state.directory : folderInRepository(state, playbook);
+  const located = withFullPaths(state, command);
+  if (lookUp(FILTERS, program) && hasSideEffect(located)) return runProgram(state, located);
+  const awaited = awaitStaticPods(state, program, args);
+  if (awaited !== undefined) return awaited;
+  if (applyUpgradePlans(state, program, args) || answerNextWave(state, program, command)) return 0;
+  const output = query(state, program, args);
+  if (output || lookUp(FILTERS, program)) {
+    print(state, output?.text ?? `${UNKNOWN_OUTPUT}\n`);
+    return output ? output.status : mayFail(program, args) ? undefined : 0;
+  }
+  const script = /[./]/.test(name) ? findScript(state, name, isShellFile) : undefined;
+  if (script) return callScript(state, script, args);
+  if (program === 'make' && runMake(state, command)) return 0;
+  const recipes = runRecipes(state, program, command);
+  if (recipes) return recipes.status;
+  const listing =
+    program === 'ansible-inventory'
+      ? listInventory(
+          args.map((word) => relativeTo(directory, word)),
+          directory,
+          state.at,
+          context,
+        )
+      : undefined;
+  if (listing !== undefined) return print(state, listing);
+  const steps = lookUp(TOOLS, program)?.(
+    command.words.map((word) => relativeTo(directory, word)),
+    state.at,
+    context,
+    { openShell, directory },
+  );
+  if (!steps) return runProgram(state, withSelectedNodes(state, program, located));
+  addSteps(state, steps);
+  return print(state, `${UNKNOWN_OUTPUT}\n`);
+}
+
+function withGivenOutput(state: State, command: SimpleCommand): SimpleCommand {
+  if (state.session.context.variables.size === 0) return command;
+  const input = command.words[0] === 'xargs' && inputOf(state);
+  if (input) leaveInput(state, givenOutput(state, input)?.replaceAll(' ', '\n') ?? input);
+  return { ...command, words: command.words.map((word) => givenOutput(state, word) ?? word) };
+}
+
+/** Other ways in which scripts name a known program. The words with the usual name of their program. Undefined if they have it already. */
+function withUsualName(state: State, { words }: SimpleCommand): string[] | undefined {
+  const [name = '', ...args] = words;
+  if (hasUnknown(name) && name.includes('/') && isTool(baseName(name))) return [baseName(name), ...args];
+  if (name.endsWith('.exe') && isKnownProgram(programOf({ words }))) return [programOf({ words }), ...args];
+  if (name === 'mosh') return ['ssh', ...args];
+  // A prompt that was copied with the command.
+  if (name === '$' && state.session.scripts.size > 0) return args;
+  const isAlias = /^(?:k|kc|kb|kube)$/.test(name) || /^\uFDD0(?:K|KC|KUBE\w*)\uFDD1$/i.test(name);
+  if (!isAlias || !/^(?:get|drain|cordon|uncordon|wait|label|taint|delete|scale|rollout)$/.test(args[0] ?? '')) return undefined;
+  report(state, 'info', `${name} is assumed to stand for kubectl`, 'otherwise describe the line in a premortem: comment');
+  return ['kubectl', ...args];
+}
+
+export function dispatch(state: State, called: SimpleCommand, findsFunctions = true): Status {
+  const command = withGivenOutput(state, called);
+  const [name, ...args] = command.words;
+  if (name === undefined) return 0;
+  const { context } = state.session;
+  context.spend(state.at, 1 + args.length / 50);
+  const call = (inner: State, next: SimpleCommand): Status => context.nested(inner.at, () => dispatch(inner, next, false));
+  // As in `if $dry_run`.
+  if (state.isTested && args.length === 0 && hasUnknown(name) && !/[/.]/.test(name) && !state.hosts) return undefined;
+  const defined = findsFunctions ? state.functions.get(name) : undefined;
+  if (defined) return afterWriting(state, command.writes, () => callFunction(state, defined, args));
+  const respelled = withUsualName(state, command);
+  if (respelled) return call(state, { ...command, words: respelled });
+  traceCommand(state, command);
+  const program = programOf(command);
+
+  const unwrapped = unwrapLocally(command);
+  if (unwrapped) {
+    const run = (): Status => withEnvironment(state, unwrapped.environment, () => call(state, unwrapped));
+    const status = /^g?timeout$/.test(program) ? withTimeLimit(state, args.at(-unwrapped.words.length - 1) ?? '', run) : run();
+    if (program === 'exec' && args.length > 0) state.jump = { kind: 'exit', levels: 1, at: state.at };
+    return status;
+  }
+  if (traitsOf(program).runsCommands && command.writes.some(isNodePath))
+    return afterWriting(state, command.writes, () => call(state, { ...command, writes: [] }));
+  const evaluated = runsOutput(state, program, args);
+  if (evaluated !== undefined) return evaluated;
+  if (program === 'source' || program === '.') return source(state, args);
+  if (program === 'eval' && !hasUnknown(args[0]?.[0] ?? '')) return runText(state, args.join(' '));
+  if (program === 'eval') state.session.maybeSet.add('*');
+  if (traitsOf(program).isShell) return (shellInvocation(state, args) ?? (() => runUnavailable(state, command)))();
+  const runner = lookUp(RUNNERS, program) ?? nodeShellFor(state, program, args) ?? timerFor(program, args);
+  if (runner) return runner(state, args, (inner, words) => call(inner, { words, environment: {}, writes: [] }));
+  const killed = program === 'kill' && killsOwnJobs(state, args);
+  if (killed) return killed.status;
+  const requested = systemRequest(program, command);
+  if (requested) return call(state, { words: requested, environment: {}, writes: [] });
+  rememberCopies(state, program, command);
+  if (command.writes.length > 0) return runProgram(state, command);
+  if (program === 'git' && args.slice(-2).join(' ') === 'rev-parse --show-toplevel') return print(state, `${repositoryRoot(state)}\n`);
+  const builtin = hostChangeOf(program, args) ? undefined : program === 'date' ? date : lookUp(BUILTINS, program);
+  if (builtin) return builtin(state, args);
+  const completed = registered('platformShell').reduce((current, complete) => complete(state, current), command);
+  return runExternal(state, program, withoutAliases(state, program, completed));
+}

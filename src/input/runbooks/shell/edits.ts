@@ -1,0 +1,50 @@
+/** Keeps the text that a command writes to the configuration of a component, which is otherwise lost with its input. */
+import { formatCommand, quoteWord, replaceUnknown, type SimpleCommand, simpleCommands, unknownValue } from '../../../source/shell.js';
+import { programOf } from '../commands/programs.js';
+import { readableText } from '../edits/apply.js';
+import { appliedFile, configMapIn, copiedFile, editOfCall, editOfPipeline } from '../edits/commands.js';
+import { configurationFile } from '../edits/files.js';
+import { readFile } from './script.js';
+import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
+import { scalarOf } from './variables.js';
+import { inputOf } from './streams.js';
+
+/** The whole pipeline, if it edits a ConfigMap. */
+function pipelineText(state: State, last: SimpleCommand): string | undefined {
+  const expand = (word: string): string => replaceUnknown(word, (name) => scalarOf(state, name) ?? unknownValue(name));
+  const earlier = simpleCommands(state.pipedFrom.replace(/\|[\s\\]*$/, '')).map((one) => ({ ...one, words: one.words.map(expand) }));
+  return editOfPipeline([...earlier, last]).edit && [...earlier, last].map(formatCommand).join(' | ');
+}
+
+interface Content {
+  readonly target: string | undefined;
+  readonly text: string | undefined;
+  readonly isAppended?: boolean;
+}
+
+function contentOf(state: State, command: SimpleCommand): Content {
+  const [program, words] = [programOf(command), command.words.slice(1)];
+  const copied = copiedFile(program, words);
+  if (copied) return { target: copied.target, text: configurationFile(copied.target) && readFile(state, copied.source) };
+  if (program === 'cat' && command.writes.length === 1 && words.length <= 1)
+    return { target: command.writes[0], text: words[0] ? readFile(state, words[0]) : inputOf(state), isAppended: command.appends === true };
+  const applied = appliedFile(command);
+  const text = applied && applied.path !== '-' ? readFile(state, applied.path) : inputOf(state);
+  if (applied) return { target: configMapIn(text ?? '', applied.namespace), text };
+  const { edit } = program === 'tee' ? editOfCall(program, { ...command, input: '' }) : {};
+  return { target: edit?.target, text, isAppended: edit?.kind === 'append' };
+}
+
+/** A command as the text of a step. What it writes follows as a here-string, with only the settings that are read. */
+export function commandText(state: State, command: SimpleCommand): string {
+  const pipeline = state.pipedFrom !== '' && appliedFile(command) && pipelineText(state, command);
+  if (pipeline) return pipeline;
+  const { target = '', text, isAppended = false } = contentOf(state, command);
+  const file = configurationFile(target);
+  if (!file || file.manifest === 'staged' || text === undefined || text.includes(UNKNOWN_OUTPUT)) return formatCommand(command);
+  spender(state)(text.length / 20);
+  const [, namespace, name] = /^ConfigMap (.+)\/(.+)$/.exec(target) ?? [];
+  const header = name === undefined ? '' : `kind: ConfigMap\nmetadata: { namespace: ${namespace}, name: ${name} }\n`;
+  const readable = readableText(file, text, isAppended);
+  return formatCommand(command) + (readable === undefined ? '' : ` <<< ${quoteWord(header + readable.replace(/\n$/, ''))}`);
+}

@@ -1,0 +1,156 @@
+/** Adds the steps of a program call to the plan. */
+import { lazyRegex } from '../../../model/regex.js';
+import { nodePrograms } from '../../../kubernetes/platforms/names.js';
+import { baseName } from '../../../source/paths.js';
+import { findNode } from '../../../model/inventory.js';
+import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { isNodePath } from '../commands/node-paths.js';
+import { isTool, traitsOf } from '../commands/programs.js';
+import { commandSteps, downloadsBinary, endangersNode, isRefused } from '../commands/steps.js';
+import { gatesOf, hasTarget, namedNodes } from '../groups.js';
+import type { StepDocument } from '../runbook.js';
+import { HYPERVISOR } from './aliases.js';
+import { missesAllWorkloads } from './decisive.js';
+import { triesOtherUnit } from './distributions.js';
+import { commandText } from './edits.js';
+import { idiomStep } from './idioms.js';
+import { noteCluster, noteContext, noteKubeconfig } from './kubeconfig-contexts.js';
+import { isSevere, missingInput } from './missing-inputs.js';
+import { displayPath } from './script.js';
+import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { addSteps, isDisruptive, isUnrecognized } from './steps.js';
+import { scalarOf } from './variables.js';
+
+/** The address of a chat or notification service, or a variable that is named after one. */
+const NOTIFIES =
+  /hooks\.slack\.com|discord\.com\/api\/webhooks|api\.telegram\.org|\/\/ntfy\.|\uFDD0\w*(?:SLACK|DISCORD|TEAMS|NTFY|DINGTALK|FEISHU)/i;
+
+/** Programs that are run for their effect and not as a test, and so are assumed to succeed. */
+const succeeds = (program: string): boolean => Boolean(traitsOf(program).managesPackages ?? traitsOf(program).succeeds);
+
+/** A host on which a command mentions these is probably a node under another name. */
+const nodeSoftwarePattern = lazyRegex`kubelet|containerd|${nodePrograms}|/etc/kubernetes`;
+/** Logging functions from a library that is not available. */
+const LOGS =
+  /^(?:(?:log|print|echo)[_:]*)?(?:log|info|warn|warning|err|error|debug|success|ok|msg|note|step|header|confirm)$|^(?:log|print|echo)_\w+$/;
+
+/** Such a function may also run its arguments, as in `step "Reboot" ssh cp-1 reboot`. */
+export const isLogging = ([program = '', ...args]: readonly string[]): boolean =>
+  (LOGS.test(program) || program === 'gum') && !args.some((word) => isTool(word));
+
+/** Adds what follows from a command being in a script instead of being typed. */
+function scripted(state: State, document: StepDocument, [program = '', ...args]: readonly string[]): StepDocument[] {
+  const { action } = document;
+  if (namedNodes(document).some(hasUnknown)) return [];
+  const isHarmless = !state.listsCommands && isUnrecognized(document) && !isDisruptive({ document });
+  const text = String(document['command']);
+  if (isHarmless && !hasTarget(document) && traitsOf(program).changesFiles && !endangersNode(text) && !downloadsBinary(text)) return [];
+  if (isHarmless && program === 'curl' && NOTIFIES.test(args.join(' '))) return [];
+  if (state.isTyped) return [document];
+  if ((action === 'reboot' || action === 'shutdown') && state.hosts) return [{ async: true, ...document }];
+  // The default duration of an unknown command would pass for a wait between two reboots.
+  return [isHarmless && !hasTarget(document) && !succeeds(program) ? { duration: '1s', ...document } : document];
+}
+
+export const ignoresFailure = ({ isTolerated, isTested, options, session }: State): boolean =>
+  isTolerated || !(isTested || options.has('errexit') || session.stopsOnFailure);
+
+/** Whether a script runs a command on a jump host or a hypervisor, which the command does not disrupt. */
+function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boolean {
+  const { inventory } = session.context;
+  if (!hosts || !inventory || session.scripts.size === 0 || hosts.some((host) => hasUnknown(host) || findNode(inventory, host)))
+    return false;
+  if (HYPERVISOR.test(command.words[0]!)) return true;
+  const documents = commandSteps(command, { hosts, inventory });
+  return (
+    !nodeSoftwarePattern().test(command.words.join(' ')) &&
+    documents.every((document) => isUnrecognized(document) && !isDisruptive({ document }))
+  );
+}
+
+/** Terraform reads its variables from the environment. */
+function terraformInputs(state: State, { words: [program = ''] }: SimpleCommand): Record<string, string> {
+  const names = /^(?:terraform|tofu|terragrunt)$/.test(program)
+    ? [...state.variables.keys(), ...state.session.context.variables.keys()]
+    : [];
+  return Object.fromEntries(names.filter((name) => /^TF_VAR_\w*version$/.test(name)).map((name) => [name, scalarOf(state, name) ?? '']));
+}
+
+/** The shell truncates the file of a redirection before it runs a function, a group or another shell. */
+export function afterWriting(state: State, writes: readonly string[], run: () => Status): Status {
+  if (writes.some(isNodePath)) runProgram(state, { words: [':'], environment: {}, writes });
+  return run();
+}
+
+export function runProgram(state: State, called: SimpleCommand): Status {
+  const command = {
+    ...called,
+    words: called.words.map(displayPath),
+    environment: { ...terraformInputs(state, called), ...called.environment },
+  };
+  if (triesOtherUnit(state, command)) return 1;
+  if (actsElsewhere(state, command)) return scoped(state, { hosts: undefined }, () => runProgram(state, command));
+  const hasActed = (): boolean => state.changes.size > 0 || state.steps.some(isDisruptive);
+  noteContext(state, command, hasActed);
+  const { at, session } = state;
+  // With hosts, an unknown node name would be taken for the host itself, as in an `each` step.
+  const hosts =
+    command.words.some(hasUnknown) && command.words.some((word) => traitsOf(baseName(word)).namesNodes) ? undefined : state.hosts;
+  const program = command.words[0]!;
+  const documents =
+    (traitsOf(program).informsOperator || isLogging(command.words)) && command.writes.length === 0
+      ? []
+      : commandSteps(command, {
+          hosts,
+          text: commandText(state, command),
+          inventory: session.context.inventory,
+          isTyped: state.isTyped,
+          ignoresFailure: ignoresFailure(state) && !session.interactive && !state.fails,
+        });
+  if (documents.some((document) => document['action'] === 'cordon' || isDisruptive({ document }))) {
+    noteKubeconfig(state, command, hasActed);
+    noteCluster(state, command);
+  }
+  const stopped = idiomStep(state, command);
+  state.producer = formatCommand(command);
+  if (documents.length > 0 && isRefused(state.producer)) {
+    addSteps(
+      state,
+      documents.map((document) => ({ at, document })),
+    );
+    return 1;
+  }
+  print(state, `${UNKNOWN_OUTPUT}\n`);
+  if (stopped) {
+    addSteps(state, [{ at, document: stopped }]);
+    return 0;
+  }
+  const missing = missingInput(state, command, documents);
+  if (missing && missesAllWorkloads(command, session.context.inventory)) {
+    report(
+      state,
+      'warning',
+      'this command acts on workloads that the inventory does not have, and is not simulated',
+      'add them to the inventory',
+    );
+    return 0;
+  }
+  if (missing) {
+    state.actions++;
+    report(state, isSevere(command, documents) ? 'error' : 'warning', `${missing[0]} and is not simulated`, missing[1]);
+    return 0;
+  }
+  if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {
+    if (state.fails) return Number(!observe(state, 'etcd-healthy'));
+    // This check does not wait, so it protects only a script that stops when it fails.
+    if (ignoresFailure(state)) return 0;
+  }
+  addSteps(
+    state,
+    documents.flatMap((document) => scripted(state, document, command.words)).map((document) => ({ at, document })),
+  );
+  const isKnown =
+    documents.some((document) => !isUnrecognized(document) || isDisruptive({ document })) ||
+    (succeeds(program) && !/check|needs/.test(command.words.join()));
+  return isKnown ? 0 : undefined;
+}

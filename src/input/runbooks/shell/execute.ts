@@ -1,0 +1,165 @@
+/** Walks a syntax tree and collects the steps that it would carry out. No program is ever started. */
+import { hasUnknown, type Syntax, unknownValue, visitShell } from '../../../source/shell.js';
+import type { Comment } from '../../../source/source.js';
+import { directiveSteps } from '../directive.js';
+import { negate } from '../text/evaluation.js';
+import { calculate } from './arithmetic.js';
+import { runAndOr, runCase, runIf } from './branches.js';
+import { runCommand } from './command.js';
+import { causeOfFailure } from './early-ends.js';
+import { afterWriting } from './effects.js';
+import { expandText } from './expand.js';
+import { runLoop } from './loops.js';
+import { enterPart } from './pasted-lines.js';
+import { capture, inSubshell, runStatements, startJob } from './processes.js';
+import { type Executable, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
+import { addSteps } from './steps.js';
+import { testExpression } from './tests.js';
+import { traceSyntax } from './trace.js';
+import { variableAdvice } from './unknowns.js';
+import { arrayOf, scalarOf } from './variables.js';
+import { isReadOnlyCommand } from '../commands/steps.js';
+import { redirected } from './redirections.js';
+import { withInput, withPipe } from './streams.js';
+
+export function execute(state: State, node: Executable): Status {
+  state.session.context.spend(state.at, 0.2);
+  state.session.visited.add(node);
+  traceSyntax(state, node);
+  const observed = state.observations.length;
+  const { length } = state.steps;
+  state.status = run(state, node);
+  if (state.jump?.cause) state.status ||= 1;
+  if (node.type === 'Command' && state.isTested && state.steps.length === length && probesStoppedHost(state, observed))
+    state.status = undefined;
+  if (state.listsCommands && state.steps.length === length) listCommand(state, node);
+  // A query can fail here only because the inventory is incomplete, and that must not hide the rest of the script.
+  const isCertain = state.observations.length === observed && endsOnFailure(state, node);
+  if (state.status && isCertain && !state.isTested && state.options.has('errexit'))
+    state.jump ??= { kind: 'exit', levels: 1, at: spanOf(state, node), cause: causeOfFailure(state, node) };
+  return state.status;
+}
+
+/** The commands to which `set -e` applies. A search among pods may fail only because the inventory leaves some out. */
+const endsOnFailure = (state: State, node: Executable): boolean =>
+  node.type === 'Pipeline'
+    ? node.commands.length > 1 &&
+      node.prefixes.every(({ type }) => type !== 'Negation') &&
+      !/\bget (?!(?:no|nodes?)\b)|\bdescribe\b/.test(textOf(state, node))
+    : ['Command', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
+
+/** Whether a host that the script has shut down still answers is known only at run time. */
+const probesStoppedHost = ({ fails, jump, observations, changes }: State, from: number): boolean =>
+  !fails && !jump && observations.slice(from).some(({ condition, node = '' }) => condition === 'host-up' && changes.get(node)?.wasShutDown);
+
+function listCommand(state: State, node: Executable): void {
+  // `|| true` belongs to the command before it.
+  if (/\|\|\s*$/.test(state.script.text.slice(0, node.pos))) return;
+  const isProgram = node.type === 'Pipeline' || (node.type === 'Command' && !/^(?:set|export|cd|exit|)$/.test(node.name?.value ?? ''));
+  const command = textOf(state, node);
+  const document = {
+    action: 'run',
+    command,
+    ...(state.hosts && { nodes: state.hosts }),
+    ...(!isReadOnlyCommand(command) && { affects: {} }),
+  };
+  if (isProgram) state.steps.push({ at: state.at, document });
+}
+
+function run(state: State, node: Executable): Status {
+  switch (node.type) {
+    case 'Statement':
+      return runStatement(state, node);
+    case 'Command':
+      return runCommand(state, node);
+    case 'CompoundList':
+      return runStatements(state, node.commands);
+    case 'BraceGroup':
+      return execute(state, node.body);
+    case 'Subshell':
+      return inSubshell(state, (child) => execute(child, node.body));
+    case 'Coproc':
+      return startJob(state, (child) => execute(child, node.body));
+    case 'Redirected':
+      return redirected(state, node.redirects, (writes) => afterWriting(state, writes, () => execute(state, node.command)));
+    case 'Pipeline':
+      return runPipeline(state, node);
+    case 'AndOr':
+      return runAndOr(state, node);
+    case 'If':
+      return runIf(state, node);
+    case 'Case':
+      return runCase(state, node);
+    case 'For':
+    case 'Select':
+    case 'ArithmeticFor':
+    case 'While':
+      return scoped(state, { isTyped: false, leavesLoop: false }, () => runLoop(state, node));
+    case 'TestCommand':
+      return statusOf(testExpression(state, node.expression));
+    case 'ArithmeticCommand':
+      return statusOf(negate(succeeded(calculate(state, node.expression, expandText))));
+    case 'Function':
+      state.session.context.spend(state.at, state.functions.size / 50);
+      state.functions = new Map(state.functions).set(node.name.value, { body: node.body, script: state.script });
+      return 0;
+  }
+}
+
+function runStatement(state: State, node: Syntax.Statement): Status {
+  const directive = state.script.directives.get(node);
+  const perform = (inner: State): Status => (directive ? runDirective(inner, directive, node) : execute(inner, node.command));
+  const host = state.script.parts?.get(node);
+  if (host !== undefined) enterPart(state, node, host);
+  state.at = spanOf(state, node);
+  return node.background ? startJob(state, perform) : perform(state);
+}
+
+function runDirective(state: State, comment: Comment, replaced: Syntax.Statement): 0 {
+  visitShell(replaced, (node) => void (node.type === 'Command' && state.session.visited.add(node)));
+  const at = state.script.locate(comment.span);
+  const text = comment.text.replaceAll(/\$(?:\w+|\{\w+\})/g, (reference) => {
+    const name = reference.replaceAll(/\W/g, '');
+    return scalarOf(state, name) ?? unknownValue(name);
+  });
+  if (/^\s*premortem:\s*skip/.test(text)) state.session.context.skip(spanOf(state, replaced), 'premortem: skip');
+  if (hasUnknown(text) && !/^\s*premortem:\s*skip/.test(text))
+    report(state, 'error', 'this comment depends on an unknown value and is not simulated', variableAdvice(state, text), at);
+  else addSteps(state, directiveSteps(text, at, state.hosts) ?? []);
+  return 0;
+}
+
+function runPipeline(state: State, { commands, prefixes }: Syntax.Pipeline): Status {
+  const isNegated = prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1;
+  const status = scoped(state, { isTested: state.isTested || isNegated }, () =>
+    commands.length === 1 ? execute(state, commands[0]!) : pipe(state, commands),
+  );
+  return isNegated && !state.jump ? statusOf(negate(succeeded(status))) : status;
+}
+
+function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
+  let piped: string | undefined;
+  let producer: string | undefined;
+  let status: Status = 0;
+  const statuses: string[] = [];
+  for (const command of commands) {
+    const input = piped === undefined ? { descriptors: state.descriptors } : withInput(state, piped);
+    const child = capture(state, (inner) => execute(inner, command), {
+      ...(command === commands.at(-1) ? input : withPipe(input)),
+      producer,
+      pipedFrom: state.script.text.slice(commands[0]!.pos, command.pos),
+      listsCommands: false,
+    });
+    // A download that is piped into a shell is one step.
+    const [download, install] = state.steps.slice(-2).map(({ document }) => document['command']);
+    if (producer && download === producer && String(install).startsWith(`${producer} | `)) state.steps.splice(-2, 1);
+    statuses.push(child.status?.toString() ?? UNKNOWN_OUTPUT);
+    piped = child.stdout;
+    producer = child.producer;
+    // A failure that is certain stays one, whatever a later command returns.
+    if (!state.options.has('pipefail') || (child.status !== 0 && (child.status !== undefined || !status))) status = child.status;
+  }
+  if (state.script.text.includes('PIPESTATUS')) state.variables.set('PIPESTATUS', arrayOf(statuses));
+  state.stdout += piped ?? '';
+  return status;
+}

@@ -1,0 +1,159 @@
+/**
+ * Turns polling loops into gates. One iteration is tried on a healthy cluster, and again with each condition that it looks at failing.
+ * The loop waits for the conditions that change whether it ends. So `grep Ready`, which also matches NotReady, is no gate.
+ */
+import { showUnknown, unknownValue } from '../../../source/shell.js';
+import type { Condition } from '../cluster/view.js';
+import { leavesOf, onlyWaits } from '../groups.js';
+import type { FileSpan, RunbookStep } from '../runbook.js';
+import { leavesWithSuccess } from './branches.js';
+import { rebootJobGate } from './idioms.js';
+import { awaitBatch } from './processes.js';
+import { fork, type Observation, report, type State } from './state.js';
+import { isDisruptive } from './steps.js';
+import { setVariable } from './variables.js';
+import { looksDisruptive } from '../commands/steps.js';
+
+/** Runs one iteration, and says whether the loop ends; undefined if that is unknown. */
+export type Iteration = (state: State, isRepeated?: boolean) => boolean | undefined;
+
+export interface Poll {
+  readonly steps: readonly RunbookStep[];
+  /** The state after the iteration that ends the loop. */
+  readonly final: State;
+  /** The conditions under which it goes on. */
+  readonly waitsWhile?: State['fails'];
+}
+
+/** In the order in which they come true after a reboot. */
+const CONDITIONS: readonly Condition[] = ['host-up', 'node-rebooted', 'node-ready', 'apiserver-ready', 'etcd-healthy', 'pods-ready'];
+const OPPOSITES = [
+  ['host-up', 'host-down'],
+  ['node-ready', 'node-not-ready'],
+] as const;
+
+function trial(state: State, iterate: Iteration, fails: NonNullable<State['fails']>): { ends: boolean | undefined; final: State } {
+  const final = fork(state, { fails, guesses: 0 });
+  const ends = iterate(final);
+  return { ends: ends === false && final.guesses > 0 ? undefined : ends, final };
+}
+
+const failing =
+  (condition: string, nodes?: ReadonlySet<string | undefined>) =>
+  (observation: Observation): boolean =>
+    observation.condition === condition && (nodes?.has(observation.node) ?? true);
+
+/** The nodes whose failure alone has an effect, found by bisection. */
+function decisive(nodes: readonly string[], hasEffect: (nodes: ReadonlySet<string>) => boolean): readonly string[] {
+  if (!hasEffect(new Set(nodes))) return [];
+  const half = nodes.length >> 1;
+  const samples = [nodes[0]!, nodes[half]!, nodes.at(-1)!];
+  if (half === 0 || (nodes.length > 16 && samples.every((node) => hasEffect(new Set([node]))))) return nodes;
+  return [...decisive(nodes.slice(0, half), hasEffect), ...decisive(nodes.slice(half), hasEffect)];
+}
+
+const acts = (step: RunbookStep): boolean => !onlyWaits(step) && (step.document['action'] !== 'run' || isDisruptive(step));
+
+/** A loop that remembers having seen its node go away, and ends when it is back. */
+function downAndUp(state: State, iterate: Iteration, observations: readonly Observation[], at: FileSpan): Poll | undefined {
+  for (const [condition, opposite] of OPPOSITES) {
+    const nodes = [...new Set(observations.filter(failing(condition)).map(({ node }) => node))];
+    const down = nodes.length === 1 ? trial(state, iterate, failing(condition)) : undefined;
+    if (down?.ends !== false || leavesOf(down.final.steps).some(acts)) continue;
+    const again = (inner: State): boolean | undefined => iterate(inner, true);
+    const up = trial(down.final, again, () => false);
+    if (!up.ends || !leavesWithSuccess(up.final) || trial(down.final, again, failing(condition)).ends !== false) continue;
+    const gates = [opposite, condition].map((gate) => ({ at, document: { action: 'gate', gate, nodes } }));
+    return { steps: [...gates, ...up.final.steps], final: up.final, waitsWhile: () => false };
+  }
+  return undefined;
+}
+
+/** Undefined if the loop does more than wait, or looks at nothing. */
+export function analyzePoll(
+  state: State,
+  iterate: Iteration,
+  text: string,
+  at: FileSpan,
+  healthy = trial(state, iterate, () => false),
+): Poll | undefined {
+  const { observations, steps, problems, jobs } = healthy.final;
+  if (jobs.length > state.jobs.length || problems.some(({ severity }) => severity === 'error')) return undefined;
+  if (observations.some(failing('jobs'))) {
+    if (!healthy.ends || jobs.length < state.jobs.length) awaitBatch(state);
+    return undefined;
+  }
+  if (leavesOf(steps).some(acts) && !(healthy.ends && healthy.final.jump)) return undefined;
+
+  const gateFor = (condition: Condition, gate: string, ends: boolean): RunbookStep[] => {
+    // A loop that waits for nodes to go away may look at the second only when the first is gone.
+    const looked = ends && observations.some(failing(condition)) ? trial(state, iterate, failing(condition)).final : healthy.final;
+    const seen = looked.observations.filter(failing(condition));
+    const hasEffect = (nodes?: ReadonlySet<string>): boolean => {
+      const outcome = trial(state, iterate, failing(condition, nodes));
+      return outcome.ends === ends && !leavesOf(outcome.final.steps).some(acts);
+    };
+    if (seen.length === 0) return [];
+    if (seen[0]!.node === undefined) return hasEffect() ? [{ at, document: { action: 'gate', gate } }] : [];
+    const all = [...new Set(seen.map(({ node }) => node!))];
+    const isNeeded = (some: ReadonlySet<string>): boolean => !hasEffect(new Set(all.filter((node) => !some.has(node))));
+    const nodes = ends ? (hasEffect() ? decisive(all, isNeeded) : []) : decisive(all, hasEffect);
+    return nodes.length === 0 ? [] : [{ at, document: { action: 'gate', gate, nodes } }];
+  };
+
+  if (healthy.ends === false) {
+    for (const [condition, opposite] of OPPOSITES) {
+      const gates = gateFor(condition, opposite, true);
+      if (gates.length > 0) return { steps: gates, final: trial(state, iterate, failing(condition)).final, waitsWhile: () => false };
+    }
+    return downAndUp(state, iterate, observations, at);
+  }
+  const gates = CONDITIONS.flatMap((condition) => gateFor(condition, condition, false));
+  // What follows the successful check inside the loop, as in `if ready; then uncordon; break; fi`, happens once.
+  const rest = healthy.final.jump ? steps : steps.filter(({ document }) => document['action'] !== 'wait');
+  if (healthy.ends === undefined) {
+    // What the loop waits for is assumed to happen.
+    const success = fork(state, { fails: () => false, leavesLoop: true });
+    const final = iterate(success) && leavesWithSuccess(success) ? success : healthy.final;
+    if (final !== success) forgetOutcome(final, text);
+    const onlyPrompts = steps.length + observations.length === 0 && /\bread\b/.test(text);
+    const isNewGate = ({ at: { start }, document }: RunbookStep): boolean =>
+      document['action'] === 'gate' && rest.every((step) => step.at.start !== start);
+    const actions = final === success ? final.steps.filter((step) => onlyPrompts || leavesOf([step]).some(acts) || isNewGate(step)) : [];
+    return { steps: onlyPrompts ? actions : [...gates, ...rest.filter(onlyWaits), opaqueGate(state, text, at), ...actions], final };
+  }
+  if (gates.length > 0)
+    return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: failing(String(gates.at(-1)!.document['gate'])) };
+  if (/\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
+    report(
+      state,
+      'warning',
+      'this loop also ends while a node is NotReady, so it does not wait for it',
+      'check one node, and match the whole word, as in grep -w Ready',
+      at,
+    );
+  return undefined;
+}
+
+/** After a wait that cannot be evaluated, the following lines must not conclude that it has given up. */
+export function forgetOutcome(state: State, text: string): void {
+  state.mayHaveReturned ||= state.caller !== undefined && /\breturn\b/.test(text);
+  for (const [, name = ''] of text.matchAll(/(?:^|[\s;])(\w+)(?:\[[^\]\n]*\])?=/g))
+    if (state.variables.has(name)) setVariable(state, name, unknownValue(name));
+}
+
+/** A gate whose condition the simulation cannot evaluate. */
+export function opaqueGate(state: State, text: string, at: FileSpan): RunbookStep {
+  const document = rebootJobGate(state, text);
+  if (document) return { at, document };
+  report(
+    state,
+    'info',
+    'what this loop waits for cannot be evaluated: it is simulated as not waiting',
+    'describe it in a premortem: comment with a gate or a wait',
+    at,
+  );
+  const heading = showUnknown(text.trim().split('\n')[0]!).slice(0, 200);
+  // The loop is known to disrupt nothing, whatever its variables are called.
+  return { at, document: { action: 'gate', gate: { command: looksDisruptive(heading) ? 'polling loop' : heading } } };
+}

@@ -1,0 +1,128 @@
+import { lookUp } from '../../../model/values.js';
+import { shellComments, unknownValue } from '../../../source/shell.js';
+import { startsCommand } from '../commands/programs.js';
+import { leavesOf } from '../groups.js';
+import { resolveHost } from '../hosts.js';
+import { type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
+import { isShellFile, shebangOptions } from './calls.js';
+import { partsByNode } from './pasted-lines.js';
+import { absolutePath, loadScript } from './script.js';
+import { mostCompleteRun, type Run } from './search.js';
+import { initialState } from './shell.js';
+import type { State } from './state.js';
+import { isDisruptive } from './steps.js';
+import { askFor } from './unknowns.js';
+import { emptyLoopAround, leavesNodesOut } from './unreached.js';
+
+/** The arguments after `--`, or else `--var 1=...`, `--var 2=...`. Those that are left out or added are unknown. */
+function argumentsOf({ args, variables }: RunbookContext, added: number): readonly string[] {
+  const last = [...variables.keys()].reduce((most, name) => (/^\d\d?$/.test(name) ? Math.max(most, Number(name)) : most), args.length);
+  return Array.from({ length: last + added }, (_, index) => args[index] ?? variables.get(`${index + 1}`) ?? unknownValue(`${index + 1}`));
+}
+
+function reportAddedArguments({ inputs, state: { script } }: Run, context: RunbookContext): void {
+  if (inputs.addedArguments === 0) return;
+  // Such an argument selects what the script does, and the choice may not be the user's.
+  const selects =
+    !context.variables.has('1') && /\bcase\s+"?\$\{?(?:1|cmd|command|action|mode)\b|\bgetopts?\s|\s--?[\w-]+\)/i.test(script.text);
+  context.report({
+    at: script.locate({ start: 0, end: script.text.split('\n', 1)[0]!.length }),
+    severity: selects ? 'warning' : 'info',
+    message: 'the script needs arguments that are not given: they are simulated as unknown',
+    advice: 'pass its arguments after --',
+  });
+}
+
+/** The default of a switch that makes a script print its commands instead of running them. */
+const DRY_DEFAULT =
+  /\b(?:(\w*DRY_?RUN)=(?:"?\$\{\w+:-)?"?(true|yes|1)|(DEBUG|ECHO|RUN|DRY_?RUN)=["']?(echo)|(APPLY|EXECUTE)=(?:"?\$\{\w+:-)?"?(false|no|0))\b/i;
+const OPPOSITES = { echo: '', true: 'false', yes: 'no', 1: '0', false: 'true', no: 'yes', 0: '1' };
+
+function reportDryRun({ script, variables }: State, context: RunbookContext): void {
+  const match = DRY_DEFAULT.exec(script.text);
+  const [name = '', value = ''] = match?.slice(1).filter(Boolean) ?? [];
+  if (!match || variables.get(name) !== value) return;
+  context.report({
+    at: script.locate({ start: match.index, end: match.index + match[0].length }),
+    severity: 'warning',
+    message: `${name} is ${value}, so only a dry run is simulated`,
+    ...askFor([name], (option) => `pass ${option}`, new Map([[name, lookUp(OPPOSITES, value) ?? 'VALUE']])),
+  });
+}
+
+const ADVICE = 'pass its arguments after --, or set variables with --var NAME=VALUE';
+
+function reportEnd({ state, status, unreached }: Run, context: RunbookContext): void {
+  const { jump, steps, session } = state;
+  const disrupts = leavesOf(steps).some(isDisruptive);
+  if (!disrupts) reportDryRun(state, context);
+  if (jump?.cause) {
+    const { clause, ...advice } = jump.cause;
+    const severity = unreached.length > 0 || jump.endsLoop ? 'error' : 'warning';
+    return context.report({
+      at: jump.at,
+      severity,
+      message: `the script exits here because ${clause}, so the rest is not reached`,
+      ...advice,
+    });
+  }
+  if (jump && status) {
+    const isComplete = disrupts && unreached.length === 0 && !jump.endsLoop;
+    // The last lines often report that a wait has timed out.
+    if (isComplete && typeof steps.at(-1)?.document['gate'] === 'object') return;
+    const advice = askFor(jump.inputs ?? [], (options) => (options ? `pass ${options}, or its arguments after --` : ADVICE));
+    const message = `the script exits here with status ${status}, so the rest is not simulated`;
+    return context.report({ at: jump.at, severity: isComplete ? 'warning' : 'error', message, ...advice });
+  }
+  const labels = [...session.absentLabels].join(', ');
+  const message = 'this command is not reached with these arguments and this cluster, if every step succeeds';
+  const advice = labels ? `no node has the label ${labels}: check the inventory` : 'not simulated';
+  const isPartial = session.emptyLoops.length > 0 && leavesNodesOut(state);
+  for (const at of unreached) {
+    const loop = isPartial && !labels ? emptyLoopAround(state, at) : undefined;
+    if (!loop) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice });
+    else {
+      const advice = askFor(loop.inputs, (options) =>
+        options ? `pass ${options}` : 'check that the inventory has the nodes that it selects',
+      );
+      context.report({ at, severity: 'warning', message: 'this command is not reached, because its loop has no items', ...advice });
+    }
+  }
+}
+
+/**
+ * In notes that are pasted rather than run, `kubectl drain <node>` has a placeholder and not two redirections. It becomes `$NODE`,
+ * with the same length, so that positions stay valid.
+ */
+const withPlaceholders = (text: string): string =>
+  text.replaceAll(/^[ \t]*(?:sudo )?([\w-]+) [^\n"'#]*$/gm, (line, program: string) =>
+    !startsCommand(program)
+      ? line
+      : line.replaceAll(
+          /(?<=[ =@/-]|[ =]v)<([a-z][\w-]*(?: [a-z]+){0,3})>(?=( |\r|$)|[-.:@])/gi,
+          (_, name: string, end: string | undefined) => `$${name.toUpperCase().replaceAll(/[ -]/g, '_')}${end === undefined ? '\\' : ' '}`,
+        ),
+  );
+
+export const shellReader: RunbookReader = {
+  format: 'shell',
+  accepts: ({ file, text }) => isShellFile(file, text),
+  comments: ({ text }) => shellComments(text),
+  read({ file, text }, context) {
+    const loaded = loadScript(withPlaceholders(text), (span) => ({ file, ...span }));
+    const script = { ...loaded, parts: partsByNode(loaded.text, loaded.statements) };
+    if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
+    const host = context.variables.get('HOSTNAME');
+    const variables = new Map([['0', absolutePath(file)]]);
+    const run = mostCompleteRun(context, (own, forced, addedArguments) => {
+      const state = initialState(own, script, { stopsOnFailure: false, variables, forced });
+      state.session.scripts.set(file, script);
+      const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
+      return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
+    });
+    for (const problem of run.problems) context.report(problem);
+    reportAddedArguments(run, context);
+    reportEnd(run, context);
+    return run.state.steps;
+  },
+};

@@ -1,0 +1,190 @@
+/** Interprets shell fragments for the readers of other formats, and for `action: run`. */
+import type { Span } from '../../../source/source.js';
+import { inParallel } from '../groups.js';
+import type { FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
+import { reportEarlyEnd } from './early-ends.js';
+import { execute } from './execute.js';
+import { analyzePoll } from './polling.js';
+import { awaitJobs, runExitTrap, runScript } from './processes.js';
+import { loadScript } from './script.js';
+import { folderOf } from '../../../source/paths.js';
+import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
+import { withPipe } from './streams.js';
+
+export interface ShellOptions {
+  readonly variables?: ReadonlyMap<string, string>;
+  /** A person types the commands, waits for reboots and stops at errors. */
+  readonly interactive?: boolean;
+  /** False for a script of its own, which goes on after a failed command. */
+  readonly stopsOnFailure?: boolean;
+  readonly forced?: Session['forced'];
+}
+
+export interface ShellFragment {
+  readonly text: string;
+  readonly at: FileSpan;
+  /** Maps a span of `text` to the file. By default, text as long as `at` is taken to stand there literally. */
+  readonly locate?: ((span: Span) => Span) | undefined;
+  /** Where it runs, on all at once. Absent: on the operator's machine. */
+  readonly hosts?: readonly string[] | undefined;
+  readonly variables?: ReadonlyMap<string, string> | undefined;
+  /** It is repeated until it succeeds, so its checks are gates. */
+  readonly polled?: boolean | undefined;
+
+  /** Whether an attempt of a polled fragment is the last. By default, whether it succeeds. */
+  readonly until?: (attempt: Omit<ShellResult, 'steps'>) => boolean | undefined;
+  /** The files that are known to be on its host, by path. */
+  readonly files?: ReadonlyMap<string, string> | undefined;
+  /** It runs in a new process, and sees only the changes that earlier fragments made to the cluster. */
+  readonly isolated?: boolean;
+}
+
+export interface ShellResult {
+  readonly steps: readonly RunbookStep[];
+  readonly stdout: string;
+  readonly status: Status;
+}
+
+/** Variables and functions persist from one fragment to the next. */
+export interface Shell {
+  readonly run: (fragment: ShellFragment) => ShellResult;
+}
+
+export function initialState(
+  context: RunbookContext,
+  script: Script,
+  { variables, interactive = false, stopsOnFailure = true, forced = new Map() }: ShellOptions = {},
+): State {
+  const at = script.locate({ start: 0, end: 0 });
+  return {
+    session: {
+      context,
+      interactive,
+      stopsOnFailure,
+      execute,
+      openShell,
+      scripts: new Map(),
+      copied: new Map(),
+      visited: new Set(),
+      forced,
+      alternatives: new Map(),
+      failedChecks: [],
+      lookedUp: new Set(),
+      foundUnset: new Set(),
+      maybeSet: new Set(),
+      consumed: new WeakMap(),
+      rebootJobs: new Map(),
+      machines: new Map(),
+      absentLabels: new Set(),
+      kubeconfig: {},
+      filtered: new Map(),
+      unknownLists: new Set(),
+      sampleValues: new Map(),
+      emptyLoops: [],
+      timeouts: new Map(),
+      clusterPolls: new Map(),
+    },
+    script,
+    at,
+    caller: undefined,
+    callStack: [],
+    hosts: undefined,
+    directory: folderOf(at.file),
+    variables: new Map([['IFS', ' \t\n'], ...(variables ?? [])]),
+    shadowed: new Map(),
+    associative: new Set(),
+    functions: new Map(),
+    args: [],
+    options: new Set(),
+    exitTrap: undefined,
+    status: 0,
+    isTyped: interactive,
+    isTested: false,
+    isTolerated: false,
+    jump: undefined,
+    actions: 0,
+    origins: new Map(),
+    logins: [],
+    guesses: 0,
+    mayHaveReturned: false,
+    mayHaveExited: false,
+    leavesLoop: false,
+    guard: '',
+    guardAt: undefined,
+    outerGuard: '',
+    ...withPipe({ descriptors: new Map() }),
+    buffers: new Map(),
+    stdout: '',
+    producer: undefined,
+    commandText: '',
+    pipedFrom: '',
+    written: new Map(),
+    seconds: 0,
+    changes: new Map(),
+    observations: [],
+    fails: undefined,
+    listsCommands: false,
+    steps: [],
+    jobs: [],
+    parentJobs: [],
+    jobLimit: 0,
+    problems: [],
+  };
+}
+
+/** Runs the state's script to its end, background jobs included, and reports its problems. */
+export function runToEnd(state: State): ShellResult {
+  const status = runScript(state, state.script);
+  reportEarlyEnd(state);
+  runExitTrap(state);
+  awaitJobs(state);
+  for (const problem of state.problems) state.session.context.report(problem);
+  return { steps: state.steps, stdout: state.stdout, status };
+}
+
+function scriptOf({ text, at, locate }: ShellFragment): Script {
+  const isLiteral = text.length === at.end - at.start;
+  const toFile = locate ?? (({ start, end }: Span): Span => (isLiteral ? { start: at.start + start, end: at.start + end } : at));
+  return loadScript(text, (span) => ({ ...toFile(span), file: at.file }));
+}
+
+function runPolled(state: State, until: ShellFragment['until'] = ({ status }) => succeeded(status)): ShellResult {
+  const { script, at } = state;
+  const poll = analyzePoll(state, (trial) => until({ status: runScript(trial, script), stdout: trial.stdout }), script.text, at);
+  for (const problem of state.problems) state.session.context.report(problem);
+  return poll ? { steps: poll.steps, stdout: poll.final.stdout, status: 0 } : runToEnd(state);
+}
+
+export function openShell(context: RunbookContext, options: ShellOptions = {}): Shell {
+  let previous: State | undefined;
+  return {
+    run(fragment) {
+      const { at, hosts, variables = [], polled, isolated, text } = fragment;
+      context.spend(at, text.length / 20);
+      const script = scriptOf(fragment);
+      const runOn = (targets: State['hosts']): ShellResult => {
+        const state = fork(previous && !isolated ? previous : initialState(context, script, options), {
+          changes: previous?.changes ?? new Map(),
+          script,
+          at,
+          hosts: targets,
+          jump: undefined,
+          producer: undefined,
+          ...(fragment.files && { written: fragment.files }),
+        });
+        for (const [name, value] of variables) state.variables.set(name, value);
+        previous = state;
+        return polled ? runPolled(state, fragment.until) : runToEnd(state);
+      };
+      if (!hosts || hosts.length < 2 || !/\bhostname\b/i.test(text)) return runOn(hosts);
+      const results = hosts.map((host) => runOn([host]));
+      return {
+        ...results[0]!,
+        steps: inParallel(
+          results.map(({ steps }) => steps),
+          at,
+        ),
+      };
+    },
+  };
+}

@@ -1,0 +1,259 @@
+/** The state of the interpreter. It is cheap to copy, so that a branch can be tried and discarded. */
+import type { Severity } from '../../../model/finding.js';
+import { showUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
+import type { Comment, Span } from '../../../source/source.js';
+import type { ClusterView, Condition } from '../cluster/view.js';
+import { LIMITS } from '../context.js';
+import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
+import type { Output, Spend } from '../text/evaluation.js';
+import type { Cause } from './early-ends.js';
+import type { openShell } from './shell.js';
+import { type Stream, write } from './streams.js';
+
+/** An exit status; undefined if it is known only at run time. */
+export type Status = number | undefined;
+/** A string, or an array by index or key. */
+export type Value = string | ReadonlyMap<string, string>;
+export type Builtin = (state: State, args: readonly string[]) => Status;
+export type Executable = Syntax.Statement | Syntax.Statement['command'] | Syntax.CompoundList;
+
+/** A parsed text, and where it came from. */
+export interface Script {
+  readonly text: string;
+  readonly statements: readonly Syntax.Statement[];
+  readonly locate: (span: Span) => FileSpan;
+  readonly directives: ReadonlyMap<Syntax.Statement, Comment>;
+  readonly assigned: ReadonlySet<string>;
+  /** The statements from which on the lines are for another node. */
+  readonly parts?: ReadonlyMap<Syntax.Statement, string>;
+  /** What follows `text`, and cannot be parsed. */
+  readonly syntaxError?: { readonly at: FileSpan; readonly message: string; readonly rest: string };
+}
+
+/** What all copies of a state share. */
+export interface Session {
+  readonly context: RunbookContext;
+  readonly interactive: boolean;
+  /** The caller, Ansible or a person, stops if the text fails. */
+  readonly stopsOnFailure: boolean;
+  readonly openShell: typeof openShell;
+  readonly execute: (state: State, node: Executable) => Status;
+  /** Scripts that are files, by path. */
+  readonly scripts: Map<string, Script>;
+  /** The files of the repository that have been copied, by content. */
+  readonly copied: Map<string, string>;
+  readonly visited: Set<Executable>;
+  /** By the place of an unknown condition: the branch that is taken whatever it does. */
+  readonly forced: ReadonlyMap<string, number>;
+  /** By the place of an unknown condition: the discarded branches that would have changed what follows. */
+  readonly alternatives: Map<string, Set<number>>;
+  /** The conditions that have led to a failing `exit` or `return` since the last action. */
+  readonly failedChecks: FileSpan[];
+  /** The variables that `${!name}` has found unset, as in a check of the environment. */
+  readonly lookedUp: Set<string>;
+  /** The variables that a condition has found unset, as in `[ -z "${name:-}" ]`. */
+  readonly foundUnset: Set<string>;
+  /** The variables that only a discarded branch sets; `*` after code that is not available. */
+  readonly maybeSet: Set<string>;
+  /** The program that has read the rest of each stream. */
+  readonly consumed: WeakMap<Stream, { readonly at: FileSpan; readonly program: string; readonly input: string }>;
+  /** By name, the node of each Job that reboots it and can only complete afterwards. */
+  readonly rebootJobs: Map<string, string>;
+  /** The nodes behind the IDs of virtual machines. */
+  readonly machines: Map<string, string>;
+  /** The keys of node selectors that no node has. */
+  readonly absentLabels: Set<string>;
+  /** The context, the file and the name of the simulated cluster, once the script has used them. */
+  readonly kubeconfig: { context?: string; file?: string; cluster?: string };
+  /** The output of filters, by command and input. */
+  readonly filtered: Map<string, Output | undefined>;
+  /** The names of unknown values that a loop has gone through. */
+  readonly unknownLists: Set<string>;
+  /** What `--var` should be given for a variable, if not any value: `${node}` for a value that differs by node. */
+  readonly sampleValues: Map<string, string>;
+  /** The loops that had no items, and the variables that they found empty. */
+  readonly emptyLoops: { readonly at: FileSpan; readonly inputs: readonly string[] }[];
+  /** For each polling loop, the seconds after which it gives up. */
+  readonly timeouts: Map<Executable, number>;
+  /** The effect of each costly polling loop that names no node. */
+  readonly clusterPolls: Map<Executable, (state: State) => void>;
+}
+
+export interface Job {
+  readonly id: number;
+  /** The number of foreground steps that came before it. */
+  readonly position: number;
+  readonly steps: readonly RunbookStep[];
+  readonly at: FileSpan;
+  readonly awaited?: true;
+}
+
+export interface Observation {
+  readonly condition: Condition | 'objects' | 'jobs';
+  readonly node: string | undefined;
+}
+
+export interface State {
+  readonly session: Session;
+  script: Script;
+  at: FileSpan;
+  /** The call of the current function. */
+  caller: FileSpan | undefined;
+  /** Identifies the calls of scripts that are under way. */
+  callStack: readonly string[];
+  hosts: readonly string[] | undefined;
+  directory: string;
+
+  variables: Map<string, Value>;
+  /** The values that `local` hides until the function returns. */
+  shadowed: ReadonlyMap<string, Value | undefined>;
+  associative: ReadonlySet<string>;
+  functions: ReadonlyMap<string, { readonly body: Executable; readonly script: Script }>;
+  args: readonly string[];
+  options: ReadonlySet<string>;
+  exitTrap: { readonly text: string; readonly at: FileSpan } | undefined;
+
+  status: Status;
+  /** A person has typed the current command, and can wait after it. False in loops, functions and scripts. */
+  isTyped: boolean;
+  /** The status of the current command is tested, so `set -e` does not apply. */
+  isTested: boolean;
+  /** A failure of the current command is explicitly ignored. */
+  isTolerated: boolean;
+  jump:
+    | {
+        readonly kind: 'break' | 'continue' | 'return' | 'exit';
+        readonly levels: number;
+        readonly at: FileSpan;
+
+        /** Of an exit: the variables that its condition found empty. */
+        readonly inputs?: readonly string[];
+        /** Of an exit: its condition. */
+        readonly guard?: string;
+        readonly endsLoop?: true;
+        /** Of an exit that the script does not ask for. */
+        readonly cause?: Cause | undefined;
+      }
+    | undefined;
+  /** How many commands have changed nodes or workloads so far, or would have with known targets. */
+  actions: number;
+  /** By variable: the command that first gave it an unknown value, and the actions until then. */
+  origins: ReadonlyMap<string, { readonly command: string; readonly actions: number }>;
+  /** The hosts to which `exit` returns, in lines that are meant to be pasted. */
+  logins: readonly State['hosts'][];
+  /** How many conditions were unknown so far. */
+  guesses: number;
+  /** A discarded branch would have left the function. */
+  mayHaveReturned: boolean;
+  mayHaveExited: boolean;
+  /** Of the branches of an unknown condition, one that leaves the current loop with success is taken. */
+  leavesLoop: boolean;
+  /** The text of the innermost condition that has led to the current command. */
+  guard: string;
+  guardAt: FileSpan | undefined;
+  /** The condition around that one. */
+  outerGuard: string;
+
+  /** A descriptor without a stream reads from the terminal, and its output is discarded. */
+  descriptors: ReadonlyMap<number, Stream | undefined>;
+  /** The rest of each input that is partly read, and the output for the pipes of parent processes. */
+  buffers: ReadonlyMap<Stream, string>;
+  /** The stream whose output is collected in `stdout`. */
+  pipe: Stream;
+  stdout: string;
+  /** The program whose output is being piped. */
+  producer: string | undefined;
+  /** The current simple command, as it is written. */
+  commandText: string;
+  /** The text of the pipeline before the current command. */
+  pipedFrom: string;
+  /** What the script has written to files. */
+  written: ReadonlyMap<string, string>;
+  seconds: number;
+  /** That of the `timeout` around the current command. */
+  timeLimit?: { readonly seconds: number; isReached: boolean } | undefined;
+  changes: ClusterView['changes'];
+  /** What the script has looked at since its last action. */
+  observations: Observation[];
+  /** While a polling loop is analyzed: the conditions that are assumed not to hold. */
+  fails: ((observation: Observation) => boolean) | undefined;
+
+  /** Every command becomes a step, even without an effect. The parts of a `run` step are numbered that way. */
+  listsCommands: boolean;
+  steps: RunbookStep[];
+  jobs: readonly Job[];
+  /** What `jobs` prints in a pipeline or a substitution. */
+  parentJobs: readonly Job[];
+  /** The most jobs that were running at a `wait -n`. */
+  jobLimit: number;
+  problems: RunbookProblem[];
+}
+
+export const UNKNOWN_OUTPUT = unknownValue('output');
+
+export const spanOf = ({ script }: State, { pos, end }: { readonly pos: number; readonly end: number }): FileSpan =>
+  script.locate({ start: pos, end });
+export const textOf = ({ script }: State, { pos, end }: { readonly pos: number; readonly end: number }): string =>
+  script.text.slice(pos, end);
+export const spender =
+  (state: State): Spend =>
+  (operations) =>
+    state.session.context.spend(state.at, operations);
+export const hostName = ({ hosts }: State): string => (hosts?.length === 1 ? hosts[0]! : unknownValue('HOSTNAME'));
+export const statusOf = (holds: boolean | undefined): Status => (holds === undefined ? undefined : Number(!holds));
+export const succeeded = (status: Status): boolean | undefined => (status === undefined ? undefined : status === 0);
+
+/** Advice that asks for variables lists them. */
+export type Advice = string | Pick<RunbookProblem, 'advice' | 'missingVariables'>;
+
+export function report(state: State, severity: Severity, message: string, advice: Advice, at = state.at): void {
+  state.problems.push({ at, severity, message: showUnknown(message), ...(typeof advice === 'string' ? { advice } : advice) });
+}
+
+/** Counts a text against the limits. */
+export function bounded(state: State, text: string): string {
+  if (text.length > 10 * LIMITS.characters) throw new RunbookError(state.at, `a value grows beyond ${10 * LIMITS.characters} characters`);
+  state.session.context.spend(state.at, text.length / 200);
+  return text;
+}
+
+export function print(state: State, text: string): 0 {
+  write(state, state.descriptors.get(1), bounded(state, text));
+  return 0;
+}
+
+export function observe(state: State, condition: Observation['condition'], node?: string): boolean {
+  state.observations.push({ condition, node });
+  return !state.fails?.({ condition, node });
+}
+
+export const viewOf = (state: State): ClusterView => ({
+  inventory: state.session.context.inventory,
+  changes: state.changes,
+  observe: (condition, node) => observe(state, condition, node),
+  spend: spender(state),
+  mentions: (text) => state.script.text.includes(text),
+  missLabel: (key) => state.fails ?? state.session.absentLabels.add(key),
+});
+
+/** A copy without results. Nothing that happens in it counts until it is merged or adopted. */
+export function fork(state: State, overrides: Partial<State> = {}): State {
+  state.session.context.spend(state.at, state.variables.size / 50);
+  return { ...state, variables: new Map(state.variables), stdout: '', observations: [], steps: [], problems: [], ...overrides };
+}
+
+/** Takes over what a child process did to the outside world, except for its steps and output. */
+export function mergeEffects(state: State, { written, seconds, changes, guesses, actions, origins, problems, observations }: State): void {
+  Object.assign(state, { written, seconds, changes, guesses, actions, origins });
+  for (const problem of problems) state.problems.push(problem);
+  for (const observation of observations) state.observations.push(observation);
+}
+
+/** Runs something with some fields of the state replaced. */
+export function scoped<T>(state: State, overrides: Partial<State>, run: () => T): T {
+  const before = Object.fromEntries(Object.keys(overrides).map((key) => [key, state[key as keyof State]]));
+  Object.assign(state, overrides);
+  const result = run();
+  Object.assign(state, before);
+  return result;
+}

@@ -1,0 +1,106 @@
+/** `test`, `[` and `[[`. A result is undefined if it is known only at run time. */
+import { lookUp } from '../../../model/values.js';
+import { hasUnknown, replaceUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
+import { hostHasFile } from '../cluster/host.js';
+import { resolveHost } from '../hosts.js';
+import { attempt, compare, known, negate } from '../text/evaluation.js';
+import { matchesShellGlob, regexFor } from '../text/patterns.js';
+import { escapeRegex } from '../../../model/regex.js';
+import { integerOf } from './arithmetic.js';
+import { expandPattern, expandText } from './expand.js';
+import { readFile } from './script.js';
+import { report, spender, type State, viewOf } from './state.js';
+import { arrayOf, entriesOf, valueOf } from './variables.js';
+
+type Truth = boolean | undefined;
+
+const LOCAL_HOST = unknownValue('HOSTNAME');
+const NUMERIC = { '-eq': '==', '-ne': '!=', '-lt': '<', '-le': '<=', '-gt': '>', '-ge': '>=' };
+
+export const anyOf = (truths: readonly Truth[]): Truth => (truths.includes(true) ? true : truths.includes(undefined) ? undefined : false);
+const allOf = (truths: readonly Truth[]): Truth => negate(anyOf(truths.map(negate)));
+
+function isSet(state: State, reference: string): Truth {
+  const [name = '', key] = reference.split(/[[\]]/);
+  if (hasUnknown(reference)) return undefined;
+  return key === undefined || key === '@' ? entriesOf(valueOf(state, name)).size > 0 : entriesOf(valueOf(state, name)).has(key);
+}
+
+/** A script that asks whether a node from its list is the local host is assumed to run elsewhere. */
+function isOtherHost(state: State, left: string, right: string): boolean {
+  const other = left === LOCAL_HOST ? right : right === LOCAL_HOST ? left : undefined;
+  if (other === undefined || !resolveHost(state.session.context.inventory, other)) return false;
+  if (state.script.text.includes(other) && !state.caller && !/\bssh\b/.test(state.script.text)) return false;
+  report(state, 'info', 'the script is assumed not to run on a node', 'otherwise name that node with --var HOSTNAME=NODE');
+  return true;
+}
+
+function unary(state: State, operator: string, operand: string): Truth {
+  if (operator === '-z') return negate(unary(state, '-n', operand));
+  if (operator === '-n') return operand !== '' && (replaceUnknown(operand, () => '') !== '' || undefined);
+  if (operator === '-v') return isSet(state, operand);
+  if (operand === '') return false;
+  const byRole =
+    state.hosts?.length === 1 && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts[0]!, operand) : undefined;
+  if (byRole !== undefined) return byRole;
+  // A file that is not in the repository may still exist where the script runs.
+  return /^-[efrsx]$/.test(operator) && readFile(state, operand) ? true : undefined;
+}
+
+function binary(state: State, left: string, operator: string, right: string): Truth {
+  if (right === '' && /^[=!]?=$/.test(operator)) return unary(state, operator === '!=' ? '-n' : '-z', left);
+  if (/^[=!]?=$/.test(operator) && isOtherHost(state, left, right)) return operator === '!=';
+  const numeric = lookUp(NUMERIC, operator);
+  if (!numeric) return attempt(() => compare(known(left), operator === '=' ? '==' : operator, known(right)));
+  const [a, b] = [integerOf(state, left), integerOf(state, right)];
+  return a === undefined || b === undefined ? undefined : compare(a, numeric, b);
+}
+
+export function testWords(state: State, words: readonly string[]): Truth {
+  const [first = '', second = '', third = ''] = words;
+  if (words.length > 100 || (words.length > 3 && words.includes('('))) return undefined;
+  for (const [operator, combine] of [
+    ['-o', anyOf],
+    ['-a', allOf],
+  ] as const) {
+    const at = words.indexOf(operator, 1);
+    if (at > 0 && at < words.length - 1) return combine([testWords(state, words.slice(0, at)), testWords(state, words.slice(at + 1))]);
+  }
+  if (words.length <= 1) return unary(state, '-n', first);
+  if (first === '!') return negate(testWords(state, words.slice(1)));
+  if (words.length === 2) return /^-\w$/.test(first) || hasUnknown(first) ? unary(state, first, second) : false;
+  return words.length === 3 ? binary(state, first, second, third) : undefined;
+}
+
+export function matchesPattern(state: State, subject: string, pattern: Syntax.Word): Truth {
+  const glob = expandPattern(state, pattern);
+  if (isOtherHost(state, subject, glob.replaceAll('\\', ''))) return false;
+  return glob === '' ? unary(state, '-z', subject) : attempt(() => matchesShellGlob(subject, glob, spender(state)));
+}
+
+function matchesRegex(state: State, subject: string, pattern: Syntax.Word): Truth {
+  const match = attempt(() => regexFor(expandPattern(state, pattern, escapeRegex), known(subject), spender(state)).exec(subject));
+  if (match) state.variables.set('BASH_REMATCH', arrayOf(match.map((group) => group ?? '')));
+  else state.variables.delete('BASH_REMATCH');
+  return match === undefined ? undefined : match !== null;
+}
+
+export function testExpression(state: State, expression: Syntax.TestExpression): Truth {
+  switch (expression.type) {
+    case 'TestGroup':
+      return testExpression(state, expression.expression);
+    case 'TestNot':
+      return expression.negations.reduce(negate, testExpression(state, expression.operand));
+    case 'TestLogical':
+      return (expression.operator === '&&' ? allOf : anyOf)(expression.operands.map((operand) => testExpression(state, operand)));
+    case 'TestUnary':
+      return unary(state, expression.operator, expandText(state, expression.operand));
+    case 'TestBinary': {
+      const { operator, right } = expression;
+      const left = expandText(state, expression.left);
+      if (operator === '=~') return matchesRegex(state, left, right);
+      if (operator === '=' || operator === '==') return matchesPattern(state, left, right);
+      return operator === '!=' ? negate(matchesPattern(state, left, right)) : binary(state, left, operator, expandText(state, right));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import { lazyRegex } from '../../../model/regex.js';
+import { nodeApiClients } from '../../../kubernetes/platforms/names.js';
+import { hasUnknown, replaceUnknown, unknownValue } from '../../../source/shell.js';
+import { markVariable } from '../secrets.js';
+import { inputName, listItems } from './input-names.js';
+import { isRecordLine } from './records.js';
+import { absolutePath } from './script.js';
+import { hostName, report, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
+import { UNKNOWN_FIELD } from '../text/fields.js';
+
+/** Among the shadowed variables, precedes the name of a reference. Its value is the name of the target. */
+export const REFERENCE = '&';
+
+export const arrayOf = (items: readonly string[]): Value => new Map(items.map((item, index) => [`${index}`, item]));
+export const entriesOf = (value: Value | undefined): ReadonlyMap<string, string> =>
+  typeof value === 'string' ? new Map([['0', value]]) : (value ?? new Map());
+
+/** Undefined if the variable is not set. */
+export function valueOf(state: State, name: string): Value | undefined {
+  if (/^[1-9]\d*$/.test(name)) return state.args[Number(name) - 1];
+  switch (name) {
+    case '@':
+    case '*':
+      return arrayOf(state.args);
+    case '#':
+      return `${state.args.length}`;
+    case '?':
+      return state.status?.toString() ?? UNKNOWN_OUTPUT;
+    case 'SECONDS':
+      return `${Math.floor(state.seconds)}`;
+    case 'PWD':
+      return absolutePath(state.directory);
+    case 'BASH_SOURCE':
+      return absolutePath(state.at.file);
+    default:
+      return state.variables.get(name) ?? (name === 'HOSTNAME' ? hostName(state) : state.session.context.variables.get(name));
+  }
+}
+
+export function scalarOf(state: State, name: string): string | undefined {
+  const value = valueOf(state, name);
+  return typeof value === 'object' ? value.get('0') : value;
+}
+
+const programPattern = lazyRegex`^(KUBECTL|OC|${() => nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
+const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
+
+/** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */
+export function unsetValue(state: State, name: string): string {
+  const isEmpty = /^\d+$/.test(name)
+    ? state.caller !== undefined || state.isTested || state.session.context.args.length > 0
+    : state.script.assigned.has(name);
+  if (isEmpty) return '';
+  const assumed = programPattern().exec(name)?.[1]?.toLowerCase() ?? (OPTIONAL.test(name) ? '' : undefined);
+  if (assumed === undefined) return unknownValue(name);
+  report(state, 'info', `${name} is not set, and is assumed to be ${assumed || 'empty'}`, `pass --var ${name}=VALUE`);
+  return assumed;
+}
+
+/** Whether an unknown value is not yet named after a variable. */
+export const isAnonymous = (name: string): boolean => name === 'output' || name === 'lines' || name === '_';
+
+/** Output that lacks only some fields can still be filtered. */
+function isOpaque(state: State, text: string): boolean {
+  if (!hasUnknown(text)) return false;
+  const rest = text.replaceAll(UNKNOWN_FIELD, '');
+  return hasUnknown(rest) || !(/[\s{]/.test(rest.trim()) || isRecordLine(state, rest.trim()));
+}
+
+/** The name under which `--var` replaces these items of a variable. */
+export const inputFor = (state: State, name: string, items: readonly string[]): string =>
+  items.some((item) => item.includes(UNKNOWN_OUTPUT)) && !state.session.sampleValues.get(name)?.startsWith('$')
+    ? inputName(state, name)
+    : name;
+
+/** Sets a variable. An unknown value is taken from `--var`, or else named after the variable so that messages can ask for it. */
+export function setVariable(state: State, name: string, value: Value): void {
+  markVariable(state.session.context, name, value);
+  if (typeof value !== 'string') spender(state)(value.size / 10);
+  if (![...entriesOf(value).values()].some((item) => isOpaque(state, item))) return void state.variables.set(name, value);
+  const input = inputFor(state, name, [...entriesOf(value).values()]);
+  const given = givenValue(state, input, value);
+  const rename = (item: string): string =>
+    replaceUnknown(item, (source) => unknownValue(isAnonymous(source) || /^\d+$/.test(source) ? input : source));
+  const renamed = typeof value === 'string' ? rename(value) : new Map([...value].map(([key, item]) => [key, rename(item)]));
+  state.variables.set(name, given ?? renamed);
+}
+
+/** The value from `--var`, as an array if it replaces one. It may refer to other variables as `${name}`. */
+export function givenValue(state: State, name: string, replaced: Value): Value | undefined {
+  const given = state.session.context.variables
+    .get(name)
+    ?.replaceAll(/\$\{(\w+)\}/g, (_, other: string) => scalarOf(state, other) ?? unknownValue(other));
+  return given === undefined || typeof replaced === 'string' ? given : arrayOf(listItems(given));
+}
+
+/** Splits text into fields at the characters of `IFS`. Separators at either end yield an empty field. */
+export function splitFields(text: string, separators = ' \t\n'): string[] {
+  if (separators === '') return [text];
+  const set = `[${separators.slice(0, 32).replaceAll(/[\\\]^-]/g, '\\$&')}]`;
+  return text.split(new RegExp(/\s/.test(separators) ? `${set}+` : set));
+}
+
+/** Runs something with variables that are set only for it. */
+export function withEnvironment<T>(state: State, environment: Readonly<Record<string, string>>, run: () => T): T {
+  const before = Object.keys(environment).map((name) => [name, state.variables.get(name)] as const);
+  for (const [name] of before) state.variables.set(name, environment[name]!);
+  const result = run();
+  for (const [name, value] of before) {
+    if (value === undefined) state.variables.delete(name);
+    else state.variables.set(name, value);
+  }
+  return result;
+}
