@@ -1,9 +1,9 @@
-import { type Cost, type Judgement, judge } from './judge/judge.js';
-import type { World } from './judge/relation.js';
-import type { Rule } from './judge/rule/rule.js';
-import { alreadyBrokenFindings } from './judge/findings/already-broken.js';
-import { withGuessCaveat } from './judge/findings/guessed-outages.js';
-import { summarize, orderFindings } from './judge/findings/order.js';
+import { type Cost, type Judgement, judge } from './engine/judge/judge.js';
+import type { World } from './engine/judge/relation.js';
+import type { Rule } from './engine/judge/rule/rule.js';
+import { alreadyBrokenFindings } from './engine/judge/findings/already-broken.js';
+import { withGuessCaveat } from './engine/judge/findings/guessed-outages.js';
+import { summarize, orderFindings } from './engine/judge/findings/order.js';
 import type { Finding } from './model/finding.js';
 import type { Inventory } from './model/inventory.js';
 import type { Pair, Plan } from './model/plan.js';
@@ -14,13 +14,13 @@ import type { Linted } from './advice/mitigations/rechecked.js';
 import { recheckAdvice } from './advice/mitigations/recheck.js';
 import { windowProblems } from './input/load/validate/window.js';
 import { type Read, read, type ReadOptions } from './input/load/read.js';
-import { isSingleDrain, podsOfSteps } from './simulate/pods/step-pods.js';
+import { isSingleDrain, podsOfSteps } from './engine/simulate/pods/step-pods.js';
 import { type SimulationOptions, simulationWork } from './advice/mitigations/simulate.js';
-import { runToCompletion, type SimulationTask } from './simulate/explore/work.js';
+import { runToCompletion, type SimulationTask } from './engine/simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './input/runbooks/plan/unrecognized.js';
-import { resourceRequestsOf } from './judge/rule/requests.js';
-import type { Checked } from './judge/checked.js';
+import { resourceRequestsOf } from './engine/judge/rule/requests.js';
+import type { Checked } from './engine/judge/checked.js';
 
 export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */

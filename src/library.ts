@@ -1,13 +1,13 @@
 /** What the package exports: `lint` and `diff` for files, the pure `check` for texts, and their reporters and types. */
 import prepared from 'premortem:rules';
 import './registry/all.js';
-import { loadPrepared } from './judge/rule/prepared.js';
-import type { Rule } from './judge/rule/rule.js';
+import { loadPrepared } from './engine/judge/rule/prepared.js';
+import type { Rule } from './engine/judge/rule/rule.js';
 
 export type { Options } from './check.js';
 export { type Checked, maskedCheck as check } from './project/reporting/masked-check.js';
-export { loadRules, type RuleText } from './judge/rule/load.js';
-export type { Rule, RuleProblem } from './judge/rule/rule.js';
+export { loadRules, type RuleText } from './engine/judge/rule/load.js';
+export type { Rule, RuleProblem } from './engine/judge/rule/rule.js';
 export type { Confidence, Evidence, Finding, Severity } from './model/finding.js';
 export type { Difference } from './compare/difference.js';
 export type { Inventory } from './model/inventory.js';

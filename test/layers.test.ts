@@ -183,7 +183,7 @@ layers('catches what it should', () => {
   assert.equal(strays('read/x.ts', `const fs = await import('node:fs')`), ['node:fs']);
   assert.equal(strays('model/x.ts', `export * from '../source/source.js'`), ['../source/source.js']);
   assert.equal(strays('model/x.ts', `import type { A } from '../kubernetes/selector.js'`), ['../kubernetes/selector.js']);
-  assert.equal(strays('judge/rule/rule.ts', `import { Environment } from '@marcbachmann/cel-js'`), ['@marcbachmann/cel-js']);
+  assert.equal(strays('engine/judge/rule/rule.ts', `import { Environment } from '@marcbachmann/cel-js'`), ['@marcbachmann/cel-js']);
   assert.equal(strays('cli/x.ts', `import { build } from '../tooling/build.js'`), ['../tooling/build.js']);
   assert.equal(strays('read/x.ts', `import _ from 'lodash'`), ['lodash']);
   assert.equal(strays('read/x.ts', `import type { Place } from '../model/place.js'\nimport './y.js'`), []);

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, sep } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { describe } from '../src/judge/rule/describe.js';
-import { loadRules } from '../src/judge/rule/load.js';
+import { describe } from '../src/engine/judge/rule/describe.js';
+import { loadRules } from '../src/engine/judge/rule/load.js';
 import { ruleIndex } from '../src/report/rules/rule-index.js';
 
 const folder = new URL('../rules/', import.meta.url);

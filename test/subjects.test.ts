@@ -17,7 +17,7 @@ const SUBJECTS = [
     /** The names that a file may use, and why. */
     exceptions: {
       'addons/aws-target-groups/pod-targets.ts': ['eks', 'the API group of a copy of that add-on'],
-      'judge/cel/version-functions.ts': ['kubeadm', 'a component that rules pass to a released function'],
+      'engine/judge/cel/version-functions.ts': ['kubeadm', 'a component that rules pass to a released function'],
       'kubernetes/dependencies/api-endpoints.ts': ['kubeadm', 'an API client in the inventory format, and the id of its entity'],
       'input/read/hosts/records.ts': ['k3s kubeadm rke2', 'words in the output of the host script, which users have stored'],
       'input/read/hosts/facts.ts': ['kubeadm', 'the reader of one of those words'],
@@ -27,7 +27,7 @@ const SUBJECTS = [
     folder: 'addons',
     aliases: 'ceph cnpg',
     exceptions: {
-      'judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
+      'engine/judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
       'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
       'platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
       'platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],

@@ -1,5 +1,5 @@
 /** Chooses the rolling restarts, switchovers and waits for Jobs that keep a drain from blocking or causing downtime or data loss. */
-import { subjectOf } from '../decision/subjects.js';
+import { subjectOf } from '../engine/decision/subjects.js';
 import { compareHarms } from './compare.js';
 import { installationsByWorkload } from '../kubernetes/addons/installations.js';
 import { counts, type Harm } from '../model/decision.js';
@@ -8,8 +8,8 @@ import { type Inventory, type Workload, workloadPath } from '../model/inventory.
 import type { Preparation } from '../model/maintenance.js';
 import { qualifiedName } from '../model/resource.js';
 import type { Prepared, Remedy } from '../model/work.js';
-import { surgeObstacle } from './catalogue/obstacles.js';
-import { runToCompletion, type SimulationTask } from '../simulate/explore/work.js';
+import { surgeObstacle } from '../kubernetes/software/obstacles.js';
+import { runToCompletion, type SimulationTask } from '../engine/simulate/explore/work.js';
 import { type Trial, verifyChanges } from './verify.js';
 
 /** Simulates a drain after the given preparations, and returns the disruptions that remain. Undefined if a preparation never ends. */

@@ -1,5 +1,5 @@
 /** The one definition of better and worse, for all advice and for the size of a wave. */
-import { topicOf } from '../decision/decide.js';
+import { topicOf } from '../engine/decision/decide.js';
 import { groupBy, sumOf } from '../model/collections.js';
 import { counts, type Harm, RESULTS, type Result } from '../model/decision.js';
 

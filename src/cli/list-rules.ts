@@ -1,4 +1,4 @@
-import type { Description } from '../judge/rule/describe.js';
+import type { Description } from '../engine/judge/rule/describe.js';
 import { compareText } from '../model/compare-text.js';
 import { catalogue } from '../report/rules/catalogue.js';
 import type { Values } from './command.js';

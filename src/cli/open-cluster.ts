@@ -2,7 +2,7 @@
 import { withRequests } from '../input/collect/requests.js';
 import { collectedResources } from '../input/collect/resources.js';
 import { snapshotParts } from '../input/collect/snapshot.js';
-import { resourceRequestsOf } from '../judge/rule/requests.js';
+import { resourceRequestsOf } from '../engine/judge/rule/requests.js';
 import { settings } from '../project/config/settings.js';
 import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { inputPaths } from '../project/discovery/discover.js';

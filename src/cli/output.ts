@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { RuleProblem } from '../judge/rule/rule.js';
+import type { RuleProblem } from '../engine/judge/rule/rule.js';
 import { escape } from '../model/escape.js';
 import type { Report } from '../model/report.js';
 import type { DisplayOptions } from '../report/reporter.js';

@@ -5,7 +5,7 @@ import type { Inventory } from '../model/inventory.js';
 import type { ActionStep, StepProgress } from '../model/plan.js';
 import type { Impact } from '../model/timeline.js';
 import { API_VERSION } from '../input/read/native/kind.js';
-import { DEFAULT_ACTION_DURATIONS } from '../simulate/engine/timing.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/simulate/engine/timing.js';
 import { isOfHost, type Restart } from './restarts.js';
 
 /** The text of a plan that runs the commands, on the node if they need a host, or else drains and reboots the node. */

@@ -1,4 +1,4 @@
-import type { Rule } from '../judge/rule/rule.js';
+import type { Rule } from '../engine/judge/rule/rule.js';
 import type { Finding } from '../model/finding.js';
 import { cached, lazy } from '../model/memoize.js';
 import { identityText } from '../model/wording.js';

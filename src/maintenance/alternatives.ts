@@ -5,7 +5,7 @@ import { groupBy } from '../model/collections.js';
 import type { Edge } from '../model/edge.js';
 import { individualNodes, type Inventory, namesOfNode } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import type { Limit } from '../simulate/plan/disruption-limits.js';
+import type { Limit } from '../engine/simulate/plan/disruption-limits.js';
 
 /** A drain replaces the pods of other workloads than DaemonSets, and `limitsOf` has the limits for their replicas. */
 export const limitsOfAlternatives = memoize((inventory: Inventory): Limit[] => {

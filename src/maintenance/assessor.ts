@@ -1,5 +1,5 @@
-import type { Findings } from '../decision/decide.js';
-import type { Rule } from '../judge/rule/rule.js';
+import type { Findings } from '../engine/decision/decide.js';
+import type { Rule } from '../engine/judge/rule/rule.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory, Workload } from '../model/inventory.js';
 import type { Timeline } from '../model/timeline.js';

@@ -1,5 +1,5 @@
-import { plainHarm } from '../decision/harms.js';
-import { workloadOfPod } from '../decision/pod-harms.js';
+import { plainHarm } from '../engine/decision/harms.js';
+import { workloadOfPod } from '../engine/decision/pod-harms.js';
 import { isCordoned } from '../kubernetes/scheduler/filters/node-unschedulable.js';
 import { uniqueBy } from '../model/collections.js';
 import { countPods, findNode, type Inventory } from '../model/inventory.js';
@@ -7,7 +7,7 @@ import type { EndedJob, NodeResult } from '../model/maintenance.js';
 import { cached, memoize } from '../model/memoize.js';
 import type { ActionStep, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
-import { runToCompletion } from '../simulate/explore/work.js';
+import { runToCompletion } from '../engine/simulate/explore/work.js';
 import type { ClusterWithPolicy } from './assessor.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from './plans.js';
 import { type Answer, type Depth, type Outcome, underPolicy, whatIf } from './what-if.js';

@@ -1,12 +1,12 @@
 /** Simulates a plan after restarts that have already happened, whose aftereffects no status shows. */
 import { type JudgedPair, judgePair, type Options } from '../check.js';
-import { judge } from '../judge/judge.js';
-import type { Rule } from '../judge/rule/rule.js';
+import { judge } from '../engine/judge/judge.js';
+import type { Rule } from '../engine/judge/rule/rule.js';
 import { samePlace } from '../model/place.js';
 import type { ActionStep, Pair, Plan, Step, StepProgress } from '../model/plan.js';
 import type { Impact, Timeline } from '../model/timeline.js';
 import { coverageOf } from '../input/runbooks/plan/unrecognized.js';
-import type { SimulationTask } from '../simulate/explore/work.js';
+import type { SimulationTask } from '../engine/simulate/explore/work.js';
 
 export interface EarlierSteps {
   readonly steps: readonly ActionStep[];

@@ -1,7 +1,7 @@
 /** Forecasts the waves of the workers by choosing one after the other, as `waves --next` does on the live cluster. */
 import { countBy } from '../model/collections.js';
 import { cached } from '../model/memoize.js';
-import type { Members } from '../simulate/plan/disruption-limits.js';
+import type { Members } from '../engine/simulate/plan/disruption-limits.js';
 import { type ChosenWave, chooseWave, type WaveCheck, type WaveLimit } from './next-wave.js';
 import type { WaveRegression } from './trials.js';
 import type { WaveLayout } from './wave-steps.js';

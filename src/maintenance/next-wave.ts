@@ -3,7 +3,7 @@ import { sumOf } from '../model/collections.js';
 import { compareNames } from '../model/compare-text.js';
 import { countOf, findNode, type Inventory, isControlPlane } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
-import { createUsage, type Members } from '../simulate/plan/disruption-limits.js';
+import { createUsage, type Members } from '../engine/simulate/plan/disruption-limits.js';
 
 /** The most workers of one wave. `reason` is a noun phrase, and is absent while the waves are still growing. */
 export interface WaveLimit {

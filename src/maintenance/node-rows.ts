@@ -1,6 +1,6 @@
 /** The drain of a node as `review` lists it: with its pods, and with each harm under the name of its workload. */
-import { topicOf } from '../decision/decide.js';
-import { subjectOf } from '../decision/subjects.js';
+import { topicOf } from '../engine/decision/decide.js';
+import { subjectOf } from '../engine/decision/subjects.js';
 import { groupBy } from '../model/collections.js';
 import { counts, type Harm, rankOf, worstResult } from '../model/decision.js';
 import { declaredName } from '../model/declaration.js';

@@ -14,7 +14,7 @@ import { type NodeMaintenance, type Precautions, type RemedyKind, stopsHost } fr
 import { apiServerStop } from '../procedure/api-server.js';
 import { wholeSite } from '../procedure/waves/action-steps.js';
 import { departureFor, leaveSteps } from '../procedure/waves/balancers.js';
-import { surgeObstacle } from '../advice/catalogue/obstacles.js';
+import { surgeObstacle } from '../kubernetes/software/obstacles.js';
 
 export interface PrecautionProposal {
   /** An instruction without a full stop. */

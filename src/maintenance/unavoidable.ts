@@ -1,6 +1,6 @@
 /** Separates the disruptions that a single drain causes from those that the work on the node, or earlier drains, add. */
-import { topicOf } from '../decision/decide.js';
-import { subjectOf } from '../decision/subjects.js';
+import { topicOf } from '../engine/decision/decide.js';
+import { subjectOf } from '../engine/decision/subjects.js';
 import { counts, type Harm } from '../model/decision.js';
 import type { SerialHarms } from '../model/maintenance.js';
 import { memoizePerKey } from '../model/memoize.js';

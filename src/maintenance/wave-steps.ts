@@ -12,10 +12,10 @@ import { platformCommandsFor } from '../procedure/platform.js';
 import { departureFor, namesOfLeftBalancers } from '../procedure/waves/balancers.js';
 import { recoveryChecks } from '../procedure/waves/precautions.js';
 import { buildPlacementCommands, workloadsWithRemedy } from '../procedure/waves/preparation.js';
-import { POD_START_TIME } from '../simulate/engine/timing.js';
-import { type Limit, limitsOf, membersByNode } from '../simulate/plan/disruption-limits.js';
-import { type WorkloadFacts, workloadFacts } from '../simulate/workload/facts.js';
-import { isReadyBeforeServing } from '../simulate/workload/serving.js';
+import { POD_START_TIME } from '../engine/simulate/engine/timing.js';
+import { type Limit, limitsOf, membersByNode } from '../engine/simulate/plan/disruption-limits.js';
+import { type WorkloadFacts, workloadFacts } from '../engine/simulate/workload/facts.js';
+import { isReadyBeforeServing } from '../engine/simulate/workload/serving.js';
 import { DRAIN_STEP, type StepDocument } from './plans.js';
 import { buildPlacementSteps, surgeSteps, toRunSteps } from './preparation/steps.js';
 

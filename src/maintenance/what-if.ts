@@ -1,18 +1,18 @@
 /** What happens if some nodes go? `drainable`, `waves`, `fix`, `review` and the gate all ask here, each with a plan for its nodes. */
 import { type JudgedPair, judgePair, judgeTimeline, reportsHarms } from '../check.js';
-import { withBlockedWorkloads } from '../decision/blocked-workloads.js';
-import { decide, type Findings } from '../decision/decide.js';
-import type { Rule } from '../judge/rule/rule.js';
+import { withBlockedWorkloads } from '../engine/decision/blocked-workloads.js';
+import { decide, type Findings } from '../engine/decision/decide.js';
+import type { Rule } from '../engine/judge/rule/rule.js';
 import type { Decision, Harm } from '../model/decision.js';
 import { memoize } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
-import { varyOneFactAtATime } from '../simulate/engine/choices.js';
-import type { Run } from '../simulate/engine/run.js';
-import { runToCompletion, type SimulationTask } from '../simulate/explore/work.js';
-import { likelyTimeline } from '../simulate/likely-timeline.js';
-import type { Population } from '../simulate/nodes/population.js';
-import { simulateWithPods } from '../simulate/pods/step-pods.js';
+import { varyOneFactAtATime } from '../engine/simulate/engine/choices.js';
+import type { Run } from '../engine/simulate/engine/run.js';
+import { runToCompletion, type SimulationTask } from '../engine/simulate/explore/work.js';
+import { likelyTimeline } from '../engine/simulate/likely-timeline.js';
+import type { Population } from '../engine/simulate/nodes/population.js';
+import { simulateWithPods } from '../engine/simulate/pods/step-pods.js';
 import type { ClusterWithPolicy, ClusterWithRules } from './assessor.js';
 import { type EarlierSteps, judgeAfter } from './earlier-steps.js';
 

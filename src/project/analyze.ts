@@ -1,6 +1,6 @@
-import type { Checked } from '../judge/checked.js';
+import type { Checked } from '../engine/judge/checked.js';
 import { buildReport, readInputs } from '../check.js';
-import type { Rule, RuleProblem } from '../judge/rule/rule.js';
+import type { Rule, RuleProblem } from '../engine/judge/rule/rule.js';
 import type { Pair } from '../model/plan.js';
 import type { Report } from '../model/report.js';
 import type { Read } from '../input/load/read.js';
@@ -19,7 +19,7 @@ import { type RunSignature, runSignature } from './workers/run-signature.js';
 import { elapsed } from './system/elapsed.js';
 import type { Progress } from '../model/progress.js';
 import { loadRuleset } from './rules/ruleset.js';
-import { planRules } from '../judge/rule/ruleset.js';
+import { planRules } from '../engine/judge/rule/ruleset.js';
 import { hasAdHocPlans, type RunOptions } from '../model/options.js';
 import { discoverPlans } from './discovery/plans.js';
 import type { DesiredState } from './gitops/desired-state.js';

@@ -1,6 +1,6 @@
 import type { Difference } from '../compare/difference.js';
 import type { Shown } from '../compare/print.js';
-import type { RuleProblem } from '../judge/rule/rule.js';
+import type { RuleProblem } from '../engine/judge/rule/rule.js';
 import { uniqueBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Plan } from '../model/plan.js';

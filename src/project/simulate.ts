@@ -1,6 +1,6 @@
 /** The application behind `premortem simulate`. */
 import { checkIncrementally, type Options } from '../check.js';
-import { selectRules } from '../judge/rule/ruleset.js';
+import { selectRules } from '../engine/judge/rule/ruleset.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import type { ProjectOptions } from '../model/options.js';

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
 import { configMaps, collectedResources } from '../../src/input/collect/resources.js';
 import { trimObject } from '../../src/input/collect/trim.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import type { Finding } from '../../src/model/finding.js';
 import { parseInput } from '../../src/input/read/parse.js';
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { withRequests } from '../../src/input/collect/requests.js';
 import { trimObject } from '../../src/input/collect/trim.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { drain, inputs, type Json, nodes, object } from './helpers.js';
 
 const test = suite('rules over any resource');

@@ -1,7 +1,7 @@
 /** Judges the advice of a report by applying each fix and linting again. */
 import { isDeepStrictEqual } from 'node:util';
 import { buildReport, judgePair } from '../../src/check.js';
-import { decide, harmsAfterPolicy, topicOf } from '../../src/decision/decide.js';
+import { decide, harmsAfterPolicy, topicOf } from '../../src/engine/decision/decide.js';
 import { compareHarms } from '../../src/advice/compare.js';
 import { headlineIndices } from '../../src/advice/mitigations/effect.js';
 import { counts } from '../../src/model/decision.js';
@@ -10,9 +10,9 @@ import { actionsOf, type Pair } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { consistencyProblems } from '../../src/input/load/validate/consistency.js';
 import { fixesOf } from '../../src/report/findings/verified-fixes.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { proposalsOf } from '../../src/advice/catalogue/registry.js';
-import { outageKey } from '../../src/simulate/results/impact-totals.js';
+import { outageKey } from '../../src/engine/simulate/results/impact-totals.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 
 export function lintPair(pair: Pair, changes = true) {

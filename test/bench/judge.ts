@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { judge } from '../../src/judge/judge.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { judge } from '../../src/engine/judge/judge.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';

@@ -3,7 +3,7 @@ import { check, readInputs } from '../../src/check.js';
 import type { Report } from '../../src/model/report.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { simulateRequest } from '../../src/simulate/explore/work.js';
+import { simulateRequest } from '../../src/engine/simulate/explore/work.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 import { clusterObjects, type ClusterShape, planOf, rollingPatch } from './production-cluster.js';

@@ -5,7 +5,7 @@ import '../../src/registry/all.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { simulate, simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 
 function pair(masters: number, steps: number, workers: number) {
   const names = Array.from({ length: masters }, (_, i) => `cp-${i}`);

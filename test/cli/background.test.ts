@@ -10,7 +10,7 @@ import * as assert from 'uvu/assert';
 import { judgePair, readInputs } from '../../src/check.js';
 import { openBackground } from '../../src/project/workers/background.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { NO_LISTENER } from '../review/open.js';
 import { root } from './premortem.js';
 

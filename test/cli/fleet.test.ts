@@ -4,9 +4,9 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { judgePair, readInputs } from '../../src/check.js';
 import { judgePairs } from '../../src/project/workers/fleet.js';
-import type { Rule } from '../../src/judge/rule/rule.js';
+import type { Rule } from '../../src/engine/judge/rule/rule.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { repository } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem, root } from './premortem.js';
 

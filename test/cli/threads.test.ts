@@ -11,7 +11,7 @@ import { startThread } from '../../src/project/workers/start.js';
 import { type WorkerResponse, openPool, type WorkerRequest } from '../../src/project/workers/pool.js';
 import { simulatedSteps } from '../../src/model/plan.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
+import { runToCompletion, type RunRequest, simulateRequest } from '../../src/engine/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('threads');

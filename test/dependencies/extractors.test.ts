@@ -7,7 +7,7 @@ import { hostNetworkWorkloads } from '../../src/kubernetes/dependencies/extracto
 import { workloadsOwnedBy } from '../../src/kubernetes/dependencies/extractors/ownership.js';
 import { gapsOf } from '../../src/kubernetes/dependencies/gaps.js';
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
-import { differenceAfterRestart } from '../../src/judge/relations/recreation.js';
+import { differenceAfterRestart } from '../../src/engine/judge/relations/recreation.js';
 import { backendsOf } from '../../src/kubernetes/dependencies/selected-pods.js';
 import { isGenerated, missingReferencesOf, startReferencesTo } from '../../src/kubernetes/dependencies/start-references.js';
 import { ingress, model, targetsOf } from './model.js';

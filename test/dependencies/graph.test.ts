@@ -6,7 +6,7 @@ import { addressEdges } from '../../src/kubernetes/dependencies/extractors/addre
 import { workloadsOwnedBy } from '../../src/kubernetes/dependencies/extractors/ownership.js';
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { allowsAddress } from '../../src/kubernetes/dependencies/network-policies.js';
-import { differenceAfterRestart } from '../../src/judge/relations/recreation.js';
+import { differenceAfterRestart } from '../../src/engine/judge/relations/recreation.js';
 import { applyAlone } from '../../src/gitops/desired/graph.js';
 import { objectsIn } from '../../src/input/read/desired-object.js';
 import { hostsIn } from '../../src/input/read/kubectl/references/hosts.js';

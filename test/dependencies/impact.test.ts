@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { graphOf } from '../../src/kubernetes/dependencies/graph.js';
 import { streamDump } from '../../src/project/discovery/large-dump/read.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';

@@ -1,7 +1,7 @@
 /** Runs commands against small dumps, and gives the findings of the rules that rest on dependencies. */
 import { readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { dump, NODES, node, object, pod, template } from './objects.js';
 

@@ -1,7 +1,7 @@
 /** A cluster with three control-plane nodes and two workers, and the findings of some rules for a plan on it. */
 import { readFileSync } from 'node:fs';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { dump, node, object } from '../dependencies/objects.js';
 

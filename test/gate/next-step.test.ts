@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
 import { earliestSafeTime, hasAftereffects, restartsAsSteps, likelySafeTime, nextStepPlan } from '../../src/gate/next-step.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { budget, snapshot, workersOnly } from './cluster.js';
 import { MINUTE, time } from './states.js';
 import { whatIf } from '../../src/maintenance/what-if.js';

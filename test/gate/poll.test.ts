@@ -10,7 +10,7 @@ import { earliestSafeTime } from '../../src/gate/next-step.js';
 import { obstaclesOf } from '../../src/gate/output/phrases.js';
 import { passes } from '../../src/gate/verdict.js';
 import { clusterStateOf } from '../../src/gate/state.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { createGate } from '../../src/project/gate/gate.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { describeStepEffect } from '../../src/report/sections/plan-summary.js';
 import { cluster, runbook, stepsOf } from '../runbooks/helpers.js';
 

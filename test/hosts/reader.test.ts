@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { read } from '../../src/input/load/read.js';
 import { isRecognized } from '../../src/input/load/documents.js';
 import { parseInput } from '../../src/input/read/parse.js';

@@ -1,11 +1,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { references } from '../../src/judge/rule/reference.js';
-import { describe, firstSentence } from '../../src/judge/rule/describe.js';
-import { commandForFact, fieldForFact } from '../../src/judge/findings/fact-commands.js';
-import { INPUT_RULES } from '../../src/judge/rule/input-rules.js';
-import { loadRules } from '../../src/judge/rule/load.js';
-import { RELATIONS } from '../../src/judge/relations.js';
+import { references } from '../../src/engine/judge/rule/reference.js';
+import { describe, firstSentence } from '../../src/engine/judge/rule/describe.js';
+import { commandForFact, fieldForFact } from '../../src/engine/judge/findings/fact-commands.js';
+import { INPUT_RULES } from '../../src/engine/judge/rule/input-rules.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
 import { FIXES } from '../../src/kubernetes/versions/defects.js';
 import type { Fix } from '../../src/kubernetes/versions/defects.js';
 import { platformNamed } from '../../src/kubernetes/platforms/detect.js';

@@ -1,7 +1,7 @@
 /** How rules interpret the commands and names in plans. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { networkPluginOf } from '../../src/judge/facts/network-plugin.js';
+import { networkPluginOf } from '../../src/engine/judge/facts/network-plugin.js';
 import { hasTag } from '../../src/model/effects.js';
 import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import type { ActionStep } from '../../src/model/plan.js';

@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { compile, MAX_STEPS } from '../../src/judge/cel/evaluate.js';
-import { language } from '../../src/judge/cel/expression.js';
-import { relation, type Bound } from '../../src/judge/relation.js';
-import { isUnknown, type Unknown, type Value } from '../../src/judge/cel/value.js';
+import { compile, MAX_STEPS } from '../../src/engine/judge/cel/evaluate.js';
+import { language } from '../../src/engine/judge/cel/expression.js';
+import { relation, type Bound } from '../../src/engine/judge/relation.js';
+import { isUnknown, type Unknown, type Value } from '../../src/engine/judge/cel/value.js';
 
 const place = { file: 'f.yaml', pointer: '/0' };
 const thing = relation({

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { language } from '../../src/judge/cel/expression.js';
-import { RELATIONS } from '../../src/judge/relations.js';
+import { language } from '../../src/engine/judge/cel/expression.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
 
 const checker = language(RELATIONS);
 const scope = Object.fromEntries(['stop', 'client', 'step'].map((name) => [name, RELATIONS.find((relation) => relation.name === name)!]));

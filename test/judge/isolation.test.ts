@@ -2,12 +2,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { language } from '../../src/judge/cel/expression.js';
-import { judge } from '../../src/judge/judge.js';
-import { loadRules } from '../../src/judge/rule/load.js';
-import { relation } from '../../src/judge/relation.js';
-import { RELATIONS } from '../../src/judge/relations.js';
-import { loadRule, type Rule } from '../../src/judge/rule/rule.js';
+import { language } from '../../src/engine/judge/cel/expression.js';
+import { judge } from '../../src/engine/judge/judge.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
+import { relation } from '../../src/engine/judge/relation.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
+import { loadRule, type Rule } from '../../src/engine/judge/rule/rule.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { worldOf } from './world.js';

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { judge } from '../../src/judge/judge.js';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { judge } from '../../src/engine/judge/judge.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 import { partNamed } from '../../src/model/node-set.js';
 import { impact, worldOf } from './world.js';
 

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { groupEquivalentNodes } from '../../src/judge/facts/node-classes.js';
+import { groupEquivalentNodes } from '../../src/engine/judge/facts/node-classes.js';
 import type { Node } from '../../src/model/inventory.js';
 
 const test = suite('judge/node-classes');

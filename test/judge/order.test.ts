@@ -1,10 +1,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { summarize, orderFindings } from '../../src/judge/findings/order.js';
+import { summarize, orderFindings } from '../../src/engine/judge/findings/order.js';
 import type { Finding } from '../../src/model/finding.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
-import { judge } from '../../src/judge/judge.js';
+import { judge } from '../../src/engine/judge/judge.js';
 import { pairOf } from '../simulate/small.js';
 import { catalogueRules } from './rules.js';
 import { impact, worldOf } from './world.js';

@@ -1,9 +1,9 @@
 /** Relations over the simulated plan, and over inventory objects other than nodes and balancers. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { RELATIONS } from '../../src/judge/relations.js';
-import { phasesOf } from '../../src/judge/phases.js';
-import { factOf, type World } from '../../src/judge/relation.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
+import { phasesOf } from '../../src/engine/judge/phases.js';
+import { factOf, type World } from '../../src/engine/judge/relation.js';
 import { worldOf } from './world.js';
 
 function rows(name: string, world: World, ...fields: readonly string[]): unknown[] {

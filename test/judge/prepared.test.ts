@@ -3,12 +3,12 @@ import { join, sep } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import { judge } from '../../src/judge/judge.js';
-import { prepare } from '../../src/judge/rule/prepare.js';
-import { loadPrepared } from '../../src/judge/rule/prepared.js';
+import { judge } from '../../src/engine/judge/judge.js';
+import { prepare } from '../../src/engine/judge/rule/prepare.js';
+import { loadPrepared } from '../../src/engine/judge/rule/prepared.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { catalogueRules as rules, catalogueTexts as texts, folder } from './rules.js';
 
 const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));

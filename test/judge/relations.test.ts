@@ -4,8 +4,8 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { catalogueRules } from './rules.js';
-import { RELATIONS } from '../../src/judge/relations.js';
-import type { World } from '../../src/judge/relation.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
+import type { World } from '../../src/engine/judge/relation.js';
 import type { Impact } from '../../src/model/timeline.js';
 import { impact, worldOf } from './world.js';
 
@@ -38,7 +38,7 @@ const PLAN_RELATIONS = RELATIONS.filter(({ declaredRows }) => !declaredRows);
 const relations = suite('relations');
 
 relations('every relation is registered, and every field is documented', () => {
-  const files = readdirSync(new URL('../../src/judge/relations/', import.meta.url)).filter((name) => name.endsWith('.ts'));
+  const files = readdirSync(new URL('../../src/engine/judge/relations/', import.meta.url)).filter((name) => name.endsWith('.ts'));
   const names = PLAN_RELATIONS.map(({ name }) => `${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}.ts`);
   assert.equal([...names].sort(), files.sort());
   for (const { name, what, fields } of RELATIONS) {

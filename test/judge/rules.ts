@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loadRules } from '../../src/judge/rule/load.js';
+import { loadRules } from '../../src/engine/judge/rule/load.js';
 
 export const folder = fileURLToPath(new URL('../../rules', import.meta.url));
 

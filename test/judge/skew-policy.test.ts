@@ -2,10 +2,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { compile, MAX_STEPS } from '../../src/judge/cel/evaluate.js';
-import { language } from '../../src/judge/cel/expression.js';
-import { type Bound, relation } from '../../src/judge/relation.js';
-import { isUnknown } from '../../src/judge/cel/value.js';
+import { compile, MAX_STEPS } from '../../src/engine/judge/cel/evaluate.js';
+import { language } from '../../src/engine/judge/cel/expression.js';
+import { type Bound, relation } from '../../src/engine/judge/relation.js';
+import { isUnknown } from '../../src/engine/judge/cel/value.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { oldestBySkew } from '../../src/kubernetes/skew-policy.js';
 import { parseInput } from '../../src/input/read/parse.js';

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { RELATIONS } from '../../src/judge/relations.js';
+import { RELATIONS } from '../../src/engine/judge/relations.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { worldOf } from './world.js';
 

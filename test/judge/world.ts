@@ -5,7 +5,7 @@ import type { Inventory } from '../../src/model/inventory.js';
 import { partNamed } from '../../src/model/node-set.js';
 import type { ActionStep, Plan } from '../../src/model/plan.js';
 import type { Cause, Impact, Timeline, TimelineStep } from '../../src/model/timeline.js';
-import type { World } from '../../src/judge/relation.js';
+import type { World } from '../../src/engine/judge/relation.js';
 import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import type { Source } from '../../src/source/source.js';
 import { parseYaml } from '../../src/source/yaml/parse.js';

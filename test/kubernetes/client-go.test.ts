@@ -1,4 +1,4 @@
-import { healthCheckOf } from '../../src/simulate/connections/clients/traits.js';
+import { healthCheckOf } from '../../src/engine/simulate/connections/clients/traits.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clientFacts } from '../../src/kubernetes/client-go.js';

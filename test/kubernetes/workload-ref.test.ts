@@ -1,7 +1,7 @@
 import { emptyEvictionProblems } from '../../src/input/load/validate/consistency.js';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { scaledToZeroIn, NEVER } from '../../src/judge/facts/scaled-to-zero.js';
+import { scaledToZeroIn, NEVER } from '../../src/engine/judge/facts/scaled-to-zero.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { impactsOfKind, pairOf, web, WEB_SERVICE } from '../simulate/small.js';
 

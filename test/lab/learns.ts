@@ -1,5 +1,5 @@
-import { explore } from '../../src/simulate/explore/explore.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { explore } from '../../src/engine/simulate/explore/explore.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 import { CHECK } from './api-servers.js';
 

@@ -1,12 +1,12 @@
 import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
-import { type Exploration, explore } from '../../src/simulate/explore/explore.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
-import type { Population } from '../../src/simulate/nodes/population.js';
-import type { ClientTraits } from '../../src/simulate/connections/clients/traits.js';
+import { type Exploration, explore } from '../../src/engine/simulate/explore/explore.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
+import type { Population } from '../../src/engine/simulate/nodes/population.js';
+import type { ClientTraits } from '../../src/engine/simulate/connections/clients/traits.js';
 import { readPair } from '../properties/generate.js';
 import type { Case } from './cases.js';
-import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
+import { buildPopulation } from '../../src/engine/simulate/nodes/build-population.js';
 
 /** When the simulation says the client learns: the soonest and the latest of all its runs, milliseconds; undefined where in some run it never does. */
 export interface Predicted {

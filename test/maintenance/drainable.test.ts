@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { outcomeOfDrain, planDrain, summarizeDrain } from '../../src/maintenance/drains.js';
 import { outcomeOf } from '../../src/maintenance/what-if.js';
-import { wholePopulation } from '../../src/simulate/nodes/build-population.js';
+import { wholePopulation } from '../../src/engine/simulate/nodes/build-population.js';
 import { clusterObjects } from '../bench/production-cluster.js';
 import { inventoryOf, inventoryText, withoutPolicy } from './clusters.js';
 import { ask, onCluster, shop, workload } from './shop.js';

@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { namesOfPart } from '../../src/model/node-set.js';
 import type { Report } from '../../src/model/report.js';
-import { executionsOf, leafExecutions } from '../../src/simulate/plan/executions.js';
+import { executionsOf, leafExecutions } from '../../src/engine/simulate/plan/executions.js';
 import { load } from 'js-yaml';
 import { cluster, fix, lint, plan, workload } from '../repair/fix-project.js';
 import { propertyTests } from '../property.js';

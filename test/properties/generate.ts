@@ -5,13 +5,13 @@ import type { Plan } from '../../src/model/plan.js';
 import type { Impact, Timeline } from '../../src/model/timeline.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
-import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
-import { explore } from '../../src/simulate/explore/explore.js';
-import { simulateRun, type Run } from '../../src/simulate/engine/run.js';
+import { aggregateImpacts } from '../../src/engine/simulate/results/aggregate.js';
+import { LIKELY_SCENARIO } from '../../src/engine/simulate/engine/choices.js';
+import { explore } from '../../src/engine/simulate/explore/explore.js';
+import { simulateRun, type Run } from '../../src/engine/simulate/engine/run.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
-import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
+import { buildPopulation } from '../../src/engine/simulate/nodes/build-population.js';
 
 /** What a cluster and a change to it are made of; plain data, so that a property can change one thing and compare. */
 export interface Case {

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { topicOf } from '../../src/decision/decide.js';
+import { topicOf } from '../../src/engine/decision/decide.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { randomOf } from '../lab/differential/generate.js';
 import { inventoryText, randomSpec } from '../maintenance/clusters.js';

@@ -1,15 +1,15 @@
 /** Invariants of pod placement during drains, for generated clusters, workloads and drain orders. */
 import fc from 'fast-check';
 import { suite } from 'uvu';
-import { createChoices, LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
-import { executeSteps } from '../../src/simulate/plan/executor.js';
-import type { World } from '../../src/simulate/engine/world.js';
+import { createChoices, LIKELY_SCENARIO } from '../../src/engine/simulate/engine/choices.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
+import { executeSteps } from '../../src/engine/simulate/plan/executor.js';
+import type { World } from '../../src/engine/simulate/engine/world.js';
 import { pairOf } from '../simulate/small.js';
 import { propertyTests } from '../property.js';
 import { SAMPLE } from './generate.js';
-import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
-import { createWorld } from '../../src/simulate/engine/create-world.js';
+import { buildPopulation } from '../../src/engine/simulate/nodes/build-population.js';
+import { createWorld } from '../../src/engine/simulate/engine/create-world.js';
 import * as assert from 'uvu/assert';
 
 const test = suite('placement of pods that move');

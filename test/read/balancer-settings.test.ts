@@ -1,7 +1,7 @@
 /** A setting on the API's path is simulated or gets a warning; irrelevant settings get none. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { balancer } from '../../src/judge/relations/balancer.js';
+import { balancer } from '../../src/engine/judge/relations/balancer.js';
 import { balancerTraitsOf } from '../../src/kubernetes/balancers/vendors.js';
 import { declared, haproxy, inventory, load, outage } from './balancer-fixtures.js';
 

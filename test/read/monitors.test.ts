@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { balancer } from '../../src/judge/relations/balancer.js';
+import { balancer } from '../../src/engine/judge/relations/balancer.js';
 import { reactionTo } from '../../src/kubernetes/balancers/monitors.js';
 import { propertyTests } from '../property.js';
 import { declared, type Files, haproxy, inventory, load, outage } from './balancer-fixtures.js';

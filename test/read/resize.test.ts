@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { collectedResources } from '../../src/input/collect/resources.js';
 import { trimObject } from '../../src/input/collect/trim.js';
-import { capacityOf } from '../../src/simulate/scheduler/state/node-capacity.js';
+import { capacityOf } from '../../src/engine/simulate/scheduler/state/node-capacity.js';
 import { load, pool } from '../pools/helpers.js';
 
 const test = suite('pods that are resized in place');

@@ -8,7 +8,7 @@ import { fixProject } from '../../src/project/fix/fix.js';
 import { describeFix } from '../../src/project/fix/summary.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { folderWith } from '../cli/premortem.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 

@@ -8,8 +8,8 @@ import type { WhatIf } from '../../src/repair/what-if.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { proposalsFor } from '../../src/advice/catalogue/registry.js';
-import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
+import { LIKELY_SCENARIO } from '../../src/engine/simulate/engine/choices.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 import { INVENTORY, PLAN } from '../simulate/story.js';
 

@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Finding } from '../../src/model/finding.js';
 import type { Report } from '../../src/model/report.js';
-import { summarize } from '../../src/judge/findings/order.js';
+import { summarize } from '../../src/engine/judge/findings/order.js';
 import { pretty } from '../../src/report/formats/pretty.js';
 import { at, finding, impact, plain, report, timeline } from './build.js';
 import { reporters } from './formats.js';

@@ -11,8 +11,8 @@ import { cardRows } from '../../src/report/simulation/card-text.js';
 import { liveText } from '../../src/report/simulation/live.js';
 import { rehearsals } from '../../src/report/simulation/rehearsal.js';
 import { BEFORE_THE_CHANGE, stepCards } from '../../src/report/simulation/step-cards.js';
-import { createReplay } from '../../src/simulate/engine/state.js';
-import { anchorAsPlanned } from '../../src/simulate/plan/as-planned.js';
+import { createReplay } from '../../src/engine/simulate/engine/state.js';
+import { anchorAsPlanned } from '../../src/engine/simulate/plan/as-planned.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 import { sourcesOf } from './build.js';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { summarize } from '../../src/judge/findings/order.js';
+import { summarize } from '../../src/engine/judge/findings/order.js';
 import type { Finding } from '../../src/model/finding.js';
 import { acceptanceOf } from '../../src/review/acceptance.js';
 import { press } from '../../src/review/press.js';

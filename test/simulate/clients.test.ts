@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { kubeletTraits } from '../../src/simulate/connections/clients/kubelet.js';
-import { kubeProxyTraits } from '../../src/simulate/connections/clients/kube-proxy.js';
+import { kubeletTraits } from '../../src/engine/simulate/connections/clients/kubelet.js';
+import { kubeProxyTraits } from '../../src/engine/simulate/connections/clients/kube-proxy.js';
 import { impactsOfKind, pairOf, simulateSmall } from './small.js';
 
 const test = suite('clients');

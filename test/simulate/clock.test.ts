@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { NO_EFFECT, EVENT_RANK, startClock } from '../../src/simulate/engine/clock.js';
+import { NO_EFFECT, EVENT_RANK, startClock } from '../../src/engine/simulate/engine/clock.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('clock');

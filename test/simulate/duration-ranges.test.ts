@@ -2,11 +2,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { describeScope } from '../../src/report/sections/scope.js';
-import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
-import { explore } from '../../src/simulate/explore/explore.js';
+import { aggregateImpacts } from '../../src/engine/simulate/results/aggregate.js';
+import { explore } from '../../src/engine/simulate/explore/explore.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
-import { bisectTimeRanges } from '../../src/simulate/explore/bisect.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { bisectTimeRanges } from '../../src/engine/simulate/explore/bisect.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('simulate/duration-ranges');

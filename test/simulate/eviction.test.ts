@@ -1,12 +1,12 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Inventory } from '../../src/model/inventory.js';
-import { startClock } from '../../src/simulate/engine/clock.js';
-import type { Connections } from '../../src/simulate/connections/connections.js';
-import type { StaleEpisode } from '../../src/simulate/connections/stale-episodes.js';
-import { taintDelay, taintingMode } from '../../src/simulate/nodes/eviction-policy.js';
-import { createImpactLedger } from '../../src/simulate/engine/ledger.js';
-import { watchStaleKubelets } from '../../src/simulate/observe/stale-kubelets.js';
+import { startClock } from '../../src/engine/simulate/engine/clock.js';
+import type { Connections } from '../../src/engine/simulate/connections/connections.js';
+import type { StaleEpisode } from '../../src/engine/simulate/connections/stale-episodes.js';
+import { taintDelay, taintingMode } from '../../src/engine/simulate/nodes/eviction-policy.js';
+import { createImpactLedger } from '../../src/engine/simulate/engine/ledger.js';
+import { watchStaleKubelets } from '../../src/engine/simulate/observe/stale-kubelets.js';
 import { impactsOfKind, simulateSmall, web, WEB_SERVICE } from './small.js';
 import { of, span, timelineOf } from './timeline.js';
 

@@ -3,8 +3,8 @@ import { load } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
-import { explore } from '../../src/simulate/explore/explore.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { explore } from '../../src/engine/simulate/explore/explore.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { INVENTORY, lint, PLAN, readTexts, swap } from './story.js';
 
 const test = suite('incident: equivalent inputs give the same result');

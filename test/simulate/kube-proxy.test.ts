@@ -2,9 +2,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Node } from '../../src/model/inventory.js';
-import { staleConntrackDefect } from '../../src/simulate/service/conntrack.js';
-import { ipvsPortReuseReason } from '../../src/simulate/service/reused-ports.js';
-import { udpTimeouts } from '../../src/simulate/service/stale-entries.js';
+import { staleConntrackDefect } from '../../src/engine/simulate/service/conntrack.js';
+import { ipvsPortReuseReason } from '../../src/engine/simulate/service/reused-ports.js';
+import { udpTimeouts } from '../../src/engine/simulate/service/stale-entries.js';
 import { impactsOfKind, simulateSmall, type Small, web, WEB_SERVICE } from './small.js';
 
 const test = suite('service routing');

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createHostRanking } from '../../src/simulate/scheduler/host-ranking.js';
-import { createKnownShortages } from '../../src/simulate/scheduler/insufficient-resources.js';
-import { rankLeastAllocated } from '../../src/simulate/scheduler/least-allocated.js';
+import { createHostRanking } from '../../src/engine/simulate/scheduler/host-ranking.js';
+import { createKnownShortages } from '../../src/engine/simulate/scheduler/insufficient-resources.js';
+import { rankLeastAllocated } from '../../src/engine/simulate/scheduler/least-allocated.js';
 
 const test = suite('scheduling in large clusters');
 

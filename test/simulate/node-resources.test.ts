@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
+import { LIKELY_SCENARIO } from '../../src/engine/simulate/engine/choices.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { SAMPLE } from '../properties/generate.js';
 import { propertyTests } from '../property.js';
 import { impactsOfKind, pairOf, simulateSmall } from './small.js';

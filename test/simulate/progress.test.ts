@@ -5,12 +5,12 @@ import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { anchorToProgress } from '../../src/simulate/plan/progress.js';
-import { withFault } from '../../src/simulate/plan/fault.js';
-import { executionsOf } from '../../src/simulate/plan/executions.js';
+import { anchorToProgress } from '../../src/engine/simulate/plan/progress.js';
+import { withFault } from '../../src/engine/simulate/plan/fault.js';
+import { executionsOf } from '../../src/engine/simulate/plan/executions.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
-import { createReplay } from '../../src/simulate/engine/state.js';
-import { findOrderConflict } from '../../src/simulate/plan/progress-events.js';
+import { createReplay } from '../../src/engine/simulate/engine/state.js';
+import { findOrderConflict } from '../../src/engine/simulate/plan/progress-events.js';
 
 const test = suite('a plan in progress');
 

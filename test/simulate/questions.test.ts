@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createChoices, describeScenario } from '../../src/simulate/engine/choices.js';
-import { durationQuestion, delayQuestion } from '../../src/simulate/engine/questions.js';
+import { createChoices, describeScenario } from '../../src/engine/simulate/engine/choices.js';
+import { durationQuestion, delayQuestion } from '../../src/engine/simulate/engine/questions.js';
 
 const place = { file: 'plan.yaml', pointer: '' };
 

@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Scenario } from '../../src/simulate/engine/choices.js';
-import { createRunCache } from '../../src/simulate/explore/run-cache.js';
+import type { Scenario } from '../../src/engine/simulate/engine/choices.js';
+import { createRunCache } from '../../src/engine/simulate/explore/run-cache.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion, type RunRequest, simulateRequest } from '../../src/simulate/explore/work.js';
+import { runToCompletion, type RunRequest, simulateRequest } from '../../src/engine/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('run cache');

@@ -1,10 +1,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Run } from '../../src/simulate/engine/run.js';
-import { explore, type Exploration } from '../../src/simulate/explore/explore.js';
-import { seededShuffler } from '../../src/simulate/explore/shuffle.js';
+import type { Run } from '../../src/engine/simulate/engine/run.js';
+import { explore, type Exploration } from '../../src/engine/simulate/explore/explore.js';
+import { seededShuffler } from '../../src/engine/simulate/explore/shuffle.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { readPair } from '../properties/generate.js';
 
 const test = suite('sampling seed');

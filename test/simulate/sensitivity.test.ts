@@ -1,10 +1,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { ImpactKind } from '../../src/model/timeline.js';
-import type { Exploration } from '../../src/simulate/explore/explore.js';
-import { type ImpactInterval, impactKeyOf } from '../../src/simulate/engine/ledger.js';
-import { impactsByLane } from '../../src/simulate/results/aggregate.js';
-import { analyzeSensitivity } from '../../src/simulate/results/sensitivity.js';
+import type { Exploration } from '../../src/engine/simulate/explore/explore.js';
+import { type ImpactInterval, impactKeyOf } from '../../src/engine/simulate/engine/ledger.js';
+import { impactsByLane } from '../../src/engine/simulate/results/aggregate.js';
+import { analyzeSensitivity } from '../../src/engine/simulate/results/sensitivity.js';
 
 const test = suite('sensitivity');
 

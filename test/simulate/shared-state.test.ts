@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { serialPlan } from '../../src/maintenance/trials.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { inventoryOf, inventoryText, randomInventory } from '../maintenance/clusters.js';
 
 const namesOf = ({ nodes }) => nodes.map(({ name }) => name);

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { podLines, podRows, podSummary } from '../../src/report/sections/step-pods.js';
 import { paint } from '../../src/report/text/paint.js';
-import { podsOfSteps } from '../../src/simulate/pods/step-pods.js';
+import { podsOfSteps } from '../../src/engine/simulate/pods/step-pods.js';
 import { pairOf, web } from './small.js';
 
 const test = suite('the pods of a step');

@@ -4,10 +4,10 @@
  */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { explore } from '../../src/simulate/explore/explore.js';
-import type { FailureDetection } from '../../src/simulate/connections/stale-episodes.js';
+import { explore } from '../../src/engine/simulate/explore/explore.js';
+import type { FailureDetection } from '../../src/engine/simulate/connections/stale-episodes.js';
 import { retransmissionTimeoutAt, nextKeepAliveProbeAt, nextRetransmissionAt } from '../../src/model/tcp-timers.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { intervals, simulateTexts, readTexts } from './story.js';
 
 const test = suite('dead connections');

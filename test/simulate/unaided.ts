@@ -2,8 +2,8 @@ import type { Inventory } from '../../src/model/inventory.js';
 import type { Plan } from '../../src/model/plan.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { createRunCache } from '../../src/simulate/explore/run-cache.js';
-import { simulateRequest } from '../../src/simulate/explore/work.js';
+import { createRunCache } from '../../src/engine/simulate/explore/run-cache.js';
+import { simulateRequest } from '../../src/engine/simulate/explore/work.js';
 
 /** Simulates a plan. Mitigations are most of the work, so they are only simulated when a test reads them. */
 export function simulateLazily(inventory: Inventory, plan: Plan): Timeline {

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { kubernetesVersionOf, watcherTraits } from '../../src/simulate/connections/clients/watcher.js';
+import { kubernetesVersionOf, watcherTraits } from '../../src/engine/simulate/connections/clients/watcher.js';
 import { of, span, timelineOf } from './timeline.js';
 
 const test = suite('other API clients');

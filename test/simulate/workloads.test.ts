@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { LIKELY_SCENARIO } from '../../src/simulate/engine/choices.js';
-import { buildPopulation } from '../../src/simulate/nodes/build-population.js';
-import { simulateRun } from '../../src/simulate/engine/run.js';
-import { ENDPOINTS_LAG } from '../../src/simulate/engine/timing.js';
+import { LIKELY_SCENARIO } from '../../src/engine/simulate/engine/choices.js';
+import { buildPopulation } from '../../src/engine/simulate/nodes/build-population.js';
+import { simulateRun } from '../../src/engine/simulate/engine/run.js';
+import { ENDPOINTS_LAG } from '../../src/engine/simulate/engine/timing.js';
 import type { ImpactKind, Timeline } from '../../src/model/timeline.js';
 import { impactsOfKind, pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
 

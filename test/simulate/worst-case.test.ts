@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { aggregateImpacts } from '../../src/simulate/results/aggregate.js';
-import { type Uncertainty, LIKELY_SCENARIO, type Scenario } from '../../src/simulate/engine/choices.js';
-import type { ImpactInterval } from '../../src/simulate/engine/ledger.js';
-import type { Run } from '../../src/simulate/engine/run.js';
+import { aggregateImpacts } from '../../src/engine/simulate/results/aggregate.js';
+import { type Uncertainty, LIKELY_SCENARIO, type Scenario } from '../../src/engine/simulate/engine/choices.js';
+import type { ImpactInterval } from '../../src/engine/simulate/engine/ledger.js';
+import type { Run } from '../../src/engine/simulate/engine/run.js';
 import { longestOutage } from '../../src/model/impacts/intervals.js';
 
 const test = suite('worst cases');

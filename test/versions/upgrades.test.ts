@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { VERSION_FUNCTIONS } from '../../src/judge/cel/version-functions.js';
+import { VERSION_FUNCTIONS } from '../../src/engine/judge/cel/version-functions.js';
 import { releasesOf } from '../../src/kubernetes/versions/releases.js';
 import { removedApis } from '../../src/kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../src/kubernetes/versions/tables.js';

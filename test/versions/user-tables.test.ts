@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { judgePair, readInputs } from '../../src/check.js';
-import { runToCompletion } from '../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { catalogueRules as rules } from '../judge/rules.js';
 import { cluster, findings, parsed, reportOf, table, upgrade } from './case.js';
 

@@ -1,6 +1,6 @@
 import { list } from '../../model/list.js';
 import type { ActionStep, StepProgress } from '../../model/plan.js';
-import { leafExecutions, type StepExecution, executionsOf } from '../../simulate/plan/executions.js';
+import { leafExecutions, type StepExecution, executionsOf } from '../../engine/simulate/plan/executions.js';
 import { type MitigationCandidate, formatStepIds, type MitigationContext } from './mitigation.js';
 
 /**

@@ -1,9 +1,9 @@
 /** What the proposals that add replicas to a plan have in common. */
 import { type Inventory, isDns, type Workload } from '../../model/inventory.js';
-import type { WorkloadFacts } from '../../simulate/workload/facts.js';
-import { workloadOfFacts } from '../../simulate/workload/serving.js';
+import type { WorkloadFacts } from '../../engine/simulate/workload/facts.js';
+import { workloadOfFacts } from '../../engine/simulate/workload/serving.js';
 import type { MitigationCandidate } from './mitigation.js';
-import { describeScaleReverter, replicaObstacle } from './obstacles.js';
+import { describeScaleReverter, replicaObstacle } from '../../kubernetes/software/obstacles.js';
 import { workloadOwners } from './workload-groups.js';
 
 /** Undefined for a cluster DNS that the inventory describes without a workload. */

@@ -1,6 +1,6 @@
 import { list } from '../../model/list.js';
 import type { ActionStep, Step } from '../../model/plan.js';
-import type { WorkloadFacts } from '../../simulate/workload/facts.js';
+import type { WorkloadFacts } from '../../engine/simulate/workload/facts.js';
 import { type MitigationCandidate, type Owner, ownerOf, ownersOf } from './mitigation.js';
 
 const MAX_NAMES = 3;

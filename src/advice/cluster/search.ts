@@ -1,6 +1,6 @@
 /** Finds the changes that remove the harms of some drains. All workloads are tried together, and only those that fail are tried again. */
-import { topicOf } from '../../decision/decide.js';
-import { subjectOf } from '../../decision/subjects.js';
+import { topicOf } from '../../engine/decision/decide.js';
+import { subjectOf } from '../../engine/decision/subjects.js';
 import { compareHarms } from '../compare.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { findResult, groupBy } from '../../model/collections.js';
@@ -14,7 +14,7 @@ import { type Option, optionsFor } from '../catalogue/patches/options.js';
 import { place, roomIn } from './placement.js';
 import { isRefusal, type Refusal } from '../catalogue/patches/step.js';
 import { type Bench, type Drain, type HarmsAfter, tryOptions } from './trial.js';
-import { quotaObstacle } from '../catalogue/obstacles.js';
+import { quotaObstacle } from '../../kubernetes/software/obstacles.js';
 import { type Trial, type Verified, verifyChanges } from '../verify.js';
 import { rolloutPace } from '../../kubernetes/rolling-update.js';
 import { declaredName } from '../../model/declaration.js';

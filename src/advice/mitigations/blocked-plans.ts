@@ -4,8 +4,8 @@ import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { Cause, Impact } from '../../model/timeline.js';
-import type { Run } from '../../simulate/engine/run.js';
-import { dnsFacts, workloadFacts } from '../../simulate/workload/facts.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import { dnsFacts, workloadFacts } from '../../engine/simulate/workload/facts.js';
 
 const keyOf = ({ file, pointer }: Place): string => `${file}\n${pointer}`;
 

@@ -5,16 +5,16 @@ import type { MitigationContext } from '../catalogue/mitigation.js';
 import { isOnlyPortReuse, type Longest, verdict } from './verdict.js';
 import { adaptToPlanInProgress } from '../catalogue/in-progress.js';
 import { type Proposal, proposalsFor } from '../catalogue/registry.js';
-import type { Scenario } from '../../simulate/engine/choices.js';
-import type { Exploration } from '../../simulate/explore/explore.js';
+import type { Scenario } from '../../engine/simulate/engine/choices.js';
+import type { Exploration } from '../../engine/simulate/explore/explore.js';
 import { type PairedRun, runnerForAffectedWorkloads, runnerForAllWorkloads } from './paired-runs.js';
-import type { Run } from '../../simulate/engine/run.js';
-import { type ImpactTotals, impactTotalsOf } from '../../simulate/results/impact-totals.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
-import { intervalWeight } from '../../simulate/results/worst-case.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import { type ImpactTotals, impactTotalsOf } from '../../engine/simulate/results/impact-totals.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { intervalWeight } from '../../engine/simulate/results/worst-case.js';
 import { blockingBudgets, hasAddedBlocker, stopsEarlier } from './blocked-plans.js';
 import { affordableRuns } from './run-limit.js';
-import { lengthOf, representativeScenarios, runOutcomes } from '../../simulate/results/representative-scenarios.js';
+import { lengthOf, representativeScenarios, runOutcomes } from '../../engine/simulate/results/representative-scenarios.js';
 import { type Trial, verifyChanges } from '../verify.js';
 
 /** This many mitigations are tried however long the plan is. */

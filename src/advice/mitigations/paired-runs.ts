@@ -1,14 +1,14 @@
 import { workloadPath } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
-import type { Scenario } from '../../simulate/engine/choices.js';
-import type { Run } from '../../simulate/engine/run.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
-import { countMovablePods, reducePopulation } from '../../simulate/explore/workload-sample.js';
-import { impactTotalsOf } from '../../simulate/results/impact-totals.js';
-import { disruptsNodesOrPods } from '../../simulate/workload/disruptive-steps.js';
+import type { Scenario } from '../../engine/simulate/engine/choices.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { countMovablePods, reducePopulation } from '../../engine/simulate/explore/workload-sample.js';
+import { impactTotalsOf } from '../../engine/simulate/results/impact-totals.js';
+import { disruptsNodesOrPods } from '../../engine/simulate/workload/disruptive-steps.js';
 import type { MitigationCandidate, MitigationContext } from '../catalogue/mitigation.js';
-import { buildPopulation } from '../../simulate/nodes/build-population.js';
+import { buildPopulation } from '../../engine/simulate/nodes/build-population.js';
 
 /** A mitigation to simulate in one scenario. */
 export interface Trial {

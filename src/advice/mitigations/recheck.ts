@@ -4,7 +4,7 @@ import { adviceFor } from './ranking.js';
 import { SEVERITY_RANK } from '../../model/finding.js';
 import type { Pair } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { adaptToPlanInProgress } from '../catalogue/in-progress.js';
 import type { MitigationContext } from '../catalogue/mitigation.js';
 import { proposalsOf } from '../catalogue/registry.js';

@@ -1,5 +1,5 @@
 /** Compares the lint of a changed plan with that of the plan as written. */
-import { decide, harmsAfterPolicy, topicOf } from '../../decision/decide.js';
+import { decide, harmsAfterPolicy, topicOf } from '../../engine/decision/decide.js';
 import { compareHarms } from '../compare.js';
 import { weightOf } from './effect.js';
 import { counts, type Harm } from '../../model/decision.js';
@@ -9,7 +9,7 @@ import { worstLength } from '../../model/impacts/intervals.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { contains, memoize } from '../../model/memoize.js';
 import type { Counterfactual, Recheck, Residue, Timeline } from '../../model/timeline.js';
-import { outageKey } from '../../simulate/results/impact-totals.js';
+import { outageKey } from '../../engine/simulate/results/impact-totals.js';
 
 /** A plan on a cluster after the rules, and before policy. */
 export interface Linted {

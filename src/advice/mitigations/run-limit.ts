@@ -1,5 +1,5 @@
-import { countMovablePods } from '../../simulate/explore/workload-sample.js';
-import { buildPopulation } from '../../simulate/nodes/build-population.js';
+import { countMovablePods } from '../../engine/simulate/explore/workload-sample.js';
+import { buildPopulation } from '../../engine/simulate/nodes/build-population.js';
 import type { MitigationContext } from '../catalogue/mitigation.js';
 
 /** The limit on step executions for all mitigations together. */

@@ -2,8 +2,8 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
-import { runToCompletion, type SimulationTask } from '../../simulate/explore/work.js';
-import { type SimulationOptions as PlainOptions, simulatePlan } from '../../simulate/simulate.js';
+import { runToCompletion, type SimulationTask } from '../../engine/simulate/explore/work.js';
+import { type SimulationOptions as PlainOptions, simulatePlan } from '../../engine/simulate/simulate.js';
 import { evaluateMitigations } from './evaluate.js';
 
 export interface SimulationOptions extends PlainOptions {

@@ -14,12 +14,12 @@ import {
   type Timeline,
 } from '../../model/timeline.js';
 import { definedFields } from '../../model/values.js';
-import type { Run } from '../../simulate/engine/run.js';
-import { type ImpactTotals, impactTotalsOf, outageKey } from '../../simulate/results/impact-totals.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import { type ImpactTotals, impactTotalsOf, outageKey } from '../../engine/simulate/results/impact-totals.js';
 import { shareStillBlocking } from './blocked-plans.js';
 import { formatNames, type MitigationContext } from '../catalogue/mitigation.js';
 import type { Proposal } from '../catalogue/registry.js';
-import { lengthOf } from '../../simulate/results/representative-scenarios.js';
+import { lengthOf } from '../../engine/simulate/results/representative-scenarios.js';
 
 /** The longest outage of each kind in milliseconds, or null if it does not end. */
 export type Longest = NonNullable<Timeline['written']>;

@@ -1,5 +1,5 @@
 /** Sorts the findings of a plan by importance, and says which of them an edit may trade for which. `compare.ts` says what is worse. */
-import { decide } from '../../decision/decide.js';
+import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';

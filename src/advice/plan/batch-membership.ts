@@ -1,7 +1,7 @@
 /** Chooses which nodes share a batch. This is a heuristic on the initial placement: the simulation decides whether it is safe. */
 import { groupBy } from '../../model/collections.js';
 import { findNode, type Inventory, labelOf } from '../../model/inventory.js';
-import { createUsage, limitsOf, membersByNode } from '../../simulate/plan/disruption-limits.js';
+import { createUsage, limitsOf, membersByNode } from '../../engine/simulate/plan/disruption-limits.js';
 
 /** How often the batches are filled, each time starting with the nodes that did not fit before. */
 const ATTEMPTS = 20;

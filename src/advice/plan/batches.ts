@@ -1,15 +1,15 @@
 /** Searches for the batch size of each rolling step by bisection. */
 import { namesOfPart } from '../../model/node-set.js';
 import { type ActionStep, actionsOf, type EachStep, everyStep, type Plan, type Step } from '../../model/plan.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
-import { batchesOf } from '../../simulate/plan/batches.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { batchesOf } from '../../engine/simulate/plan/batches.js';
 import { type Assessment, compareSafety, isAsSafe } from './assessment.js';
 import { orderIntoBatches } from './batch-membership.js';
 import type { Candidate, Situation } from './candidate.js';
 import { kindHas } from '../../model/impacts/kinds.js';
 import { isOfOnePod } from '../../model/impacts/intervals.js';
 import { DISRUPTIVE, isBlamed, mapSteps, touchesControlPlane, withGates, withRecoveryGates } from '../catalogue/recovery.js';
-import { buildPopulation } from '../../simulate/nodes/build-population.js';
+import { buildPopulation } from '../../engine/simulate/nodes/build-population.js';
 
 interface Roll {
   readonly step: ActionStep | EachStep;

@@ -3,7 +3,7 @@ import { hasTrait } from '../../model/actions.js';
 import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
 import type { ActionStep, Pair } from '../../model/plan.js';
-import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
+import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
 import { stepDocument } from '../../repair/step-document.js';
 
 /** Fields that say when a step runs. All others say what it does, or state facts such as `mode` and `duration`. */

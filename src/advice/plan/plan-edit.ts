@@ -2,7 +2,7 @@
 import { isControlPlane } from '../../model/inventory.js';
 import { type Action, actionsOf, type ActionStep, type Pair } from '../../model/plan.js';
 import type { MitigationCandidate } from '../catalogue/mitigation.js';
-import { executionsOf, leafExecutions } from '../../simulate/plan/executions.js';
+import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
 import { keepsMaintenance } from './maintenance.js';
 
 /** Drain flags that destroy data or pods. Adding one to the user's drain is their decision. */

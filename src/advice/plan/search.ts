@@ -1,7 +1,7 @@
 /** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/fix.md. */
 import type { Harm } from '../../model/decision.js';
 import type { Pair, Plan } from '../../model/plan.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { EditFailure } from '../../repair/edit.js';
 import { stepDocument } from '../../repair/step-document.js';
 import { addedLosses, type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';

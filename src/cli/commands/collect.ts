@@ -14,7 +14,7 @@ import { terminalProgress } from '../terminal/progress.js';
 import { describeSystemError } from '../../project/system/error-message.js';
 import { firstOf } from '../../model/list.js';
 import { withRequests } from '../../input/collect/requests.js';
-import { resourceRequestsOf } from '../../judge/rule/requests.js';
+import { resourceRequestsOf } from '../../engine/judge/rule/requests.js';
 import { settings } from '../../project/config/settings.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
 import { isGraphSource, NAME_SOURCES } from '../../input/read/kubectl/snapshot-sources.js';

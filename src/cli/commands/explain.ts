@@ -1,11 +1,11 @@
 import '../../registry/all.js';
-import { describe } from '../../judge/rule/describe.js';
-import { INPUT_RULES } from '../../judge/rule/input-rules.js';
+import { describe } from '../../engine/judge/rule/describe.js';
+import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
 import { explain } from '../../report/rules/explain.js';
 import { CommandError, type Values } from '../command.js';
 import { settings } from '../../project/config/settings.js';
 import { listRules } from '../list-rules.js';
-import { unknownRuleMessage } from '../../judge/rule/ruleset.js';
+import { unknownRuleMessage } from '../../engine/judge/rule/ruleset.js';
 import { writeOutput, outputCapabilities, printRuleProblems } from '../output.js';
 import { ruleExample, loadRuleset } from '../../project/rules/ruleset.js';
 

@@ -1,5 +1,5 @@
 import '../../registry/all.js';
-import type { Cost } from '../../judge/judge.js';
+import type { Cost } from '../../engine/judge/judge.js';
 import { sumOf } from '../../model/collections.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { Values } from '../command.js';

@@ -1,6 +1,6 @@
 import '../../registry/all.js';
 import { mergeShards, mismatch } from '../../compare/merge-shards.js';
-import { summarize, orderFindings } from '../../judge/findings/order.js';
+import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { pretty } from '../../report/formats/pretty.js';

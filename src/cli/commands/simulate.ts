@@ -1,6 +1,6 @@
 import '../../registry/all.js';
-import { decide } from '../../decision/decide.js';
-import { summarize } from '../../judge/findings/order.js';
+import { decide } from '../../engine/decision/decide.js';
+import { summarize } from '../../engine/judge/findings/order.js';
 import { decisionJson } from '../../report/maintenance/harms.js';
 import { timelinesJson, timelineText } from '../../report/simulation/timeline.js';
 import { concise } from '../../report/formats/concise.js';

@@ -5,7 +5,7 @@ import { CommandError, type Values } from '../command.js';
 import { settings } from '../../project/config/settings.js';
 import { writeOutput, outputCapabilities, printRuleProblems } from '../output.js';
 import { bundledCases, casesIn, loadRuleset } from '../../project/rules/ruleset.js';
-import { selectRules } from '../../judge/rule/ruleset.js';
+import { selectRules } from '../../engine/judge/rule/ruleset.js';
 
 /** Runs the rules' test cases: those in the given folders, or else the configured and the bundled ones. */
 export async function run(folders: readonly string[], values: Values): Promise<number> {

@@ -4,19 +4,25 @@ import { firstOf } from '../../model/list.js';
 import { everyStep, type Plan } from '../../model/plan.js';
 import type { Live } from '../../report/simulation/live.js';
 import type { Present } from '../../report/simulation/now.js';
-import { anchorToProgress, type AssumedProgress, type ReportedProgress } from '../../simulate/plan/progress.js';
-import { anchorAsPlanned } from '../../simulate/plan/as-planned.js';
-import { withFault } from '../../simulate/plan/fault.js';
-import { waitConditionsOf, leafExecutions, likelyDurationOf, type StepExecution, timeBefore } from '../../simulate/plan/executions.js';
+import { anchorToProgress, type AssumedProgress, type ReportedProgress } from '../../engine/simulate/plan/progress.js';
+import { anchorAsPlanned } from '../../engine/simulate/plan/as-planned.js';
+import { withFault } from '../../engine/simulate/plan/fault.js';
+import {
+  waitConditionsOf,
+  leafExecutions,
+  likelyDurationOf,
+  type StepExecution,
+  timeBefore,
+} from '../../engine/simulate/plan/executions.js';
 import { lazy } from '../../model/memoize.js';
-import { createReplay } from '../../simulate/engine/state.js';
+import { createReplay } from '../../engine/simulate/engine/state.js';
 import {
   type OrderConflict,
   findOrderConflict,
   progressFromEvents,
   eventSubjectOf,
   type ReportedEvent,
-} from '../../simulate/plan/progress-events.js';
+} from '../../engine/simulate/plan/progress-events.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';

@@ -1,7 +1,7 @@
 import { milliseconds } from '../../model/duration.js';
 import type { Plan } from '../../model/plan.js';
 import { timeAmbiguity, instantsOf, type LocalTime, localTime, offsetText } from '../../model/time-zone.js';
-import type { TimedEvent, ReportedEvent } from '../../simulate/plan/progress-events.js';
+import type { TimedEvent, ReportedEvent } from '../../engine/simulate/plan/progress-events.js';
 import { quoted } from '../arguments.js';
 import { CommandError } from '../command.js';
 

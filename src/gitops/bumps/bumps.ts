@@ -1,5 +1,5 @@
 /** Treats the version bumps and Terraform plans of a change as maintenance plans. */
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import { parseVersion } from '../../kubernetes/versions.js';
 import { groupBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';

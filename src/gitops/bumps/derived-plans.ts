@@ -1,4 +1,4 @@
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Finding } from '../../model/finding.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Unjudged } from '../unjudged.js';

@@ -1,5 +1,5 @@
 /** Checks a bump that is not simulated against the cluster's manifests. */
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import { removedApis } from '../../kubernetes/versions/removals.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
 import type { Finding } from '../../model/finding.js';

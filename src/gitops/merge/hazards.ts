@@ -1,5 +1,5 @@
-import type { Rule } from '../../judge/rule/rule.js';
-import { judgeManifests } from '../../judge/manifests/judge.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
+import { judgeManifests } from '../../engine/judge/manifests/judge.js';
 import type { Finding } from '../../model/finding.js';
 import type { Applied } from '../desired/apply.js';
 import { isDns } from '../../input/read/join/dns.js';

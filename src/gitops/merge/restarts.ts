@@ -1,5 +1,5 @@
 /** The effect of a changed pod template: how many pods restart, and how many at a time. */
-import { serviceName } from '../../judge/manifests/service.js';
+import { serviceName } from '../../engine/judge/manifests/service.js';
 import { desiredHealthy } from '../../kubernetes/disruption-budget.js';
 import { workloadsById } from '../../kubernetes/dependencies/objects.js';
 import { type RolloutPace, rolloutPace } from '../../kubernetes/rolling-update.js';

@@ -1,6 +1,6 @@
 /** Chooses the waits, restarts and switchovers to add to each wave of nodes, from a simulation of one node at a time. */
-import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { workloadOfPod } from '../../decision/pod-harms.js';
+import { withBlockedWorkloads } from '../../engine/decision/blocked-workloads.js';
+import { workloadOfPod } from '../../engine/decision/pod-harms.js';
 import { groupBy } from '../../model/collections.js';
 import type { Harm } from '../../model/decision.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { summarize, orderFindings } from '../../judge/findings/order.js';
+import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import { known } from '../../input/read/draft.js';

@@ -12,7 +12,7 @@ import { planChange } from '../../repair/plan-edits.js';
 import { suggest, type Suggestions } from '../../repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Runbook } from '../../input/runbooks/open.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { hasAdHocPlans } from '../../model/options.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { CommandError } from '../../model/command-error.js';

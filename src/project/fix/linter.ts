@@ -10,10 +10,10 @@ import type { Change } from '../../repair/change.js';
 import { type EditFailure, editFailure } from '../../repair/edit.js';
 import { assess } from '../../advice/plan/assessment.js';
 import type { Version } from '../../advice/plan/search.js';
-import type { SimulationTask } from '../../simulate/explore/work.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import type { Project } from '../policy/final-report.js';
-import { selectRules } from '../../judge/rule/ruleset.js';
+import { selectRules } from '../../engine/judge/rule/ruleset.js';
 import { declarationsUnder } from '../config/declarations.js';
 import { unmaskedReport } from '../reporting/final-report.js';
 

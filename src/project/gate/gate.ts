@@ -2,7 +2,7 @@
 import { withHealthFields } from '../../input/collect/health.js';
 import { withRequests } from '../../input/collect/requests.js';
 import { type Resource, collectedResources } from '../../input/collect/resources.js';
-import { toleratesAnyDowntime } from '../../decision/tolerate.js';
+import { toleratesAnyDowntime } from '../../engine/decision/tolerate.js';
 import type { PastRestart } from '../../gate/next-step.js';
 import { withAccepted } from '../../gate/accept.js';
 import { proofsOf } from '../../gate/proof.js';
@@ -19,7 +19,7 @@ import { restartsBetween } from '../../gate/restarts.js';
 import { healthSources, stepSources, unreadSources, unseenIn } from '../../gate/sources.js';
 import { type ClusterState, differenceOfClusters } from '../../gate/state.js';
 import { type Question, unreadableAt, type Verdict } from '../../gate/verdict.js';
-import { resourceRequestsOf } from '../../judge/rule/requests.js';
+import { resourceRequestsOf } from '../../engine/judge/rule/requests.js';
 import { firstOf } from '../../model/list.js';
 import { parseTolerateOption, type Toleration } from '../../model/toleration.js';
 import { didYouMean } from '../../source/nearest.js';

@@ -2,7 +2,7 @@
 import { type Gate, createGate, checkedBaseline } from './gate.js';
 import type { ClusterState } from '../../gate/state.js';
 import { hasNextStep, type Question } from '../../gate/verdict.js';
-import type { RuleProblem } from '../../judge/rule/rule.js';
+import type { RuleProblem } from '../../engine/judge/rule/rule.js';
 import { loadConfiguration } from '../config/settings.js';
 import { inputPaths } from '../discovery/discover.js';
 import { CommandError } from '../../model/command-error.js';

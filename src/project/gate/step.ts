@@ -1,6 +1,6 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
 import { buildReport, readInputs } from '../../check.js';
-import { decide, harmsAfterPolicy, isAbout } from '../../decision/decide.js';
+import { decide, harmsAfterPolicy, isAbout } from '../../engine/decision/decide.js';
 import {
   earliestSafeTime,
   hasAftereffects,
@@ -10,7 +10,7 @@ import {
   restartsAsSteps,
 } from '../../gate/next-step.js';
 import type { Question, StepResult } from '../../gate/verdict.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
+import { isManifestRule } from '../../engine/judge/manifests/judge.js';
 import { whatIf } from '../../maintenance/what-if.js';
 import { counts } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
@@ -24,12 +24,12 @@ import { CommandError, errorWith, severalClusters } from '../../model/command-er
 import type { RunOptions } from '../../model/options.js';
 import { failOnThreshold, isAtLeast, stricter } from '../policy/fail-on.js';
 import { finalReport } from '../reporting/final-report.js';
-import { type Ruleset, selectRules } from '../../judge/rule/ruleset.js';
+import { type Ruleset, selectRules } from '../../engine/judge/rule/ruleset.js';
 import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.js';
 import type { Observation } from './observation.js';
 import { declarationsUnder } from '../config/declarations.js';
 import { besideFile } from '../../source/paths.js';
-import type { Runner } from '../../simulate/explore/work.js';
+import type { Runner } from '../../engine/simulate/explore/work.js';
 
 /** What stays the same from one poll to the next. */
 export interface StepContext {

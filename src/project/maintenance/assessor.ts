@@ -1,5 +1,5 @@
-import { toleratesAnyDowntime } from '../../decision/tolerate.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
+import { toleratesAnyDowntime } from '../../engine/decision/tolerate.js';
+import { isManifestRule } from '../../engine/judge/manifests/judge.js';
 import { memoize } from '../../model/memoize.js';
 import type { ClusterWithPolicy } from '../../maintenance/assessor.js';
 import { planDrain } from '../../maintenance/drains.js';

@@ -16,8 +16,8 @@ import { CommandError, quoted, errorWith, severalClusters } from '../../model/co
 import { type Files, type FixContext, readFiles, reportOf } from '../fix/linter.js';
 import type { Policy } from '../policy/apply-policy.js';
 import type { FinalReport } from '../reporting/final-report.js';
-import { allWorkloads } from '../../simulate/scheduler/constrained-workloads.js';
-import { describeAssumedStarts } from '../../simulate/workload/start-time.js';
+import { allWorkloads } from '../../engine/simulate/scheduler/constrained-workloads.js';
+import { describeAssumedStarts } from '../../engine/simulate/workload/start-time.js';
 import { declaredName } from '../../model/declaration.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
 import { nodeLimitProblems, replicaLimitProblems } from '../../input/load/validate/size-limits.js';

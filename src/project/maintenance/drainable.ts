@@ -1,5 +1,5 @@
 /** Decides the drain of each node on its own, or of several nodes together. */
-import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
+import { withBlockedWorkloads } from '../../engine/decision/blocked-workloads.js';
 import { canAffordThorough, outcomeOfDrain, planDrain, summarizeDrain } from '../../maintenance/drains.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
 import type { Drainable, NodeDetail, NodeResult } from '../../model/maintenance.js';
@@ -8,7 +8,7 @@ import { aboutCluster, type Cluster } from './cluster.js';
 import { outcomeOf } from '../../maintenance/what-if.js';
 import { needsMitigations } from '../../report/maintenance/drain-details.js';
 import { findPatches, forGoodOf } from './patches.js';
-import { worstNodeFirst } from '../../decision/node-order.js';
+import { worstNodeFirst } from '../../engine/decision/node-order.js';
 
 export interface DrainRequest {
   /** The nodes of each drain. */

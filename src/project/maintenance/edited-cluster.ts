@@ -5,7 +5,7 @@ import { type Inventory, isDns, type Node, type Workload, workloadPath } from '.
 import { memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import { addAmounts, requestsByNode } from '../../simulate/scheduler/state/node-capacity.js';
+import { addAmounts, requestsByNode } from '../../engine/simulate/scheduler/state/node-capacity.js';
 import { readFiles } from '../fix/linter.js';
 import type { Cluster } from './cluster.js';
 

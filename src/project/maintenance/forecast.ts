@@ -1,5 +1,5 @@
 /** The JSON of `waves`, read back as the harms that the operator has agreed to. */
-import { plainHarm } from '../../decision/harms.js';
+import { plainHarm } from '../../engine/decision/harms.js';
 import { compareHarms } from '../../advice/compare.js';
 import { sumOf } from '../../model/collections.js';
 import type { Harm } from '../../model/decision.js';

@@ -1,6 +1,6 @@
 /** Lints a plan that `waves` has generated, as `lint` would. */
-import { decide, harmsAfterPolicy } from '../../decision/decide.js';
-import { plainHarm } from '../../decision/harms.js';
+import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
+import { plainHarm } from '../../engine/decision/harms.js';
 import type { SimulatedPlan } from '../../maintenance/order.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
 import { whatIf } from '../../maintenance/what-if.js';
@@ -10,8 +10,8 @@ import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
 import { typedCommands, type Work } from '../../model/work.js';
-import { type SimulationTask, withLikelyRun, withSubset } from '../../simulate/explore/work.js';
-import type { WorkloadSubset } from '../../simulate/explore/workload-sample.js';
+import { type SimulationTask, withLikelyRun, withSubset } from '../../engine/simulate/explore/work.js';
+import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import { reportOf } from '../fix/linter.js';
 import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
 import { maskerFor } from '../reporting/secrets.js';

@@ -16,7 +16,7 @@ import type { LeftOut, NextWave, NodeStage } from '../../model/maintenance.js';
 import { backupSteps, framed, waveSteps } from '../../procedure/waves/steps.js';
 import { describeHarm } from '../../report/maintenance/harms.js';
 import { coverageOf } from '../../input/runbooks/plan/unrecognized.js';
-import { membersByNode } from '../../simulate/plan/disruption-limits.js';
+import { membersByNode } from '../../engine/simulate/plan/disruption-limits.js';
 import { CommandError } from '../../model/command-error.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';

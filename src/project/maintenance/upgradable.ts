@@ -1,9 +1,9 @@
 /** Applies the rules about versions to the shortest plan that reaches a target. */
 import { buildReport } from '../../check.js';
-import { decide } from '../../decision/decide.js';
-import { judge, type Judgement } from '../../judge/judge.js';
-import type { World } from '../../judge/relation.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import { decide } from '../../engine/decision/decide.js';
+import { judge, type Judgement } from '../../engine/judge/judge.js';
+import type { World } from '../../engine/judge/relation.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import { describeChanges } from '../../kubernetes/bundles/changes.js';
 import { type InstalledAddon, installedAddons } from '../../kubernetes/installed-addons.js';
 import { dataDate, endOfLife, isBeyondTables, isDataStale, notesUpTo } from '../../kubernetes/versions/releases.js';
@@ -21,7 +21,7 @@ import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
 import { plural } from '../../model/list.js';
-import { runToCompletion } from '../../simulate/explore/work.js';
+import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
 import { applyPolicy, withFindings } from '../policy/apply-policy.js';
 import { type FinalReport, finalReport } from '../reporting/final-report.js';

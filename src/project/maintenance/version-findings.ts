@@ -1,5 +1,5 @@
 /** Which rules are about versions, and their findings as statements about a cluster instead of a plan. */
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
 import { UPGRADE_STEP_ID, pathIndexOf } from '../../maintenance/upgrade-path.js';
 import type { Evidence, Finding } from '../../model/finding.js';

@@ -1,5 +1,5 @@
 /** Derives what `upgradable` may call ok, and what the rules could not see. */
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import { parseVersion } from '../../kubernetes/versions.js';
 import { isManaged, replacesRuntime } from '../../maintenance/upgrade-path.js';
 import type { ClusterObject } from '../../model/cluster-object.js';

@@ -1,12 +1,12 @@
 /** The simulations that decide whether some nodes may be maintained together now. */
-import { decide } from '../../decision/decide.js';
+import { decide } from '../../engine/decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
 import { hasAftereffects, type PastRestart, restartsAsSteps } from '../../gate/next-step.js';
 import { entrancesOf } from '../../kubernetes/entrances.js';
 import type { WaveCheck } from '../../maintenance/next-wave.js';
 import { loadPlan, planText } from '../../maintenance/plans.js';
 import { isClusterDns } from '../../maintenance/precautions.js';
-import { surgeObstacle } from '../../advice/catalogue/obstacles.js';
+import { surgeObstacle } from '../../kubernetes/software/obstacles.js';
 import { addDrainPrecautions } from '../../maintenance/preparation/waves.js';
 import { outcomeOf } from '../../maintenance/what-if.js';
 import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps.js';

@@ -1,5 +1,5 @@
 /** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
-import { topicOf } from '../../decision/decide.js';
+import { topicOf } from '../../engine/decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from '../../maintenance/order.js';
 import { canAffordThorough } from '../../maintenance/drains.js';
@@ -15,7 +15,7 @@ import { buildWaveSteps, isControlPlaneNode } from '../../maintenance/wave-steps
 import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, worstResult } from '../../model/decision.js';
 import { workloadPath } from '../../model/inventory.js';
-import type { WorkloadSubset } from '../../simulate/explore/workload-sample.js';
+import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
 import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
 import type { Settings } from '../../procedure/waves/emit.js';
@@ -27,7 +27,7 @@ import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
 import { balancerPrecautions } from '../../procedure/waves/balancers.js';
 import { baseName } from '../../source/paths.js';
-import type { Runner } from '../../simulate/explore/work.js';
+import type { Runner } from '../../engine/simulate/explore/work.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];

@@ -1,6 +1,6 @@
-import { type Findings, isAbout } from '../../decision/decide.js';
-import { tolerate, type Tolerations } from '../../decision/tolerate.js';
-import { compareFindings, summarize, orderFindings } from '../../judge/findings/order.js';
+import { type Findings, isAbout } from '../../engine/decision/decide.js';
+import { tolerate, type Tolerations } from '../../engine/decision/tolerate.js';
+import { compareFindings, summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import { compareText } from '../../model/compare-text.js';
 import type { Inventory } from '../../model/inventory.js';
 import { COMMANDS_PLAN } from '../../model/plan.js';

@@ -1,6 +1,6 @@
-import { describe } from '../../judge/rule/describe.js';
-import { INPUT_RULES } from '../../judge/rule/input-rules.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import { describe } from '../../engine/judge/rule/describe.js';
+import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { ToolInfo } from '../../report/reporter.js';
 import { VERSION } from '../version.js';
 

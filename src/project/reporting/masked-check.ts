@@ -1,6 +1,6 @@
 import { check, type Options } from '../../check.js';
-import type { Checked as CoreChecked } from '../../judge/checked.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Checked as CoreChecked } from '../../engine/judge/checked.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { maskerFor, maskReport } from './secrets.js';
 

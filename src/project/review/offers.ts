@@ -1,7 +1,7 @@
 /** What can be done about each harm of one workload. A remedy is offered only if it passes the simulation together with the staged ones. */
 import { findHarmedWorkloads, proposeRemedy } from '../../advice/before-drain.js';
 import { suggestTolerations } from '../../advice/tolerations.js';
-import { topicOf } from '../../decision/decide.js';
+import { topicOf } from '../../engine/decision/decide.js';
 import { declaredFact } from '../../kubernetes/software/evidence.js';
 import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
 import { nodeRow } from '../../maintenance/node-rows.js';

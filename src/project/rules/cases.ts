@@ -1,7 +1,7 @@
-import type { Checked } from '../../judge/checked.js';
+import type { Checked } from '../../engine/judge/checked.js';
 import { check } from '../../check.js';
-import { isManifestRule } from '../../judge/manifests/judge.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import { isManifestRule } from '../../engine/judge/manifests/judge.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import { describeDuration, milliseconds } from '../../model/duration.js';
 import type { Node } from '../../model/inventory.js';
 import { matchesWildcard as fitsPattern } from '../../model/pattern.js';

@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
-import type { RuleText } from '../../judge/rule/load.js';
-import { loadPrepared } from '../../judge/rule/prepared.js';
+import type { RuleText } from '../../engine/judge/rule/load.js';
+import { loadPrepared } from '../../engine/judge/rule/prepared.js';
 import type { Example } from '../../report/rules/explain.js';
 import type { RuleCase } from './cases.js';
 import { CommandError } from '../../model/command-error.js';
 import { readTextFile, normalizePath } from '../discovery/files.js';
 import { describeSystemError } from '../system/error-message.js';
-import type { Ruleset } from '../../judge/rule/ruleset.js';
+import type { Ruleset } from '../../engine/judge/rule/ruleset.js';
 
 /**
  * Loads the built-in and custom rules, sorted by id. An invalid rule becomes a problem and does not affect the others. The rule parser is
@@ -16,7 +16,7 @@ import type { Ruleset } from '../../judge/rule/ruleset.js';
 export async function loadRuleset(folders: readonly string[]): Promise<Ruleset> {
   const bundled = loadPrepared((await import('premortem:rules')).default);
   if (folders.length === 0) return { rules: bundled, problems: [], homes: new Map() };
-  const { loadRules } = await import('../../judge/rule/load.js');
+  const { loadRules } = await import('../../engine/judge/rule/load.js');
   const texts = [...new Set(folders)].map((folder) => ({ folder, rules: readRuleTexts(folder) }));
   const { rules, problems } = loadRules(
     texts.flatMap((one) => one.rules),

@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { judgeInSlices, type BackgroundRequest, type BackgroundResponse } from './background.js';
 import type { FleetTask } from './fleet.js';
-import { selectRules } from '../../judge/rule/ruleset.js';
+import { selectRules } from '../../engine/judge/rule/ruleset.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
 import '../../registry/all.js';

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
-import type { Rule } from '../../judge/rule/rule.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Pair } from '../../model/plan.js';
 import type { ProgressListener } from '../../review/host.js';
 import type { FleetTask } from './fleet.js';

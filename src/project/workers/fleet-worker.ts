@@ -1,9 +1,9 @@
 /** The worker thread of `fleet.ts`. It analyzes whole pairs of a plan and a cluster. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { judgePair } from '../../check.js';
-import { runToCompletion } from '../../simulate/explore/work.js';
+import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import type { FleetResponse, FleetPair, FleetTask } from './fleet.js';
-import { selectRules } from '../../judge/rule/ruleset.js';
+import { selectRules } from '../../engine/judge/rule/ruleset.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
 import '../../registry/all.js';

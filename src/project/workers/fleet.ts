@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
 import type { Pair } from '../../model/plan.js';
-import type { RuleSelection } from '../../judge/rule/ruleset.js';
+import type { RuleSelection } from '../../engine/judge/rule/ruleset.js';
 import { runWork } from './run-work.js';
 import type { Progress } from '../../model/progress.js';
 import { startThread, workerChunk } from './start.js';

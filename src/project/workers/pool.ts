@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import type { Inventory } from '../../model/inventory.js';
 import { type ActionStep, type Plan, simulatedSteps, type Step } from '../../model/plan.js';
-import type { Run } from '../../simulate/engine/run.js';
-import type { RunRequest } from '../../simulate/explore/work.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import type { RunRequest } from '../../engine/simulate/explore/work.js';
 import { startThread } from './start.js';
 
 /** An inventory or plan, which the worker numbers in order of arrival, or a job that refers to them by number. */

@@ -1,7 +1,7 @@
 import { countPods } from '../../model/inventory.js';
-import { createRunCache } from '../../simulate/explore/run-cache.js';
-import type { Run } from '../../simulate/engine/run.js';
-import { type RunRequest, simulateRequest, type SimulationTask, type Runner } from '../../simulate/explore/work.js';
+import { createRunCache } from '../../engine/simulate/explore/run-cache.js';
+import type { Run } from '../../engine/simulate/engine/run.js';
+import { type RunRequest, simulateRequest, type SimulationTask, type Runner } from '../../engine/simulate/explore/work.js';
 import { elapsed } from '../system/elapsed.js';
 import type { Progress } from '../../model/progress.js';
 import type { Pool } from './pool.js';

@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import '../../registry/all.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Plan, simulatedSteps } from '../../model/plan.js';
-import { simulateRequest } from '../../simulate/explore/work.js';
+import { simulateRequest } from '../../engine/simulate/explore/work.js';
 import { type WorkerResponse, type WorkerRequest, serializeRun } from './pool.js';
 
 const inventories: Inventory[] = [];

@@ -1,4 +1,4 @@
-import { decide } from '../../decision/decide.js';
+import { decide } from '../../engine/decision/decide.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';

@@ -1,7 +1,7 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
 import { suggestTolerations } from '../../advice/tolerations.js';
-import { withBlockedWorkloads } from '../../decision/blocked-workloads.js';
-import { harmsAfterPolicy, isAbout, topicOf } from '../../decision/decide.js';
+import { withBlockedWorkloads } from '../../engine/decision/blocked-workloads.js';
+import { harmsAfterPolicy, isAbout, topicOf } from '../../engine/decision/decide.js';
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { NodeDetail, NodeResult } from '../../model/maintenance.js';

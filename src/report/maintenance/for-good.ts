@@ -1,5 +1,5 @@
 /** The permanent changes for one drain that the user named. */
-import { topicOf } from '../../decision/decide.js';
+import { topicOf } from '../../engine/decision/decide.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { ForGood } from '../../model/patches.js';
 import { escape } from '../../model/escape.js';
@@ -7,7 +7,7 @@ import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { markdownParagraphs } from './layout.js';
 import { changeJson, commandLines, describeChange, remainingJson, remarksOnChange } from './patches.js';
-import { questionAbout } from '../../advice/catalogue/only-pod.js';
+import { questionAbout } from '../../engine/judge/findings/only-pod.js';
 
 const TITLE = 'For good (availability verified by simulation), patch';
 

@@ -8,10 +8,10 @@ import { printJson } from '../formats/json.js';
 import { hang } from '../text/wrap.js';
 import { harmJson } from './harms.js';
 import { clusterRemarks } from './layout.js';
-import { topicOf } from '../../decision/decide.js';
+import { topicOf } from '../../engine/decision/decide.js';
 import { rankOf } from '../../model/decision.js';
 import { DECLARING_ANNOTATIONS } from '../../model/declaration.js';
-import { questionAbout, scalableOption } from '../../advice/catalogue/only-pod.js';
+import { questionAbout, scalableOption } from '../../engine/judge/findings/only-pod.js';
 import type { ClusterIdentity } from '../../model/site.js';
 
 const COLUMNS = 100;

@@ -1,6 +1,6 @@
 /** What `waves` says about the work, about its precautions, and about the ways on after a refusal. */
 import { tolerateOptions } from '../../advice/tolerations.js';
-import { topicOf } from '../../decision/decide.js';
+import { topicOf } from '../../engine/decision/decide.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';

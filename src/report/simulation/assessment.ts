@@ -1,4 +1,4 @@
-import type { Findings } from '../../decision/decide.js';
+import type { Findings } from '../../engine/decision/decide.js';
 import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
 import { harmRank } from '../../model/impacts/audience.js';

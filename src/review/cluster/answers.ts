@@ -1,5 +1,5 @@
 /** What the visible screen still has to ask about its cluster, and what has been answered. */
-import { worstNodeFirst } from '../../decision/node-order.js';
+import { worstNodeFirst } from '../../engine/decision/node-order.js';
 import { memoize } from '../../model/memoize.js';
 import type { NodeRow, Obstacle, Offer } from '../../model/staging.js';
 import { screenOf, type State } from '../state.js';

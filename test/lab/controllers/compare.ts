@@ -1,8 +1,8 @@
 import type { Inventory } from '../../../src/model/inventory.js';
 import type { Plan } from '../../../src/model/plan.js';
-import { explore } from '../../../src/simulate/explore/explore.js';
-import type { ImpactInterval } from '../../../src/simulate/engine/ledger.js';
-import { runToCompletion } from '../../../src/simulate/explore/work.js';
+import { explore } from '../../../src/engine/simulate/explore/explore.js';
+import type { ImpactInterval } from '../../../src/engine/simulate/engine/ledger.js';
+import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import type { DrainResult } from './carry-out.js';

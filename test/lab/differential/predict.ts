@@ -1,6 +1,6 @@
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
-import { runToCompletion } from '../../../src/simulate/explore/work.js';
+import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { simulationWork } from '../../../src/advice/mitigations/simulate.js';
 import type { Observation, Outcome } from './observe.js';
 

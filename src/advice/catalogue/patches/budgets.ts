@@ -11,7 +11,7 @@ import { podOwnerOf } from '../../../input/read/kubectl/owner.js';
 import { selectorOf } from '../../../input/read/kubectl/selector.js';
 import type { InputObject } from './objects.js';
 import { patchCommand, patchOf, type Refusal, type Step, type Target } from './step.js';
-import { relaxingObstacle } from '../obstacles.js';
+import { relaxingObstacle } from '../../../kubernetes/software/obstacles.js';
 import type { BudgetLimit } from '../redundancy.js';
 
 export const BUDGET = 'PodDisruptionBudget';

@@ -3,7 +3,7 @@ import { proportionalAutoscalerOf } from '../../../kubernetes/addons/proportiona
 import { POD_AUTOSCALERS, podAutoscalerOf } from '../../../kubernetes/reconcilers.js';
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
 import { scalabilityOf } from '../../../kubernetes/software/scalability.js';
-import { describeScaleReverter, NO_EVIDENCE, replicaObstacle } from '../obstacles.js';
+import { describeScaleReverter, NO_EVIDENCE, replicaObstacle } from '../../../kubernetes/software/obstacles.js';
 import { kubectlOn, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, timeoutOf } from './step.js';
 
 function refusalOf({ inventory, workload, noRoom }: Target): Refusal | undefined {

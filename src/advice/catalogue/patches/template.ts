@@ -9,7 +9,7 @@ import { type Json, valuesAt } from '../../../model/values.js';
 import { patched } from './objects.js';
 import { NEEDS_PROBE, readinessProbes } from './probes.js';
 import { isRefusal, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, type TemplatePart } from './step.js';
-import { rolloutObstacle } from '../obstacles.js';
+import { rolloutObstacle } from '../../../kubernetes/software/obstacles.js';
 
 /** The oldest component decides. No kubelet is newer than the API server, whose version the input may lack. */
 function isEverywhereSince({ kubernetesVersion, nodes }: Inventory, since: string): boolean {

@@ -3,7 +3,7 @@ import { formatDuration } from '../../../model/duration.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import type { Impact } from '../../../model/timeline.js';
-import { dnsFacts, workloadFacts } from '../../../simulate/workload/facts.js';
+import { dnsFacts, workloadFacts } from '../../../engine/simulate/workload/facts.js';
 import { type MitigationCandidate, formatStepIds, type Proposer, rewriteSteps, type MitigationContext } from '../mitigation.js';
 
 function failing({ impacts, steps }: MitigationContext): { readonly impact: Impact; readonly step: ActionStep }[] {

@@ -3,9 +3,9 @@ import { HEALTH_CHECK_SWITCHES } from '../../../kubernetes/client-go-environment
 import { readyzPanics } from '../../../kubernetes/versions/defects.js';
 import type { LoadBalancer, Node } from '../../../model/inventory.js';
 import { actionsOf } from '../../../model/plan.js';
-import { probesReadiness } from '../../../simulate/balancer/monitor-kind.js';
-import { kubeProxyTraits } from '../../../simulate/connections/clients/kube-proxy.js';
-import { kubeletTraits } from '../../../simulate/connections/clients/kubelet.js';
+import { probesReadiness } from '../../../engine/simulate/balancer/monitor-kind.js';
+import { kubeProxyTraits } from '../../../engine/simulate/connections/clients/kube-proxy.js';
+import { kubeletTraits } from '../../../engine/simulate/connections/clients/kubelet.js';
 import { predicts, propose, type Proposer, stepsCausingStaleWatches, withBalancer } from '../mitigation.js';
 
 const unset = (environment: Readonly<Record<string, string>> | undefined): Record<string, string> =>

@@ -4,10 +4,10 @@ import { groupBy } from '../../../model/collections.js';
 import { feltRank } from '../../../model/impacts/audience.js';
 import type { Action, Step } from '../../../model/plan.js';
 import { type Budget, type Inventory, workloadPath } from '../../../model/inventory.js';
-import { affectedServices } from '../../../simulate/service/affected-services.js';
-import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../simulate/workload/facts.js';
-import { formatBudget } from '../../../simulate/drain/disruption-budget.js';
-import { relaxingObstacle } from '../obstacles.js';
+import { affectedServices } from '../../../engine/simulate/service/affected-services.js';
+import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../engine/simulate/workload/facts.js';
+import { formatBudget } from '../../../engine/simulate/drain/disruption-budget.js';
+import { relaxingObstacle } from '../../../kubernetes/software/obstacles.js';
 import {
   isTooStrict,
   newBudget,

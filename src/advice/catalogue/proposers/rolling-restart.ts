@@ -1,9 +1,9 @@
 import { actionsWith } from '../../../model/actions.js';
 import type { ActionStep } from '../../../model/plan.js';
-import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../simulate/workload/facts.js';
+import { dnsFacts, workloadFacts, type WorkloadFacts } from '../../../engine/simulate/workload/facts.js';
 import { stepsCausing, type MitigationCandidate, type Proposer, rewriteSteps, type MitigationContext, propose } from '../mitigation.js';
-import { workloadOfFacts } from '../../../simulate/workload/serving.js';
-import { dataObstacle } from '../obstacles.js';
+import { workloadOfFacts } from '../../../engine/simulate/workload/serving.js';
+import { dataObstacle } from '../../../kubernetes/software/obstacles.js';
 
 const TAKES_PODS = actionsWith('targetsPods');
 /** The kinds that `kubectl rollout restart` supports. */

@@ -13,7 +13,7 @@ import {
   stepsCausing,
 } from '../mitigation.js';
 import { isDnsDaemonSet } from './move-dns.js';
-import { dnsFacts } from '../../../simulate/workload/facts.js';
+import { dnsFacts } from '../../../engine/simulate/workload/facts.js';
 import { unlessReverted } from '../scaling.js';
 
 /** Adds as many DNS pods as were missing at the worst point of an overload. */

@@ -1,5 +1,5 @@
 /** Moves Deployments off a node by a rolling restart before its drain, as `drainable` and `waves --prepare` advise. */
-import { subjectOf } from '../../../decision/subjects.js';
+import { subjectOf } from '../../../engine/decision/subjects.js';
 import { uniqueBy } from '../../../model/collections.js';
 import { workloadPath } from '../../../model/inventory.js';
 import { type Action, actionsOf, type ActionStep, type Step } from '../../../model/plan.js';
@@ -14,7 +14,7 @@ import {
   replaceSteps,
   stepsCausing,
 } from '../mitigation.js';
-import { surgeObstacle } from '../obstacles.js';
+import { surgeObstacle } from '../../../kubernetes/software/obstacles.js';
 import { formatWorkloadNames, workloadMitigation } from '../workload-groups.js';
 import { workloadBehind } from '../scaling.js';
 import { blockingWorkloads } from './blocked-drain.js';

@@ -1,0 +1,180 @@
+/** The harms that a finding reports, one for each target, before policy is applied. */
+import type { Doubt, Harm, Result } from '../../model/decision.js';
+import { approximateDuration } from '../../model/duration.js';
+import type { Finding, Severity } from '../../model/finding.js';
+import { groupBy, sumOf } from '../../model/collections.js';
+import { feltRank } from '../../model/impacts/audience.js';
+import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
+import { headlineLength, longestOutage } from '../../model/impacts/intervals.js';
+import { KINDS, kindHas } from '../../model/impacts/kinds.js';
+import { isBrief, isRisk } from '../../model/impacts/severity.js';
+import { memoize } from '../../model/memoize.js';
+import { namesOfPart } from '../../model/node-set.js';
+import type { Impact, Timeline } from '../../model/timeline.js';
+import type { Allowance } from '../../model/toleration.js';
+
+/** Whether a harm that begins at this time is asked for. */
+export type Period = (time: number) => boolean;
+export const ALWAYS: Period = () => true;
+
+/** `rank` orders harms of one result, lowest first. */
+export type RankedHarm = Harm & { readonly rank?: number };
+
+/** Whether the plan ends with a node drained, so that what waits for that node ends only with a later uncordon. */
+const endsDrained = memoize(
+  ({ steps }: Timeline): boolean =>
+    steps.findLastIndex(({ action }) => action === 'drain') > steps.findLastIndex(({ action }) => action === 'uncordon'),
+);
+
+/** The pods that the steps stop or wait for, each with the start of its step. */
+const indexOfPods = memoize(({ steps, pods = [] }: Timeline) => {
+  const starts = new Map(steps.map(({ id, from }) => [id, from]));
+  const all = pods.flatMap(({ step, pods: own }) => own.map((pod) => ({ pod, from: starts.get(step) ?? 0 })));
+  return {
+    byWorkload: groupBy(all, ({ pod }) => pod.workload),
+    byNamespace: groupBy(all, ({ pod }) => pod.namespace),
+    unprobedServices: new Set(all.flatMap(({ pod }) => pod.unprobedFor ?? [])),
+  };
+});
+
+/** How long a harm lasts, as the end of its clause. */
+export const describeLength = (lasts: number | null, timeline: Timeline): string =>
+  lasts !== null ? `for about ${approximateDuration(lasts)}` : endsDrained(timeline) ? 'while the node is drained' : 'indefinitely';
+
+/** The toleration for an outage of this length: whole seconds, so that it can be printed. */
+export const allowanceFor = (lasts: number | null): Allowance => ({ downtime: lasts === null ? 'any' : Math.ceil(lasts / 1000) * 1000 });
+
+interface Outage {
+  readonly first: Impact;
+  readonly fraction: number;
+  readonly nodes: number;
+  readonly lasts: number | null;
+  readonly isPossible: boolean;
+  /** The outage ends only when a pod without a readiness probe listens. */
+  readonly isAtLeast: boolean;
+}
+
+/** Whether users are affected only if something else happens too. If that takes a Service down, the outage is an impact of its own. */
+function needsFurtherFailure({ first: { kind, target }, fraction, lasts, nodes }: Outage, timeline: Timeline): boolean {
+  if (kind === 'dependency-unavailable' || kind === 'workload-below-budget' || !kindHas(kind, 'isUserVisible')) return true;
+  const brief = lasts !== null && isBrief([{ lasts, nodes }], timeline.nodes);
+  // A workload may need its majority, and a false "safe" is worse than a false alarm.
+  return kind !== 'workload-no-majority' && isRisk({ kind, named: target !== undefined, endless: lasts === null, fraction, nodes, brief });
+}
+
+function resultOf(outage: Outage, severity: Severity, timeline: Timeline): Result {
+  const { first, fraction, lasts } = outage;
+  const { kind, endedBy } = first;
+  if (severity === 'info') return 'safe';
+  if (kind === 'irreversible-loss') return first.class['loss'] === 'start' ? 'downtime' : 'data loss';
+  if (kind === 'drain-failed') return 'blocked';
+  if (kind === 'drain-blocked') return lasts === null || endedBy !== undefined ? 'blocked' : 'safe';
+  // The other replicas serve until the node is back.
+  if (kind === 'pods-pending' && fraction < 1 && (lasts !== null || endsDrained(timeline))) return 'safe';
+  return severity !== 'error' && needsFurtherFailure(outage, timeline) ? 'safe' : 'downtime';
+}
+
+function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
+  const { kind, target, cause, endedBy } = first;
+  const possibly = isPossible ? 'possibly, ' : '';
+  const during = isAtLeast ? 'until a new pod listens, and no readinessProbe shows when' : describeLength(lasts, timeline);
+  // The first cause of a blocked drain is the drain itself.
+  const reason = cause.findLast(({ event }, index) => index > 0 && event.includes('allows no evictions')) ?? cause[1] ?? cause[0];
+  if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
+    return `${possibly}${reason!.event}`;
+  const deleted = ['emptyDir', 'container'].includes(first.class['loss'] ?? '') ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
+  const data = deleted?.find(({ pod }) => pod.loses !== undefined)?.pod.loses;
+  if (kind === 'irreversible-loss') return data === undefined ? cause.at(-1)!.event : `${target} may lose ${data}`;
+  if (kind === 'drain-blocked') return `the drain ${isPossible ? 'may wait' : 'waits'} ${during} for ${target}`;
+  const [is, stay] = isPossible ? ['may be', 'may stay'] : ['is', 'stay'];
+  if (kind === 'pods-pending') return `${fraction === 1 ? 'all' : 'some'} pods of ${target} ${stay} Pending ${during}`;
+  if (kind === 'data-unavailable' || kind === 'dependency-down') return `${target} ${is} unavailable ${during}`;
+  if (kind !== 'service-unreachable') return `${possibly}${KINDS[kind].noun}${target === undefined ? '' : ` (${target})`} ${during}`;
+  if (first.class['needs']) return `${target} ${is} unreachable ${during}: ${cause.at(-1)!.event}`;
+  return fraction === 1
+    ? `${target} ${is} unreachable ${during}`
+    : `some connections to ${target} ${isPossible ? 'may ' : ''}fail ${during}`;
+}
+
+/** A toleration must also cover the less certain intervals, and an outage that does not end in some scenario. */
+function neededFor({ first, lasts, isAtLeast }: Outage, impacts: readonly Impact[]): Pick<Harm, 'needs' | 'isEmptyDir'> {
+  if (kindHas(first.kind, 'stopsDrain')) return {};
+  const { loss = 'start' } = first.class;
+  if (loss !== 'start') return { needs: { dataLoss: true }, ...(loss === 'emptyDir' && { isEmptyDir: true }) };
+  const longest = longestOutage(impacts, (impact) => (isAtLeast ? impact.worst : impact));
+  const mayNotEnd = lasts === null || longest === null || impacts.some(({ worst }) => worst.to === null);
+  return { needs: allowanceFor(mayNotEnd ? null : Math.max(lasts, longest)) };
+}
+
+function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline: Timeline): RankedHarm {
+  const { told, certainty } = mostCertain(impacts);
+  const first = told.find(({ to, endedBy }) => to === null || endedBy !== undefined) ?? told[0]!;
+  const lasts = headlineLength(impacts);
+  const outage = {
+    first,
+    fraction: told.reduce((most, one) => Math.max(most, one.fraction), 0),
+    nodes: sumOf(told, ({ nodes }) => nodes),
+    lasts,
+    isAtLeast: lasts !== null && first.kind === 'service-unreachable' && indexOfPods(timeline).unprobedServices.has(first.target!),
+    isPossible: certainty === 'possible' || (!kindHas(told[0]!.kind, 'stopsDrain') && restsOnAssumption(told)),
+  };
+  return {
+    result: resultOf(outage, severity, timeline),
+    kind: outage.first.kind,
+    target: outage.first.target ?? '',
+    message: messageOf(outage, timeline),
+    from: told[0]!.from,
+    lasts: outage.lasts,
+    ...(outage.isAtLeast && { isAtLeast: true }),
+    isPossible: outage.isPossible,
+    isAlone: told.every(({ alone }) => alone),
+    rank: feltRank(told),
+    ...(outage.first.class['held'] !== undefined && { heldBy: outage.first.class['held'] }),
+    ...neededFor(outage, impacts),
+  };
+}
+
+/** A harm that has no duration of its own. */
+export const plainHarm = (result: Result, kind: Harm['kind'], target: string, message: string, from = 0): Harm => ({
+  result,
+  kind,
+  target,
+  message,
+  from,
+  lasts: null,
+  isPossible: false,
+  isAlone: false,
+});
+
+/** A timeline without a list of pods cannot rule a doubt out. */
+function harmsOfDoubt({ rule, message }: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
+  const { workloads, namespaces, nodes, field } = doubt;
+  const { byWorkload, byNamespace } = indexOfPods(timeline);
+  const isReached = (pods: readonly { readonly from: number }[] = []): boolean => !timeline.pods || pods.some(({ from }) => isWithin(from));
+  if (workloads)
+    return workloads
+      .filter((workload) => isReached(byWorkload.get(workload)))
+      .map((workload) => ({
+        ...plainHarm('unknown', 'unknown', workload, `${field} is not simulated, so pods of ${workload} may stay Pending`),
+        needs: allowanceFor(null),
+      }));
+  const isRelevant = nodes
+    ? timeline.steps.some(({ from, parts }) => isWithin(from) && parts.flatMap(namesOfPart).some((name) => nodes.includes(name)))
+    : (namespaces?.some((namespace) => isReached(byNamespace.get(namespace))) ?? true);
+  return isRelevant ? [plainHarm('unknown', 'unknown', rule, message)] : [];
+}
+
+/** The result of each harm follows the severity, so a finding that is only informational has only notes. */
+export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): RankedHarm[] {
+  const { rule, message, impacts, harms, doubt, steps } = finding;
+  const asNote = (harm: Harm): Harm => (severity === 'info' ? { ...harm, result: 'safe' } : harm);
+  if (doubt) return harmsOfDoubt(finding, doubt, timeline, isWithin).map(asNote);
+  if (harms) return harms.filter(({ from }) => isWithin(from)).map(asNote);
+  if (impacts && rule.startsWith('outage/')) {
+    const noticed = impacts.map((index) => timeline.impacts[index]!).filter(({ covered, from }) => !covered && isWithin(from));
+    return [...groupBy(noticed, ({ target }) => target).values()].map((own) => harmOfImpacts(own, severity, timeline));
+  }
+  if (severity === 'info' || (severity === 'warning' && /^(?:input|suppression)\//.test(rule))) return [];
+  const from = timeline.steps.find(({ id }) => steps?.includes(id))?.from ?? 0;
+  return isWithin(from) ? [plainHarm(severity === 'error' ? 'blocked' : 'safe', 'rule', rule, message, from)] : [];
+}

@@ -1,0 +1,110 @@
+import { actionsWith } from '../../../model/actions.js';
+import { milliseconds } from '../../../model/duration.js';
+import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
+import { NodeSet } from '../../../model/node-set.js';
+import { memoize } from '../../../model/memoize.js';
+import { placeOf } from '../../../model/place.js';
+import type { ActionStep } from '../../../model/plan.js';
+import type { TimelineStep } from '../../../model/timeline.js';
+import { relation } from '../relation.js';
+import { partsOf } from '../facts/targets.js';
+import { type ProtectedWorkload, protectedWorkloads } from './budget.js';
+
+const namesOf = memoize((workloads: readonly { readonly name: string }[]) => workloads.map(({ name }) => name));
+
+const STARTS = actionsWith('hostReturns', 'bootsHost');
+
+/** The drained nodes that have pods, are NotReady at the start of the plan, and are not started by an earlier step. */
+function notReady(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): readonly Node[] {
+  const { workloads } = inventory;
+  const isBusy = (name: string) =>
+    workloads.length === 0 ||
+    workloads.some(({ kind, pods }) => kind !== 'DaemonSet' && (pods ?? [{ node: name }]).some(({ node }) => node === name));
+  const isStarted = (name: string) =>
+    steps.slice(0, steps.indexOf(drain)).some(({ action, nodes }) => STARTS.has(action) && nodes.includes(name));
+  // Readiness is tested first, because it rules out nearly every node.
+  return drain.nodes.flatMap((name) => {
+    const node = findNode(inventory, name);
+    return node?.ready === false && isBusy(name) && !isStarted(name) ? [node] : [];
+  });
+}
+
+/** The workloads with a budget and pods on a drain step's nodes. Undefined if none is found but some pods are not listed. */
+function guardedOf(
+  executions: readonly TimelineStep[],
+  inventory: Inventory,
+): (step: ActionStep) => readonly ProtectedWorkload[] | undefined {
+  const all = protectedWorkloads(inventory);
+  return memoize((step) => {
+    const nodes = new NodeSet(executions.flatMap((execution) => (execution.step === step ? partsOf(execution, inventory) : [])));
+    const found = all.filter(({ pods }) => pods?.some(({ node }) => node !== undefined && nodes.hasName(inventory, node)));
+    return found.length === 0 && all.some(({ pods }) => pods === undefined) ? undefined : found;
+  });
+}
+
+export const drain = relation({
+  name: 'drain',
+  momentary: true,
+  what: 'A drain step and its flags, with kubectl defaults for unset flags.',
+  example: 'drain.timeout == 0.0 && !drain.ignoreDaemonsets',
+  fields: {
+    step: { type: 'string', what: "the step's id" },
+    nodes: { type: 'list<string>', what: 'names of its nodes, the first few dozen' },
+    nodeCount: { type: 'int', what: 'how many nodes it drains at once' },
+    ignoreDaemonsets: { type: 'bool', what: 'whether DaemonSet pods are skipped; otherwise they fail the drain' },
+    deleteEmptydirData: { type: 'bool', what: 'whether pods with emptyDir volumes are evicted; otherwise they fail the drain' },
+    force: { type: 'bool', what: 'whether pods without a controller are deleted; otherwise they fail the drain' },
+    disableEviction: { type: 'bool', what: 'whether it deletes pods directly, bypassing PodDisruptionBudgets' },
+    timeout: { type: 'double', what: 'the timeout in seconds; 0 for none' },
+    gracePeriod: { type: 'int', what: 'the termination grace period in seconds; -1 uses the value of each pod' },
+    notReady: { type: 'list<string>', what: 'its NotReady nodes that have pods, unless an earlier step starts them' },
+    guarded: {
+      type: 'list<string>',
+      what: 'workloads with a PodDisruptionBudget and pods in any batch of the step, as namespace/name',
+      fact: 'pods',
+    },
+    passesOver: { type: 'bool', what: 'whether it skips pods whose deletion is overdue (skipWaitForDeleteTimeout)' },
+  },
+  rows: ({ timeline, inventory, whole }) => {
+    const { steps } = (whole ?? { timeline }).timeline;
+    const guardedBy = guardedOf(steps, inventory);
+    return timeline.steps
+      .filter(({ action }) => action === 'drain')
+      .map((execution) => {
+        const { id, nodes, nodeCount, rounds = 1, step } = execution;
+        const notReadyNodes = notReady(execution, steps, inventory);
+        const { flags = {} } = step;
+        const on = (flag: string): boolean => flags[flag] === true;
+        const guarded = guardedBy(step);
+        const timeout = typeof flags['timeout'] === 'string' ? milliseconds(flags['timeout']) : undefined;
+        return {
+          values: {
+            step: id,
+            nodes,
+            nodeCount: Math.ceil(nodeCount / rounds),
+            ignoreDaemonsets: on('ignoreDaemonsets'),
+            deleteEmptydirData: on('deleteEmptydirData') || on('deleteLocalData'),
+            force: on('force'),
+            disableEviction: on('disableEviction'),
+            timeout: (timeout ?? 0) / 1000,
+            gracePeriod: typeof flags['gracePeriod'] === 'number' ? flags['gracePeriod'] : -1,
+            notReady: notReadyNodes.map(({ name }) => name),
+            guarded: guarded && namesOf(guarded),
+            passesOver: typeof flags['skipWaitForDeleteTimeout'] === 'number' && flags['skipWaitForDeleteTimeout'] > 0,
+          },
+          place: placeOf(step, 'action'),
+          places: {
+            ...Object.fromEntries(
+              ['disableEviction', 'gracePeriod', 'timeout'].flatMap((flag) =>
+                flags[flag] === undefined ? [] : [[flag, placeOf(step, `flags/${flag}`)]],
+              ),
+            ),
+            ...(notReadyNodes[0] && { notReady: placeOf(notReadyNodes[0], 'ready') }),
+            ...(guarded?.[0] && { guarded: placeOf(guarded[0].budget) }),
+          },
+          of: id,
+          steps: [id],
+        };
+      });
+  },
+});

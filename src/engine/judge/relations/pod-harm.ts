@@ -1,0 +1,34 @@
+import { podHarmsOf } from '../../decision/pod-harms.js';
+import { groupBy } from '../../../model/collections.js';
+import { memoize } from '../../../model/memoize.js';
+import { combineAllowances } from '../../../model/toleration.js';
+import { relation, type Row, type World } from '../relation.js';
+
+const fields = {
+  kind: { type: 'string', what: 'what happens to the pods', words: ['no-ready-pod', 'pod-data', 'protected-pod'] },
+  workload: { type: 'string', what: 'the workload, as namespace/name' },
+  description: { type: 'string', what: 'the harm, as a clause that names the workload' },
+} as const;
+
+/** Every phase has the rows of the whole plan. */
+const rowsOf = memoize(({ inventory, timeline }: World): Row<typeof fields>[] =>
+  [...groupBy(podHarmsOf(inventory, timeline), ({ harm }) => `${harm.kind} ${harm.target}`).values()].map((own) => {
+    const { harm, place } = own[0]!;
+    const needs = combineAllowances(own.map((one) => one.harm.needs!));
+    return {
+      values: { kind: harm.kind, workload: harm.target, description: harm.message },
+      place,
+      steps: own.map(({ step }) => step),
+      harms: own.map((one) => ({ ...one.harm, needs })),
+      standsAlone: true,
+    };
+  }),
+);
+
+export const podHarm = relation({
+  name: 'podHarm',
+  what: 'A harm to the pods of one workload that no outage shows. Downtime and lost data are known for a plan with one drain, and in waves.',
+  example: 'podHarm.kind == "no-ready-pod" && podHarm.workload.startsWith("shop/")',
+  fields,
+  rows: (world) => rowsOf(world.whole ?? world),
+});

@@ -1,0 +1,195 @@
+import { workloadRank } from '../../../kubernetes/dependencies/audience.js';
+import { actionsWith, hasTrait } from '../../../model/actions.js';
+import { append } from '../../../model/collections.js';
+import { isDns, type Inventory, isPinnedToNode, type Workload, workloadAliases } from '../../../model/inventory.js';
+import { NodeSet } from '../../../model/node-set.js';
+import { memoize } from '../../../model/memoize.js';
+import { placeOf } from '../../../model/place.js';
+import { type Action, actionsOf, isExcerpt } from '../../../model/plan.js';
+import type { TimelineStep } from '../../../model/timeline.js';
+import { hasTag, tagsOf } from '../../../model/effects.js';
+import { commandsOf, effectsOf } from '../facts/commands.js';
+import { emptiesNodes } from '../facts/empties-nodes.js';
+import { networkPluginOf } from '../facts/network-plugin.js';
+import { laterRestarts } from '../facts/reach.js';
+import { placesOf, relation } from '../relation.js';
+import { takenInBatches } from '../facts/batches.js';
+import { nodesOf, partsOf, stepsOnSameNodes } from '../facts/targets.js';
+import { qualifiedName } from '../../../model/resource.js';
+import { STEP_FIELDS } from '../facts/step-fields.js';
+
+const UNDOES = new Set<Action>([...actionsWith('clearsCordon'), 'shutdown']);
+
+const STARTS = actionsWith('bootsHost', 'discardsHost');
+
+const REBOOTS = actionsWith('hostReturns');
+
+/** Whether later steps apply one of the `undoes` actions to every node of an execution. */
+function isUndone(steps: readonly TimelineStep[], execution: TimelineStep, inventory: Inventory, undoes: ReadonlySet<Action>): boolean {
+  const undoing = stepsOnSameNodes(steps, execution, inventory).filter((later) => later.from >= execution.from && undoes.has(later.action));
+  // Fast path: usually a step of the same `each` undoes it for the same batch.
+  if (undoing.some(({ parts }) => parts.length > 0 && parts === execution.parts)) return true;
+  const left = new NodeSet(partsOf(execution, inventory));
+  for (const later of undoing) left.remove(partsOf(later, inventory));
+  return left.isEmpty();
+}
+
+/** The nodes that are fully drained at a given time and not uncordoned since. */
+function drainedAt(steps: readonly TimelineStep[], inventory: Inventory): (at: number) => NodeSet {
+  const changes = steps
+    .flatMap((execution) => {
+      const drained = emptiesNodes(execution.step);
+      return drained === undefined ? [] : [{ at: drained ? execution.to : execution.from, drained, parts: partsOf(execution, inventory) }];
+    })
+    .sort((a, b) => a.at - b.at);
+  const drained = new NodeSet();
+  let next = 0;
+  // Callers must pass times in ascending order.
+  return (at) => {
+    for (; next < changes.length && changes[next]!.at <= at; next++) {
+      if (changes[next]!.drained) drained.add(changes[next]!.parts);
+      else drained.remove(changes[next]!.parts);
+    }
+    return drained;
+  };
+}
+
+/** Actions that recreate a workload's pods, possibly on other nodes. */
+const MOVES_PODS = actionsWith('targetsPods', 'targetsWorkload');
+
+/** Whether an earlier step moved the workload's pods, so that their locations in the inventory are outdated. */
+const movedBefore =
+  (steps: readonly TimelineStep[]) =>
+  ({ aliases: words }: SingleNodeWorkload, at: number): boolean =>
+    steps.some(
+      ({ to, step: { workload, pods = [] } }) => to <= at && [workload ?? [], pods].flat().some((name) => words.has(name.toLowerCase())),
+    );
+
+interface SingleNodeWorkload {
+  readonly name: string;
+  readonly workload: Workload;
+  /** The names by which steps may refer to it, in lower case. */
+  readonly aliases: ReadonlySet<string>;
+  /** Whether it has several replicas for availability, and the cluster has another node for them. */
+  readonly several: boolean;
+}
+
+/** Workloads with all pods on one node and no budget, by node name. Undefined if workloads are missing. */
+const singleNodeWorkloads = memoize(
+  ({ workloads, dns, unsaid, nodes: all }: Inventory): ReadonlyMap<string, readonly SingleNodeWorkload[]> | undefined => {
+    if (workloads.length === 0 && unsaid?.has('workloads')) return undefined;
+    const alone = new Map<string, SingleNodeWorkload[]>();
+    const elsewhere = all.length > 1 || (all[0]?.count ?? 1) > 1;
+    for (const one of workloads) {
+      const nodes = new Set(one.pods?.map(({ node }) => node));
+      const [node] = nodes;
+      if (nodes.size !== 1 || node === undefined || one.budget) continue;
+      if (one.kind === 'DaemonSet' || isPinnedToNode(one) || (dns && isDns(one, dns))) continue;
+      const aliases = new Set(workloadAliases(one).map((word) => word.toLowerCase()));
+      const several = elsewhere && one.pods!.length > 1 && one.kind !== 'Job';
+      append(alone, node, { name: qualifiedName(one), workload: one, aliases, several });
+    }
+    return alone;
+  },
+);
+
+const mostFeltFirst = (workloads: readonly SingleNodeWorkload[], inventory: Inventory): string[] =>
+  workloads
+    .map(({ name, workload }) => ({ name, rank: workloadRank(inventory, workload) }))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ name }) => name);
+
+export const step = relation({
+  name: 'step',
+  momentary: true,
+  what: 'A simulated step, or one batch of a step.',
+  example: 'step.action == "drain" && step.atOnce > 10',
+  fields: STEP_FIELDS,
+  rows(world) {
+    const { timeline, whole, plan, inventory } = world;
+    const commands = commandsOf(world);
+    const effects = effectsOf(world);
+    const restarted = laterRestarts(world);
+    const all = (whole ?? { timeline }).timeline;
+    const empty = drainedAt(all.steps, inventory);
+    const alone = singleNodeWorkloads(inventory);
+    const moved = movedBefore(all.steps.filter(({ action }) => MOVES_PODS.has(action)));
+    const counts = new Map<string, number>();
+    const goneNodes = [
+      ...new Set(all.steps.flatMap((execution) => (hasTrait(execution.action, 'discardsHost') ? nodesOf(execution, inventory) : []))),
+    ];
+    for (const { step: one, nodeCount } of all.steps) counts.set(one.id, (counts.get(one.id) ?? 0) + nodeCount);
+    // Steps behind a stuck gate are not simulated, so fall back to the plan as written.
+    const later = all.stuck === undefined ? [] : actionsOf((whole ?? { plan }).plan.steps).map(({ action }) => action);
+    const leaves = (execution: TimelineStep, undoes: ReadonlySet<Action>) =>
+      !isExcerpt(plan) && !later.some((action) => undoes.has(action)) && !isUndone(all.steps, execution, inventory, undoes);
+    const leavesCordoned = (execution: TimelineStep) => hasTrait(execution.action, 'cordons') && leaves(execution, UNDOES);
+    /** A cordon followed by a drain of the same nodes is reported only at the drain. */
+    const isCordonedAgain = (execution: TimelineStep) => {
+      const left = new NodeSet(partsOf(execution, inventory));
+      for (const later of stepsOnSameNodes(all.steps, execution, inventory))
+        if (later.from > execution.from && leavesCordoned(later)) left.remove(partsOf(later, inventory));
+      return left.isEmpty();
+    };
+    return timeline.steps.map((execution) => {
+      const { id, from, to, nodeCount, rounds = 1, step: given } = execution;
+      const atOnce = execution.turn ?? Math.ceil(nodeCount / rounds);
+      const parts = partsOf(execution, inventory);
+      const names = nodesOf(execution, inventory);
+      const drained = empty(from);
+      const together = rounds > 1 ? names.slice(0, atOnce) : names;
+      const own = alone && (alone.size === 0 ? [] : names.flatMap((node) => alone.get(node) ?? []).filter((one) => !moved(one, from)));
+      const isDrained = parts.length > 0 && drained.hasAll(parts);
+      return {
+        values: {
+          id,
+          planStep: given.id,
+          action: given.action,
+          at: from / 1000,
+          duration: (to - from) / 1000,
+          nodes: together,
+          full: drained.isEmpty() ? together : together.filter((name) => !drained.hasName(inventory, name)),
+          takes: rounds > 1 ? takenInBatches(execution, inventory) : [],
+          allNodes: names,
+          nodeCount,
+          planNodes: counts.get(given.id)!,
+          goneNodes,
+          atOnce,
+          mode: given.mode ?? (hasTrait(given.action, 'stopsHost') ? undefined : ''),
+          component: given.component ?? (given.action === 'restart' ? undefined : ''),
+          workload: given.workload ?? (hasTrait(given.action, 'targetsWorkload') ? undefined : ''),
+          networkPlugin: networkPluginOf(given, inventory.networking?.cni),
+          replicas: given.replicas,
+          operation: given.operation ?? '',
+          command: given.command ?? '',
+          effects: tagsOf(given),
+          effectsBefore: effects.before(from),
+          effectsAfter: effects.after(to),
+          ranBefore: commands.before(from),
+          ranAfter: commands.after(to),
+          thenRestarted: restarted(from),
+          thenRebooted: parts.length > 0 ? isUndone(all.steps, execution, inventory, REBOOTS) : restarted(from).includes('host'),
+          upgradesPackages: hasTag(given, 'upgrades-packages'),
+          leavesCordoned: leavesCordoned(execution) && !isCordonedAgain(execution),
+          leavesDown: given.action === 'shutdown' && !given.retires && leaves(execution, STARTS),
+          alone: own?.map(({ name }) => name),
+          stranded: own && (hasTrait(given.action, 'stopsHost') && !isDrained ? mostFeltFirst(own, inventory) : []),
+          together: own?.flatMap(({ name, several }) => (several ? [name] : [])),
+          drained: isDrained,
+          gates: given.gates.map((gate) => (typeof gate === 'string' ? gate : gate.command)),
+          wait: (given.wait?.likely ?? 0) / 1000,
+          rollback: given.rollback !== undefined,
+          version: given.to ?? (given.action === 'upgrade' ? undefined : ''),
+        },
+        place: placeOf(given, 'action'),
+        places: {
+          ...placesOf(given, ['id', 'nodes', 'mode', 'component', 'workload', 'replicas', 'operation', 'wait', 'command']),
+          version: placeOf(given, 'to'),
+          effects: placeOf(given, 'command'),
+        },
+        of: id,
+        steps: [id],
+      };
+    });
+  },
+});

@@ -1,0 +1,63 @@
+import type { Inventory, Webhook } from '../../../model/inventory.js';
+import { podsBehind, workloadsBehind } from '../../../kubernetes/service-endpoints.js';
+import { placeOf } from '../../../model/place.js';
+import { interceptsPodCreation, namespaceOf } from '../../../kubernetes/webhooks.js';
+import { unknownRow, relation, type Row } from '../relation.js';
+import { nodesOfPods } from '../facts/pods.js';
+
+const fields = {
+  name: { type: 'string', what: 'its name', fact: 'webhooks' },
+  kind: { type: 'string', what: 'which configuration it belongs to', words: ['Validating', 'Mutating'] },
+  failurePolicy: { type: 'string', what: 'how the API server handles a failed call', words: ['Fail', 'Ignore'], fact: 'failurePolicy' },
+  service: { type: 'string', what: 'the backend Service as namespace/name; empty for an external URL' },
+  nodes: { type: 'list<string>', what: 'names of the nodes that its pods run on; unknown if they are not listed', fact: 'services' },
+  excludesOwnNamespace: { type: 'bool', what: "whether its own pods' namespace is exempt" },
+  refusesOwnPods: { type: 'bool', what: 'whether its failure blocks the creation of its own pods' },
+} as const;
+
+export const webhook = relation({
+  name: 'webhook',
+  what: 'An admission webhook. One row of unknowns if webhooks are missing.',
+  example: 'webhook.failurePolicy == "Fail" && webhook.nodes.all(node, node in step.nodes)',
+  fields,
+  rows: ({ inventory }) =>
+    inventory.webhooks.length === 0 && inventory.unsaid?.has('webhooks')
+      ? [unknownRow(fields, placeOf(inventory, 'webhooks'), 'webhooks')]
+      : inventory.webhooks.map((one) => rowOf(one, inventory)),
+});
+
+function rowOf(one: Webhook, inventory: Inventory): Row<typeof fields> {
+  return {
+    values: {
+      name: one.name,
+      kind: one.kind,
+      failurePolicy: one.failurePolicy,
+      service: one.service ?? '',
+      nodes: one.service === undefined ? [] : nodesBehind(one.service, inventory),
+      excludesOwnNamespace: one.excludesOwnNamespace,
+      refusesOwnPods: interceptsOwnPods(one, inventory),
+    },
+    place: placeOf(one, 'name'),
+    places: { failurePolicy: placeOf(one, 'failurePolicy'), excludesOwnNamespace: placeOf(one, 'excludesOwnNamespace') },
+    of: one.name,
+  };
+}
+
+/** Whether the webhook intercepts the creation of its own pods. Unknown if that depends on namespace labels that are missing. */
+function interceptsOwnPods(one: Webhook, { services, workloads }: Inventory): boolean | undefined {
+  const namespace = namespaceOf(one);
+  if (namespace === undefined) return false;
+  const called = (other: { name: string; namespace?: string }) => `${other.namespace ?? 'default'}/${other.name}` === one.service;
+  const service = services.find(called);
+  const own = (service && workloadsBehind(service, workloads)[0]) ?? workloads.find(called);
+  const { known, likely } = interceptsPodCreation(one, namespace, own?.labels);
+  return known ?? (likely && one.excludesOwnNamespace !== undefined ? true : undefined);
+}
+
+/** The nodes of a Service's pods, or of the workload with the same name. Undefined if they are not listed. */
+function nodesBehind(service: string, { services, workloads }: Inventory): readonly string[] | undefined {
+  const called = (one: { name: string; namespace?: string }) => `${one.namespace ?? 'default'}/${one.name}` === service;
+  const known = services.find(called);
+  const pods = (known && podsBehind(known, workloads)) ?? workloads.find(called)?.pods;
+  return pods?.length ? nodesOfPods(pods) : undefined;
+}

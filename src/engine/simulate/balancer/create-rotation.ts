@@ -1,0 +1,203 @@
+import { runsAs } from '../../../kubernetes/balancers/vendors.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { cached } from '../../../model/memoize.js';
+import { placeOf } from '../../../model/place.js';
+import type { Cause } from '../../../model/timeline.js';
+import { withoutItems } from '../engine/lists.js';
+import type { Balancer, BalancerState } from './balancers.js';
+import type { ScenarioChoices } from '../engine/choices.js';
+import type { Population } from '../nodes/population.js';
+import { type Clock, EVENT_RANK } from '../engine/clock.js';
+import type { HostStop, Machines } from '../nodes/machines.js';
+import { closedPortPeer, isBalancerRelocated, createHaInstances } from './ha-instances.js';
+import type { Rotation, RotationContext, RotationListener } from './rotation.js';
+import { balancersOf, followsControlPlane } from './build-balancers.js';
+import { apiPortOf } from './direct-virtual-ips.js';
+import { withLeaseEndpoint } from './lease-endpoint.js';
+import { ownEndpointsOf } from './own-endpoints.js';
+import { createVrrp } from './vrrp.js';
+import { healthChecks } from './health-checks.js';
+import { durationQuestion } from '../engine/questions.js';
+
+/** The members in rotation whose API server is serving. Queried at every event, so cached until a machine or rotation changes. */
+function watchServingMembers(machines: Machines, revision: () => number): (balancer: Balancer) => readonly string[] {
+  const known = new Map<Balancer, readonly string[]>();
+  let [machinesVersion, cachedRevision] = [-1, -1];
+  return (balancer) => {
+    if (machinesVersion !== machines.version || cachedRevision !== revision()) {
+      known.clear();
+      [machinesVersion, cachedRevision] = [machines.version, revision()];
+    }
+    return cached(known, balancer, () => {
+      const idle = machines.idleOf(balancer.members).map(({ host }) => host.name);
+      return withoutItems(balancer.membersInRotation(), idle);
+    });
+  };
+}
+
+export const createBalancerState = (serves: BalancerState['serves']): BalancerState => ({
+  markedDown: new Map(),
+  disabled: new Map(),
+  disableCauses: new Map(),
+  instances: new Map(),
+  unreachable: new Map(),
+  versions: new Map(),
+  joined: new Map(),
+  revision: 0,
+  serves,
+});
+
+/** Without a balancer, the direct path to the API servers is modelled as one. */
+export function createRotation(
+  inventory: Inventory,
+  population: Population,
+  clock: Clock,
+  choices: ScenarioChoices,
+  machines: Machines,
+  listener: RotationListener,
+): Rotation {
+  const state = createBalancerState((host) => machines.get(host)?.serving === true);
+  const { markedDown, instances, unreachable } = state;
+  let described = inventory.loadBalancers;
+  let current = build(inventory);
+  let list = [...current.values()].filter(({ own }) => !own);
+  let ownPaths = [...current.values()].filter(({ own }) => own);
+  // Members that are not serving at the start are already marked down.
+  for (const balancer of list)
+    for (const host of balancer.members)
+      if (machines.get(host)?.serving === false && balancer.checksOf(host).reactionTo('port-closed'))
+        markedDown.get(balancer.name)!.add(host);
+
+  const changed = () => {
+    rotation.version = ++state.revision;
+  };
+
+  function build(from: Inventory): Map<string, Balancer> {
+    const onChange = (name: string, members: readonly string[]) => () => {
+      changed();
+      for (const host of members) listener.markedUp(current.get(name)!, host);
+    };
+    return balancersOf(from, population, state, {
+      ofBalancer(balancer, members) {
+        const notify = onChange(balancer.name, members);
+        const unit = createHaInstances(balancer, members, machines, clock, choices, notify);
+        const own = runsAs(balancer.vendor) === 'pod' ? ownEndpointsOf(from).find(({ role }) => role === 'balancer') : undefined;
+        if (own?.target.kind !== 'node') return unit;
+        const released = (stop: HostStop) =>
+          listener.connectionsLost(current.get(balancer.name)!, stop, closedPortPeer(balancer.name), false);
+        return withLeaseEndpoint(unit, balancer, own, own.target.node, { machines, clock }, { changed: notify, released });
+      },
+      ofVirtualIp: (name, virtualIp, members) =>
+        createVrrp(
+          virtualIp,
+          apiPortOf(from),
+          { machines, clock, choices },
+          {
+            changed: onChange(name, members),
+            moved: (stop, peer) => listener.connectionsLost(current.get(name)!, stop, peer, false),
+          },
+        ),
+    });
+  }
+
+  const named = (name: string) => current.get(name);
+  const context: RotationContext = { state, clock, choices, machines, listener, named, balancers: () => list, changed };
+
+  const rotation: { version: number } & Omit<Rotation, 'version'> = {
+    version: 0,
+    balancers: context.balancers,
+    ownPaths: () => ownPaths,
+    named,
+    servingMembers: watchServingMembers(machines, () => state.revision),
+    ...healthChecks(inventory, { ...context, balancers: () => [...list, ...ownPaths.filter(({ own }) => own?.role === 'pods')] }),
+    ...instanceEvents(context),
+    admit(host, leads) {
+      state.joined.set(host, leads);
+      if (leads) for (const balancer of described.filter(followsControlPlane)) instances.get(balancer.name)?.admit?.(host);
+    },
+    administer: (name, host, operation, cause) => administer(context, name, host, operation, cause),
+    reread(next, closed, by) {
+      changed();
+      unreachable.clear();
+      for (const [name, cause] of closed) unreachable.set(name, cause);
+      const relocated = next.loadBalancers.filter((balancer) =>
+        described.some((one) => one.name === balancer.name && isBalancerRelocated(one, balancer)),
+      );
+      for (const { name } of relocated) instances.delete(name);
+      described = next.loadBalancers;
+      current = build(next);
+      list = [...current.values()].filter(({ own }) => !own);
+      ownPaths = [...current.values()].filter(({ own }) => own);
+      for (const { name } of relocated) {
+        const balancer = current.get(name);
+        if (by && balancer) listener.connectionsLost(balancer, by, closedPortPeer(name), false);
+      }
+    },
+  };
+  return rotation;
+}
+
+function instanceEvents({
+  state: { instances },
+  clock,
+  listener,
+  named,
+}: RotationContext): Pick<Rotation, 'instanceStopped' | 'instanceReturned' | 'instancesOf' | 'spareInstances' | 'failOver'> {
+  return {
+    instanceStopped(host, stop) {
+      for (const [name, unit] of instances) {
+        const balancer = named(name);
+        const found = balancer && unit.stopped(host, stop);
+        if (found && !found.mirrored) listener.connectionsLost(balancer, stop, found.peer, !stop.abrupt && balancer.traits.closesOnStop);
+      }
+    },
+    instanceReturned(host, by) {
+      for (const [name, unit] of instances) {
+        const found = unit.returned(host);
+        const balancer = named(name);
+        if (!found || found.mirrored || !balancer) continue;
+        const brought = by && { step: by.id, place: placeOf(by, 'action') };
+        const stop: HostStop = { ...found.stop, ...brought, at: clock.now, abrupt: false, returns: host };
+        listener.connectionsLost(balancer, stop, found.peer, false);
+      }
+    },
+    instancesOf: (names) => [...new Set(names.flatMap((name) => instances.get(name)?.hosts ?? []))].reverse(),
+    spareInstances: (name) => instances.get(name)?.spare(),
+    failOver(name, stop, to) {
+      const balancer = named(name);
+      const found = instances.get(name)?.failOver(to);
+      if (balancer && found && !found.mirrored) listener.connectionsLost(balancer, stop, found.peer, false);
+    },
+  };
+}
+
+export function administer(
+  { state, clock, choices, listener, named, changed }: RotationContext,
+  name: string,
+  host: string,
+  operation: string,
+  cause: Cause,
+): void {
+  const disabled = state.disabled.get(name);
+  if (!disabled) return;
+  const balancer = named(name);
+  const key = `${name} ${host}`;
+  if (operation === 'enable') {
+    disabled.delete(host);
+    state.disableCauses.delete(key);
+    changed();
+    if (balancer) listener.markedUp(balancer, host);
+    return;
+  }
+  state.disableCauses.set(key, cause);
+  const disable = () => {
+    // The member was re-enabled or disabled again in the meantime.
+    if (state.disableCauses.get(key) !== cause) return;
+    disabled.add(host);
+    changed();
+  };
+  if (!balancer?.traits.disableDelay) return disable();
+  const what = durationQuestion(name, 'takes', ' to stop sending new connections to a disabled member');
+  const delay = choices.range(`lingers ${name}`, balancer.traits.disableDelay, what, balancer.placeOf('vendor'));
+  clock.schedule(clock.now + delay, EVENT_RANK.network, disable);
+}

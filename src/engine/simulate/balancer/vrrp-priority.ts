@@ -1,0 +1,48 @@
+/** How keepalived ranks a host whose checks have failed (keepalived.conf(5), "VRRP script(s)"). */
+import { milliseconds } from '../../../model/duration.js';
+import { placeOf } from '../../../model/place.js';
+import type { Cause } from '../../../model/timeline.js';
+import type { TrackedCheck, VrrpInstance } from '../../../model/virtual-ip.js';
+
+/** RFC 5798, 5.2.4. Weights do not change the priority of the address owner (keepalived `vrrp/vrrp_track.c`). */
+const DEFAULT_PRIORITY = 100;
+const OWNER_PRIORITY = 255;
+
+/** Undefined in the fault state, which a failed check without a weight causes. */
+export function priorityOf({ priority = DEFAULT_PRIORITY, checks }: VrrpInstance, failed: readonly TrackedCheck[]): number | undefined {
+  if (failed.some(({ weight }) => weight === 0)) return undefined;
+  if (priority === OWNER_PRIORITY) return priority;
+  const sum = checks.reduce((all, check) => all + (failed.includes(check) ? Math.min : Math.max)(0, check.weight), priority);
+  return Math.min(OWNER_PRIORITY - 1, Math.max(1, sum));
+}
+
+export const failureDelay = ({ after }: TrackedCheck): number => milliseconds(after) ?? 0;
+
+/** Whether `backup`, with passing checks, takes the address from `holder`. */
+const takesOver = (backup: VrrpInstance, holder: VrrpInstance, failed: readonly TrackedCheck[]): boolean =>
+  priorityOf(holder, failed) === undefined || (backup.preempts && priorityOf(backup, [])! > priorityOf(holder, failed)!);
+
+/** Why the address is on a host whose API server is down. `failing`: the checks that fail, now or after their delay. */
+export function misplacedCause(
+  address: string,
+  holder: VrrpInstance,
+  backup: VrrpInstance | undefined,
+  failing: readonly TrackedCheck[],
+  isBooting: boolean,
+): Omit<Cause, 'at'> {
+  const why = reasonOf(holder, backup, failing);
+  const what = isBooting
+    ? `keepalived on ${holder.node} takes the virtual IP ${address} before its API server runs`
+    : `keepalived keeps the virtual IP ${address} on ${holder.node} while its API server is down`;
+  return { event: `${what}: ${why}`, label: why, place: failing[0]?.place ?? placeOf(holder, 'priority') };
+}
+
+function reasonOf(holder: VrrpInstance, backup: VrrpInstance | undefined, failing: readonly TrackedCheck[]): string {
+  if (failing.length === 0) return 'no tracked script checks the API server';
+  if (!backup) return 'no other host can take it';
+  if (takesOver(backup, holder, failing)) return 'its checks need time to fail';
+  const [own, other] = [priorityOf(holder, failing)!, priorityOf(backup, [])!];
+  return other > own
+    ? `failed checks only lower its priority, and ${backup.node} has nopreempt`
+    : `the weight of its failed checks leaves it priority ${own}, and ${backup.node} has ${other}`;
+}

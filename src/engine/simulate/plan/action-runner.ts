@@ -1,0 +1,125 @@
+import { findNode } from '../../../model/inventory.js';
+import type { ActionStep, Plan } from '../../../model/plan.js';
+import { placeOf } from '../../../model/place.js';
+import type { TimelineStep } from '../../../model/timeline.js';
+import { ACTION_HANDLERS } from '../actions/handlers.js';
+import type { OngoingAction } from '../actions/handler.js';
+import { EVENT_RANK } from '../engine/clock.js';
+import { type Batch, batchesOf, batchWithout } from './batches.js';
+import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
+import type { World } from '../engine/world.js';
+import { waitTime, type Blockers } from './blockers.js';
+import { durationQuestion } from '../engine/questions.js';
+
+/** Runs actions on batches of nodes, and records when each began and ended. */
+export interface ActionRunner {
+  /** Calls `done` when the plan may continue: after the action, its gates and its wait. */
+  readonly run: (step: ActionStep, batch: Batch, id: string, done: () => void) => void;
+  readonly steps: TimelineStep[];
+  /** The steps that have begun and not ended. A drain lasts beyond its `to` until its pods are gone. */
+  readonly running: () => readonly TimelineStep[];
+  readonly ongoing: ReadonlySet<OngoingAction>;
+}
+
+/** The nodes that a step names and that are neither in the inventory nor joining the control plane. */
+const unknownNodesOf = (world: World, { nodes }: ActionStep): readonly string[] =>
+  (nodes?.names ?? []).filter((name) => findNode(world.inventory(), name) === undefined && !world.population.hosts.get(name)?.joins);
+
+/** Extends a step's batch by the nodes that it or an earlier step adds, which are not in the inventory. */
+function withAddedNodes(world: World, step: ActionStep, batch: Batch): Batch {
+  const unknown = unknownNodesOf(world, step);
+  if (unknown.length === 0) return batch;
+  const names = step.action === 'add' ? unknown : unknown.filter(world.nodeState.addedNodes.has);
+  return names.length === 0 ? batch : { ...batch, names: [...batch.names, ...names], count: batch.count + names.length, newcomers: names };
+}
+
+export function createActionRunner(world: World, course: Plan['course'], blockers: Blockers): ActionRunner {
+  const { clock, choices, population } = world;
+  const steps: TimelineStep[] = [];
+  const running = new Set<number>();
+  const ongoing = new Set<OngoingAction>();
+  /** Hosts with an injected fault. Later steps skip them, so they stay down. */
+  const failed = new Set<string>();
+  // In a plan that is under way, the remaining steps follow those that are inserted at the present time.
+  const resumesAt =
+    course?.next === undefined ? undefined : (course.now ?? []).reduce((sum, step) => sum + (step.duration?.likely ?? 0), course.next);
+
+  function injectFault(step: ActionStep): void {
+    for (const batch of batchesOf(world.inventory(), population, step.nodes!, undefined)) run(step, batch, step.id, () => {});
+    for (const name of step.nodes!.names) failed.add(name);
+  }
+
+  function run(step: ActionStep, planned: Batch, id: string, done: () => void): void {
+    const known = course?.known?.get(id);
+    if (known?.never) return done();
+    const from = clock.now;
+    const begins = known ? known.from : resumesAt;
+    if (begins !== undefined && begins > from && !step.fault)
+      return clock.schedule(begins, EVENT_RANK.plan, () => run(step, planned, id, done));
+    for (const fault of course?.lost ?? []) if (fault.at === id) injectFault(fault.step);
+    const batch = withAddedNodes(world, step, failed.size === 0 ? planned : batchWithout(world.inventory(), population, planned, failed));
+    if (batch.count > 0 || planned.count === 0) return begin(step, batch, id, done);
+    // All of its nodes have failed, so the step is skipped with its gates and wait.
+    steps.push({ id, action: step.action, from, to: from, nodes: [], nodeCount: 0, parts: [], lost: planned.names, step });
+    clock.schedule(from, EVENT_RANK.plan, done);
+  }
+
+  function begin(step: ActionStep, batch: Batch, id: string, done: () => void): void {
+    const known = course?.known?.get(id);
+    const handler = ACTION_HANDLERS[step.action];
+    const range = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DEFAULT_ACTION_DURATIONS[step.action];
+    const name = known?.lasts ? id : step.id;
+    const once = choices.range(
+      `duration ${name}`,
+      range,
+      durationQuestion(name, 'takes'),
+      placeOf(step, step.duration ? 'duration' : 'action'),
+    );
+    const rounds = Math.max(1, batch.rounds);
+    const duration = once * rounds + waitTime(world, course, step, id) * (rounds - 1);
+    const from = clock.now;
+    const nodes = { nodes: batch.names, nodeCount: batch.count, parts: batch.parts, ...(rounds > 1 && { rounds, turn: batch.turn }) };
+    const index = steps.push({ id, action: step.action, from, to: from + duration, ...nodes, step }) - 1;
+    running.add(index);
+    const begun = handler.begin(world, step, batch, { duration, id });
+    if (typeof begun === 'object') ongoing.add(begun);
+    const proceed = () => blockers.afterStep(step, batch, id, 1, done);
+    const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);
+    if (isAsync) clock.schedule(from, EVENT_RANK.plan, proceed);
+    const end = () => {
+      if (typeof begun === 'object') ongoing.delete(begun);
+      running.delete(index);
+      steps[index] = { ...steps[index]!, to: clock.now };
+      if (!isAsync) proceed();
+    };
+    clock.schedule(from + duration, EVENT_RANK.plan, () => {
+      if (typeof begun === 'function') begun();
+      if (typeof begun !== 'object' || known?.ended) return end();
+      blockers.add({ test: begun.waitsFor, then: end, step, gate: step.action, place: begun.place, failedAt: begun.failedAt });
+    });
+  }
+
+  return { run, steps, running: () => [...running].map((index) => steps[index]!), ongoing };
+}
+
+/** Merged batches of equivalent nodes run one after the other. */
+function canOverlap({ assume }: World, step: ActionStep, rounds: number): boolean {
+  if (rounds === 1) return true;
+  assume({
+    fact: `whether the last ${rounds} batches of ${step.id} overlap`,
+    assumed: 'they do not',
+    why: 'only the earlier batches of an asynchronous step are simulated separately',
+    place: placeOf(step, 'async'),
+  });
+  return false;
+}
+
+/** A reboot command returns before the host is down. A person would wait for the host, but a script does not. */
+const continuesAtOnce = ({ choices }: World, step: ActionStep): boolean =>
+  choices.fact({
+    key: 'after commands that reboot',
+    options: ['it does', 'it does not'],
+    what: 'whether the plan waits for a host after a reboot command',
+    clauses: ['the plan waits for a host after a reboot command', 'the plan does not wait for a host after a reboot command'],
+    place: placeOf(step, 'action'),
+  }) === 1;

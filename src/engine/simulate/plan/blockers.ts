@@ -1,0 +1,85 @@
+import type { Plan, Step } from '../../../model/plan.js';
+import { type Place, placeOf } from '../../../model/place.js';
+import type { Wording } from '../../../model/wording.js';
+import { EVENT_RANK } from '../engine/clock.js';
+import { unmetGateReason } from './gates.js';
+import type { Batch } from './batches.js';
+import type { World } from '../engine/world.js';
+
+/** What a plan is waiting for: a gate, or an action that has not finished. */
+export interface PlanBlocker {
+  readonly step: Step;
+  readonly gate: string;
+  /** The reason, as a clause. */
+  readonly why: Wording;
+  readonly since: number;
+  readonly place: Place;
+  /** The action failed, which stops the plan. */
+  readonly failed?: true;
+}
+
+interface Condition extends Pick<PlanBlocker, 'step' | 'gate' | 'place'> {
+  /** Why the condition does not hold yet. */
+  readonly test: () => Wording | undefined;
+  readonly then: () => void;
+  readonly failedAt?: () => number | undefined;
+}
+
+/** The conditions that a plan is waiting for. */
+export interface Blockers {
+  readonly add: (condition: Condition) => void;
+  /** Waits for a step's gates in order, and then for its wait, once per round. Then calls `done`. */
+  readonly afterStep: (step: Step, batch: Batch, id: string, rounds: number, done: () => void) => void;
+  readonly first: () => PlanBlocker | undefined;
+  readonly isEmpty: () => boolean;
+  /** Continues the plan wherever a condition now holds. */
+  readonly update: () => void;
+}
+
+/** The wait after a step, plus what `course` adds to it. */
+export const waitTime = ({ choices }: World, course: Plan['course'], step: Step, id: string): number =>
+  (step.wait ? choices.range(`wait ${step.id}`, step.wait, { what: `the wait after ${step.id}` }, placeOf(step, 'wait')) : 0) +
+  (course?.waits?.get(id) ?? 0);
+
+/** `stop` is called instead of continuing after the execution `course.until`. */
+export function createBlockers(world: World, course: Plan['course'], stop: () => void): Blockers {
+  const { clock } = world;
+  const waiting: (Condition & { readonly since: number; why: Wording })[] = [];
+  const add = (condition: Condition): void => void waiting.push({ ...condition, why: '', since: clock.now });
+
+  return {
+    add,
+    afterStep(step, batch, id, rounds, done) {
+      const isPast = course?.known?.get(id)?.over === true;
+      const gates = isPast ? [] : [...step.gates];
+      const deadline = step.kind === 'action' && step.continueAfter !== undefined ? clock.now + step.continueAfter : Infinity;
+      if (deadline < Infinity) clock.schedule(deadline, EVENT_RANK.plan, () => {});
+      const nextGate = (): void => {
+        const gate = gates.shift();
+        if (gate === undefined) {
+          const wait = isPast ? 0 : waitTime(world, course, step, id) * rounds;
+          return clock.schedule(clock.now + wait, EVENT_RANK.plan, id === course?.until ? stop : done);
+        }
+        const test = () => (clock.now >= deadline ? undefined : unmetGateReason(world, gate, step, batch));
+        add({ test, then: nextGate, step, gate: typeof gate === 'string' ? gate : gate.command, place: placeOf(step, 'gate') });
+        // The gate is tested after the other events of this instant, so that it sees the effects of its own step.
+        clock.schedule(clock.now, EVENT_RANK.plan, () => {});
+      };
+      nextGate();
+    },
+    first() {
+      if (!waiting[0]) return undefined;
+      const { step, gate, why, since, place, failedAt } = waiting[0];
+      const failure = failedAt?.();
+      return { step, gate, why, since: failure ?? since, place, ...(failure !== undefined && { failed: true as const }) };
+    },
+    isEmpty: () => waiting.length === 0,
+    update() {
+      for (const entry of [...waiting]) {
+        const why = entry.test();
+        if (why !== undefined) entry.why = why;
+        else waiting.splice(waiting.indexOf(entry), 1)[0]!.then();
+      }
+    },
+  };
+}

@@ -1,0 +1,207 @@
+import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
+import { placeOf } from '../../../model/place.js';
+import type { Gate, Step } from '../../../model/plan.js';
+import { identified, type Worded } from '../../../model/wording.js';
+import { type Batch, EMPTY_BATCH } from './batches.js';
+import { checksAnyOf, unmetHostGateReason } from './host-gates.js';
+import type { World } from '../engine/world.js';
+import { operatorsOf } from '../addons/operators.js';
+
+/** Gates that query the API (`kubectl wait`, `kubectl get endpoints`). */
+const API_GATES: ReadonlySet<Gate> = new Set([
+  'node-ready',
+  'node-not-ready',
+  'node-rebooted',
+  'endpoints-in-api',
+  'endpoints-on-nodes',
+  'pods-ready',
+]);
+
+/**
+ * Why a gate does not hold now, as a clause, or undefined if it does. A gate sees only what its command would: the API's view, or a node's
+ * rules. It checks its step's nodes, or all if there are none. A custom command is assumed to pass, unless it checks an add-on
+ * or is `premortem gate`.
+ */
+export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Batch): Worded | undefined {
+  if (typeof gate === 'object') return clusterNotRecovered(world, gate.command, step) ?? operatorsOf(world)?.unmetGateReason(gate);
+  // Removed hosts, and those that have not joined yet, are not checked.
+  const all = () => world.machines.all.filter(({ up, stop }) => up || stop?.gone === false).map(({ host }) => host.name);
+  const own = batch.count === 0 && gate !== 'pods-ready' ? all() : batch.hosts;
+  if (API_GATES.has(gate) && !world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
+  switch (gate) {
+    case 'node-ready':
+      return nodesNotReady(world, step, batch, own);
+    case 'node-not-ready':
+    case 'node-rebooted':
+    case 'host-down':
+    case 'host-up':
+      return unmetHostGateReason(world, gate, step, batch, own);
+    case 'apiserver-ready':
+      return apiserversNotReady(world, own);
+    case 'etcd-healthy':
+      return etcdNotHealthy(world, step);
+    case 'endpoints-in-api':
+      return staleEndpoints(world);
+    case 'pods-ready':
+      return podsNotReady(world, step.kind === 'action' && step.action === 'gate' ? step.pods : undefined);
+    case 'endpoints-on-nodes':
+      return staleEndpoints(world) ?? staleRules(world);
+    case 'lb-member-up':
+      return membersDown(world, step, own);
+  }
+}
+
+/** What `premortem gate --since` waits for, on all nodes. It misses a host that just stopped unless it settles for the grace period. */
+function clusterNotRecovered(world: World, command: string, step: Step): Worded | undefined {
+  const settle = clusterGateSettleTime(command);
+  if (settle === undefined) return undefined;
+  const firstUnmet = (...gates: Gate[]): Worded | undefined =>
+    gates.reduce<Worded | undefined>((reason, gate) => reason ?? unmetGateReason(world, gate, step, EMPTY_BATCH), undefined);
+  if (settle < world.grace) return firstUnmet('node-ready', 'endpoints-in-api');
+  const down =
+    world.machines.down().find(({ stop }) => stop?.gone === false)?.host.name ??
+    world.downNodes.all.map((batch) => `a node that ${batch.step} stops`)[0];
+  if (down !== undefined) return identified(`${down} is not Ready`, 'node-not-ready', down);
+  return firstUnmet(
+    'node-ready',
+    'apiserver-ready',
+    ...(world.etcd?.isUndeclared === false ? ['etcd-healthy' as const] : []),
+    'endpoints-in-api',
+  );
+}
+
+/** The API reports a node as Ready until its lease expires, so the gate passes for a host that has just stopped. This is reported. */
+function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly string[]): Worded | undefined {
+  for (const host of own) {
+    const machine = world.machines.get(host);
+    if (!machine || machine.up || !machine.stop) continue;
+    if (world.clock.now - machine.stop.at >= world.grace)
+      return identified(`${host} is down, and no step starts it while the plan waits`, 'host-stays-down', host);
+    world.assume({
+      fact: `whether ${host} is up when the gate of ${step.id} passes`,
+      assumed: 'it is down, but the API reports it as Ready until its lease expires',
+      why: 'node-ready queries the API, which has not yet marked the node NotReady',
+      place: placeOf(step, 'gate'),
+    });
+  }
+  for (const down of world.downNodes.all) {
+    const isChecked = down.async
+      ? checksAnyOf(batch, down)
+      : down.downtime === undefined && (batch.count === 0 || batch.classes.has(down.nodeClass));
+    if (!isChecked) continue;
+    if (world.clock.now - down.at >= world.grace)
+      return identified(
+        `${down.nodes === 1 ? 'a node' : `${down.nodes} nodes`} that ${down.step} stops ${down.nodes === 1 ? 'is' : 'are'} down, and no step starts ${down.nodes === 1 ? 'it' : 'them'} while the plan waits`,
+        'nodes-stay-down',
+        down.step,
+      );
+    world.assume({
+      fact: `whether the nodes that ${down.step} stops are up when the gate of ${step.id} passes`,
+      assumed: 'they are down, but the API reports them as Ready until their leases expire',
+      why: 'node-ready queries the API, which has not yet marked them NotReady',
+      place: placeOf(step, 'gate'),
+    });
+  }
+  const stale = world.connections.episodes().find(({ component, at }) => component === 'kubelet' && world.clock.now - at >= world.grace);
+  if (!stale) return undefined;
+  const kubelets = `${Math.round(stale.weight)} kubelets cannot reach the API`;
+  return stale.disconnected
+    ? identified(`${kubelets}: ${stale.balancer} is unavailable`, 'kubelets-without-balancer', stale.balancer)
+    : identified(`${kubelets} through their dead connection to ${stale.backend}`, 'kubelets-on-dead-connection', stale.backend);
+}
+
+function apiserversNotReady(world: World, own: readonly string[]): Worded | undefined {
+  const serves = new Set(world.rotation.balancers().flatMap(({ members: names }) => names));
+  const down = own.find((host) => serves.has(host) && world.machines.get(host)?.serving === false);
+  if (down !== undefined) return identified(`kube-apiserver on ${down} is not serving`, 'api-server-down', down);
+  if (!world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
+  // These API servers are now known to have started.
+  for (const host of own) world.readySince.delete(host);
+  return undefined;
+}
+
+function etcdNotHealthy(world: World, step: Step): Worded | undefined {
+  if (!world.etcd || world.etcd.isUndeclared) {
+    world.assume({
+      fact: `the result of the etcd-healthy gate of ${step.id}`,
+      isNoun: true,
+      assumed: 'every member healthy',
+      why: 'the input does not describe etcd',
+      place: placeOf(step, 'gate'),
+    });
+    return undefined;
+  }
+  const at = world.etcd.allRejoinedAt();
+  const [dead] = world.etcd.dead();
+  if (dead !== undefined)
+    return identified(`the etcd member of the old ${dead} stays unhealthy until it is removed`, 'dead-etcd-member', dead);
+  if (at === undefined) return identified('an etcd member is down, and no step starts it while the plan waits', 'etcd-member-stays-down');
+  if (at > world.clock.now) world.clock.wake(at);
+  return at > world.clock.now ? identified('an etcd member has not rejoined', 'etcd-member-not-rejoined') : undefined;
+}
+
+/** `workloads` limits the check to their pods. */
+function podsNotReady({ pods }: World, workloads?: readonly string[]): Worded | undefined {
+  const checked = workloads?.map((workload) => pods.findSet(workload));
+  const waiting = pods.pending().filter((set) => checked?.includes(set) ?? true);
+  if (waiting.length === 0) return undefined;
+  const [first, ...others] = new Set(waiting.map(({ facts }) => facts.label));
+  const named = others.length === 0 ? first : `${first} and ${others.length} more`;
+  // A surge or scale-up is pending, but no replica is missing.
+  if (waiting.every((set) => set.healthy() >= set.replicas))
+    return identified(`new pods of ${named} do not become Ready, so the old pods remain`, 'rollout-stalled', first);
+  return identified(
+    waiting.length === 1 ? `a pod of ${named} is not ready` : `${waiting.length} pods of ${named} are not ready`,
+    'pods-not-ready',
+    first,
+  );
+}
+
+/** Holds if no pod is pending and every listed endpoint is alive. */
+function staleEndpoints(world: World): Worded | undefined {
+  const wrong = world.workloads.sets.find(
+    (set) => !set.isServing() && set.listed().length > 0 && set.endpointHealth(set.listed()).fraction > 0,
+  );
+  return (
+    podsNotReady(world) ??
+    (wrong
+      ? identified(`the API still lists terminated pods of ${wrong.facts.label}`, 'terminated-pods-listed', wrong.facts.label)
+      : undefined)
+  );
+}
+
+/** Holds if every node's rules match the API's endpoints. With a stale watch, that is only so if nothing has changed. */
+function staleRules(world: World): Worded | undefined {
+  const wrong = world.connections
+    .episodes()
+    .find(
+      ({ component, view }) =>
+        component === 'kube-proxy' && world.workloads.sets.some((set) => !sameAddresses(view.get(set) ?? [], set.listed())),
+    );
+  return (
+    wrong &&
+    identified(
+      `kube-proxy on ${Math.round(wrong.weight)} nodes receives no updates over its dead connection to ${wrong.backend}`,
+      'kube-proxy-on-dead-connection',
+      wrong.backend,
+    )
+  );
+}
+
+const sameAddresses = (known: readonly string[], listed: readonly string[]): boolean =>
+  known === listed || (known.length === listed.length && known.every((address) => listed.includes(address)));
+
+/** Checks the member that the step names, or else the members on its nodes. */
+function membersDown(world: World, step: Step, own: readonly string[]): Worded | undefined {
+  const { member: named, loadBalancer } = step.kind === 'action' ? step : {};
+  const entrances = world.entrances.flatMap(({ balancer }) => (balancer.name === loadBalancer ? balancer : []));
+  for (const { name, members: all, isUp } of [...world.rotation.balancers(), ...entrances]) {
+    if (loadBalancer !== undefined && loadBalancer !== name) continue;
+    const given = world.inventory().loadBalancers.find((balancer) => balancer.name === name)?.members;
+    const [member] = named === undefined ? [] : (given ?? []).filter((one) => [one.node, one.name, one.address].includes(named));
+    const asked = named === undefined ? own : [member?.node ?? named];
+    const out = all.find((host) => asked.includes(host) && !isUp(host));
+    if (out !== undefined) return identified(`${name} does not send connections to ${out}`, 'member-out-of-rotation', name, out);
+  }
+  return undefined;
+}

@@ -1,0 +1,107 @@
+import { describeDuration } from '../../../model/duration.js';
+import { cached } from '../../../model/memoize.js';
+import { POD_HANDOVER_MARGIN, POD_START_TIME } from '../engine/timing.js';
+import { hasVolumeAffinity } from '../scheduler/volumes.js';
+import { REPLACES_AT_ONCE } from './facts.js';
+import type { LifecycleParts } from './lifecycle-parts.js';
+import type { PodOperations } from './pod-lifecycle.js';
+import { replacementPodName } from './pod-names.js';
+import { type DisruptionReason, type PodSet, reasonFromStep, type RunningPod, type SelectedPod } from './pod-set.js';
+import { hasStableIdentity, isBarePod, startTimeOf, wasTerminating } from './pods.js';
+import type { RunContext } from './run-context.js';
+import { fallbackTimeOf } from './serving.js';
+import { multiAttachError, reattachTime } from './volume-attachment.js';
+
+/** Whether the input lists the replacements of a set's terminating pods. */
+const hasAllReplicas = ({ facts }: PodSet): boolean => facts.pods.filter(({ terminating }) => !terminating).length >= facts.replicas;
+
+/**
+ * The race between the preStop sleep of an evicted pod and the start of its replacement.
+ * The start time to simulate in place of `time`, where no pod on another node serves. An owner whose sleep covers every start in the dump
+ * relies on that sleep, so a slower start is only stated as an assumption. Without that evidence, the replacement is late in every
+ * scenario, if only briefly, so that a check of the likely scenario alone does not pass on the strength of an estimate.
+ */
+function startBesideSleep({ inventory, assume }: RunContext, { set, pod }: SelectedPod, time: number): number {
+  const { facts } = set;
+  const { observedStart, minStartSeconds = 0 } = facts;
+  const sleep = REPLACES_AT_ONCE.has(facts.kind) && !facts.attachedVolume ? fallbackTimeOf(inventory, facts) : 0;
+  if (sleep === 0 || set.pods.some(({ alive, terminating, host }) => alive && !terminating && host !== pod.host)) return time;
+  const longest = observedStart ? Math.max(observedStart.longest, POD_START_TIME.least) : minStartSeconds * 1000 + POD_START_TIME.most;
+  if (longest + POD_HANDOVER_MARGIN > sleep) return Math.max(time, sleep + POD_HANDOVER_MARGIN);
+  if (observedStart)
+    assume({
+      fact: `how long new pods of ${facts.label} take to start`,
+      assumed: `less than their preStop sleep of ${describeDuration(sleep)}`,
+      why: 'those in the dump did; a node that must pull the image may take longer',
+      place: observedStart.place,
+    });
+  return Math.min(time, sleep - POD_HANDOVER_MARGIN);
+}
+
+export function createPodOperations(parts: LifecycleParts): PodOperations {
+  const { inventory, population, clock, choices, placement, queue, starts, create, terminations } = parts;
+  /** Removed pods whose volumes a later scale-up reuses, oldest first. */
+  const retained = new Map<PodSet, RunningPod[]>();
+
+  function remove({ set, pod }: SelectedPod, reason: DisruptionReason, onGone?: () => void): void {
+    if (!onGone && hasVolumeAffinity(inventory, set.facts)) cached(retained, set, (): RunningPod[] => []).push(pod);
+    terminations.terminate({ set, pod }, reason, onGone);
+  }
+
+  function replace({ set, pod }: SelectedPod, reason: DisruptionReason, time: number | undefined, onReady?: () => void): void {
+    const startTime = time ?? startTimeOf(choices, set, pod, reason);
+    create({ set, replaced: pod, reason, startTime, name: replacementPodName(pod.name), onReady });
+  }
+
+  return {
+    remove,
+    evict({ set, pod }, reason, time, onGone, onReady) {
+      const startTime =
+        time ?? startBesideSleep(parts, { set, pod }, startTimeOf(choices, set, pod, reason)) + reattachTime(set.facts, choices);
+      const name = hasStableIdentity(set) ? pod.name : replacementPodName(pod.name);
+      const createReplacement = (): void => create({ set, replaced: pod, reason, startTime, name, onReady });
+      const isReplaced = wasTerminating(pod) && REPLACES_AT_ONCE.has(set.kind) && hasAllReplicas(set);
+      if (hasStableIdentity(set) || (set.facts.attachedVolume && !isBarePod(set) && !isReplaced))
+        return remove({ set, pod }, reason, () => {
+          createReplacement();
+          onGone?.();
+        });
+      remove({ set, pod }, reason, onGone);
+      if (isReplaced) onReady?.();
+      else if (!isBarePod(set)) createReplacement();
+    },
+    surge({ set, pod }, reason, time, onReady) {
+      const error = population.total > 1 ? multiAttachError(set.facts, choices, clock.now) : undefined;
+      const stopOld = (): void => {
+        remove({ set, pod: set.named(pod.name) ?? pod }, reason);
+        onReady?.();
+      };
+      if (!error) return replace({ set, pod }, reason, time, stopOld);
+      starts.pending.add(set);
+      set.wait(pod.name, error);
+    },
+    recreate(pods, reason, time) {
+      let remaining = pods.length;
+      const onGone = (): void => {
+        if (--remaining === 0) for (const pod of pods) replace(pod, reason, time);
+      };
+      for (const pod of pods) remove(pod, reason, onGone);
+    },
+    start(set, step, readyAt) {
+      const startTime = Math.max(0, readyAt - clock.now);
+      create({
+        set,
+        replaced: retained.get(set)?.shift(),
+        reason: reasonFromStep(step),
+        startTime,
+        name: `${step.id} ${starts.nextNumber()}`,
+      });
+    },
+    unseal: starts.unseal,
+    releaseVolumes() {
+      retained.clear();
+      placement.releaseVolumes();
+      queue.retryAll();
+    },
+  };
+}
