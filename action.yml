@@ -65,7 +65,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        files=$(find package.json package-lock.json src rules versions \( -path src/generated -o -path 'src/registry/*/*' \) -prune -o -type f -print | LC_ALL=C sort)
+        files=$(find package.json package-lock.json src rules versions \( -path src/generated -o -path src/plugins/registry/parts.ts \) -prune -o -type f -print | LC_ALL=C sort)
         hash=$({ node --version; echo "$files"; git hash-object --no-filters --stdin-paths <<< "$files"; } | git hash-object --stdin)
         echo "hash=$hash" >> "$GITHUB_OUTPUT"
     # actions/cache alone would save nothing when a finding fails the job.

@@ -1,6 +1,6 @@
 /** What the package exports: `lint` and `diff` for files, the pure `check` for texts, and their reporters and types. */
 import prepared from 'premortem:rules';
-import './registry/all.js';
+import './plugins/registry/all.js';
 import { loadPrepared } from './engine/judge/rule/prepared.js';
 import type { Rule } from './engine/judge/rule/rule.js';
 

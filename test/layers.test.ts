@@ -139,7 +139,7 @@ layers('only the registry imports the subjects', () => {
   const subject = /^(?:platforms|addons|balancers)\//;
   assert.equal(
     importersOf(subject).filter((file) => !subject.test(file)),
-    ['registry/parts.ts', 'registry/traits.ts'],
+    ['plugins/registry/parts.ts', 'plugins/registry/traits.ts'],
   );
 });
 

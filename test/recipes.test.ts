@@ -31,9 +31,9 @@ test.before(() => {
   for (const [, file, code] of textOf('docs/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
   for (const [registry, list, name, module] of [
     ['input/read/kubectl/kinds.ts', 'const builtInKinds', 'LIMIT_RANGES', 'kubectl/limit-ranges'],
-    ['registry/traits.ts', 'const platforms', 'acme', 'platforms/acme/platform'],
-    ['registry/traits.ts', 'const addons', 'acmeDb', 'addons/acmedb/acmedb'],
-    ['registry/traits.ts', 'const balancers', 'acmeLb', 'balancers/acme-lb/vendor'],
+    ['plugins/registry/traits.ts', 'const platforms', 'acme', 'platforms/acme/platform'],
+    ['plugins/registry/traits.ts', 'const addons', 'acmeDb', 'addons/acmedb/acmedb'],
+    ['plugins/registry/traits.ts', 'const balancers', 'acmeLb', 'balancers/acme-lb/vendor'],
   ]) {
     const listed = readFileSync(join(copy, 'src', registry), 'utf8').replace(new RegExp(String.raw`${list}.*? \[`), `$&${name},`);
     write(`src/${registry}`, `import { ${name} } from '../${module}.js';\n${listed}`);

@@ -16,7 +16,7 @@ const SUBJECTS = [
     aliases: 'talosctl talosconfig talhelper tuppr siderolabs eksctl k0sctl k0sproject doctl nodeup rancher ocp upgrade.cattle',
     /** The names that a file may use, and why. */
     exceptions: {
-      'addons/aws-target-groups/pod-targets.ts': ['eks', 'the API group of a copy of that add-on'],
+      'plugins/addons/aws-target-groups/pod-targets.ts': ['eks', 'the API group of a copy of that add-on'],
       'engine/judge/cel/version-functions.ts': ['kubeadm', 'a component that rules pass to a released function'],
       'kubernetes/dependencies/api-endpoints.ts': ['kubeadm', 'an API client in the inventory format, and the id of its entity'],
       'input/read/hosts/records.ts': ['k3s kubeadm rke2', 'words in the output of the host script, which users have stored'],
@@ -29,8 +29,8 @@ const SUBJECTS = [
     exceptions: {
       'engine/judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
       'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
-      'platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
-      'platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],
+      'plugins/platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
+      'plugins/platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],
       'gitops/desired/classify.ts': ['vault', 'Ansible Vault'],
       'input/runbooks/ansible/documents.ts': ['vault', 'Ansible Vault'],
@@ -48,8 +48,8 @@ const SUBJECTS = [
       'model/released-identities.ts': ['haproxy nginx', 'phrases that are parts of fingerprints'],
       'gitops/desired/known-charts.ts': ['nginx', 'an ingress controller'],
       'kubernetes/dependencies/extractors/selection.ts': ['haproxy nginx', 'ingress controllers'],
-      'platforms/aks/changes.ts': ['nginx', 'an ingress controller'],
-      'platforms/rke2/bundle-source.ts': ['nginx', 'an ingress controller'],
+      'plugins/platforms/aks/changes.ts': ['nginx', 'an ingress controller'],
+      'plugins/platforms/rke2/bundle-source.ts': ['nginx', 'an ingress controller'],
       'input/read/join/clients.ts': ['haproxy nginx', 'ingress controllers'],
     },
   },
@@ -121,10 +121,10 @@ const namesIn = ({ code }, names) =>
 
 for (const { folder, aliases, exceptions } of SUBJECTS) {
   const ownFolder = new RegExp(`^${folder}/[^/]+/`);
-  const others = sources.filter(({ file }) => !ownFolder.test(file) && file !== 'registry/traits.ts');
+  const others = sources.filter(({ file }) => !ownFolder.test(file) && file !== 'plugins/registry/traits.ts');
 
   test(`every folder in ${folder}/ is registered`, () => {
-    const { imports } = sources.find(({ file }) => file === 'registry/traits.ts');
+    const { imports } = sources.find(({ file }) => file === 'plugins/registry/traits.ts');
     assert.equal(
       foldersOf(folder).filter((name) => !imports.some((to) => to.startsWith(`${folder}/${name}/`))),
       [],
@@ -146,7 +146,7 @@ test('Talos is known to its own folder and the registry alone', () => {
   const outside = sources.filter((source) => !source.file.startsWith('platforms/talos/') && knowsTalos(source));
   assert.equal(
     outside.map(({ file }) => file),
-    ['registry/traits.ts'],
+    ['plugins/registry/traits.ts'],
   );
 });
 

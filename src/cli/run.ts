@@ -6,7 +6,7 @@ import { helpOf, overview } from './help.js';
 import { print, printToStderr } from './terminal/streams.js';
 import { VERSION } from '../project/version.js';
 import { withoutSecrets } from '../source/secrets/find.js';
-import '../registry/traits.js';
+import '../plugins/registry/traits.js';
 
 /** The exit status after an internal error: `EX_SOFTWARE` of sysexits.h, which differs from the documented 0, 1 and 2. */
 export const BUG = 70;

@@ -43,7 +43,7 @@ const withTraits: Plugin = {
   name: 'with-traits',
   setup(bundle) {
     bundle.onLoad({ filter: /report[\\/]formats[\\/]|mount\.tsx$/ }, ({ path }) => ({
-      contents: `import ${JSON.stringify(findSource('traits.ts', 'registry'))};${readFileSync(path, 'utf8')}`,
+      contents: `import ${JSON.stringify(findSource('traits.ts', 'plugins'))};${readFileSync(path, 'utf8')}`,
       loader: 'default',
     }));
   },

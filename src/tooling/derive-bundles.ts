@@ -7,9 +7,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BundleSource, Repository } from '../kubernetes/platforms/bundle-source.js';
-import { bundleSource as k3s } from '../platforms/k3s/bundle-source.js';
-import { bundleSource as rke2 } from '../platforms/rke2/bundle-source.js';
-import { bundleSource as talos } from '../platforms/talos/bundle-source.js';
+import { bundleSource as k3s } from '../plugins/platforms/k3s/bundle-source.js';
+import { bundleSource as rke2 } from '../plugins/platforms/rke2/bundle-source.js';
+import { bundleSource as talos } from '../plugins/platforms/talos/bundle-source.js';
 import { root } from './paths.js';
 
 const SOURCES = new Map<string, BundleSource>(Object.entries({ k3s, rke2, talos }));

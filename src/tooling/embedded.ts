@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import type { Plugin } from 'esbuild';
-import '../registry/all.js';
+import '../plugins/registry/all.js';
 import { prepare } from '../engine/judge/rule/prepare.js';
 import { page } from './page.js';
 import { filesBelow, root } from './paths.js';

@@ -5,7 +5,7 @@ import { _, Ajv } from 'ajv';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { build } from 'esbuild';
 import { compile } from 'json-schema-to-typescript';
-import '../registry/traits.js';
+import '../plugins/registry/traits.js';
 import { isRecord } from '../model/values.js';
 import { formats } from '../input/read/schema/formats.js';
 import { DEFINED, LISTS, standalone, STEPS, TITLES } from '../input/read/schema/schemas.js';

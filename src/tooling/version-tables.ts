@@ -39,7 +39,7 @@ ${KINDS.map((kind) => `  ${kind}: ${JSON.stringify(JSON.stringify(specsOf(kind))
 
 /** The reader imports the generated file, so it is loaded after that has been written. */
 async function problems(): Promise<string[]> {
-  await import('../registry/all.js');
+  await import('../plugins/registry/all.js');
   const { parseInput } = await import('../input/read/parse.js');
   const { readVersionTables } = await import('../input/read/version-tables.js');
   const files = inputs.map((input) => parseInput(input));

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { registered } from '../../src/model/registry.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { UPGRADE_PLAN_FIELDS } from '../../src/platforms/system-upgrade-controller/job-settings.js';
+import { UPGRADE_PLAN_FIELDS } from '../../src/plugins/platforms/system-upgrade-controller/job-settings.js';
 import { namesIn, qualifiedKind } from '../../src/model/resource.js';
 import { ceph, longhorn, metalLbObject, pooled, postgres } from './clusters.js';
 import { collected, drain, inputWarnings, type Json, lint, NODES, object } from './helpers.js';

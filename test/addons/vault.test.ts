@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { sealTypeOf } from '../../src/addons/vault/vault.js';
+import { sealTypeOf } from '../../src/plugins/addons/vault/vault.js';
 import { vault } from './clusters.js';
 import { lint, nodes, roll, run } from './helpers.js';
 

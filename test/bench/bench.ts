@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 import { embedded } from '../../src/tooling/embedded.js';
 import { COMMON_JS_BANNER, withoutDevtools } from '../../src/tooling/screens.js';
 import { addedByChecks } from './checks.js';

@@ -14,7 +14,7 @@ import type { Item } from '../gate/cluster.js';
 import { resourceOf } from '../gate/compare.js';
 import { clusterObjects } from './production-cluster.js';
 import { today } from '../../src/project/system/today.js';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 
 /** A pipe delivers so many characters at a time. */
 const CHUNK = 65_536;

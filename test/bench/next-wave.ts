@@ -10,7 +10,7 @@ import { NO_PROGRESS } from '../../src/model/progress.js';
 import type { Item } from '../gate/cluster.js';
 import { cpuTime, fakeCluster, median } from './gate.js';
 import { openRollout } from '../../src/project/maintenance/open-rollout.js';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 
 const [LIMIT, ROUNDS] = [2, 3];
 const SINCE = 'before.json';

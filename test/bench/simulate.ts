@@ -1,7 +1,7 @@
 /** What a simulation costs inside one process: medians of runs that take turns, after warming up. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { simulate, simulationWork } from '../../src/advice/mitigations/simulate.js';

@@ -1,6 +1,6 @@
 /** Usage: npm run fuzz -- SEED MINUTES. Prints one input for each distinct crash and each slow case. See CONTRIBUTING.md. */
 import fc from 'fast-check';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 import { mutatedSamples, readSample, samplesByFormat } from './parsers.js';
 
 /** A sample has a few kilobytes, so this is far beyond linear time, unless a loop runs until it reaches a limit. */

@@ -142,7 +142,7 @@ versions('each removal in the version table is listed once, in order, with a sou
 
 versions('every defect in the version table is tested by a rule', () => {
   const folder = fileURLToPath(new URL('../..', import.meta.url));
-  const texts = ['rules', 'src/engine/judge', 'src/engine/simulate', 'src/platforms'].flatMap((top) =>
+  const texts = ['rules', 'src/engine/judge', 'src/engine/simulate', 'src/plugins/platforms'].flatMap((top) =>
     readdirSync(join(folder, top), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('rule.yaml') || name.endsWith('.ts'))
       .map((name) => readFileSync(join(folder, top, name), 'utf8')),

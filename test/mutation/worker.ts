@@ -35,7 +35,7 @@ async function call(callbacks: readonly Callback[], { context }: DeclaredSuite):
 async function load(bundle: string): Promise<LoadedTest[]> {
   if (files.has(bundle)) return files.get(bundle)!;
   // The registry loads the sources, which must not happen before the mutant is active.
-  await import('../../src/registry/all.js');
+  await import('../../src/plugins/registry/all.js');
   await import(pathToFileURL(bundle).href);
   const all = declared.splice(0).flatMap((suite) => suite.tests.map((test) => ({ ...test, suite })));
   const tests = all.filter(({ groups = ['node'], missing }) => groups.includes('node') && missing === undefined);

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { platformOf } from '../../src/kubernetes/platforms/detect.js';
-import { versions } from '../../src/platforms/kops/versions.js';
+import { versions } from '../../src/plugins/platforms/kops/versions.js';
 import { load, pool, timeline } from '../pools/helpers.js';
 
 const test = suite('kops');

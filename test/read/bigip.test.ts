@@ -3,10 +3,10 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { LoadBalancer } from '../../src/model/inventory.js';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { bigip } from '../../src/balancers/f5/bigip/bigip.js';
-import { endpoint, monitorRule } from '../../src/balancers/f5/bigip/names.js';
+import { bigip } from '../../src/plugins/balancers/f5/bigip/bigip.js';
+import { endpoint, monitorRule } from '../../src/plugins/balancers/f5/bigip/names.js';
 import type { Fragment, Parsed } from '../../src/input/read/fragment.js';
-import { parseTmos } from '../../src/balancers/f5/tmos/parse.js';
+import { parseTmos } from '../../src/plugins/balancers/f5/tmos/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/bigip');

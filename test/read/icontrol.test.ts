@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { basisOf, placeOf } from '../../src/model/place.js';
-import { acrossFiles } from '../../src/balancers/f5/bigip/fragment.js';
+import { acrossFiles } from '../../src/plugins/balancers/f5/bigip/fragment.js';
 import type { Fragment, Parsed } from '../../src/input/read/fragment.js';
-import { icontrol } from '../../src/balancers/f5/icontrol/icontrol.js';
+import { icontrol } from '../../src/plugins/balancers/f5/icontrol/icontrol.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 
 const test = suite('read/icontrol');

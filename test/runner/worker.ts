@@ -1,7 +1,7 @@
 /** A process that runs the bundled test files that it is sent, one after the other, and answers each with its counts. */
 import { pathToFileURL } from 'node:url';
 import type { Callback } from 'uvu';
-import '../../src/registry/all.js';
+import '../../src/plugins/registry/all.js';
 import { type DeclaredSuite, type DeclaredTest, declared } from './declare.js';
 import { type Group, groupIn, groupOfFile } from './groups.js';
 

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { openConfiguration } from '../../src/input/read/balancers/detect.js';
-import { syntax as nginxSyntax } from '../../src/balancers/nginx/syntax.js';
+import { syntax as nginxSyntax } from '../../src/plugins/balancers/nginx/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 
 const test = suite('source: words and braces');

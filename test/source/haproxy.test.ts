@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { openConfiguration } from '../../src/input/read/balancers/detect.js';
-import { parseHaproxy } from '../../src/balancers/haproxy/syntax.js';
+import { parseHaproxy } from '../../src/plugins/balancers/haproxy/syntax.js';
 import type { Statement } from '../../src/source/conf/statement.js';
 
 const test = suite('source/haproxy');

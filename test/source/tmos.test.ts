@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { looksLikeTmos, parseTmos } from '../../src/balancers/f5/tmos/parse.js';
+import { looksLikeTmos, parseTmos } from '../../src/plugins/balancers/f5/tmos/parse.js';
 import { corpusTests, corpusUrl, hasCorpus } from '../corpus.js';
 import { cpuMilliseconds } from './used.js';
 

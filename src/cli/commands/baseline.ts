@@ -17,7 +17,7 @@ import { terminalProgress } from '../terminal/progress.js';
 import { baselineScope } from '../../project/policy/baseline-scope.js';
 import { isLocked } from '../../project/policy/apply-policy.js';
 import { optionsOf } from '../flags/options.js';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 
 const ACTIONS = ['write', 'prune'];
 

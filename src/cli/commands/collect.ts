@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { MAX_DUMP_BYTES } from '../../project/discovery/files.js';
 import { readFileSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';

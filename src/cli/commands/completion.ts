@@ -1,4 +1,4 @@
-import '../../registry/traits.js';
+import '../../plugins/registry/traits.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { assessDrains } from '../../project/maintenance/drainable.js';
 import { drainableJson, drainableLines, drainableMarkdown } from '../../report/maintenance/drainable.js';
 import { paint } from '../../report/text/paint.js';

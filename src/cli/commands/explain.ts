@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { describe } from '../../engine/judge/rule/describe.js';
 import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
 import { explain } from '../../report/rules/explain.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { configuredInventories } from '../../project/discovery/ad-hoc-plans.js';
 import { hasAdHocPlans } from '../../model/options.js';

@@ -23,7 +23,7 @@ import { nodeNameOf } from '../node-name.js';
 import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { terminal } from '../terminal/streams.js';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 
 /** The exit status is 0 only if the cluster has recovered and the next step is safe. */
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { readInputs } from '../../check.js';
 import { findEntities } from '../../kubernetes/dependencies/find-entity.js';
 import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { quoted } from '../arguments.js';
 import { type Values, CommandError } from '../command.js';
 import { addDrillsEntry, addRulesEntry } from '../../project/config/add-entries.js';

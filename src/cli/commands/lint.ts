@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import type { Cost } from '../../engine/judge/judge.js';
 import { sumOf } from '../../model/collections.js';
 import { toolMetadata } from '../../project/reporting/about.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { mergeShards, mismatch } from '../../compare/merge-shards.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { CommandError, type Values } from '../command.js';
 import { loadConfiguration } from '../../project/config/settings.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { references } from '../../engine/judge/rule/reference.js';
 import { describe } from '../../engine/judge/rule/describe.js';
 import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';

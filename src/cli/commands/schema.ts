@@ -1,4 +1,4 @@
-import '../../registry/traits.js';
+import '../../plugins/registry/traits.js';
 import { type Values, CommandError } from '../command.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';

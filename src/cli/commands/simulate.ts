@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { decide } from '../../engine/decision/decide.js';
 import { summarize } from '../../engine/judge/findings/order.js';
 import { decisionJson } from '../../report/maintenance/harms.js';

@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { cases, type FailedCase } from '../../report/rules/test-results.js';
 import { type RuleCase, runCase } from '../../project/rules/cases.js';
 import { CommandError, type Values } from '../command.js';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { withCurrentVersion } from '../../project/maintenance/current-version.js';
 import { checkUpgrade } from '../../project/maintenance/upgradable.js';
 import { failureReason, thresholdOf } from '../../project/policy/fail-on.js';

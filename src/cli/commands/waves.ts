@@ -1,4 +1,4 @@
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import type { Work } from '../../model/work.js';

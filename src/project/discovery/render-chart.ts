@@ -1,5 +1,5 @@
 /** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm. */
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import type { LocalRelease } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import type { parseInput } from '../../input/read/parse.js';

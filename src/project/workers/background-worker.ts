@@ -5,7 +5,7 @@ import type { FleetTask } from './fleet.js';
 import { selectRules } from '../../engine/judge/rule/ruleset.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 
 const { folders, only } = (workerData as WorkerData<FleetTask>).task;
 const rules = loadRuleset(folders).then((known) => selectRules(known, only));

@@ -1,6 +1,6 @@
 /** The worker thread that answers the questions of `review` about a cluster. */
 import { parentPort, workerData } from 'node:worker_threads';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import { lazy } from '../../model/memoize.js';
 import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';

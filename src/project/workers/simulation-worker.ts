@@ -1,6 +1,6 @@
 /** The worker thread of `pool.ts`. It receives each inventory and plan once, and jobs refer to them by number. */
 import { parentPort } from 'node:worker_threads';
-import '../../registry/all.js';
+import '../../plugins/registry/all.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type Plan, simulatedSteps } from '../../model/plan.js';
 import { simulateRequest } from '../../engine/simulate/explore/work.js';

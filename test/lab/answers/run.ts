@@ -1,7 +1,7 @@
 /** Usage: npm run lab:answers -- drains|scripts|blocked FIRST_SEED COUNT FOLDER. FOLDER gets the dumps of wrong answers. See docs/lab.md. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../src/registry/all.js';
+import '../../../src/plugins/registry/all.js';
 import type { ControlPlane } from '../controllers/control-plane.js';
 import { startCluster } from '../differential/cluster.js';
 import { compareBlocked } from './blocked.js';

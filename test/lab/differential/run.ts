@@ -1,7 +1,7 @@
 /** Usage: tsx test/lab/differential/run.ts FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/lab.md. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../src/registry/all.js';
+import '../../../src/plugins/registry/all.js';
 import { startCluster } from './cluster.js';
 import { generateCase } from './generate.js';
 import { type Observation, observe } from './observe.js';

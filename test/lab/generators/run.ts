@@ -1,7 +1,7 @@
 /** Compares the generators and templates of ApplicationSets with the tables of Argo CD's own tests. See docs/results.md. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../src/registry/all.js';
+import '../../../src/plugins/registry/all.js';
 import { expand } from '../../../src/gitops/render/generators/expand.js';
 import { generateParameters } from '../../../src/gitops/render/generators/generate.js';
 import { foldersOf } from '../../../src/gitops/render/generators/git.js';

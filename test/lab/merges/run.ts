@@ -1,5 +1,5 @@
 /** `npm run lab:merges -- FIRST COUNT`: compares the stated effect of generated merges with what a control plane does. */
-import '../../../src/registry/all.js';
+import '../../../src/plugins/registry/all.js';
 import { countBy } from '../../../src/model/collections.js';
 import { comparePair, startPlane } from './compare.js';
 

@@ -1,5 +1,5 @@
 /** `npm run lab:overrides -- FIRST_SEED COUNT` */
-import '../../../src/registry/all.js';
+import '../../../src/plugins/registry/all.js';
 import { compareOverrides } from './compare.js';
 
 const [first = 0, count = 100] = process.argv.slice(2).map(Number);

@@ -1,0 +1,11 @@
+import { always, defineProgram, UNKNOWN } from '../../../input/runbooks/commands/program.js';
+import type { AddonCommands } from '../../../input/runbooks/commands/addon-commands.js';
+
+export const commands: AddonCommands = {
+  programs: {
+    'vault bao': defineProgram({
+      readOnly: 'status, operator raft list-peers',
+      subcommands: { 'operator unseal': always({ ...UNKNOWN, waits: true }) },
+    }),
+  },
+};

@@ -1,0 +1,68 @@
+import type { Range } from '../../../model/duration.js';
+import type { LoadBalancer } from '../../../model/inventory.js';
+import { CHECK_FIELDS, ms, periodicCheck } from '../../../kubernetes/balancers/health-checks.js';
+import { PASS_THROUGH_TRAITS, fixedSetting } from '../../../kubernetes/balancers/traits.js';
+import type { BalancerVendor } from '../../../kubernetes/balancers/vendor.js';
+
+/**
+ * AWS Network Load Balancer, from its user guide. Flows pass through. The TCP idle timeout is 350 s, and keepalives reset it. Health checks
+ * run every 30 s: down after two failures, up after five successes (ELBv2 API, CreateTargetGroup). With no healthy target, it routes to all
+ * of them.
+ *
+ * `target_health_state.unhealthy.connection_termination.enabled` (default true) resets the connections of an unhealthy target after
+ * `unhealthy.draining_interval_seconds` (default 0; cluster-api-provider-aws#5475). A deregistered target keeps its flows for the
+ * deregistration delay (300 s). They are then closed if `deregistration_delay.connection_termination.enabled` (default false) is set.
+ *
+ * The guide says that a deregistered target gets no new connections. Users have seen it get them for over two minutes, whatever the delay
+ * (aws-load-balancer-controller#2366, #3270, aws/containers-roadmap#470, aws-node-termination-handler#316), and for only seconds in 2026
+ * (cluster-api-provider-aws#6254).
+ */
+const IDLE = 350_000;
+/** `deregistration_delay.timeout_seconds`. */
+const DEREGISTRATION = 300_000;
+/** The likely value is that of the latest measurement. */
+const DISABLE_DELAY: Range = { least: 10_000, likely: 10_000, most: 180_000 };
+/** ELBv2 API, CreateTargetGroup, `HealthCheckTimeoutSeconds`. */
+const checkTimeout = ({ monitor }: LoadBalancer): number => (monitor !== 'none' && monitor?.type === 'http' ? 6000 : 10_000);
+
+export const awsNlb: BalancerVendor = {
+  name: 'aws-nlb',
+  configurationSource: 'aws elbv2 describe output',
+  factHints: {
+    connectionTermination: {
+      command: 'aws elbv2 describe-target-group-attributes --target-group-arn "$TARGET_GROUP_ARN"',
+      fallback: 'differs by target group',
+    },
+  },
+  fields: `${CHECK_FIELDS} connectionTermination tcp/idleTimeout drainingInterval deregistrationTermination deregistrationDelay`,
+  runsAs: 'managed',
+  hasCheckDefaults: 'with-monitor',
+  // https://docs.aws.amazon.com/goto/cli2/elasticloadbalancingv2-2015-12-01/DeregisterTargets
+  memberCommand({ pool = '' }, { name = '', port }, operation) {
+    const region = /^arn:[\w-]+:elasticloadbalancing:([\w-]+):\d+:targetgroup\/[\w/-]+$/.exec(pool)?.[1];
+    if (region === undefined || port === undefined || !/^(?:i-[\da-f]+|[\d.]+)$/.test(name)) return undefined;
+    const verb = operation === 'enable' ? 'register-targets' : 'deregister-targets';
+    return `aws elbv2 ${verb} --region ${region} --target-group-arn ${pool} --targets Id=${name},Port=${port}`;
+  },
+  traits: (balancer) => ({
+    ...PASS_THROUGH_TRAITS,
+    ...periodicCheck(balancer, { interval: 30_000, fall: 2, rise: 5, timeout: checkTimeout(balancer) }),
+    closes: {
+      value: balancer.connectionTermination,
+      field: 'connectionTermination',
+      default: true,
+      words: { true: 'true', false: 'false' },
+    },
+    closingDelay: ms(balancer.drainingInterval) ?? 0,
+    idle: fixedSetting(ms(balancer.tcp?.idleTimeout) ?? IDLE, 'tcp/idleTimeout'),
+    failsOpen: true,
+    closesOnDisable:
+      (balancer.deregistrationTermination ?? balancer.connectionTermination) === true
+        ? {
+            operations: ['disable', 'force-offline', 'remove'],
+            after: Math.max(DISABLE_DELAY.most, ms(balancer.deregistrationDelay) ?? DEREGISTRATION),
+          }
+        : undefined,
+    disableDelay: DISABLE_DELAY,
+  }),
+};

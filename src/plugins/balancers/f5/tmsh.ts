@@ -1,0 +1,61 @@
+/**
+ * The commands for pools follow https://clouddocs.f5.com/cli/tmsh-reference/latest/modules/ltm/ltm_pool.html.
+ * On a member's states and connections, see https://itadminguide.com/ltm-disable-forced-offline-pool-member-application-maintenance/.
+ */
+import { shellWord } from '../../../model/shell-words.js';
+import type { SiteBalancer, SiteMember } from '../../../model/site.js';
+import type { Appliance } from '../../../kubernetes/balancers/vendor.js';
+
+/** A shell word. If the input does not name the pool, the command looks it up by its virtual server. */
+const poolOf = ({ name, pool }: SiteBalancer): string =>
+  pool === undefined ? `"$(tmsh list ltm virtual ${shellWord(name)} pool | awk '$1 == "pool" { print $2 }')"` : shellWord(pool);
+
+const WITH_PORT = /^[^:]*:\d+$|:[^.]*\.\d+$/;
+
+function canName({ fronts, managedBy, pool }: SiteBalancer, { name = '', fullPath, port }: SiteMember): boolean {
+  // The device creates and deletes the `_auto_` members of an FQDN itself.
+  if (name.startsWith('_auto_')) return false;
+  // Only the API's port can stand in for one that the input lacks.
+  if (port === undefined && fronts !== 'kube-apiserver') return false;
+  return managedBy === undefined || (pool !== undefined && fullPath !== undefined);
+}
+
+/** F5 names a member by its node and port, with a dot between them if the node's name is an IPv6 address (`map_as3.js`, addMember). */
+function memberOf({ node, address, name, fullPath, routeDomain, port }: SiteMember, apiPort: string): string {
+  const host = fullPath ?? name ?? node ?? `${address ?? ''}${routeDomain === undefined ? '' : `%${routeDomain}`}`;
+  const hasPort = fullPath === undefined && WITH_PORT.test(host);
+  return shellWord(hasPort ? host : `${host}${host.includes(':') ? '.' : ':'}${port ?? apiPort}`);
+}
+
+/** A disabled member still accepts new connections of persistent clients, so only forcing it offline stops all of them. */
+const stateFor = ({ persistence = 'none' }: SiteBalancer, operation: string): string | undefined =>
+  STATES[operation === 'disable' && persistence !== 'none' ? 'force-offline' : operation];
+
+const STATES: Readonly<Record<string, string>> = {
+  enable: 'session user-enabled state user-up',
+  disable: 'session user-disabled',
+  'force-offline': 'session user-disabled state user-down',
+};
+
+const modify = (balancer: SiteBalancer, change: string): string => `tmsh modify ltm pool ${poolOf(balancer)} ${change}`;
+const SAVE = 'tmsh save sys config';
+
+export const BIG_IP: Appliance = {
+  maker: 'F5',
+  product: 'BIG-IP',
+  variable: 'bigip',
+  program: 'tmsh',
+  canName,
+  setMember(balancer, member, operation, apiPort) {
+    const name = memberOf(member, apiPort);
+    if (operation === 'remove') return modify(balancer, `members delete { ${name} }`);
+    const isNew = balancer.members.length > 0 && !balancer.members.includes(member);
+    return modify(balancer, isNew ? `members add { ${name} }` : `members modify { ${name} { ${stateFor(balancer, operation)} } }`);
+  },
+  deleteConnections: (address, port) => `tmsh delete sys connection ss-server-addr ${address} ss-server-port ${port}`,
+  showMembers: (balancer) =>
+    balancer.managedBy !== undefined && balancer.pool === undefined ? '' : `tmsh show ltm pool ${poolOf(balancer)} members`,
+  setField: (balancer, field, value) =>
+    field === 'serviceDownAction' ? [modify(balancer, `service-down-action ${shellWord(value)}`), SAVE] : undefined,
+  addMember: (balancer, member, apiPort) => [modify(balancer, `members add { ${memberOf(member, apiPort)} }`), SAVE],
+};

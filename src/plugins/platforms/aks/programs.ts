@@ -1,0 +1,208 @@
+/** https://learn.microsoft.com/cli/azure/aks/nodepool */
+import { parseList, parseTaints } from '../../../input/read/pools/label-fields.js';
+import type { Arguments } from '../../../input/runbooks/commands/flags.js';
+import type { StepDocument } from '../../../input/runbooks/runbook.js';
+import {
+  aliases,
+  clusterStep,
+  defineProgram,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  READ_ONLY,
+  type Reading,
+  type Subcommand,
+  UNKNOWN,
+} from '../../../input/runbooks/commands/program.js';
+import {
+  createPool,
+  labelsOf,
+  parseCount,
+  resizePool,
+  soleItem,
+  withListFlags,
+} from '../../../input/runbooks/commands/programs/new-pools.js';
+import {
+  awaitPool,
+  configurePool,
+  deletePool,
+  type FlagParser,
+  rolloutOf,
+  upgrade,
+  upgradePool,
+  withParsedFlags,
+  withSettings,
+  withWaitGates,
+} from '../../../input/runbooks/commands/programs/node-pools.js';
+import { onMachines, POWER_ON, REBOOT, REQUEST_SHUTDOWN, SHUT_DOWN } from '../../../input/runbooks/commands/programs/power.js';
+import { MODE_LABEL, SPOT_TAINT } from './settings.js';
+
+const DEFAULT_POOL_SIZE = 3;
+const UPGRADE_FLAGS = 'max-surge= max-unavailable= drain-timeout= node-soak-duration=';
+/** With any undrainable node behavior a blocked drain is reported, so the nodes after it are not simulated. */
+const UNDRAINABLE_FLAGS = 'undrainable-node-behavior= max-blocked-nodes=';
+/** The pool, or in some subcommands the cluster. */
+const NAME = 'n|nodepool-name|name=';
+/** The zone label of nodes that are in no availability zone is a fault domain, such as 0. */
+export const NO_ZONES = ['0'];
+const COMMON_FLAGS = 'g|resource-group= subscription= y|yes o|output= query= debug verbose only-show-errors';
+const FORCE_FLAGS = 'enable-force-upgrade disable-force-upgrade';
+const WAIT_FLAGS = 'created updated deleted exists custom= interval= timeout=';
+
+function addPool(args: Arguments, parsed: FlagParser): Reading {
+  const { has, value } = args;
+  const { labels, hasOtherLabels } = labelsOf(args, parsed, 'labels');
+  const pool = {
+    size: parsed('node-count', parseCount) ?? DEFAULT_POOL_SIZE,
+    maxSize: parsed('max-count', parseCount),
+    labels: {
+      'kubernetes.io/os': value('os-type')?.toLowerCase() ?? 'linux',
+      [MODE_LABEL]: value('mode')?.toLowerCase() ?? 'user',
+      ...labels,
+    },
+    hasOtherLabels,
+    taints: [...(parsed('node-taints', parseTaints) ?? []), ...(value('priority')?.toLowerCase() === 'spot' ? [SPOT_TAINT] : [])],
+    zones: has('zones') ? parsed('zones', parseList) : NO_ZONES,
+    maxPods: parsed('max-pods', parseCount),
+    instanceType: soleItem(args, 'node-vm-size'),
+  };
+  return createPool('aks', value('name'), pool, has('no-wait'));
+}
+
+const read = defineProgram({
+  modelled: `${NAME} no-wait h|help`,
+  irrelevant: `${COMMON_FLAGS} cluster-name= upgrade-override-until=`,
+  readOnly: 'aks show, aks list, aks get-upgrades, aks get-versions, aks nodepool show, aks nodepool list, aks nodepool get-upgrades',
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    'aks upgrade': {
+      modelled: `k|kubernetes-version= control-plane-only node-image-only ${FORCE_FLAGS}`,
+      // An upgrade of the control plane alone drains nothing.
+      irrelevant: `${NAME} ${FORCE_FLAGS}`,
+      read: withSettings('aks', ({ has, value }, options) => {
+        const version = value('kubernetes-version');
+        if (has('control-plane-only')) return { ...upgrade('control-plane', version), unknownFlags: has('no-wait') ? ['--no-wait'] : [] };
+        const rollout = rolloutOf('aks', { ...options, returnsImmediately: has('no-wait') });
+        return upgrade(has('node-image-only') ? 'kubelet' : 'cluster', version, { nodes: ['*'], rollout });
+      }),
+    },
+    'aks update': {
+      modelled: FORCE_FLAGS,
+      irrelevant: `${NAME} no-wait`,
+      read: withSettings('aks', (_, options) => configurePool('aks', '*', options)),
+    },
+    'aks nodepool upgrade': {
+      modelled: `k|kubernetes-version= ${UPGRADE_FLAGS}`,
+      unsimulated: 'snapshot-id=',
+      irrelevant: `node-image-only ${UNDRAINABLE_FLAGS}`,
+      read: withSettings('aks', ({ has, value }, options) =>
+        upgradePool('aks', value('name'), value('kubernetes-version'), { ...options, returnsImmediately: has('no-wait') }),
+      ),
+    },
+    'aks nodepool update': {
+      modelled: UPGRADE_FLAGS,
+      irrelevant: `no-wait ${UNDRAINABLE_FLAGS}`,
+      read: withSettings('aks', ({ value }, options) => configurePool('aks', value('name'), options)),
+    },
+    'aks nodepool add': {
+      modelled: 'c|node-count= max-count= s|node-vm-size= z|zones= labels= node-taints= os-type= priority= mode= m|max-pods=',
+      irrelevant: `${UPGRADE_FLAGS} ${UNDRAINABLE_FLAGS} e|enable-cluster-autoscaler
+          min-count= k|kubernetes-version= os-sku= node-osdisk-size= node-osdisk-type= vnet-subnet-id= pod-subnet-id=
+          tags= eviction-policy= spot-max-price= enable-encryption-at-host enable-fips-image enable-node-public-ip scale-down-mode=`,
+      read: withParsedFlags(addPool),
+    },
+    'aks nodepool scale': {
+      modelled: 'c|node-count=',
+      read: ({ has, value }) => resizePool('aks', value('name'), parseCount(value('node-count') ?? ''), has('no-wait')),
+    },
+    // https://learn.microsoft.com/azure/aks/delete-node-pool: the machines are not drained.
+    'aks nodepool delete-machines': {
+      modelled: 'machine-names=',
+      irrelevant: NAME,
+      read({ has, value }) {
+        const nodes = parseList(value('machine-names') ?? '');
+        const rollout = rolloutOf('aks', { drain: false, returnsImmediately: has('no-wait') });
+        return nodes?.length ? clusterStep({ action: 'remove', mode: 'graceful', nodes, rollout }) : UNKNOWN;
+      },
+    },
+    'aks nodepool delete': {
+      modelled: 'ignore-pod-disruption-budget|ignore-pdb',
+      // The value of the flag is optional, so it is parsed as an operand.
+      read: ({ has, value, operands }) =>
+        deletePool('aks', value('name'), {
+          respectBudgets: !has('ignore-pdb') || operands[0]?.toLowerCase() === 'false',
+          returnsImmediately: has('no-wait'),
+        }),
+    },
+    'aks nodepool wait': { modelled: WAIT_FLAGS, read: ({ has, value }) => (has('exists') ? READ_ONLY : awaitPool(value('name'))) },
+    'aks wait': { modelled: WAIT_FLAGS, read: ({ has }) => (has('exists') ? READ_ONLY : awaitPool()) },
+  },
+});
+
+/** `az aks scale` names the cluster with --name, so its pool flag must not be an alias of that. */
+const scaleCluster = defineProgram({
+  modelled: 'nodepool-name= c|node-count= no-wait',
+  irrelevant: `n|name= ${COMMON_FLAGS}`,
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    'aks scale': {
+      read: ({ has, value }) => resizePool('aks', value('nodepool-name'), parseCount(value('node-count') ?? ''), has('no-wait')),
+    },
+  },
+});
+
+const onVirtualMachine = (blocking: StepDocument, immediate = blocking): Subcommand => ({
+  read: ({ all, has }) => onMachines(has('name') ? all('name') : (all('ids')[0]?.split(' ') ?? []), has('no-wait') ? immediate : blocking),
+});
+
+/**
+ * The host name ends in the ID, in six digits of base 36
+ * (learn.microsoft.com/azure/virtual-machine-scale-sets/virtual-machine-scale-sets-instance-ids).
+ */
+const instanceName = (scaleSet: string, id: string): string =>
+  /^\d+$/.test(id) ? scaleSet + Number(id).toString(36).padStart(6, '0') : id;
+
+/**
+ * Without instance IDs, these commands act on the whole scale set
+ * (learn.microsoft.com/rest/api/compute/virtual-machine-scale-sets/restart).
+ */
+const onScaleSet = (document: StepDocument): Subcommand => ({
+  modelled: 'instance-ids=',
+  ...(document['async'] === true && { irrelevant: 'no-wait' }),
+  read: ({ value }) =>
+    onMachines(
+      (value('instance-ids')?.split(' ') ?? []).map((id) => instanceName(value('name') ?? '', id)),
+      document,
+    ),
+});
+
+/** Azure/azure-cli, the help of the `vm` command module */
+const virtualMachines = defineProgram({
+  modelled: 'n|name= ids= no-wait',
+  irrelevant: 'g|resource-group= subscription= o|output= only-show-errors',
+  subcommands: {
+    'vm restart': onVirtualMachine(REBOOT),
+    ...aliases('vm stop, vm deallocate', onVirtualMachine(SHUT_DOWN, REQUEST_SHUTDOWN)),
+    'vm start': onVirtualMachine(POWER_ON),
+    // az waits for the operation, but the operating system is not known to be up by then.
+    'vmss restart': onScaleSet(REBOOT),
+    ...aliases('vmss stop, vmss deallocate', onScaleSet(REQUEST_SHUTDOWN)),
+    'vmss start': onScaleSet(POWER_ON),
+    'vmss delete-instances': onScaleSet({ action: 'remove', mode: 'abrupt' }),
+  },
+});
+
+const az: Program = withWaitGates(
+  withListFlags(/^(?:-z|--(?:zones|labels|tags|machine-names|ids|instance-ids))$/, (args, command) =>
+    (args[0] === 'vm' || args[0] === 'vmss' ? virtualMachines : args[1] === 'scale' ? scaleCluster : read)(args, command),
+  ),
+);
+
+export const programs: readonly ProgramGroup[] = [
+  {
+    ...programGroup({ actsRemotely: true, managesCloud: true }, { az }),
+    runsInCluster: 'aks command invoke',
+    queries: { az: /^(?:[a-z][a-z-]* )+(?:list|show|get-upgrades|get-versions|get-instance-view)(?: |$)/ },
+    housekeeping: { az: /^(?:login|account set|aks get-credentials|aks install-cli|extension (?:add|update))(?: |$)/ },
+  },
+];

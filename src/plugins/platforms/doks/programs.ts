@@ -1,0 +1,35 @@
+/** https://docs.digitalocean.com/reference/doctl/reference/kubernetes/cluster/upgrade */
+import {
+  aliases,
+  defineProgram,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  type Subcommand,
+} from '../../../input/runbooks/commands/program.js';
+import { versionIn } from '../../../input/runbooks/commands/versions.js';
+
+const upgrade: Subcommand = {
+  modelled: 'version=',
+  read({ value }) {
+    const written = value('version') ?? 'latest';
+    const version = versionIn(written);
+    return {
+      effect: { kind: 'cluster-upgrade', by: 'provider', version },
+      ...(version === undefined && { unknownVersion: written === 'latest' ? '' : written }),
+    };
+  },
+};
+
+const inBothSpellings = (subcommands: string): string =>
+  subcommands.replaceAll(/[^\s,][^,]*/g, (subcommand) => `kubernetes ${subcommand}, k8s ${subcommand}`);
+
+const doctl: Program = defineProgram({
+  modelled: 'h|help',
+  irrelevant: 't|access-token= u|api-url= c|config= context=',
+  readOnly: inBothSpellings('cluster get, cluster list, cluster get-upgrades, cluster node-pool list, options'),
+  inert: `auth, ${inBothSpellings('cluster kubeconfig')}`,
+  subcommands: aliases(inBothSpellings('cluster upgrade'), upgrade),
+});
+
+export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { doctl })];

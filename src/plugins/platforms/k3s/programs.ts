@@ -1,0 +1,41 @@
+/** The programs of k3s. Those of RKE2 have the same subcommands. */
+import {
+  defineProgram,
+  INERT,
+  type Program,
+  type ProgramGroup,
+  programGroup,
+  QUICK_CHANGE,
+  READ_ONLY,
+  tagged,
+  UNKNOWN,
+} from '../../../input/runbooks/commands/program.js';
+
+export const distribution: Program = defineProgram({
+  readOnly: 'check-config, token list, secrets-encrypt status',
+  inert: 'token create',
+  simulatesDespiteUnknownFlags: true,
+  subcommands: {
+    'certificate check': { read: () => READ_ONLY },
+    certificate: { read: ({ operands }) => tagged(QUICK_CHANGE, { 'replaces-ca': operands[0] === 'rotate-ca' }) },
+    'etcd-snapshot': {
+      irrelevant: 'name= dir= d|data-dir= snapshot-compress s3 s3-bucket= s3-endpoint= s3-folder= s3-region= s3-access-key= s3-secret-key=',
+      read({ operands: [verb = 'save'] }) {
+        if (verb === 'save') return tagged({ ...INERT, immediate: false }, { 'backs-up-etcd': true });
+        return verb === 'ls' || verb === 'list' ? READ_ONLY : UNKNOWN;
+      },
+    },
+  },
+});
+
+/** https://docs.k3s.io/upgrades/killall; rancher/rke2 `bundle/bin/rke2-killall.sh` */
+export const killAll =
+  (component: string): Program =>
+  () => ({ effect: { kind: 'kill-all', component } });
+
+/** https://docs.k3s.io/installation/uninstall */
+export const uninstall: Program = () => ({ effect: { kind: 'uninstall-node' } });
+
+export const programs: readonly ProgramGroup[] = [
+  programGroup({}, { k3s: distribution, 'k3s-killall.sh': killAll('k3s'), 'k3s-uninstall.sh k3s-agent-uninstall.sh': uninstall }),
+];

@@ -1,0 +1,20 @@
+/** Without `--nodes`, talosctl acts on the nodes of its context (siderolabs/talos, cmd/talosctl/cmd/talos/config.go). */
+import { type SimpleCommand, unknownValue } from '../../../source/shell.js';
+import { parseArguments } from '../../../input/runbooks/commands/flags.js';
+import type { State } from '../../../input/runbooks/shell/state.js';
+import { scalarOf } from '../../../input/runbooks/shell/variables.js';
+
+/** Where the nodes are kept among the files that the script has written. */
+const CONTEXT = '<talosconfig>';
+
+/** Follows `talosctl config node`, and adds the nodes to a command of a script that needs them. */
+export function shell(state: State, command: SimpleCommand): SimpleCommand {
+  const [program, ...args] = command.words;
+  if (program !== 'talosctl' || state.session.scripts.size === 0) return command;
+  const { operands, has } = parseArguments(args, 'n= nodes= e= endpoints= talosconfig= context= *');
+  const [verb = '', subject = '', ...nodes] = operands;
+  if (verb === 'config' && /^nodes?$/.test(subject)) state.written = new Map(state.written).set(CONTEXT, nodes.join());
+  if (has('n', 'nodes', 'help') || !/^(?:upgrade|reboot|rollback|shutdown|reset)$/.test(verb)) return command;
+  const value = state.written.get(CONTEXT) ?? scalarOf(state, 'TALOS_NODES') ?? unknownValue('TALOS_NODES');
+  return { ...command, words: [...command.words, '--nodes', value] };
+}
