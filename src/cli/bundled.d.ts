@@ -5,7 +5,7 @@ declare module 'premortem:rules' {
   export default prepared;
 }
 
-/** The style and the script of the HTML report, made from `src/browser/`. */
+/** The style and the script of the HTML report, made from `src/report/browser/`. */
 declare module 'premortem:page' {
   import type { Page } from '../report/reporter.js';
   const page: Page;

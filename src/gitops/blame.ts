@@ -1,5 +1,5 @@
 /** Traces a finding about a rendered object back to the line that a change edited. */
-import { touchedLines } from '../compare/changed-lines.js';
+import { touchedLines } from '../report/compare/changed-lines.js';
 import type { Finding } from '../model/finding.js';
 import { memoizePerKey } from '../model/memoize.js';
 import { type Place, token, tokens } from '../model/place.js';

@@ -1,5 +1,5 @@
 /** Says what a change touches that was not judged. */
-import { NOT_JUDGED, UNDEPLOYED } from '../compare/rendered-diff.js';
+import { NOT_JUDGED, UNDEPLOYED } from '../report/compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { isEqual } from '../model/values.js';
 import { type DesiredObject } from '../input/read/desired-object.js';

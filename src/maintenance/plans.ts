@@ -9,7 +9,7 @@ import { parseInput } from '../input/read/parse.js';
 import { readPlan } from '../input/runbooks/plan/plan.js';
 import { expandPlan } from '../input/load/read.js';
 import { consistencyProblems } from '../input/load/validate/consistency.js';
-import { listItem, yamlFlow, yamlLines, yamlString } from '../repair/write.js';
+import { listItem, yamlFlow, yamlLines, yamlString } from '../advice/repair/write.js';
 import { resolveCommands } from '../input/runbooks/commands/resolve/resolve.js';
 import { besideFile } from '../source/paths.js';
 

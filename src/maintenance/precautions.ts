@@ -11,9 +11,9 @@ import { samePlace } from '../model/place.js';
 import { qualifiedName } from '../model/resource.js';
 import type { Impact } from '../model/timeline.js';
 import { type NodeMaintenance, type Precautions, type RemedyKind, stopsHost } from '../model/work.js';
-import { apiServerStop } from '../procedure/api-server.js';
-import { wholeSite } from '../procedure/waves/action-steps.js';
-import { departureFor, leaveSteps } from '../procedure/waves/balancers.js';
+import { apiServerStop } from '../kubernetes/procedure/api-server.js';
+import { wholeSite } from '../kubernetes/procedure/waves/action-steps.js';
+import { departureFor, leaveSteps } from '../kubernetes/procedure/waves/balancers.js';
 import { surgeObstacle } from '../kubernetes/software/obstacles.js';
 
 export interface PrecautionProposal {

@@ -1,4 +1,4 @@
-/** The plan that simulates waves. It mirrors the steps that the script runs, which are in `procedure/waves/steps.ts`. */
+/** The plan that simulates waves. It mirrors the steps that the script runs, which are in `kubernetes/procedure/waves/steps.ts`. */
 import { installationsSeenByGate } from '../kubernetes/addons/recovery.js';
 import { hasUnusedMember } from '../kubernetes/entrances.js';
 import { platformOf } from '../kubernetes/platforms/detect.js';
@@ -7,11 +7,11 @@ import { SETTLE_TIME } from '../model/gate-command.js';
 import { findNode, type Inventory, isControlPlane, type Workload } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { type NodeMaintenance, stopsHost, type WorkCommand } from '../model/work.js';
-import { API_SERVER_STOP_TIME, stopApiServer } from '../procedure/api-server.js';
-import { platformCommandsFor } from '../procedure/platform.js';
-import { departureFor, namesOfLeftBalancers } from '../procedure/waves/balancers.js';
-import { recoveryChecks } from '../procedure/waves/precautions.js';
-import { buildPlacementCommands, workloadsWithRemedy } from '../procedure/waves/preparation.js';
+import { API_SERVER_STOP_TIME, stopApiServer } from '../kubernetes/procedure/api-server.js';
+import { platformCommandsFor } from '../kubernetes/procedure/platform.js';
+import { departureFor, namesOfLeftBalancers } from '../kubernetes/procedure/waves/balancers.js';
+import { recoveryChecks } from '../kubernetes/procedure/waves/precautions.js';
+import { buildPlacementCommands, workloadsWithRemedy } from '../kubernetes/procedure/waves/preparation.js';
 import { POD_START_TIME } from '../engine/simulate/engine/timing.js';
 import { type Limit, limitsOf, membersByNode } from '../engine/simulate/plan/disruption-limits.js';
 import { type WorkloadFacts, workloadFacts } from '../engine/simulate/workload/facts.js';

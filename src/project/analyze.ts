@@ -9,7 +9,7 @@ import { judgePairs } from './workers/fleet.js';
 import { selectShard, type ShardSelection } from './workers/shard.js';
 import { type ChangeSet, changedSince } from './changes/git.js';
 import type { Touched } from './policy/fail-on.js';
-import type { Baseline } from '../compare/baseline.js';
+import type { Baseline } from '../report/compare/baseline.js';
 import type { Parsed } from '../input/read/fragment.js';
 import type { Sources } from '../report/reporter.js';
 import { CommandError } from '../model/command-error.js';

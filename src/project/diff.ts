@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { differencesOf } from '../compare/difference.js';
-import { grownBaselines } from '../compare/baseline-growth.js';
-import { withRemovedFacts } from '../compare/removed-facts.js';
-import { type ChangedLines, spotIn, touchedLines } from '../compare/changed-lines.js';
-import { grownTolerations } from '../compare/toleration-growth.js';
+import { differencesOf } from '../report/compare/difference.js';
+import { grownBaselines } from '../report/compare/baseline-growth.js';
+import { withRemovedFacts } from '../report/compare/removed-facts.js';
+import { type ChangedLines, spotIn, touchedLines } from '../report/compare/changed-lines.js';
+import { grownTolerations } from '../report/compare/toleration-growth.js';
 import { grownAnnotations } from '../gitops/tolerations.js';
 import type { Finding } from '../model/finding.js';
 import { cached } from '../model/memoize.js';

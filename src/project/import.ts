@@ -8,7 +8,7 @@ import { runbookSteps } from '../input/runbooks/interpret.js';
 import { planName, type Runbook, withIncludes } from '../input/runbooks/open.js';
 import { summaryOf } from '../input/runbooks/readings/guesses.js';
 import type { FileSpan, RunbookStep } from '../input/runbooks/runbook.js';
-import { yamlLines, yamlString } from '../repair/write.js';
+import { yamlLines, yamlString } from '../advice/repair/write.js';
 import { guessTable, lineStatusText } from '../report/sections/guesses.js';
 import { escape } from '../model/escape.js';
 import { locationOf } from '../source/location.js';

@@ -1,5 +1,5 @@
-import type { Difference } from '../compare/difference.js';
-import type { Shown } from '../compare/print.js';
+import type { Difference } from '../report/compare/difference.js';
+import type { Shown } from '../report/compare/print.js';
 import type { RuleProblem } from '../engine/judge/rule/rule.js';
 import { uniqueBy } from '../model/collections.js';
 import type { Inventory } from '../model/inventory.js';

@@ -2,9 +2,9 @@ import { type Finding, isCountedSeparately, placesOf } from '../model/finding.js
 import { groupBy } from '../model/collections.js';
 import { type Place, token } from '../model/place.js';
 import { matches } from '../model/suppression.js';
-import type { Change } from '../repair/change.js';
-import { applyEdits, combineEdits, type EditFailure, editFailure } from '../repair/edit.js';
-import { type Ignore, ignoreInConfig, ignoreInDocument } from '../repair/suppress.js';
+import type { Change } from '../advice/repair/change.js';
+import { applyEdits, combineEdits, type EditFailure, editFailure } from '../advice/repair/edit.js';
+import { type Ignore, ignoreInConfig, ignoreInDocument } from '../advice/repair/suppress.js';
 import type { AcceptScreen } from './state.js';
 import type { Subject } from './subject.js';
 

@@ -1,9 +1,9 @@
 import { SEVERITY_RANK } from '../model/finding.js';
 import { memoize } from '../model/memoize.js';
 import type { Suppressed } from '../model/suppression.js';
-import { applyEdits, type EditFailure, editFailure } from '../repair/edit.js';
-import type { Change } from '../repair/change.js';
-import { withoutComment, withoutEntry } from '../repair/remove-suppression.js';
+import { applyEdits, type EditFailure, editFailure } from '../advice/repair/edit.js';
+import type { Change } from '../advice/repair/change.js';
+import { withoutComment, withoutEntry } from '../advice/repair/remove-suppression.js';
 import { plural } from '../model/list.js';
 import type { Subject } from './subject.js';
 

@@ -3,7 +3,7 @@ import { parseAnswer } from '../model/answer.js';
 import { uniqueBy } from '../model/collections.js';
 import { findNode } from '../model/inventory.js';
 import type { Answer, Guess, RunbookReading } from '../model/reading.js';
-import { type AnswerEntry, answersChange } from '../repair/answers.js';
+import { type AnswerEntry, answersChange } from '../advice/repair/answers.js';
 import { escape } from '../model/escape.js';
 import { shorten } from '../report/text/escape.js';
 import { type Next, opened, type State, withNotice } from './state.js';

@@ -1,5 +1,5 @@
 import type { Timeline } from '../model/timeline.js';
-import type { Change } from '../repair/change.js';
+import type { Change } from '../advice/repair/change.js';
 import type { Subject } from './subject.js';
 import type { NodeRow } from '../model/staging.js';
 import type { Answer, Question } from './cluster/questions.js';

@@ -1,6 +1,6 @@
-import { patchText } from '../repair/diff.js';
-import { repair, type Repaired } from '../repair/repair.js';
-import type { WhatIf } from '../repair/what-if.js';
+import { patchText } from '../advice/repair/diff.js';
+import { repair, type Repaired } from '../advice/repair/repair.js';
+import type { WhatIf } from '../advice/repair/what-if.js';
 import { afterSaving } from './cluster/staging.js';
 import type { ReviewHost } from './host.js';
 import { back } from './press.js';

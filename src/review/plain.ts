@@ -1,6 +1,6 @@
 import { milliseconds } from '../model/duration.js';
-import { describeWhatIf } from '../repair/what-if.js';
-import { parseWhatIf } from '../repair/parse-what-if.js';
+import { describeWhatIf } from '../advice/repair/what-if.js';
+import { parseWhatIf } from '../advice/repair/parse-what-if.js';
 import { chart } from '../report/chart/chart.js';
 import { escape } from '../model/escape.js';
 import { withSimilarCount } from '../report/findings/description.js';

@@ -1,6 +1,6 @@
 import type { Inventory } from '../model/inventory.js';
 import { everyStep } from '../model/plan.js';
-import { commonPrefix, completions, parseWhatIf, type Names } from '../repair/parse-what-if.js';
+import { commonPrefix, completions, parseWhatIf, type Names } from '../advice/repair/parse-what-if.js';
 import { searched as searchedDrain } from './cluster/drain-screen.js';
 import { stageWork } from './cluster/staging.js';
 import { isTable } from './cluster/state.js';

@@ -1,6 +1,6 @@
 import { adviceThenOthers, rankMitigations } from '../advice/mitigations/ranking.js';
 import type { Counterfactual } from '../model/timeline.js';
-import { type WhatIf, describeWhatIf } from '../repair/what-if.js';
+import { type WhatIf, describeWhatIf } from '../advice/repair/what-if.js';
 import { type Outage, outagesOf } from './effects.js';
 import type { State } from './state.js';
 import { indexOf } from './subject.js';

@@ -1,5 +1,5 @@
-import type { Change } from '../repair/change.js';
-import { type DiffLine, unified } from '../repair/diff.js';
+import type { Change } from '../advice/repair/change.js';
+import { type DiffLine, unified } from '../advice/repair/diff.js';
 import type { Sources } from '../report/reporter.js';
 import { withoutSecrets } from '../source/secrets/find.js';
 

@@ -1,8 +1,8 @@
 import type { Severity } from '../model/finding.js';
 import type { Answer } from '../model/reading.js';
 import type { DisplayOptions } from '../report/reporter.js';
-import type { Change } from '../repair/change.js';
-import type { WhatIf } from '../repair/what-if.js';
+import type { Change } from '../advice/repair/change.js';
+import type { WhatIf } from '../advice/repair/what-if.js';
 import type { Topic } from './cluster/questions.js';
 import { type ClusterScreen, type Maintenance, newMaintenance, tableScreen } from './cluster/state.js';
 import type { Files } from './host.js';

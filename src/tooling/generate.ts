@@ -131,8 +131,8 @@ async function validators(): Promise<string> {
 /** `src/generated/maintain.ts`: the script and the playbook of `waves`, which the core may not read from files. */
 function maintenanceFiles(): string {
   const textOf = (name: string): string =>
-    JSON.stringify(readFileSync(new URL(`../procedure/waves/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n'));
-  return `/* Generated from src/procedure/waves/ by src/tooling/generate.ts; do not edit by hand. */
+    JSON.stringify(readFileSync(new URL(`../kubernetes/procedure/waves/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n'));
+  return `/* Generated from src/kubernetes/procedure/waves/ by src/tooling/generate.ts; do not edit by hand. */
 export const SCRIPT: string = ${textOf('maintain.sh')};
 export const PLAYBOOK: string = ${textOf('maintain.yml')};
 `;

@@ -8,7 +8,7 @@ import { root } from './paths.js';
 const bundle = (): Promise<BuildResult<{ write: false; metafile: true }>> =>
   build({
     absWorkingDir: root,
-    entryPoints: ['src/browser/chart.ts', 'src/browser/page.css'],
+    entryPoints: ['src/report/browser/chart.ts', 'src/report/browser/page.css'],
     outdir: 'out',
     bundle: true,
     minify: true,

@@ -3,8 +3,8 @@ import { perform } from '../../src/review/perform.js';
 import { rowsOf } from '../../src/review/proposals.js';
 import type { State } from '../../src/review/state.js';
 import { view } from '../../src/review/view.js';
-import type { WhatIf } from '../../src/repair/what-if.js';
-import { parseWhatIf } from '../../src/repair/parse-what-if.js';
+import type { WhatIf } from '../../src/advice/repair/what-if.js';
+import { parseWhatIf } from '../../src/advice/repair/parse-what-if.js';
 import { hostOf, EXAMPLE, LARGE, NO_LISTENER, stateOf } from '../review/open.js';
 
 const TYPED = [

@@ -1,7 +1,7 @@
 /** Changed lines, checked against a longest common subsequence and on typical pull requests. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { spotIn, touchedLines } from '../../src/compare/changed-lines.js';
+import { spotIn, touchedLines } from '../../src/report/compare/changed-lines.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('compare/changed-lines');

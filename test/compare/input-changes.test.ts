@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { planChanges } from '../../src/compare/input-changes.js';
+import { planChanges } from '../../src/report/compare/input-changes.js';
 import type { Plan } from '../../src/model/plan.js';
 
 const test = suite('compare/input-changes');

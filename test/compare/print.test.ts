@@ -1,10 +1,10 @@
 /** Comparisons as text, Markdown and JSON: escaping of user text, and the size limit of a comment. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Difference } from '../../src/compare/difference.js';
-import { differenceGithub } from '../../src/compare/difference-github.js';
-import { differenceJson } from '../../src/compare/difference-json.js';
-import { differenceMarkdown, differenceText, type Shown } from '../../src/compare/print.js';
+import type { Difference } from '../../src/report/compare/difference.js';
+import { differenceGithub } from '../../src/report/compare/difference-github.js';
+import { differenceJson } from '../../src/report/compare/difference-json.js';
+import { differenceMarkdown, differenceText, type Shown } from '../../src/report/compare/print.js';
 import type { Report } from '../../src/model/report.js';
 import { harmless, render } from '../report/gfm.js';
 import { textOf } from '../report/html.js';

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { restoreRemovedFacts } from '../../src/compare/restored-facts.js';
+import { restoreRemovedFacts } from '../../src/report/compare/restored-facts.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { INVENTORY } from '../cli/premortem.js';

@@ -1,7 +1,7 @@
 /** What the effect of a merge says about new versions, without a snapshot or a download. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { mergeLines, mergeSections } from '../../src/compare/merge-summary.js';
+import { mergeLines, mergeSections } from '../../src/report/compare/merge-summary.js';
 import { application, prepared } from './prepared.js';
 import { object } from './pull-request.js';
 

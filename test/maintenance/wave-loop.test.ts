@@ -54,7 +54,7 @@ for (const [language, file] of [
   ['ansible', 'patch.yml'],
 ]) {
   const emitted = (workers: number, args: string[], variant?: Variant) => run(workers, ['waves', '--emit', language, ...args], {}, variant);
-  const body = readFileSync(join(root, 'src/procedure/waves', file.replace('patch', 'maintain')), 'utf8');
+  const body = readFileSync(join(root, 'src/kubernetes/procedure/waves', file.replace('patch', 'maintain')), 'utf8');
 
   test(`every ${language} form is the file of the repository below its settings`, () => {
     for (const args of [

@@ -1,7 +1,7 @@
 /** Generated scripts, run against stubs: in full, with an abort at each line, and with each wait timing out. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { apiServerStop } from '../../src/procedure/api-server.js';
+import { apiServerStop } from '../../src/kubernetes/procedure/api-server.js';
 import { fix } from '../repair/fix-project.js';
 import { requires } from '../requires.js';
 import { clusterOf, F5, generated, pairOf, rollingReboot } from './sites.js';

@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
 import { actionsOf, type Gate } from '../../src/model/plan.js';
-import { stagesOf } from '../../src/procedure/stages.js';
+import { stagesOf } from '../../src/kubernetes/procedure/stages.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { openRunbook } from '../../src/input/runbooks/open.js';
 import { readerFor } from '../../src/project/discovery/runbooks.js';

@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import { settingCommands } from '../../src/procedure/settings.js';
-import { stagesOf } from '../../src/procedure/stages.js';
+import { settingCommands } from '../../src/kubernetes/procedure/settings.js';
+import { stagesOf } from '../../src/kubernetes/procedure/stages.js';
 import { document, type Files, load, parse } from '../read/balancer-fixtures.js';
 
 const test = suite('procedure/f5-members');

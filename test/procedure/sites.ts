@@ -1,9 +1,9 @@
 /** Small clusters of each platform, and the text that is generated for a plan on them. */
 import { readInputs } from '../../src/check.js';
-import { stagesOf } from '../../src/procedure/stages.js';
+import { stagesOf } from '../../src/kubernetes/procedure/stages.js';
 import { parseInput } from '../../src/input/read/parse.js';
-import { playbookOf } from '../../src/repair/runbook/playbook.js';
-import { scriptOf } from '../../src/repair/runbook/script.js';
+import { playbookOf } from '../../src/advice/repair/runbook/playbook.js';
+import { scriptOf } from '../../src/advice/repair/runbook/script.js';
 
 const VERSIONS = { kubeadm: 'v1.33.2', k3s: 'v1.33.2+k3s1', rke2: 'v1.33.2+rke2r1', talos: 'v1.33.2', managed: 'v1.33.2-eks-1' };
 export const PLATFORMS = Object.keys(VERSIONS) as (keyof typeof VERSIONS)[];

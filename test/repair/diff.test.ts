@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { patchText, unified } from '../../src/repair/diff.js';
+import { patchText, unified } from '../../src/advice/repair/diff.js';
 import { requires } from '../requires.js';
 import { propertyTests, randomIntegers } from '../property.js';
 

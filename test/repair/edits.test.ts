@@ -1,10 +1,10 @@
 /** Edits of hand-written documents leave all unrelated bytes unchanged. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { applyEdits, type Outcome } from '../../src/repair/edit.js';
-import { setValue } from '../../src/repair/mapping.js';
-import { insertItem, moveItem, removeItem } from '../../src/repair/sequence.js';
-import { yamlFlow, yamlString } from '../../src/repair/write.js';
+import { applyEdits, type Outcome } from '../../src/advice/repair/edit.js';
+import { setValue } from '../../src/advice/repair/mapping.js';
+import { insertItem, moveItem, removeItem } from '../../src/advice/repair/sequence.js';
+import { yamlFlow, yamlString } from '../../src/advice/repair/write.js';
 import { openText } from '../../src/source/open.js';
 
 const edits = suite('edits of documents');

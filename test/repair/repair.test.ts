@@ -2,9 +2,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { repair, type RepairInput } from '../../src/repair/repair.js';
-import { completions, parseWhatIf } from '../../src/repair/parse-what-if.js';
-import type { WhatIf } from '../../src/repair/what-if.js';
+import { repair, type RepairInput } from '../../src/advice/repair/repair.js';
+import { completions, parseWhatIf } from '../../src/advice/repair/parse-what-if.js';
+import type { WhatIf } from '../../src/advice/repair/what-if.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { proposalsFor } from '../../src/advice/catalogue/registry.js';

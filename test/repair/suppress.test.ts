@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { ignoreInConfig, ignoreInDocument } from '../../src/repair/suppress.js';
-import { withoutComment, withoutEntry } from '../../src/repair/remove-suppression.js';
+import { ignoreInConfig, ignoreInDocument } from '../../src/advice/repair/suppress.js';
+import { withoutComment, withoutEntry } from '../../src/advice/repair/remove-suppression.js';
 import { openText } from '../../src/source/open.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { readConfig } from '../../src/input/read/config.js';

@@ -5,7 +5,7 @@ import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import type { Finding } from '../../src/model/finding.js';
 import type { Timeline } from '../../src/model/timeline.js';
-import { apiServerStop } from '../../src/procedure/api-server.js';
+import { apiServerStop } from '../../src/kubernetes/procedure/api-server.js';
 import { assess } from '../../src/report/simulation/assessment.js';
 import { cardRows } from '../../src/report/simulation/card-text.js';
 import { liveText } from '../../src/report/simulation/live.js';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { answersChange } from '../../src/repair/answers.js';
+import { answersChange } from '../../src/advice/repair/answers.js';
 import { answer, openPlain } from '../../src/review/plain.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { CLUSTER } from '../runbooks/helpers.js';

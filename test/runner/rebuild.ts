@@ -34,7 +34,7 @@ export async function regenerateIfStale(): Promise<void> {
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
   const generated = ['documents.ts', 'validators.js', 'maintain.ts'].map((name) => `src/generated/${name}`);
-  if (isStale(generated, [...MANIFESTS, ...sources, ...tree('src/procedure/waves')])) runTool(GENERATOR);
+  if (isStale(generated, [...MANIFESTS, ...sources, ...tree('src/kubernetes/procedure/waves')])) runTool(GENERATOR);
   const tables = [TABLE_COMPILER, 'src/input/read/version-checks.ts', 'src/generated/validators.js', ...tree('versions')];
   if (isStale(['src/generated/versions.ts'], tables)) runTool(TABLE_COMPILER);
 }

@@ -1,6 +1,6 @@
 import { type Counterfactual, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
 import { firstOf } from '../../model/list.js';
-import { settingCommands } from '../../procedure/settings.js';
+import { settingCommands } from '../../kubernetes/procedure/settings.js';
 import type { MitigationContext } from '../catalogue/mitigation.js';
 import { isOnlyPortReuse, type Longest, verdict } from './verdict.js';
 import { adaptToPlanInProgress } from '../catalogue/in-progress.js';

@@ -4,7 +4,7 @@ import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
 import type { ActionStep, Pair } from '../../model/plan.js';
 import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
-import { stepDocument } from '../../repair/step-document.js';
+import { stepDocument } from '../repair/step-document.js';
 
 /** Fields that say when a step runs. All others say what it does, or state facts such as `mode` and `duration`. */
 const SCHEDULING: ReadonlySet<string> = new Set(['id', 'node', 'nodes', 'batch', 'maxUnavailable', 'gate', 'wait', 'async', 'flags']);

@@ -3,7 +3,7 @@ import { describeCertainty, describeEffect, describeTrade, type Effect, effectOn
 import { adviceFor } from '../mitigations/ranking.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
-import { changeCommands } from '../../procedure/changes.js';
+import { changeCommands } from '../../kubernetes/procedure/changes.js';
 import { proposalBehind, type Situation, situationOf, tradeOffs } from './candidate.js';
 import { isPlanEdit } from './plan-edit.js';
 import type { Path, Version } from './search.js';

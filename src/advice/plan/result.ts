@@ -1,4 +1,4 @@
-import type { Suggestions } from '../../repair/runbook/suggestions.js';
+import type { Suggestions } from '../repair/runbook/suggestions.js';
 import type { Assessment } from './assessment.js';
 import type { SearchResult } from './search.js';
 

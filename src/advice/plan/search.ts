@@ -2,8 +2,8 @@
 import type { Harm } from '../../model/decision.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
-import type { EditFailure } from '../../repair/edit.js';
-import { stepDocument } from '../../repair/step-document.js';
+import type { EditFailure } from '../repair/edit.js';
+import { stepDocument } from '../repair/step-document.js';
 import { addedLosses, type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
 import { advisedEdits, type Candidate, detourEdits, type Situation, situationOf, unrankedEdits } from './candidate.js';

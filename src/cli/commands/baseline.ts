@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { type Named, entryOf, pruned } from '../../compare/baseline.js';
-import { baselineText } from '../../compare/baseline-text.js';
+import { type Named, entryOf, pruned } from '../../report/compare/baseline.js';
+import { baselineText } from '../../report/compare/baseline-text.js';
 import { isNeverHidden } from '../../project/policy/suppress.js';
 import { fingerprintsOf } from '../../report/fingerprint.js';
 import { plural } from '../../model/list.js';

@@ -1,5 +1,5 @@
 import '../../plugins/registry/all.js';
-import { mergeShards, mismatch } from '../../compare/merge-shards.js';
+import { mergeShards, mismatch } from '../../report/compare/merge-shards.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';

@@ -2,7 +2,7 @@ import '../../plugins/registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import type { Work } from '../../model/work.js';
-import { playbookWith, scriptWith } from '../../procedure/waves/emit.js';
+import { playbookWith, scriptWith } from '../../kubernetes/procedure/waves/emit.js';
 import { quoted } from '../../model/command-error.js';
 import type { Language } from '../../project/fix/emit.js';
 import { refuseUnknownWorkloads } from '../../project/maintenance/cluster.js';

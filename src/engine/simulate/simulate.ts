@@ -4,7 +4,7 @@ import { isOnlyFailures, type Plan } from '../../model/plan.js';
 import type { Impact, Lane, Stuck, Timeline, TimelineStep } from '../../model/timeline.js';
 import { definedFields } from '../../model/values.js';
 import { identityText, worded } from '../../model/wording.js';
-import { siteOf } from '../../procedure/site.js';
+import { siteOf } from '../../kubernetes/procedure/site.js';
 import { impactsByLane, impactsInTimeOrder } from './results/aggregate.js';
 import { analyzeWhatIf } from './results/what-if/what-if.js';
 import { collectAssumptions } from './results/assumptions.js';

@@ -3,7 +3,7 @@ import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { NextWave, NodeStage } from '../../model/maintenance.js';
-import { stepLine } from '../../procedure/waves/steps.js';
+import { stepLine } from '../../kubernetes/procedure/waves/steps.js';
 import { printJson } from '../../report/formats/json.js';
 import { describeHarm, harmJson } from '../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../report/reporter.js';

@@ -1,5 +1,5 @@
 /** Pairs the declared versions of both sides, and finds the edited line and the snapshot of each one that changed. */
-import { touchedLines } from '../../compare/changed-lines.js';
+import { touchedLines } from '../../report/compare/changed-lines.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
 import { uniqueBy } from '../../model/collections.js';
 import type { Place } from '../../model/place.js';

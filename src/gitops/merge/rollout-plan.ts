@@ -1,5 +1,5 @@
 /** Simulates the rollouts that a merge starts, all at the same time, as a plan on the snapshot. */
-import type { Difference } from '../../compare/difference.js';
+import type { Difference } from '../../report/compare/difference.js';
 import type { Finding } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';

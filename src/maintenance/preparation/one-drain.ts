@@ -2,7 +2,7 @@
 import { servingOf } from '../../kubernetes/serving.js';
 import type { Preparation } from '../../model/maintenance.js';
 import { qualifiedName } from '../../model/resource.js';
-import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../procedure/waves/preparation.js';
+import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../kubernetes/procedure/waves/preparation.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Prepared } from '../../model/work.js';
 import type { ClusterWithPolicy } from '../assessor.js';

@@ -2,7 +2,7 @@
 import { type Inventory, workloadPath } from '../../model/inventory.js';
 import { shellWord } from '../../model/shell-words.js';
 import type { Precautions } from '../../model/work.js';
-import { commandsBeforeDrain, rolloutStatus } from '../../procedure/waves/preparation.js';
+import { commandsBeforeDrain, rolloutStatus } from '../../kubernetes/procedure/waves/preparation.js';
 
 /** Such a loop runs all commands before its drain, so those that wait for evicted pods must drain the node first. */
 export function commandsBeforeWave(

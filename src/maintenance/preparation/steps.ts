@@ -1,6 +1,6 @@
 /** The plan steps that protect workloads before a drain: rolling restarts, switchovers and waits for Jobs. */
 import { type Workload, workloadPath } from '../../model/inventory.js';
-import type { PlacementCommands } from '../../procedure/waves/preparation.js';
+import type { PlacementCommands } from '../../kubernetes/procedure/waves/preparation.js';
 import type { StepDocument } from '../plans.js';
 
 export const toRunSteps = (name: string, suffix: string, commands: readonly string[]): StepDocument[] =>

@@ -1,6 +1,6 @@
 /** For `--changed-since`: which findings the change caused, and the changed lines at which annotations show them. */
 import type { JudgedPair } from '../../check.js';
-import { type ChangedLines, spotIn, touchedLines } from '../../compare/changed-lines.js';
+import { type ChangedLines, spotIn, touchedLines } from '../../report/compare/changed-lines.js';
 import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';

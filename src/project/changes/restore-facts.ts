@@ -1,4 +1,4 @@
-import { restoreRemovedFacts as recalled } from '../../compare/restored-facts.js';
+import { restoreRemovedFacts as recalled } from '../../report/compare/restored-facts.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import type { Pair } from '../../model/plan.js';

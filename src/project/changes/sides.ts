@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import type { Finding, Severity } from '../../model/finding.js';
 import { append, countBy } from '../../model/collections.js';
 import type { Suppression } from '../../model/suppression.js';
-import type { Acceptance, Difference, Side } from '../../compare/difference.js';
+import type { Acceptance, Difference, Side } from '../../report/compare/difference.js';
 import { plural, firstOf } from '../../model/list.js';
 import { isNative } from '../../input/read/native/kind.js';
 import { mayUseAsInventory } from '../../input/load/inventory-files.js';

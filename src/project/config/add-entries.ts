@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { DRILLS } from '../../input/read/native/drills.js';
-import { applyEdits } from '../../repair/edit.js';
-import { setValue } from '../../repair/mapping.js';
+import { applyEdits } from '../../advice/repair/edit.js';
+import { setValue } from '../../advice/repair/mapping.js';
 import type { Source } from '../../source/source.js';
 import { isSymlink } from '../discovery/unrecognized.js';
 import { rulesConfigEntry } from '../discovery/unconfigured-rules.js';

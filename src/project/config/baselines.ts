@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Baseline } from '../../compare/baseline.js';
+import type { Baseline } from '../../report/compare/baseline.js';
 import type { BaselineDocument } from '../../generated/documents.js';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';

@@ -8,8 +8,8 @@ import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import type { Configuration } from '../policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
 import type { Project } from '../policy/final-report.js';
-import { grownBaselines } from '../../compare/baseline-growth.js';
-import { grownTolerations } from '../../compare/toleration-growth.js';
+import { grownBaselines } from '../../report/compare/baseline-growth.js';
+import { grownTolerations } from '../../report/compare/toleration-growth.js';
 import { loadBaseBaselines } from './baselines.js';
 
 /** An invalid configuration tolerates nothing. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { problem } from '../../input/read/explain/problem.js';
-import { yamlFlow } from '../../repair/write.js';
+import { yamlFlow } from '../../advice/repair/write.js';
 import { readTextFile, normalizePath } from './files.js';
 
 /** Whether a file is named like a rule or a rule's test case, and its folder has a `rule.yaml`. */

@@ -2,8 +2,8 @@
 import { NODE } from '../../kubernetes/platforms/command.js';
 import type { Place } from '../../model/place.js';
 import type { Pair, Plan, WrittenCommand } from '../../model/plan.js';
-import { withWords } from '../../procedure/shell.js';
-import type { Stage } from '../../procedure/stages.js';
+import { withWords } from '../../kubernetes/procedure/shell.js';
+import type { Stage } from '../../kubernetes/procedure/stages.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { runbookSteps } from '../../input/runbooks/interpret.js';
 import { placeAt } from '../../input/runbooks/problems.js';

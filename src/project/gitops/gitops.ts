@@ -1,5 +1,5 @@
 /** The entry points of the GitOps check, for `diff` and for `lint --gitops`. */
-import type { Difference } from '../../compare/difference.js';
+import type { Difference } from '../../report/compare/difference.js';
 import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';

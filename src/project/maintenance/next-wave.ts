@@ -13,7 +13,7 @@ import { compareNames } from '../../model/compare-text.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { findNode } from '../../model/inventory.js';
 import type { LeftOut, NextWave, NodeStage } from '../../model/maintenance.js';
-import { backupSteps, framed, waveSteps } from '../../procedure/waves/steps.js';
+import { backupSteps, framed, waveSteps } from '../../kubernetes/procedure/waves/steps.js';
 import { describeHarm } from '../../report/maintenance/harms.js';
 import { coverageOf } from '../../input/runbooks/plan/unrecognized.js';
 import { membersByNode } from '../../engine/simulate/plan/disruption-limits.js';

@@ -18,14 +18,14 @@ import { workloadPath } from '../../model/inventory.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
 import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
-import type { Settings } from '../../procedure/waves/emit.js';
-import { precautionNames } from '../../procedure/waves/precautions.js';
+import type { Settings } from '../../kubernetes/procedure/waves/emit.js';
+import { precautionNames } from '../../kubernetes/procedure/waves/precautions.js';
 import { unexpandedNodes } from '../../input/runbooks/work.js';
 import { assessorOf } from './assessor.js';
 import { aboutCluster, type Cluster } from './cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
-import { balancerPrecautions } from '../../procedure/waves/balancers.js';
+import { balancerPrecautions } from '../../kubernetes/procedure/waves/balancers.js';
 import { baseName } from '../../source/paths.js';
 import type { Runner } from '../../engine/simulate/explore/work.js';
 

@@ -8,7 +8,7 @@ import type { Report } from '../../model/report.js';
 import type { Toleration } from '../../model/toleration.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { isNeverHidden, suppress } from './suppress.js';
-import { accept, type Accepted, type Baseline, entryPlace } from '../../compare/baseline.js';
+import { accept, type Accepted, type Baseline, entryPlace } from '../../report/compare/baseline.js';
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import { list } from '../../model/list.js';
 import { samePlace } from '../../model/place.js';

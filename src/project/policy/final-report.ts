@@ -18,7 +18,7 @@ import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Locate, Source } from '../../source/source.js';
 import type { Report } from '../../model/report.js';
-import type { Baseline } from '../../compare/baseline.js';
+import type { Baseline } from '../../report/compare/baseline.js';
 
 /** What the manifests of a repository add to a report. */
 export interface DesiredManifests {

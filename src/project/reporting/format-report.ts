@@ -1,6 +1,6 @@
-import { differenceGithub } from '../../compare/difference-github.js';
-import { differenceJson } from '../../compare/difference-json.js';
-import { differenceMarkdown, differenceText } from '../../compare/print.js';
+import { differenceGithub } from '../../report/compare/difference-github.js';
+import { differenceJson } from '../../report/compare/difference-json.js';
+import { differenceMarkdown, differenceText } from '../../report/compare/print.js';
 import { withHtmlAssets } from './about.js';
 import { withRepositoryPaths } from './repository-paths.js';
 import { pretty } from '../../report/formats/pretty.js';

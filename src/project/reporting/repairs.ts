@@ -1,7 +1,7 @@
 /** Mitigations as edits of the input files, for the formats that include them. */
 import { memoize } from '../../model/memoize.js';
-import type { Edit } from '../../repair/edit.js';
-import { editsOf } from '../../repair/repair.js';
+import type { Edit } from '../../advice/repair/edit.js';
+import { editsOf } from '../../advice/repair/repair.js';
 import type { Replacement, Sources } from '../../report/reporter.js';
 import { proposedMitigations } from '../../advice/catalogue/registry.js';
 import { lineOf, locationOf } from '../../source/location.js';

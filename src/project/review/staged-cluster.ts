@@ -12,8 +12,8 @@ import { type Choice, isSetting, type Setting, workloadsWith } from '../../model
 import { formatDowntime } from '../../model/toleration.js';
 import type { Prepared } from '../../model/work.js';
 import { parseInput } from '../../input/read/parse.js';
-import type { Change } from '../../repair/change.js';
-import { appendToConfig } from '../../repair/suppress.js';
+import type { Change } from '../../advice/repair/change.js';
+import { appendToConfig } from '../../advice/repair/suppress.js';
 import type { Staging } from '../../review/cluster/questions.js';
 import { loadConfiguration } from '../config/settings.js';
 import { CommandError } from '../../model/command-error.js';

@@ -1,6 +1,6 @@
 import { accessSync, constants, linkSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Change } from '../../repair/change.js';
+import type { Change } from '../../advice/repair/change.js';
 import { describeSystemError } from './error-message.js';
 
 /** Replaces an existing file. Throws the errors of the file system. */

@@ -1,4 +1,4 @@
-import type { ShardResult } from '../../compare/merge-shards.js';
+import type { ShardResult } from '../../report/compare/merge-shards.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { mismatches } from '../../input/read/explain/mismatch.js';

@@ -33,7 +33,7 @@ const HARM = { name: 'harm', height: 18 };
 const styleOf = (mark: string) => MARK_STYLES[mark] ?? HARM;
 
 /**
- * A timeline as an SVG figure that works without a script. `src/browser/chart.ts` reads the times from its `data-` attributes. `anchor`
+ * A timeline as an SVG figure that works without a script. `src/report/browser/chart.ts` reads the times from its `data-` attributes. `anchor`
  * gives the id of an impact's finding.
  */
 export function figure(timeline: Timeline, anchor: (impact: Impact) => string | undefined): string {

@@ -1,12 +1,12 @@
 import { actionsWith, hasTrait } from '../../model/actions.js';
 import type { Gate } from '../../model/plan.js';
-import { gateCommands } from '../../procedure/paste.js';
+import { gateCommands } from '../../kubernetes/procedure/paste.js';
 import type { Impact, ImpactKind, Timeline, TimelineStep } from '../../model/timeline.js';
 import { escape } from '../../model/escape.js';
 import { shorten } from '../text/escape.js';
 import { commandLines, titled } from '../text/frame.js';
 import type { Line } from '../text/paint.js';
-import { proxyRulesCommand } from '../../procedure/proxy-rules.js';
+import { proxyRulesCommand } from '../../kubernetes/procedure/proxy-rules.js';
 
 interface Check {
   /** The 1-based number of the step before which to run it. */

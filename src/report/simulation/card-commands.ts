@@ -5,8 +5,8 @@ import { namesOfPart } from '../../model/node-set.js';
 import type { Action, ActionStep } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import type { TimelineStep } from '../../model/timeline.js';
-import { isApiServerStop } from '../../procedure/api-server.js';
-import { gateCommands, rollbackCommands, stepCommands } from '../../procedure/paste.js';
+import { isApiServerStop } from '../../kubernetes/procedure/api-server.js';
+import { gateCommands, rollbackCommands, stepCommands } from '../../kubernetes/procedure/paste.js';
 
 /** The commands of a card, with real node names. */
 export interface CardCommands {

@@ -5,7 +5,7 @@ import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Triggers, triggersOf } from './triggers.js';
 import { titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
-import { probeCommands, type Probed } from '../../procedure/probes.js';
+import { probeCommands, type Probed } from '../../kubernetes/procedure/probes.js';
 import { conditions, endOf, interval, isPart, nounOf, formatOffset, portion } from '../text/phrases.js';
 import { hang, wrapCommand } from '../text/wrap.js';
 

@@ -3,7 +3,7 @@ import { approximateDuration } from '../../model/duration.js';
 import { list } from '../../model/list.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
-import { drainFlags } from '../../procedure/kubectl.js';
+import { drainFlags } from '../../kubernetes/procedure/kubectl.js';
 import { describeAction } from '../sections/plan-summary.js';
 import { formatOffset } from '../text/phrases.js';
 

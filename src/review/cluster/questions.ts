@@ -1,7 +1,7 @@
 /** What the screens ask about a cluster, always with the choices that are staged. */
 import type { ClusterAnswer, Drainable, Waves } from '../../model/maintenance.js';
 import type { Choice, NodeRow, Obstacle, ObstacleOffers } from '../../model/staging.js';
-import type { Change } from '../../repair/change.js';
+import type { Change } from '../../advice/repair/change.js';
 
 export type Topic =
   | { readonly asks: 'nodes' }

@@ -1,4 +1,4 @@
-import { describeWhatIf } from '../../repair/what-if.js';
+import { describeWhatIf } from '../../advice/repair/what-if.js';
 import { rowsOf } from '../proposals.js';
 import { keepIn, moved } from '../scroll.js';
 import { type Next, withNotice, type State, stay, type WhatIfScreen, withScreen } from '../state.js';

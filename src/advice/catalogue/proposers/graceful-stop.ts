@@ -1,7 +1,7 @@
 import { exactDuration } from '../../../model/duration.js';
 import { findNode, isControlPlane } from '../../../model/inventory.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
-import { API_SERVER_STOP_TIME, apiServerStop } from '../../../procedure/api-server.js';
+import { API_SERVER_STOP_TIME, apiServerStop } from '../../../kubernetes/procedure/api-server.js';
 import {
   stepsCausingStaleWatches,
   insertedStep,

@@ -1,6 +1,6 @@
 import type { Site } from '../../../model/site.js';
 import type { Command } from '../../../kubernetes/platforms/command.js';
-import { nodeReady, onNode, systemctl } from '../../../procedure/node-commands.js';
+import { nodeReady, onNode, systemctl } from '../../../kubernetes/procedure/node-commands.js';
 import { etcdctlWithCertificates, type PlatformCommands, type UpgradeRequest } from '../../../kubernetes/platforms/commands.js';
 
 export const KUBEADM_APPLY = 'kubeadm upgrade apply';

@@ -1,7 +1,7 @@
 import type { Command } from '../../../kubernetes/platforms/command.js';
 import { etcdctlWithCertificates, type PlatformCommands, type UpgradeRequest } from '../../../kubernetes/platforms/commands.js';
 import type { Site } from '../../../model/site.js';
-import { nodeReady, onNode, systemctl } from '../../../procedure/node-commands.js';
+import { nodeReady, onNode, systemctl } from '../../../kubernetes/procedure/node-commands.js';
 import { serverFiles, SHARED_WITH_RKE2 } from '../k3s/platform.js';
 import type { Platform } from '../../../kubernetes/platforms/platform.js';
 

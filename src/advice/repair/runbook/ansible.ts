@@ -1,0 +1,91 @@
+/** Writes needs as keywords and tasks of a playbook. */
+import type { Step } from '../../../model/plan.js';
+import type { Site } from '../../../model/site.js';
+import type { Source, Span } from '../../../source/source.js';
+import { type Edit, insertLines, lineEnd } from '../edit.js';
+import { taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
+import type { InsertedTask, Insertion, InsertionPlace } from './insertions.js';
+import type { Need } from './needs.js';
+import { endOfWaits } from './own-waits.js';
+
+/** The list item whose dash is at `column` and which contains `offset`. */
+function itemAround(text: string, offset: number, column: number): Span | undefined {
+  const start = [...text.slice(0, lineEnd(text, offset)).matchAll(new RegExp(`^ {${column}}- `, 'gm'))].at(-1)?.index;
+  if (start === undefined) return undefined;
+  const body = lineEnd(text, offset);
+  const length = text.slice(body).search(new RegExp(`^ {0,${column}}\\S`, 'm'));
+  return { start, end: lineEnd(text, text.slice(0, length < 0 ? undefined : body + length).trimEnd().length - 1) };
+}
+
+/** Sets `serial` in the play around `offset`, or in the only play. */
+function serialEdits(source: Source, offset: number | undefined, size: number): Edit[] {
+  const { file, text } = source;
+  const plays = [...text.matchAll(/^(?:- | {2})hosts:(.*)/gm)].map((hosts) => ({ hosts, span: itemAround(text, hosts.index + 2, 0) }));
+  const play = plays.find(({ span }) => (offset === undefined ? plays.length === 1 : span && span.start <= offset && offset < span.end));
+  if (!play?.span) return [];
+  const serial = /(?<=^(?:- | {2})serial: +)[^#\s](?:[^#\r\n]*[^#\s])?/m.exec(text.slice(play.span.start, play.span.end));
+  const { hosts } = play;
+  if (!serial)
+    return insertLines(source, hosts[1]!.trim() === '' ? hosts.index : lineEnd(text, hosts.index + 2), '  ', [`serial: ${size}`]);
+  const start = play.span.start + serial.index;
+  return [{ file, start, end: start + serial[0].length, text: String(size) }];
+}
+
+/** The edits that change a play itself. */
+export function ansibleEdits(need: Need, source: Source, playbook: Source): Edit[] {
+  if (need.kind !== 'batch') return [];
+  const own = serialEdits(source, source.locate(need.step.at.pointer).start, need.size);
+  return own.length > 0 ? own : serialEdits(playbook, undefined, need.size);
+}
+
+/** The node of each Ansible host that has another name. */
+export type HostAliases = ReadonlyMap<string, string>;
+
+/** The tasks to put before and after a task. */
+export function taskInsertion({ nodes: all, before, after }: Insertion, site: Site, aliases: HostAliases): [string[], string[]] {
+  const names = [...aliases].filter(([, node]) => all.includes(node));
+  const node = names.length === 0 ? 'inventory_hostname' : 'node_names.get(inventory_hostname, inventory_hostname)';
+  const scopeOf = ({ command: { over }, nodes }: InsertedTask): TaskScope => ({
+    site,
+    node,
+    ...(over && { nodes: over }),
+    ...(nodes.length < all.length && { when: `${node} in ${JSON.stringify(nodes).replaceAll('"', "'").replaceAll(',', ', ')}` }),
+    ...(names.length > 0 && { variables: { node_names: Object.fromEntries(names) } }),
+  });
+  const rollback = before.toReversed().flatMap((task) => {
+    const { undo, holds } = task.command;
+    return undo && holds !== undefined ? [[undo, scopeOf(task)] as const] : [];
+  });
+  const lines = (tasks: readonly InsertedTask[]): string[] =>
+    tasks.flatMap((task) => taskLines(task.command, { ...scopeOf(task), isRescued: rollback.length > 0 }));
+  return [withRescue(lines(before), rollback), after.length > 0 ? withRescue(lines(after), rollback) : []];
+}
+
+/** Whether a step is the `reboot` module, which waits for its host. A step is located at the name of its module. */
+export const isRebootModule = ({ at }: Step, source: Source): boolean =>
+  /^[\w.]*reboot:/.test(source.text.slice(source.locate(at.pointer).start));
+
+const WAIT = /^\s*(?:- )?(?:until|(?:ansible\.builtin\.)?wait_for(?:_connection)?):|\blocal_action: +wait_for\b/m;
+const FILLER = /^\s*(?:- )?(?:ansible\.builtin\.)?(?:pause|debug):/m;
+
+/** The later items of an item's list. */
+function followingItems(text: string, { end }: Span, column: number): Span[] {
+  const gap = new RegExp(`^(?:[ \\t]*(?:#.*)?\\r?\\n)* {${column}}- `).exec(text.slice(end))?.[0];
+  const next = gap === undefined ? undefined : itemAround(text, end + gap.length, column);
+  return next ? [next, ...followingItems(text, next, column)] : [];
+}
+
+export function ansibleInsertion(place: InsertionPlace, source: Source, site: Site, aliases: HostAliases): Edit[] {
+  const { text } = source;
+  const offset = source.locate(place.step.at.pointer).start;
+  const column = offset - (text.lastIndexOf('\n', offset) + 1) - '- '.length;
+  const item = column < 0 ? undefined : itemAround(text, offset, column);
+  if (!item) return [];
+  const waitsEnd = endOfWaits(text, followingItems(text, item, column), place.acts, WAIT, FILLER);
+  const insertion = place.insertion({ usesSsh: true, isAwaited: isRebootModule(place.step, source) });
+  // A host that skips the task would wait in vain for its reboot.
+  if (/^\s+when:/m.test(text.slice(item.start, item.end)) && insertion.after.some(({ command }) => command.bootId)) return [];
+  const [before, after] = taskInsertion(insertion, site, aliases);
+  const indent = ' '.repeat(column);
+  return [...insertLines(source, item.start, indent, before), ...insertLines(source, waitsEnd ?? item.end, indent, after)];
+}

@@ -1,0 +1,122 @@
+/** The commands to put around each line of a runbook. A line in a loop is one step for each iteration, and their commands are merged. */
+import { hasTrait } from '../../../model/actions.js';
+import { groupBy, uniqueBy } from '../../../model/collections.js';
+import type { Inventory } from '../../../model/inventory.js';
+import type { ActionStep, Plan, Step } from '../../../model/plan.js';
+import type { Site } from '../../../model/site.js';
+import { type Command, isPerNode } from '../../../kubernetes/platforms/command.js';
+import { commandsOfGate } from '../../../kubernetes/procedure/gates.js';
+import { aroundReboot, hasSsh } from '../../../kubernetes/procedure/hosts.js';
+import { nodeReady } from '../../../kubernetes/procedure/node-commands.js';
+import { platformCommands } from '../../../kubernetes/procedure/platform.js';
+import { nodeNames } from '../../../kubernetes/procedure/site.js';
+import { defaultNodes } from '../../../kubernetes/procedure/stages.js';
+import { commandsOfAction, pause } from '../../../kubernetes/procedure/steps.js';
+import { identityOf, tasksOf } from '../../../kubernetes/procedure/tasks.js';
+import type { Span } from '../../../source/source.js';
+import type { Need } from './needs.js';
+
+/** `over`: the nodes that it applies to, if those are not the line's current node. */
+type InsertedCommand = Command & { readonly over?: readonly string[] };
+
+export interface InsertedTask {
+  readonly command: InsertedCommand;
+  /** The iterations in which it runs. */
+  readonly nodes: readonly string[];
+}
+
+export interface Insertion {
+  /** All nodes that pass the line. */
+  readonly nodes: readonly string[];
+  readonly before: readonly InsertedTask[];
+  readonly after: readonly InsertedTask[];
+}
+
+type Adding = Extract<Need, { kind: 'gates' | 'wait' | 'before' | 'after' }>;
+export const addsLines = (need: Need): need is Adding => need.kind === 'gates' || need.kind === 'wait' || 'inserted' in need;
+
+export interface InsertionPlace {
+  readonly step: ActionStep;
+  readonly nodes: readonly string[];
+  readonly needs: readonly Adding[];
+  /** Whether a part of the line's file has a step that does more than wait. */
+  readonly acts: (part: Span) => boolean;
+  /** `usesSsh`: the line shows that its host accepts ssh. `isAwaited`: it returns when its host has rebooted. */
+  readonly insertion: (line: { usesSsh: boolean; isAwaited?: boolean }) => Insertion;
+}
+
+interface Scope {
+  readonly step: ActionStep;
+  readonly nodes: readonly string[];
+  readonly isInLoop: boolean;
+}
+
+function scopesOf(steps: readonly Step[], inventory: Inventory, site: Site, batch?: readonly string[]): Scope[] {
+  return steps.flatMap((step) =>
+    step.kind === 'action'
+      ? { step, nodes: defaultNodes(step, inventory, site, batch), isInLoop: batch !== undefined }
+      : scopesOf(step.steps, inventory, site, step.kind === 'each' ? nodeNames(inventory, step.nodes) : batch),
+  );
+}
+
+/** `offsetOf` locates a step in its file. */
+export function insertionPlaces(
+  needs: readonly Need[],
+  [original, fixed]: readonly [Plan, Plan],
+  inventory: Inventory,
+  site: Site,
+  offsetOf: (step: Step) => number,
+): InsertionPlace[] {
+  const lineOf = (step: ActionStep): string => `${step.at.file} ${offsetOf(step)} ${step.action}`;
+  const written = scopesOf(original.steps, inventory, site);
+  const byLine = groupBy(written, ({ step }) => lineOf(step));
+  const scopes = new Map([...written, ...scopesOf(fixed.steps, inventory, site)].map((scope) => [scope.step.id, scope]));
+
+  /** `node` is empty for a line without nodes. */
+  function commandsOf(need: Adding, node: string): readonly InsertedCommand[] {
+    const { step, nodes } = scopes.get(need.step.id)!;
+    if (node !== '' && !nodes.includes(node)) return [];
+    if (need.kind === 'wait') return pause(need.seconds * 1000);
+    if (need.kind === 'gates') {
+      const isServer = node === '' || site.servers.includes(node) || site.etcdHosts.includes(node);
+      const own = need.gates.filter((gate) => isServer || (gate !== 'etcd-healthy' && gate !== 'apiserver-ready'));
+      return own.flatMap((gate) => commandsOfGate(gate, step, site, node));
+    }
+    const { inserted } = need;
+    const scope = scopes.get(inserted.id)!;
+    const render = (name: string): Command[] => [
+      ...commandsOfAction(inserted, site, name),
+      ...inserted.gates.flatMap((gate) => commandsOfGate(gate, inserted, site, name)),
+      ...pause(inserted.wait?.likely),
+    ];
+    if (scope.nodes.length > 0 && scope.nodes.every((name) => nodes.includes(name))) return scope.nodes.includes(node) ? render(node) : [];
+    if (!scope.isInLoop && node !== (nodes.at(need.kind === 'before' ? 0 : -1) ?? '')) return [];
+    return tasksOf(scope.nodes, render).map(({ command, nodes: over }) => (isPerNode(command) ? { ...command, over } : command));
+  }
+
+  return [...groupBy(needs.filter(addsLines), ({ step }) => lineOf(step))].map(([line, own]) => {
+    const { step } = own[0]!;
+    const nodes = [...new Set(byLine.get(line)!.flatMap((scope) => scope.nodes))];
+    const side = (node: string, isBefore: boolean): Command[] =>
+      own.filter(({ kind }) => (kind === 'before') === isBefore).flatMap((need) => commandsOf(need, node));
+    const insertion: InsertionPlace['insertion'] = ({
+      usesSsh,
+      isAwaited = platformCommands(site).nodeApi !== undefined && !step.async,
+    }) => {
+      const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
+      const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
+      const ready = (node: string): Command[] => (awaits && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);
+      const distinct = (commands: Command[]): Command[] => uniqueBy(commands, (one) => identityOf(one));
+      return {
+        nodes,
+        before: tasksOf(nodes, (node) => [...side(node, true), ...reboot(node).slice(0, 1)]),
+        after: tasksOf(nodes, (node) => distinct([...reboot(node).slice(1), ...ready(node), ...side(node, false)])),
+      };
+    };
+    const actions = [...byLine.values()]
+      .map(([first]) => first!.step)
+      .filter(({ at, action }) => at.file === step.at.file && !hasTrait(action, 'onlyWaits'));
+    const acts = ({ start, end }: Span): boolean => actions.some((one) => offsetOf(one) >= start && offsetOf(one) < end);
+    return { step, nodes, needs: own, acts, insertion };
+  });
+}

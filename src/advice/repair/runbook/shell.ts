@@ -1,0 +1,135 @@
+/** Writes needs as lines of a shell script. */
+import { findResult } from '../../../model/collections.js';
+import { findNode, type Inventory } from '../../../model/inventory.js';
+import type { Step } from '../../../model/plan.js';
+import { shellWord } from '../../../model/shell-words.js';
+import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
+import { SSH, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
+import { parseShell, replaceUnknown, staticValue, type Syntax, unknownNames, visitShell } from '../../../source/shell.js';
+import type { Source, Span } from '../../../source/source.js';
+import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
+import type { InsertionPlace } from './insertions.js';
+import type { Need } from './needs.js';
+import { endOfWaits, followingStatements } from './own-waits.js';
+import { scriptInsertion } from './shell-insertion.js';
+
+const COMPOUND: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
+  'If',
+  'For',
+  'ArithmeticFor',
+  'While',
+  'Case',
+  'Function',
+  'BraceGroup',
+  'HereDoc',
+  'HereString',
+]);
+const LIMIT_FLAGS: ReadonlyMap<string, string> = new Map(Object.entries({ xargs: '-P', parallel: '-j' }));
+
+type Host = Pick<Words, 'node' | 'ssh'> & { readonly usesSsh: boolean };
+
+/** Guesses how a command names its node: by a known name, or else by its last variable. */
+function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Host | undefined {
+  const words = [command.name ?? [], command.args].flat();
+  const names = words.map((word) => (word.type === 'Word' ? staticValue(word).replace(/^.*@/s, '') : ''));
+  const literal = names.findIndex((name) => nodes.some((node) => node.name === name));
+  const isVariable = (name: string): boolean => unknownNames(name).length === 1 && /^(?!-)[\w.-]+$/.test(replaceUnknown(name, () => '_'));
+  const index = literal >= 0 ? literal : names.findLastIndex((name, at) => at > 0 && isVariable(name) && hasPlainExpansions(words[at]!));
+  if (index < 0) return undefined;
+  const written = words.map(({ pos, end }) => text.slice(pos, end));
+  const node = literal >= 0 ? shellWord(names[index]!) : `"${written[index]!.replaceAll(/["']/g, '').replace(/^.*@/s, '')}"`;
+  const usesSsh = names[0] === 'ssh';
+  const options = usesSsh ? written.slice(1, index).filter((word) => word !== '-n') : [];
+  const ssh = (host: string): string => [SSH, ...options, usesSsh && host === node ? written[index]! : host].join(' ');
+  return { node, ssh, usesSsh };
+}
+
+/** Whether a word can be repeated in another command without running anything. */
+function hasPlainExpansions(word: Syntax.SyntaxNode): boolean {
+  let isPlain = true;
+  visitShell(word, (node) => {
+    if (node.type === 'Script' || (node.type === 'ParameterExpansion' && node.text !== `\${${node.parameter}}`)) isPlain = false;
+  });
+  return isPlain;
+}
+
+/** The first command of some lines, if they consist of complete statements that other lines can be put around. */
+function leadingCommand(lines: string): Syntax.Command | undefined {
+  const script = parseShell(lines);
+  let isSimple = script.problems.length === 0 && !lines.trimEnd().endsWith('\\');
+  const commands: Syntax.Command[] = [];
+  for (const statement of script.statements)
+    visitShell(statement, (node) => {
+      if (node.type === 'Command') commands.push(node);
+      if (COMPOUND.has(node.type) || (node.type === 'Word' && node.value === 'xargs')) isSimple = false;
+    });
+  return isSimple ? commands[0] : undefined;
+}
+
+/** The edits that limit each parallel runner, or run each background command in the foreground. */
+function concurrencyEdits({ file, text }: Source, size: number): Edit[] {
+  const edits: Edit[] = [];
+  for (const statement of parseShell(text).statements)
+    visitShell(statement, (node) => {
+      if (node.type === 'Statement' && node.background && size === 1) {
+        const operator = /^[ \t]+&(?=[ \t]*(?:#.*)?$)/m.exec(text.slice(node.command.end, lineEnd(text, node.command.end)));
+        if (operator) edits.push({ file, start: node.command.end, end: node.command.end + operator[0].length, text: '' });
+      }
+      if (node.type !== 'Command') return;
+      const words = [node.name ?? [], node.args].flat();
+      const flag = findResult(words, (word) => LIMIT_FLAGS.get(word.text));
+      const index = flag === undefined ? -1 : words.findIndex((word) => word.text.startsWith(flag));
+      const limit = words[words[index]?.text === flag ? index + 1 : index];
+      const digits = index < 0 ? undefined : /^(?:-\w)?(\d+)$/.exec(limit?.text ?? '')?.[1];
+      if (digits !== undefined) edits.push({ file, start: limit!.end - digits.length, end: limit!.end, text: String(size) });
+    });
+  return edits;
+}
+
+function batchEdits(source: Source, { start, end }: Span, size: number): Edit[] {
+  const all = concurrencyEdits(source, size);
+  return all.length === 1 ? all : all.filter((edit) => edit.start >= start && edit.start < end);
+}
+
+function statementOf(step: Step, source: Source): Span {
+  const span = source.locate(step.at.pointer);
+  return { start: lineStart(source.text, span.start), end: lineEnd(source.text, span.end) };
+}
+
+/** The edits that change a command itself. */
+export function shellEdits(need: Need, source: Source): Edit[] {
+  if (need.kind === 'batch') return batchEdits(source, statementOf(need.step, source), need.size);
+  const { end } = source.locate(need.step.at.pointer);
+  return need.kind === 'flags' ? [{ file: source.file, start: end, end, text: ` ${drainFlags(need.flags).join(' ')}` }] : [];
+}
+
+const WAIT = /\b(?:while|until|for)\s[^]*\bsleep\s|\bkubectl\s.*\bwait\s/;
+const FILLER = /^(?:(?:sleep|echo|printf|log)\s|(?:local\s+)?\w+=)/;
+
+/** kubectl needs a node's name, so the variable of a script that may hold its address is of no use. */
+const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inventory): boolean =>
+  /InternalIP|ExternalIP/.test(text) || nodes.some((name) => text.includes(findNode(inventory, name)?.internalIP ?? '\0'));
+
+/** No edits where lines cannot simply be put around the command, as in a pipeline or a loop on one line. */
+export function shellInsertion(place: InsertionPlace, source: Source, inventory: Inventory): Edit[] {
+  const { text } = source;
+  const { start, end } = statementOf(place.step, source);
+  const statement = text.slice(start, end);
+  const command = leadingCommand(statement);
+  const isSingle = place.nodes.length < 2;
+  const guessed = command && hostOf(command, statement, inventory);
+  const isUsable = guessed && !mayHoldAddress(text, place.nodes, inventory);
+  const host = isUsable ? guessed : command && isSingle ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
+  if (!host) return [];
+  const { step, acts } = place;
+  const waitsEnd = endOfWaits(text, followingStatements(text, source.locate(step.at.pointer).start), acts, WAIT, FILLER);
+  const isAwaited = step.action === 'reboot' && host.usesSsh && !step.async;
+  // The script waits for the reboot somewhere else, as in a function.
+  if (isAwaited && waitsEnd === undefined) return [];
+  const [before, after] = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
+  const indent = /^[ \t]*/.exec(statement)![0];
+  return [
+    ...insertLines(source, start, indent, before),
+    ...insertLines(source, waitsEnd === undefined ? end : lineEnd(text, waitsEnd), indent, after),
+  ];
+}

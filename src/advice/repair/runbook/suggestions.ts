@@ -1,0 +1,131 @@
+/** The lines to add to a runbook, or change in it, so that it reads as a fixed plan. */
+import { describeDuration } from '../../../model/duration.js';
+import { groupBy, uniqueBy } from '../../../model/collections.js';
+import { firstOf } from '../../../model/list.js';
+import type { ActionStep, Pair, Plan, Step } from '../../../model/plan.js';
+import { shellWord } from '../../../model/shell-words.js';
+import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
+import { wordsFor } from '../../../kubernetes/procedure/shell.js';
+import { siteOf } from '../../../kubernetes/procedure/site.js';
+import { locationOf } from '../../../source/location.js';
+import type { Source } from '../../../source/source.js';
+import { isTerraformJson } from '../../../source/terraform.js';
+import type { Change } from '../change.js';
+import { applyEdits, type Edit } from '../edit.js';
+import { ansibleEdits, ansibleInsertion, type HostAliases, isRebootModule, taskInsertion } from './ansible.js';
+import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
+import { type Need, needsOf } from './needs.js';
+import { scriptInsertion, typedInsertion } from './shell-insertion.js';
+import { shellEdits, shellInsertion } from './shell.js';
+
+export interface Instruction {
+  /** Starts with the file and line. */
+  readonly text: string;
+  readonly lines: readonly string[];
+}
+
+export interface Suggestions {
+  readonly changes: readonly Change[];
+  readonly instructions: readonly Instruction[];
+}
+
+/** Iterations of a loop repeat the same need at the same line. */
+const distinct = <T>(items: readonly T[]): T[] => uniqueBy(items, (item) => JSON.stringify(item));
+
+const describeInserted = ({ action, affects, component = affects?.components?.join(', '), workload, pods }: ActionStep): string =>
+  [action === 'run' ? 'stop' : action, component ?? workload ?? pods?.join(', ') ?? []].flat().join(' ');
+
+function describe(need: Need, format: string, cite: (step: Step) => string): string {
+  switch (need.kind) {
+    case 'batch':
+      return format === 'ansible'
+        ? `set "serial: ${need.size}" in the play that runs this`
+        : `process ${need.size === 1 ? 'one node' : `${need.size} nodes`} at a time`;
+    case 'loop':
+      return `put the steps from here to ${cite(need.last)} into one ${format === 'ansible' ? `play with "serial: ${need.size}"` : `loop that finishes ${need.size === 1 ? 'one node' : `${need.size} nodes`} before the next`}`;
+    case 'gates':
+      return `after this step, wait for ${need.gates.filter((gate) => typeof gate === 'string').join(', ')}`;
+    case 'wait':
+      return `after this step, wait ${describeDuration(need.seconds * 1000)}`;
+    case 'flags':
+      return `add ${drainFlags(need.flags).join(' ')}`;
+    case 'move':
+      return `move this step before ${cite(need.before)}`;
+    case 'before':
+    case 'after':
+      return `${need.kind} this step, ${describeInserted(need.inserted)}`;
+  }
+}
+
+/** `asDiff`: false gives instructions only. */
+export function suggest(
+  { plan, inventory }: Pair,
+  fixed: Plan,
+  sources: ReadonlyMap<string, Source>,
+  { format, aliases }: { readonly format: string; readonly aliases: HostAliases },
+  asDiff: boolean,
+): Suggestions {
+  const site = siteOf(inventory, fixed);
+  const sourceOf = ({ at }: Step | Plan): Source => sources.get(at.file)!;
+  const cite = (step: Step): string => `${step.at.file}:${locationOf(sourceOf(step), sourceOf(step).locate(step.at.pointer)).line}`;
+
+  function linesAround({ step, nodes, insertion }: InsertionPlace): string[] {
+    const source = sourceOf(step);
+    const own = insertion({ usesSsh: true, ...(format === 'ansible' && { isAwaited: isRebootModule(step, source) }) });
+    const words = wordsFor(nodes.length > 1 ? '"$node"' : shellWord(nodes[0] ?? ''));
+    const [before, after] =
+      format === 'ansible'
+        ? taskInsertion(own, site, aliases)
+        : format === 'shell'
+          ? scriptInsertion(own, words, source.text)
+          : typedInsertion(own, site);
+    const variable = nodes.length > 1 && format !== 'ansible' && [...before, ...after].some((line) => line.includes('$node'));
+    const isTyped = format !== 'ansible' && format !== 'shell' && before.length + after.length > 1;
+    return [
+      ...(isTyped ? ['# run one line at a time, and stop if one fails'] : []),
+      // An assignment would pin the variable if the lines are pasted into a loop.
+      ...(variable ? [`# $node must hold the current node: ${firstOf(nodes.map(shellWord), 3)}`, ': "${node:?}"'] : []),
+      ...before,
+      ...(before.length > 0 && after.length > 0 ? ['# the existing step and its own waits go here'] : []),
+      ...after,
+    ];
+  }
+
+  const edits: Edit[] = [];
+  const instructions: Instruction[] = [];
+  function add(written: readonly Edit[], needs: readonly Need[], lines: () => readonly string[]): void {
+    const text = `${cite(needs[0]!.step)}: ${distinct(needs.map((need) => describe(need, format, cite))).join('; ')}`;
+    if (written.length > 0) edits.push(...written);
+    else instructions.push({ text, lines: lines() });
+  }
+  // A script may take its steps from a Terraform plan, which is generated.
+  const diffFormat = (source: Source): string | undefined => (asDiff && !isTerraformJson(source.text) ? format : undefined);
+  const needs = needsOf(plan, fixed);
+  for (const need of needs.filter((one) => !addsLines(one))) {
+    const source = sourceOf(need.step);
+    add(
+      diffFormat(source) === 'shell'
+        ? shellEdits(need, source)
+        : diffFormat(source) === 'ansible'
+          ? ansibleEdits(need, source, sourceOf(plan))
+          : [],
+      [need],
+      () => [],
+    );
+  }
+  for (const place of insertionPlaces(needs, [plan, fixed], inventory, site, (step) => sourceOf(step).locate(step.at.pointer).start)) {
+    const source = sourceOf(place.step);
+    const written =
+      diffFormat(source) === 'shell'
+        ? shellInsertion(place, source, inventory)
+        : diffFormat(source) === 'ansible'
+          ? ansibleInsertion(place, source, site, aliases)
+          : [];
+    add(written, place.needs, () => linesAround(place));
+  }
+  const changes = [...groupBy(distinct(edits), ({ file }) => file)].map(([file, own]) => {
+    const { text } = sources.get(file)!;
+    return { file, before: text, after: applyEdits(text, own) ?? text };
+  });
+  return { changes, instructions: distinct(instructions) };
+}

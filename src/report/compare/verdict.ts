@@ -1,0 +1,100 @@
+import { plural, list } from '../../model/list.js';
+import { type Acceptance, type Difference, originalSeverity } from './difference.js';
+import type { Finding } from '../../model/finding.js';
+import type { Shown } from './print.js';
+import { isRegression } from './sentence.js';
+import { countAndNameSteps } from '../../model/coverage.js';
+import { coverageText } from '../sections/coverage.js';
+
+/** Missing facts are only counted here. `lint` lists them. */
+export const isKnown = ({ rule }: Finding): boolean => rule !== 'input/unknown';
+
+/** The accepted findings, without missing facts. */
+export const acceptedOf = ({ accepted }: Difference): readonly Acceptance[] => accepted.filter(({ after }) => isKnown(after));
+
+/** Counts findings by what became of them. */
+export function summaryOf(differences: readonly Difference[]) {
+  const sum = (of: (one: Difference) => number) => differences.reduce((total, one) => total + of(one), 0);
+  const accepted = differences.flatMap(acceptedOf);
+  return {
+    new: sum(({ fresh }) => fresh.filter(isKnown).length),
+    worse: sum(({ worse }) => worse.length),
+    better: sum(({ better }) => better.length),
+    gone: sum(({ gone }) => gone.filter(isKnown).length),
+    lost: sum(({ lost }) => lost.length),
+    accepted: accepted.length,
+    acceptedWorse: accepted.filter(isRegression).length,
+    open: sum(({ open }) => open.filter(isKnown).length),
+    unknown: sum(({ fresh }) => fresh.filter((one) => !isKnown(one)).length),
+    same: sum(({ same }) => same),
+  };
+}
+
+/** The sentences of the verdict: unreadable files, failures, counts, accepted findings, remarks and coverage. */
+export function verdict(
+  differences: readonly Difference[],
+  { before, after, failing, remarks, unjudged = [], effects = [] }: Shown,
+): string[] {
+  return [
+    ...unreadWords(before.unread, after.unread),
+    ...failingWords(failing.filter(({ evidence }) => !after.unread.has(evidence[0].place.file))),
+    counted(differences, unjudged.length > 0 || effects.some(({ unknown }) => unknown), effects.length > 0),
+    ...acceptedWords(differences),
+    ...remarks,
+    ...(after.report.timelines.length > 0
+      ? [`${coverageText(countAndNameSteps(after.report.timelines, after.report.suppressed))} after the change.`]
+      : []),
+  ];
+}
+
+function unreadWords(before: Shown['after']['unread'], after: Shown['after']['unread']): string[] {
+  const now = sorted(after).map(([file, why]) =>
+    why === undefined ? `${file} CANNOT BE READ after the change` : `AFTER THE CHANGE ${why} (${file})`,
+  );
+  const old = sorted(before)
+    .filter(([file]) => !after.has(file))
+    .map(([file, why]) => (why === undefined ? `${file} could not be read before the change` : `Before the change ${why} (${file})`));
+  return [
+    ...now.map((problem) => `${problem}: it is not compared, and none of its findings count as gone.`),
+    ...old.map((problem) => `${problem}: its current findings count as new.`),
+  ];
+}
+
+const sorted = (unread: Shown['after']['unread']) => [...unread].sort(([a], [b]) => (a < b ? -1 : 1));
+
+/** Describes the findings that cause exit status 1. */
+function failingWords(failing: readonly Finding[]): string[] {
+  const grades = (['error', 'warning', 'info'] as const).flatMap((grade) => {
+    const n = failing.filter((finding) => originalSeverity(finding) === grade).length;
+    return n === 0 ? [] : [plural(n, grade === 'info' ? 'note' : grade)];
+  });
+  return grades.length === 0 ? [] : [`THIS CHANGE FAILS: it introduces ${list(grades)}, new or worse than before.`];
+}
+
+function counted(differences: readonly Difference[], isPartial: boolean, hasEffects: boolean): string {
+  const { new: fresh, worse, better, gone, accepted, open, lost, unknown, same } = summaryOf(differences);
+  const facts = unknown === 0 ? '' : ` ${plural(unknown, 'fact')} more ${unknown === 1 ? 'is' : 'are'} needed but missing.`;
+  const isUnchanged = fresh + worse + better + gone + accepted + open + lost === 0;
+  if (isUnchanged && isPartial && hasEffects)
+    return `No new finding in what could be judged${same === 0 ? '' : `: ${plural(same, 'finding')} as before`}.${facts}`;
+  if (isUnchanged)
+    return isPartial || differences.some(({ unread }) => unread)
+      ? `What could be compared has not changed: ${plural(same, 'finding')} as before.${facts}`
+      : `No finding has changed${same === 0 ? '' : `: ${plural(same, 'finding')} as before`}.${facts}`;
+  const opened = open === 0 ? '' : `, ${open} no longer accepted`;
+  const hidden = lost === 0 ? '' : `, ${lost} no longer checked`;
+  return `${fresh} new, ${worse} worse, ${better} better, ${gone} gone${opened}${hidden}, ${same} as before.${facts}`;
+}
+
+/** Keeps accepted findings apart from fixed ones, and stresses those that also got worse. */
+function acceptedWords(differences: readonly Difference[]): string[] {
+  const all = differences.flatMap(acceptedOf);
+  const describe = (wasKnown: boolean, when: string) => {
+    const these = all.filter(({ known }) => known === wasKnown);
+    const fresh = these.filter(({ before }) => before === undefined).length;
+    const worse = these.filter((one) => one.before !== undefined && isRegression(one)).length;
+    const harm = [...(worse > 0 ? [`${worse} ${worse === 1 ? 'GETS' : 'GET'} WORSE`] : []), ...(fresh > 0 ? [`${fresh} NEW`] : [])];
+    return these.length === 0 ? [] : [`${plural(these.length, 'finding')} ${when}${harm.length > 0 ? `: ${harm.join(', ')}` : ''}.`];
+  };
+  return [...describe(false, 'accepted in this change, not fixed'), ...describe(true, 'accepted before')];
+}
