@@ -37,7 +37,7 @@ const SUBJECTS = [
       'input/runbooks/ansible/options.ts': ['vault', 'Ansible Vault'],
       'input/runbooks/commands/queries.ts': ['vault', 'a subcommand of 1Password'],
       'input/runbooks/commands/programs/wrappers.ts': ['vault', 'aws-vault'],
-      'project/reporting/secrets.ts': ['vault', 'a word in the names of private files'],
+      'report/masking/secrets.ts': ['vault', 'a word in the names of private files'],
       'input/runbooks/ansible/modules/host.ts': ['ceph', 'units on a host, which Rook does not manage'],
     },
   },

@@ -1,5 +1,5 @@
 /** The tolerations that the annotations of changed manifests state. */
-import { grownTolerations } from '../report/compare/toleration-growth.js';
+import { grownTolerations } from '../engine/policy/toleration-growth.js';
 import type { Finding } from '../model/finding.js';
 import { uniqueBy } from '../model/collections.js';
 import { TOLERATE_ANNOTATION, type Toleration } from '../model/toleration.js';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { differencesOf } from '../report/compare/difference.js';
-import { grownBaselines } from '../report/compare/baseline-growth.js';
+import { grownBaselines } from '../engine/policy/baseline-growth.js';
 import { withRemovedFacts } from '../report/compare/removed-facts.js';
 import { type ChangedLines, spotIn, touchedLines } from '../report/compare/changed-lines.js';
-import { grownTolerations } from '../report/compare/toleration-growth.js';
+import { grownTolerations } from '../engine/policy/toleration-growth.js';
 import { grownAnnotations } from '../gitops/tolerations.js';
 import type { Finding } from '../model/finding.js';
 import { cached } from '../model/memoize.js';
@@ -26,7 +26,7 @@ import {
 import { findRegressions, type AnalyzedSide, suppressionMatcher } from './changes/sides.js';
 import { unchangedPairMatcher } from './changes/unchanged-pairs.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
-import type { View } from './gitops/publication.js';
+import type { View } from '../gitops/disclosure/publication.js';
 import { isFullyRendered } from '../gitops/unjudged.js';
 import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
 import { withRolloutPlans } from './gitops/desired-state.js';

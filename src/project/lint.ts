@@ -1,4 +1,4 @@
-import { failureReason, thresholdOf } from './policy/fail-on.js';
+import { failureReason, thresholdOf } from '../engine/policy/fail-on.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
 import type { Finding } from '../model/finding.js';
@@ -6,9 +6,9 @@ import type { Report } from '../model/report.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
 import type { LintResult } from './results.js';
-import type { Views } from './gitops/publication.js';
+import type { Views } from '../gitops/disclosure/publication.js';
 import { withRepairs } from './reporting/repairs.js';
-import { maskReport } from './reporting/secrets.js';
+import { maskReport } from '../report/masking/secrets.js';
 
 function scopeOf(hasManifests: boolean, isChange: boolean): Report['scope'] {
   if (hasManifests) return isChange ? 'changed manifests' : 'manifests';

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { redactedLines } from '../../src/project/reporting/redact.js';
+import { redactedLines } from '../../src/report/masking/redact.js';
 import { withoutSecrets } from '../../src/source/secrets/find.js';
 import { parseInput } from '../../src/input/read/parse.js';
 

@@ -1,7 +1,7 @@
 /** The measures by which impacts are compared. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { growth, outweighed, shrinking, sizeOf } from '../../src/report/compare/size.js';
+import { growth, outweighed, shrinking, sizeOf } from '../../src/engine/policy/impact-size.js';
 import type { Impact } from '../../src/model/timeline.js';
 
 const test = suite('compare/size');

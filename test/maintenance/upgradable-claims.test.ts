@@ -8,7 +8,7 @@ import { clusterIn } from '../../src/project/maintenance/cluster.js';
 import { withCurrentVersion } from '../../src/project/maintenance/current-version.js';
 import { checkUpgrade } from '../../src/project/maintenance/upgradable.js';
 import { TOPICS } from '../../src/project/maintenance/version-topics.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { standingOf } from '../../src/report/sections/readiness.js';
 import { catalogueRules } from '../judge/rules.js';
 import { propertyTests } from '../property.js';

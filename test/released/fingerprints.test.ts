@@ -4,7 +4,7 @@ import { join, sep } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { accept, entryOf } from '../../src/report/compare/baseline.js';
+import { accept, entryOf } from '../../src/engine/policy/baseline.js';
 import { pair } from '../../src/report/compare/pairs.js';
 import { loadRules } from '../../src/engine/judge/rule/load.js';
 import type { Relation } from '../../src/engine/judge/relation.js';
@@ -12,7 +12,7 @@ import type { Rule } from '../../src/engine/judge/rule/rule.js';
 import type { Report } from '../../src/model/report.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { fnv1a } from '../../src/model/fnv1a.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { root } from '../cli/premortem.js';
 import { FROZEN, readProjectFile } from './frozen.js';
 

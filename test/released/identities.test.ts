@@ -8,7 +8,7 @@ import { fnv1a } from '../../src/model/fnv1a.js';
 import { DEFECT_IDENTITIES, OTHER_RELEASED_DEFECTS, RELEASED_IDENTITIES } from '../../src/model/released-identities.js';
 import { identified } from '../../src/model/wording.js';
 import { problem } from '../../src/input/read/explain/problem.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { root } from '../cli/premortem.js';
 import { readProjectFile } from './frozen.js';
 

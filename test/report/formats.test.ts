@@ -4,7 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Finding } from '../../src/model/finding.js';
 import { fnv1a } from '../../src/model/fnv1a.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { isFormat } from '../../src/report/reporters.js';
 import { reporters } from './formats.js';
 import { timelineText } from '../../src/report/simulation/timeline.js';

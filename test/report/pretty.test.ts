@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import type { Finding } from '../../src/model/finding.js';
 import type { Timeline } from '../../src/model/timeline.js';
 import { stepName, withReadableNames } from '../../src/report/findings/readable-names.js';
-import { fingerprintsOf } from '../../src/report/fingerprint.js';
+import { fingerprintsOf } from '../../src/engine/judge/findings/fingerprint.js';
 import { pretty } from '../../src/report/formats/pretty.js';
 import { PRINTED } from '../../src/report/schema/schemas.js';
 import { wrapCommand } from '../../src/report/text/wrap.js';

@@ -9,7 +9,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { causeChain } from '../../src/report/findings/cause-chain.js';
 import { entriesOf } from '../../src/report/findings/category.js';
 import { groupsOf } from '../../src/report/findings/grouping.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { catalogueRules } from '../judge/rules.js';
 import { madeBy, nodes, pod } from '../simulate/dumps.js';
 

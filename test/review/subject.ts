@@ -2,7 +2,7 @@
 import type { Report } from '../../src/model/report.js';
 import type { State as ClusterState } from '../../src/model/state.js';
 import type { Sources } from '../../src/report/reporter.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import type { ReviewHost, Files } from '../../src/review/host.js';
 import type { Subject } from '../../src/review/subject.js';
 import { incident, sources } from '../report/incident.js';

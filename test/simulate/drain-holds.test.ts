@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { read } from '../../src/input/load/read.js';
-import { fingerprints } from '../../src/report/fingerprint.js';
+import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { catalogueRules } from '../judge/rules.js';
 import { simulateLazily } from './unaided.js';
 

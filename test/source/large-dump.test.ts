@@ -8,7 +8,7 @@ import { token } from '../../src/model/place.js';
 import { readLargeDump, streamDump } from '../../src/project/discovery/large-dump/read.js';
 import { piecesOf } from '../../src/project/discovery/large-dump/scanner.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
-import { redactedLines } from '../../src/project/reporting/redact.js';
+import { redactedLines } from '../../src/report/masking/redact.js';
 import type { Parsed } from '../../src/input/read/fragment.js';
 import { kubectl } from '../../src/input/read/kubectl/kubectl.js';
 import { parseInput } from '../../src/input/read/parse.js';

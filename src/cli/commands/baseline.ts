@@ -1,21 +1,21 @@
 import { existsSync } from 'node:fs';
-import { type Named, entryOf, pruned } from '../../report/compare/baseline.js';
+import { type Named, entryOf, pruned } from '../../engine/policy/baseline.js';
 import { baselineText } from '../../report/compare/baseline-text.js';
-import { isNeverHidden } from '../../project/policy/suppress.js';
-import { fingerprintsOf } from '../../report/fingerprint.js';
+import { isNeverHidden } from '../../engine/policy/suppress.js';
+import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { plural } from '../../model/list.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';
 import { baselinePath, loadBaselines } from '../../project/config/baselines.js';
-import { isAtLeast } from '../../project/policy/fail-on.js';
+import { isAtLeast } from '../../engine/policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../../project/analyze.js';
 import { prepareLint } from '../../project/gitops/gitops.js';
-import { isManifestRule } from '../../project/policy/final-report.js';
+import { isManifestRule } from '../../engine/policy/project-policy.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
-import { baselineScope } from '../../project/policy/baseline-scope.js';
-import { isLocked } from '../../project/policy/apply-policy.js';
+import { baselineScope } from '../../project/config/baseline-scope.js';
+import { isLocked } from '../../engine/policy/apply-policy.js';
 import { optionsOf } from '../flags/options.js';
 import '../../plugins/registry/all.js';
 

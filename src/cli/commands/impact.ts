@@ -9,7 +9,7 @@ import { loadConfiguration } from '../../project/config/settings.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { glob, isGlob } from '../../project/discovery/glob.js';
 import { quoted } from '../../model/command-error.js';
-import { reportSources, problemLines } from '../../project/reporting/sources.js';
+import { reportSources, problemLines } from '../../report/masking/sources.js';
 import { type ClusterImpact, impactJson } from '../../report/impact/json.js';
 import { gapLines, impactLines } from '../../report/impact/tree.js';
 import { joinSections, line, paint } from '../../report/text/paint.js';

@@ -5,7 +5,7 @@ import { mayUseAsInventory } from '../../input/load/inventory-files.js';
 import { isRecognized } from '../../input/load/documents.js';
 import { parseInput } from '../../input/read/parse.js';
 import { holdsVersionTables } from '../../input/read/version-tables.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
 import { drillFiles, inventoriesByFolder } from '../discovery/drills.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';

@@ -10,8 +10,8 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { Sources } from '../../report/reporter.js';
 import { relativeToCwd } from '../discovery/files.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
-import { isAtLeast, thresholdOf, type Touched } from '../policy/fail-on.js';
-import type { Project } from '../policy/final-report.js';
+import { isAtLeast, thresholdOf, type Touched } from '../../engine/policy/fail-on.js';
+import type { Project } from '../../engine/policy/project-policy.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
 import { lostFacts } from './lost-facts.js';
 

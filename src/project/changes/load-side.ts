@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { firstOf } from '../../model/list.js';
 import { cached } from '../../model/memoize.js';
-import type { Settings } from '../policy/settings.js';
+import type { Settings } from '../../engine/policy/settings.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { canonicalPath, normalizePath } from '../discovery/files.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from '../analyze.js';

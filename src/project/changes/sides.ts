@@ -9,12 +9,12 @@ import { mayUseAsInventory } from '../../input/load/inventory-files.js';
 import { hasClusterData, isPlan } from '../../input/load/documents.js';
 import { suppressionsOf } from '../../input/read/suppressions.js';
 import { relativeToCwd } from '../discovery/files.js';
-import type { Settings } from '../policy/settings.js';
+import type { Settings } from '../../engine/policy/settings.js';
 import { removedDrills } from '../discovery/drills.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
-import { isAtLeast, failOnThreshold, stricter } from '../policy/fail-on.js';
+import { isAtLeast, failOnThreshold, stricter } from '../../engine/policy/fail-on.js';
 import type { Analysis } from '../analyze.js';
-import { disabledBy, isLocked, configuredSeverity } from '../policy/apply-policy.js';
+import { disabledBy, isLocked, configuredSeverity } from '../../engine/policy/apply-policy.js';
 
 /** An analyzed side of a comparison. `settingsOf` also works for files that do not exist there. */
 export type AnalyzedSide = Analysis & Side & { readonly settingsOf: (file: string) => Settings };

@@ -5,7 +5,7 @@ import { setValue } from '../../advice/repair/mapping.js';
 import type { Source } from '../../source/source.js';
 import { isSymlink } from '../discovery/unrecognized.js';
 import { rulesConfigEntry } from '../discovery/unconfigured-rules.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { loadConfiguration } from './settings.js';
 
 /** The configuration of the working directory. */

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Configuration, Settings } from '../policy/settings.js';
+import type { Configuration, Settings } from '../../engine/policy/settings.js';
 
 export interface BaseConfiguration {
   /** The settings for a file, whether or not it exists. */

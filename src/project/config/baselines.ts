@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Baseline } from '../../report/compare/baseline.js';
+import type { Baseline } from '../../engine/policy/baseline.js';
 import type { BaselineDocument } from '../../generated/documents.js';
 import type { Finding } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
@@ -11,7 +11,7 @@ import { readTextFile, normalizePath, relativeToCwd } from '../discovery/files.j
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';
-import type { Settings, Baselines } from '../policy/settings.js';
+import type { Settings, Baselines } from '../../engine/policy/settings.js';
 
 const NAME = 'premortem-baseline.json';
 

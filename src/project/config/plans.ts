@@ -1,7 +1,7 @@
 import { isAbsolute, join } from 'node:path';
 import { normalizePath } from '../discovery/files.js';
 import type { Layer } from './layers.js';
-import type { ConfiguredPlan } from '../policy/settings.js';
+import type { ConfiguredPlan } from '../../engine/policy/settings.js';
 
 export const plansIn = ({ config, file, folder }: Layer): ConfiguredPlan[] =>
   (config.plans ?? []).map((entry, index) => {

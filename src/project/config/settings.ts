@@ -1,6 +1,6 @@
 import { isAbsolute, join, relative } from 'node:path';
 import type { GitOpsSettings } from '../../model/options.js';
-import type { Entry, Settings, Configuration } from '../policy/settings.js';
+import type { Entry, Settings, Configuration } from '../../engine/policy/settings.js';
 import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.js';
 import { cached } from '../../model/memoize.js';
 import { token } from '../../model/place.js';

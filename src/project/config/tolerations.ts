@@ -5,11 +5,11 @@ import type { Parsed } from '../../input/read/fragment.js';
 import { parseInput } from '../../input/read/parse.js';
 import { allTolerationsIn } from '../../input/read/tolerations.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
-import type { Project } from '../policy/final-report.js';
-import { grownBaselines } from '../../report/compare/baseline-growth.js';
-import { grownTolerations } from '../../report/compare/toleration-growth.js';
+import type { Project } from '../../engine/policy/project-policy.js';
+import { grownBaselines } from '../../engine/policy/baseline-growth.js';
+import { grownTolerations } from '../../engine/policy/toleration-growth.js';
 import { loadBaseBaselines } from './baselines.js';
 
 /** An invalid configuration tolerates nothing. */

@@ -1,6 +1,6 @@
 /** Plans that need no file: the commands of `--run` and the drills of `--drill`. */
 import { dirname, join } from 'node:path';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { DesiredState } from '../gitops/desired-state.js';
 import type { Progress } from '../../model/progress.js';

@@ -12,7 +12,7 @@ import { bundleOf } from './bundles.js';
 import { glob, isGlob } from './glob.js';
 import { isSymlink, isUnrelated, firstProblemPosition, unreadFileFinding } from './unrecognized.js';
 import { fileProblem } from './file-problem.js';
-import type { Configuration, Settings } from '../policy/settings.js';
+import type { Configuration, Settings } from '../../engine/policy/settings.js';
 import { removedInventories, namedFacts } from './inventories.js';
 import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, isTable, TABLE, UNFETCHED } from '../../source/open.js';

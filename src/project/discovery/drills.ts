@@ -15,7 +15,7 @@ import { parseInput } from '../../input/read/parse.js';
 import { didYouMean } from '../../source/nearest.js';
 import { clusterFolderOf } from './bundles.js';
 import { quoted } from '../../model/command-error.js';
-import type { Configuration, Settings } from '../policy/settings.js';
+import type { Configuration, Settings } from '../../engine/policy/settings.js';
 import { canonicalPath, readTextFile, normalizePath } from './files.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
 import { type DiscoveredInputs, BUILT_IN_DRILL, describesCluster } from '../../input/load/discovered-inputs.js';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isPlan } from '../../input/load/documents.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { Settings } from '../policy/settings.js';
+import type { Settings } from '../../engine/policy/settings.js';
 import { glob, isGlob } from './glob.js';
 
 /** The default inventories that a change removed from the settings and that still exist, relative to the working directory. */

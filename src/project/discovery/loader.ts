@@ -14,7 +14,7 @@ import { trackedIgnoredFiles } from '../changes/git.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
 import { readLargeDump } from './large-dump/read.js';
 import { fileProblem } from './file-problem.js';
-import type { Configuration, Settings } from '../policy/settings.js';
+import type { Configuration, Settings } from '../../engine/policy/settings.js';
 import { removedInventories } from './inventories.js';
 import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, UNFETCHED } from '../../source/open.js';

@@ -1,7 +1,7 @@
 import { withDrills } from './drills.js';
 import { withHiddenPlanFindings } from '../changes/hidden-plans.js';
 import { affectedInputs } from '../changes/affected-inputs.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { discoverInputs } from './discover.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import type { Progress } from '../../model/progress.js';

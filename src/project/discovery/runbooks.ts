@@ -20,7 +20,7 @@ import { workbookReader } from '../../input/runbooks/tables/workbook/reader.js';
 import { terraformReader } from '../../input/runbooks/terraform/reader.js';
 import { matchesPath } from '../../source/paths.js';
 import { isTerraformJson } from '../../source/terraform.js';
-import type { ConfiguredPlan, Configuration } from '../policy/settings.js';
+import type { ConfiguredPlan, Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd, isSkippedName, normalizePath, readTextFile, STDIN, type Unreadable } from './files.js';
 import { CommandError } from '../../model/command-error.js';
 import type { ProjectOptions } from '../../model/options.js';

@@ -5,7 +5,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import { inventoryReferences } from '../../input/load/inventory-files.js';
 import { holdsVersionTables, isVersionTable } from '../../input/read/version-tables.js';
 import { folderOf, matchesPath, resolve } from '../../source/paths.js';
-import type { Configuration, Entry } from '../policy/settings.js';
+import type { Configuration, Entry } from '../../engine/policy/settings.js';
 import { fileProblem } from './file-problem.js';
 import { canonicalPath, STDIN } from './files.js';
 import { glob, isGlob } from './glob.js';

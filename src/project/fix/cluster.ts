@@ -18,7 +18,7 @@ import { type DiscoveredInputs, withoutInput } from '../../input/load/discovered
 import { aboutCluster, type Cluster } from '../maintenance/cluster.js';
 import { assessorOf } from '../maintenance/assessor.js';
 import { type DecidedDrain, findPatches } from '../maintenance/patches.js';
-import { redactedLines } from '../reporting/redact.js';
+import { redactedLines } from '../../report/masking/redact.js';
 import { printable } from './summary.js';
 import { objectsOfCluster } from '../maintenance/edited-cluster.js';
 

@@ -18,7 +18,7 @@ import { shellReader } from '../../input/runbooks/shell/reader.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
 import { locationOf } from '../../source/location.js';
-import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
+import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import { type Files, type FixContext, lintPairs, readFiles, reportOf } from './linter.js';
 import { type Obstacle, obstaclesOf, withTypedCommands } from './translation.js';
 import { besideFile, baseName } from '../../source/paths.js';

@@ -16,8 +16,8 @@ import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { hasAdHocPlans } from '../../model/options.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { CommandError } from '../../model/command-error.js';
-import { failureReason, thresholdOf } from '../policy/fail-on.js';
-import { maskerFor, maskReport } from '../reporting/secrets.js';
+import { failureReason, thresholdOf } from '../../engine/policy/fail-on.js';
+import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from './linter.js';
 

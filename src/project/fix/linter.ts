@@ -11,11 +11,11 @@ import { type EditFailure, editFailure } from '../../advice/repair/edit.js';
 import { assess } from '../../advice/plan/assessment.js';
 import type { Version } from '../../advice/plan/search.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
-import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
-import type { Project } from '../policy/final-report.js';
+import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
+import type { Project } from '../../engine/policy/project-policy.js';
 import { selectRules } from '../../engine/judge/rule/ruleset.js';
-import { declarationsUnder } from '../config/declarations.js';
-import { unmaskedReport } from '../reporting/final-report.js';
+import { declarationsUnder } from '../../engine/policy/declarations.js';
+import { unmaskedReport } from '../../report/masking/final-report.js';
 
 export type FixContext = Pick<Project, 'paths' | 'options' | 'config' | 'ruleset' | 'inputs' | 'isGenerated'>;
 

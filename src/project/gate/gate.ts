@@ -24,7 +24,7 @@ import { firstOf } from '../../model/list.js';
 import { parseTolerateOption, type Toleration } from '../../model/toleration.js';
 import { didYouMean } from '../../source/nearest.js';
 import { CommandError, quoted } from '../../model/command-error.js';
-import { tolerationsFor } from '../policy/apply-policy.js';
+import { tolerationsFor } from '../../engine/policy/apply-policy.js';
 import type { Observation } from './observation.js';
 import { checkNextStep, type StepContext } from './step.js';
 

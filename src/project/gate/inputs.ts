@@ -3,7 +3,7 @@ import { dirname, parse, resolve } from 'node:path';
 import type { Parsed } from '../../input/read/fragment.js';
 import { isSnapshot } from '../../input/read/kubectl/snapshot.js';
 import { parseInput } from '../../input/read/parse.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-plans.js';
 import { type DiscoveredInputs, NO_FACTS, isLiveDump } from '../../input/load/discovered-inputs.js';
 import { discoverInputs } from '../discovery/discover.js';

@@ -2,7 +2,7 @@ import { isDocument } from '../../source/file-names.js';
 import { mayAffectCluster } from '../../gitops/infrastructure-files.js';
 import { groupBy } from '../../model/collections.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import type { InputFilter } from '../discovery/discover.js';
@@ -18,7 +18,7 @@ import { renderFindings } from '../../gitops/render-findings.js';
 import { projectDenials } from '../../gitops/validation/rollout/projects.js';
 import { unidentifiedDocuments } from '../../gitops/validation/unidentified.js';
 import { cachingWalk, holdsPlan } from './repository.js';
-import type { DesiredManifests } from '../policy/final-report.js';
+import type { DesiredManifests } from '../../engine/policy/project-policy.js';
 
 /** How the manifests of one side take part in the analysis of that side. */
 export interface DesiredState extends InputFilter, DesiredManifests {

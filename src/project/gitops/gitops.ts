@@ -4,7 +4,7 @@ import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
-import { identityOf } from '../../report/fingerprint.js';
+import { identityOf } from '../../engine/judge/findings/fingerprint.js';
 import { versionBumps } from '../../gitops/bumps/bumps.js';
 import { clusterVersions } from '../../gitops/bumps/clusters.js';
 import { declaredSides } from '../../gitops/bumps/declared.js';
@@ -28,7 +28,7 @@ import { InstalledTools } from './tools.js';
 import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
 import { indexedFiles } from '../changes/stored-files.js';
-import { createViews, type Views } from './publication.js';
+import { createViews, type Views } from '../../gitops/disclosure/publication.js';
 import type { Progress } from '../../model/progress.js';
 
 export interface GitOpsDiff {

@@ -7,7 +7,7 @@ import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { isPlan, readFile } from '../../input/load/documents.js';
-import type { Configuration } from '../policy/settings.js';
+import type { Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd, walk, type WalkResult } from '../discovery/files.js';
 import { discoverInputs } from '../discovery/discover.js';
 import { inventoriesByFolder } from '../discovery/drills.js';

@@ -6,7 +6,7 @@ import { planDrain } from '../../maintenance/drains.js';
 import { namesOfNode } from '../../model/inventory.js';
 import { addonFieldProblems } from '../../input/load/validate/addon-fields.js';
 import { unsimulatedConstraints } from '../../input/load/validate/scheduling.js';
-import { applyPolicy, tolerationsFor } from '../policy/apply-policy.js';
+import { applyPolicy, tolerationsFor } from '../../engine/policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 
 const rulesForPlans = memoize((rules: ClusterWithPolicy['rules']) => rules.filter((rule) => !isManifestRule(rule)));

@@ -13,8 +13,8 @@ import { typedCommands, type Work } from '../../model/work.js';
 import { type SimulationTask, withLikelyRun, withSubset } from '../../engine/simulate/explore/work.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import { reportOf } from '../fix/linter.js';
-import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
-import { maskerFor } from '../reporting/secrets.js';
+import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
+import { maskerFor } from '../../report/masking/secrets.js';
 import { type Cluster, withPlan } from './cluster.js';
 
 export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete'> {

@@ -23,8 +23,8 @@ import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readine
 import { plural } from '../../model/list.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
-import { applyPolicy, withFindings } from '../policy/apply-policy.js';
-import { type FinalReport, finalReport } from '../reporting/final-report.js';
+import { applyPolicy, withFindings } from '../../engine/policy/apply-policy.js';
+import { type FinalReport, finalReport } from '../../report/masking/final-report.js';
 import { withPlan } from './cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
 import { pathTo } from './target-version.js';

@@ -19,7 +19,7 @@ import type { NodeMaintenance, Precautions } from '../../model/work.js';
 import { precautionsNamed } from '../../kubernetes/procedure/waves/precautions.js';
 import type { WaveNodes } from '../../kubernetes/procedure/waves/steps.js';
 import { mapSteps } from '../../advice/catalogue/recovery.js';
-import { isAtLeast, thresholdOf } from '../policy/fail-on.js';
+import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import type { ClusterWithPolicy } from '../../maintenance/assessor.js';
 import type { Cluster } from './cluster.js';
 import { type Forecast, unforeseenInAny, unforeseenInLikely } from './forecast.js';

@@ -2,7 +2,7 @@ import { check, type Options } from '../../check.js';
 import type { Checked as CoreChecked } from '../../engine/judge/checked.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import { maskerFor, maskReport } from './secrets.js';
+import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 
 export interface Checked extends CoreChecked {
   /** The former name of `simulated`. */

@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import { mismatches } from '../../input/read/explain/mismatch.js';
 import type { Read } from '../../input/load/read.js';
 import { parseInput } from '../../input/read/parse.js';
-import { opaquePlaces, failOnThreshold, type Touched } from '../policy/fail-on.js';
+import { opaquePlaces, failOnThreshold, type Touched } from '../../engine/policy/fail-on.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { printJson } from '../../report/formats/json.js';
 import { pretty } from '../../report/formats/pretty.js';
@@ -13,7 +13,7 @@ import { reporters } from '../../report/reporters.js';
 import type { Location } from '../../source/source.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { RunSignature } from './run-signature.js';
-import type { FailOn } from '../policy/settings.js';
+import type { FailOn } from '../../engine/policy/settings.js';
 import type { Analysis } from '../analyze.js';
 import { VERSION } from '../version.js';
 

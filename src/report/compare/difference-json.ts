@@ -3,7 +3,7 @@ import { printJson } from '../formats/json.js';
 import { locationJson } from '../simulation/timeline-json.js';
 import type { Acceptance, Difference, SeverityChange } from './difference.js';
 import type { Shown } from './print.js';
-import { impactsOf, sizeOf } from './size.js';
+import { impactsOf, sizeOf } from '../../engine/policy/impact-size.js';
 import { acceptedOf, summaryOf } from './verdict.js';
 import { countSteps } from '../../model/coverage.js';
 

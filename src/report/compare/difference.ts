@@ -7,7 +7,7 @@ import { plural } from '../../model/list.js';
 import { type InventoryChange, inventoryChanges, planChanges } from './input-changes.js';
 import { type Found, pair } from './pairs.js';
 import { isDisambiguatedName, renamedClusters, renamedPlans, renamedWithin, withRenames } from './renames.js';
-import { growth, impactsOf, outweighed, shrinking, sizeOf } from './size.js';
+import { growth, impactsOf, outweighed, shrinking, sizeOf } from '../../engine/policy/impact-size.js';
 
 /** One side of a comparison. */
 export interface Side {

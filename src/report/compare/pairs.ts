@@ -2,8 +2,8 @@ import type { Finding } from '../../model/finding.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identityText } from '../../model/wording.js';
-import { identityIn, wordsOf } from '../fingerprint.js';
-import { similarityKey } from '../findings/similarity.js';
+import { identityIn, wordsOf } from '../../engine/judge/findings/fingerprint.js';
+import { similarityKey } from '../../engine/judge/findings/similarity.js';
 import { groupBy } from '../../model/collections.js';
 
 /** A finding of one side, whether it is suppressed there or not. */

@@ -1,5 +1,5 @@
 import { type Finding, isMoreSevere } from '../../model/finding.js';
-import { identityOf, wordsOf } from '../fingerprint.js';
+import { identityOf, wordsOf } from '../../engine/judge/findings/fingerprint.js';
 import { type Difference, originalSeverity } from './difference.js';
 
 /** Identifies a finding across two comparisons of one change. The wording of an outage is ignored. */

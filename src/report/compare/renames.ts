@@ -1,7 +1,7 @@
 import { append, uniqueBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
-import { stepSignature } from '../findings/similarity.js';
+import { stepSignature } from '../../engine/judge/findings/similarity.js';
 import { plain } from './input-changes.js';
 
 interface NamedObject {

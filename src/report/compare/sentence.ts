@@ -8,7 +8,7 @@ import type { ImpactKind } from '../../model/timeline.js';
 import { fractionOf, formatSpanRange } from '../text/phrases.js';
 import type { Acceptance, Difference } from './difference.js';
 import type { Shown } from './print.js';
-import { impactsOf, sizeOf } from './size.js';
+import { impactsOf, sizeOf } from '../../engine/policy/impact-size.js';
 
 /** The most changes and effects that a sentence names; the rest is counted. */
 const SENTENCE = 3;

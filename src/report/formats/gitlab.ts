@@ -1,6 +1,6 @@
 import { splitSheet } from '../../source/sheets.js';
 import { escape } from '../../model/escape.js';
-import { fingerprintsOf } from '../fingerprint.js';
+import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { printJson } from './json.js';
 import type { Reporter } from '../reporter.js';
 import { during, withCount } from '../findings/description.js';

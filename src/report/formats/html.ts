@@ -4,7 +4,7 @@ import type { Impact, Timeline } from '../../model/timeline.js';
 import { unknownsSection } from '../sections/unknowns.js';
 import { escape } from '../../model/escape.js';
 import { markup } from '../text/escape.js';
-import { fingerprintsOf } from '../fingerprint.js';
+import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { frame } from '../text/frame.js';
 import { gates } from '../sections/checks-before-steps.js';
 import { type Group, groupsOf } from '../findings/grouping.js';

@@ -4,7 +4,7 @@ import type { Place } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
 import { decisionJson } from '../maintenance/harms.js';
 import { escapeJson } from '../../model/escape.js';
-import { fingerprintsOf } from '../fingerprint.js';
+import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { readinessVerdict } from '../sections/readiness.js';
 import { locationJson, timelineJson } from '../simulation/timeline-json.js';

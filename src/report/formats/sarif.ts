@@ -1,6 +1,6 @@
 import type { ReportingDescriptor } from 'sarif';
 import { escape } from '../../model/escape.js';
-import { fingerprintsOf } from '../fingerprint.js';
+import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { groupsOf } from '../findings/grouping.js';
 import { printJson } from './json.js';
 import { cacheLocations, type FullReporter, type ToolInfo } from '../reporter.js';

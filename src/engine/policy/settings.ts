@@ -6,7 +6,7 @@ import type { Suppression } from '../../model/suppression.js';
 import type { Toleration } from '../../model/toleration.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Declaration } from '../../model/declaration.js';
-import type { Baseline } from '../../report/compare/baseline.js';
+import type { Baseline } from './baseline.js';
 import type { GitOpsSettings } from '../../model/options.js';
 
 /** An entry of `plans:`. */

@@ -1,13 +1,13 @@
 import { dirname } from 'node:path';
 import type { AcceptedDocument } from '../../generated/documents.js';
 import { read } from '../../input/load/read.js';
-import { baselinePath } from '../config/baselines.js';
-import { loadConfiguration } from '../config/settings.js';
+import { baselinePath } from './baselines.js';
+import { loadConfiguration } from './settings.js';
 import { canonicalPath } from '../discovery/files.js';
 import { discoverInputs } from '../discovery/discover.js';
 import type { Analysis } from '../analyze.js';
 import type { RunOptions } from '../../model/options.js';
-import { coversSuppression } from './final-report.js';
+import { coversSuppression } from '../../engine/policy/project-policy.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 
 /**

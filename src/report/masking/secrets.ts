@@ -8,7 +8,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import { nodesOf } from '../../input/runbooks/hosts.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { playbookSecrets } from '../../input/runbooks/secrets.js';
-import { withFingerprintOf } from '../../report/fingerprint.js';
+import { withFingerprintOf } from '../../engine/judge/findings/fingerprint.js';
 import { findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
 import { createMasker, type Masker, type Secret } from '../../source/secrets/masker.js';
 import type { Dialect } from '../../source/secrets/pairs.js';

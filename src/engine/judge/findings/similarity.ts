@@ -1,8 +1,8 @@
-import type { Finding } from '../../model/finding.js';
-import type { ActionStep } from '../../model/plan.js';
-import { releasedCommand } from '../../model/stand-ins.js';
-import type { Timeline } from '../../model/timeline.js';
-import { identityIn } from '../fingerprint.js';
+import type { Finding } from '../../../model/finding.js';
+import type { ActionStep } from '../../../model/plan.js';
+import { releasedCommand } from '../../../model/stand-ins.js';
+import type { Timeline } from '../../../model/timeline.js';
+import { identityIn } from './fingerprint.js';
 
 /**
  * A finding's identity with each step id replaced by the step's action and targets, so that it survives renaming a step. Undefined if the

@@ -1,5 +1,5 @@
 /** A report under the policy of its project, with the sources that its reporters need. */
-import { type Project, type ReportUnderPolicy, applyProjectPolicy } from '../policy/final-report.js';
+import { type Project, type ReportUnderPolicy, applyProjectPolicy } from '../../engine/policy/project-policy.js';
 import type { Checked } from '../../engine/judge/checked.js';
 import { maskReport } from './secrets.js';
 import { reportSources, type MaskedSources } from './sources.js';

@@ -1,7 +1,7 @@
 import { cached } from '../../model/memoize.js';
 import { COMMANDS_FILE, type Pair } from '../../model/plan.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { Sources } from '../../report/reporter.js';
+import type { Sources } from '../reporter.js';
 import { lineOf, locator } from '../../source/location.js';
 import type { Source } from '../../source/source.js';
 import type { Masker } from '../../source/secrets/masker.js';

@@ -9,12 +9,12 @@ import { planName, type Runbook, withIncludes } from '../input/runbooks/open.js'
 import { summaryOf } from '../input/runbooks/readings/guesses.js';
 import type { FileSpan, RunbookStep } from '../input/runbooks/runbook.js';
 import { yamlLines, yamlString } from '../advice/repair/write.js';
-import { guessTable, lineStatusText } from '../report/sections/guesses.js';
+import { guessTable, lineStatusText } from './sections/guesses.js';
 import { escape } from '../model/escape.js';
 import { locationOf } from '../source/location.js';
 import { showUnknown } from '../source/shell.js';
-import { redactedLines } from './reporting/redact.js';
-import { maskerFor } from './reporting/secrets.js';
+import { redactedLines } from './masking/redact.js';
+import { maskerFor } from './masking/secrets.js';
 
 const COLUMNS = 96;
 

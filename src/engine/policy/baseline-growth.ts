@@ -2,7 +2,7 @@ import type { AcceptedDocument, AcceptedImpactDocument } from '../../generated/d
 import type { Finding } from '../../model/finding.js';
 import { identified, type Worded } from '../../model/wording.js';
 import { type Baseline, entryPlace, severityGrowth } from './baseline.js';
-import { growth, longer } from './size.js';
+import { growth, longer } from './impact-size.js';
 
 /** The maximum number of rules named in a message. */
 const MAX_NAMED = 3;

@@ -4,8 +4,8 @@ import type { Place } from '../../model/place.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { quoted } from '../../model/command-error.js';
-import { unknownRuleMessage } from '../../engine/judge/rule/ruleset.js';
-import type { Entry, Lock, Settings } from '../policy/settings.js';
+import { unknownRuleMessage } from '../judge/rule/ruleset.js';
+import type { Entry, Lock, Settings } from './settings.js';
 import { formatAllowance } from '../../model/toleration.js';
 import { identified } from '../../model/wording.js';
 

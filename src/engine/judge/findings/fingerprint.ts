@@ -1,11 +1,11 @@
-import { compareText } from '../model/compare-text.js';
-import type { Finding } from '../model/finding.js';
-import { fnv1a } from '../model/fnv1a.js';
-import { groupBy } from '../model/collections.js';
-import { tokens } from '../model/place.js';
-import type { Report } from '../model/report.js';
-import { releasedStepId } from '../model/stand-ins.js';
-import { identityText } from '../model/wording.js';
+import { compareText } from '../../../model/compare-text.js';
+import type { Finding } from '../../../model/finding.js';
+import { fnv1a } from '../../../model/fnv1a.js';
+import { groupBy } from '../../../model/collections.js';
+import { tokens } from '../../../model/place.js';
+import type { Report } from '../../../model/report.js';
+import { releasedStepId } from '../../../model/stand-ins.js';
+import { identityText } from '../../../model/wording.js';
 
 /** The fingerprints of findings and of suppressed findings, computed together so that a suppression changes no other fingerprint. */
 export function fingerprintsOf({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): {

@@ -1,11 +1,11 @@
 /** Applies a disclosure to the results of `diff` and `lint --gitops`. */
-import type { Bump } from '../../gitops/bumps/find.js';
-import { nodeEffectsOf } from '../../gitops/bumps/node-effects.js';
-import type { RenderedRepository, RepositoryChange } from '../../gitops/change.js';
-import type { ClusterChange } from '../../gitops/clusters.js';
-import { renderedDiff } from '../../gitops/diff/rendered-diff.js';
-import { disclose, type Disclosure, unstoredFiles } from '../../gitops/disclosure/disclosure.js';
-import { mergeOf } from '../../gitops/merge/merge.js';
+import type { Bump } from '../bumps/find.js';
+import { nodeEffectsOf } from '../bumps/node-effects.js';
+import type { RenderedRepository, RepositoryChange } from '../change.js';
+import type { ClusterChange } from '../clusters.js';
+import { renderedDiff } from '../diff/rendered-diff.js';
+import { disclose, type Disclosure, unstoredFiles } from './disclosure.js';
+import { mergeOf } from '../merge/merge.js';
 import { firstOf } from '../../model/list.js';
 import { MERGE_ACTIONS, type MergeEffect } from '../../model/merge.js';
 import type { Sources } from '../../report/reporter.js';

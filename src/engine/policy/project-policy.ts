@@ -1,6 +1,6 @@
-import type { Checked } from '../../engine/judge/checked.js';
+import type { Checked } from '../judge/checked.js';
 import { parseTolerateOption } from '../../model/toleration.js';
-import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from '../config/validate.js';
+import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from './settings-problems.js';
 import { isNeverHidden } from './suppress.js';
 import { type Finding, NODE_IMAGE } from '../../model/finding.js';
 import { staleFacts } from '../../input/load/validate/stale.js';
@@ -8,17 +8,17 @@ import { matches, type Suppression } from '../../model/suppression.js';
 import { suppressionsOf } from '../../input/read/suppressions.js';
 import type { Configuration, Baselines } from './settings.js';
 import { type DiscoveredInputs, BUILT_IN_DRILL } from '../../input/load/discovered-inputs.js';
-import { knownRuleIds, type Ruleset } from '../../engine/judge/rule/ruleset.js';
+import { knownRuleIds, type Ruleset } from '../judge/rule/ruleset.js';
 import { applyPolicy, type Policy, withFindings } from './apply-policy.js';
 import { hasAdHocPlans, type RunOptions } from '../../model/options.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { folderOf } from '../../source/paths.js';
 import type { Place } from '../../model/place.js';
-import type { Rule } from '../../engine/judge/rule/rule.js';
+import type { Rule } from '../judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Locate, Source } from '../../source/source.js';
 import type { Report } from '../../model/report.js';
-import type { Baseline } from '../../report/compare/baseline.js';
+import type { Baseline } from './baseline.js';
 
 /** What the manifests of a repository add to a report. */
 export interface DesiredManifests {

@@ -5,9 +5,9 @@ import type { Suppressed } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { definedFields } from '../../model/values.js';
-import { similarityKey } from '../findings/similarity.js';
+import { similarityKey } from '../judge/findings/similarity.js';
 import { plural } from '../../model/list.js';
-import { growth, impactsOf, lesser, shrinking, sizeOf } from './size.js';
+import { growth, impactsOf, lesser, shrinking, sizeOf } from './impact-size.js';
 
 /** The accepted findings of a baseline file. */
 export interface Baseline {
