@@ -2,7 +2,7 @@
 import { shellWord } from '../model/shell-words.js';
 import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { STDIN } from '../project/discovery/files.js';
-import { fixCluster, manifestsAmong, withoutRepository } from '../project/fix/cluster.js';
+import { fixCluster, manifestsAmong, withoutRepository } from '../maintenance/fix/cluster.js';
 import type { Progress } from '../model/progress.js';
 import { writeChanges } from '../project/system/write-changes.js';
 import { clusterFixJson, clusterFixText } from '../report/maintenance/patches.js';

@@ -1,9 +1,9 @@
 /** `premortem waves --next`: waits like the gate, and prints the nodes that may go now. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveText } from '../gate/output/next-wave.js';
+import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveText } from '../maintenance/gate/output/next-wave.js';
 import type { NextWave } from '../model/maintenance.js';
-import { type OpenedGate, openGate } from '../project/gate/open-gate.js';
-import type { Rollout, RolloutRequest } from '../project/maintenance/rollout.js';
+import { type OpenedGate, openGate } from '../project/maintenance/open-gate.js';
+import type { Rollout, RolloutRequest } from '../maintenance/waves/rollout.js';
 import type { Progress } from '../model/progress.js';
 import { CommandError } from './command.js';
 import { optionsOf } from './flags/options.js';

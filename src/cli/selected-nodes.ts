@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { findNode } from '../model/inventory.js';
 import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
-import { type Cluster, selectNodes } from '../project/maintenance/cluster.js';
+import { type Cluster, selectNodes } from '../maintenance/cluster.js';
 import type { Progress } from '../model/progress.js';
 import { checkSelector, nodeNameOf } from './node-name.js';
 import { type ClusterValues, openFromArguments } from './open-cluster.js';

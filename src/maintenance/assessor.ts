@@ -1,19 +1,34 @@
-import type { Findings } from '../engine/decision/decide.js';
-import type { Rule } from '../engine/judge/rule/rule.js';
-import type { Finding } from '../model/finding.js';
-import type { Inventory, Workload } from '../model/inventory.js';
-import type { Timeline } from '../model/timeline.js';
+import { toleratesAnyDowntime } from '../engine/decision/tolerate.js';
+import { isManifestRule } from '../engine/judge/manifests/judge.js';
+import { memoize } from '../model/memoize.js';
+import type { ClusterWithPolicy } from './cluster-with-policy.js';
+import { planDrain } from './drains.js';
+import { namesOfNode } from '../model/inventory.js';
+import { addonFieldProblems } from '../input/load/validate/addon-fields.js';
+import { unsimulatedConstraints } from '../input/load/validate/scheduling.js';
+import { applyPolicy, tolerationsFor } from '../engine/policy/apply-policy.js';
+import type { Cluster } from './cluster.js';
 
-/** A cluster, and what judges the plans that are generated for it. */
-export interface ClusterWithRules {
-  readonly inventory: Inventory;
-  readonly rules: readonly Rule[];
-  readonly today?: string | undefined;
-  readonly seed?: number | undefined;
-}
+const rulesForPlans = memoize((rules: ClusterWithPolicy['rules']) => rules.filter((rule) => !isManifestRule(rule)));
 
-export interface ClusterWithPolicy extends ClusterWithRules {
-  /** Applies the user's policy to the findings of a simulated plan, and to what the input leaves in doubt. */
-  readonly applyPolicy: (timeline: Timeline, findings: readonly Finding[]) => Findings;
-  readonly toleratesAnyDowntime: (workload: Workload) => boolean;
-}
+export const assessorOf = memoize(({ context, inventory, doubts: ofInput, policy }: Cluster): ClusterWithPolicy => {
+  const { ruleset, options, config } = context;
+  const everyDrain = planDrain(inventory, inventory.nodes.flatMap(namesOfNode));
+  const doubts = [...ofInput, ...unsimulatedConstraints(everyDrain, inventory), ...addonFieldProblems(everyDrain, inventory)];
+  const tolerations = tolerationsFor(inventory, config.of(everyDrain.at.file), policy);
+  const apply: ClusterWithPolicy['applyPolicy'] = (timeline, findings) => {
+    // As in `lint`, the warnings about a plan's constraints have its name in their fingerprints.
+    const about = { plan: timeline.plan, cluster: timeline.cluster };
+    const own = doubts.map((doubt) => (ofInput.includes(doubt) ? doubt : { ...doubt, ...about }));
+    const report = { findings: [...own, ...findings], timelines: [timeline] };
+    return applyPolicy(report, [], policy, { inventories: [inventory], isGenerated: true });
+  };
+  return {
+    inventory,
+    rules: rulesForPlans(ruleset.rules),
+    today: options.today,
+    seed: options.seed,
+    applyPolicy: apply,
+    toleratesAnyDowntime: (workload) => toleratesAnyDowntime(workload, tolerations),
+  };
+});

@@ -8,7 +8,7 @@ import { cached, memoize } from '../model/memoize.js';
 import type { ActionStep, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
 import { runToCompletion } from '../engine/simulate/explore/work.js';
-import type { ClusterWithPolicy } from './assessor.js';
+import type { ClusterWithPolicy } from './cluster-with-policy.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from './plans.js';
 import { type Answer, type Depth, type Outcome, underPolicy, whatIf } from './what-if.js';
 

@@ -13,7 +13,7 @@ import { runToCompletion, type SimulationTask } from '../engine/simulate/explore
 import { likelyTimeline } from '../engine/simulate/likely-timeline.js';
 import type { Population } from '../engine/simulate/nodes/population.js';
 import { simulateWithPods } from '../engine/simulate/pods/step-pods.js';
-import type { ClusterWithPolicy, ClusterWithRules } from './assessor.js';
+import type { ClusterWithPolicy, ClusterWithRules } from './cluster-with-policy.js';
 import { type EarlierSteps, judgeAfter } from './earlier-steps.js';
 
 /** Likely durations, and only the rules that report what the simulation predicts. */

@@ -5,7 +5,7 @@ import { collectSnapshot } from '../../src/cli/collect/cluster.js';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { snapshotParts } from '../../src/input/collect/snapshot.js';
-import { openGate } from '../../src/project/gate/open-gate.js';
+import { openGate } from '../../src/project/maintenance/open-gate.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
 import type { Item } from '../gate/cluster.js';
 import { cpuTime, fakeCluster, median } from './gate.js';

@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { keptPartOf } from '../../src/input/collect/trim.js';
-import { conditionDifferences } from '../../src/gate/recovery/conditions.js';
-import { nodeDifferences } from '../../src/gate/recovery/nodes.js';
+import { conditionDifferences } from '../../src/maintenance/gate/recovery/conditions.js';
+import { nodeDifferences } from '../../src/maintenance/gate/recovery/nodes.js';
 import { at } from './cluster.js';
 import { resourceOf } from './compare.js';
 import { checking, DELETED, host, item } from './states.js';

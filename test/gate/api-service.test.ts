@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { apiServiceDifferences } from '../../src/gate/recovery/api-service.js';
+import { apiServiceDifferences } from '../../src/maintenance/gate/recovery/api-service.js';
 import { checking, host, item } from './states.js';
 
 const test = suite('gate: the Service default/kubernetes');

@@ -2,10 +2,10 @@
 import { customResourcesOf, withHealthFields } from '../../src/input/collect/health.js';
 import { collectedResources } from '../../src/input/collect/resources.js';
 import { keptPartOf } from '../../src/input/collect/trim.js';
-import { proofsOf } from '../../src/gate/proof.js';
-import { differencesOf } from '../../src/gate/recovery/recovery.js';
-import { restartsBetween } from '../../src/gate/restarts.js';
-import { clusterStateOf } from '../../src/gate/state.js';
+import { proofsOf } from '../../src/maintenance/gate/proof.js';
+import { differencesOf } from '../../src/maintenance/gate/recovery/recovery.js';
+import { restartsBetween } from '../../src/maintenance/gate/restarts.js';
+import { clusterStateOf } from '../../src/maintenance/gate/state.js';
 import { at, cluster, type Item, pod, snapshot, find } from './cluster.js';
 
 export type Change = (items: Item[]) => unknown;

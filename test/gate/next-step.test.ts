@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
-import { earliestSafeTime, hasAftereffects, restartsAsSteps, likelySafeTime, nextStepPlan } from '../../src/gate/next-step.js';
+import { earliestSafeTime, hasAftereffects, restartsAsSteps, likelySafeTime, nextStepPlan } from '../../src/maintenance/gate/next-step.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { budget, snapshot, workersOnly } from './cluster.js';

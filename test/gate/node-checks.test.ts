@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { clockDifferences, isElection, leaderChanges, leaseDifferences } from '../../src/gate/recovery/leases.js';
-import { drainedWithoutRestart } from '../../src/gate/recovery/node-steps.js';
-import { controlPlaneDifferences, missingNodes, nodeDifferences } from '../../src/gate/recovery/nodes.js';
-import { attachmentDifferences, driverDifferences } from '../../src/gate/recovery/storage.js';
+import { clockDifferences, isElection, leaderChanges, leaseDifferences } from '../../src/maintenance/gate/recovery/leases.js';
+import { drainedWithoutRestart } from '../../src/maintenance/gate/recovery/node-steps.js';
+import { controlPlaneDifferences, missingNodes, nodeDifferences } from '../../src/maintenance/gate/recovery/nodes.js';
+import { attachmentDifferences, driverDifferences } from '../../src/maintenance/gate/recovery/storage.js';
 import { at, pod } from './cluster.js';
 import {
   between,

@@ -1,10 +1,10 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { conditionDifferences } from '../../src/gate/recovery/conditions.js';
-import { blocksIfStrict } from '../../src/gate/recovery/difference.js';
-import { leaseDifferences } from '../../src/gate/recovery/leases.js';
-import { drainedWithoutRestart, leavingNodes, rebootedWithoutDrain } from '../../src/gate/recovery/node-steps.js';
-import { nodeDifferences } from '../../src/gate/recovery/nodes.js';
+import { conditionDifferences } from '../../src/maintenance/gate/recovery/conditions.js';
+import { blocksIfStrict } from '../../src/maintenance/gate/recovery/difference.js';
+import { leaseDifferences } from '../../src/maintenance/gate/recovery/leases.js';
+import { drainedWithoutRestart, leavingNodes, rebootedWithoutDrain } from '../../src/maintenance/gate/recovery/node-steps.js';
+import { nodeDifferences } from '../../src/maintenance/gate/recovery/nodes.js';
 import { at, find } from './cluster.js';
 import { compare, named, remove } from './compare.js';
 import { CORDONED, checking, created, host, item, NOT_READY, rebooted, replica, started, time } from './states.js';

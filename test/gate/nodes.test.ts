@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { describeProof } from '../../src/gate/output/phrases.js';
-import { isOlderVersion } from '../../src/gate/recovery/node-properties.js';
+import { describeProof } from '../../src/maintenance/gate/output/phrases.js';
+import { isOlderVersion } from '../../src/maintenance/gate/recovery/node-properties.js';
 import { at, find, type Item, node, pod, reboot, unready } from './cluster.js';
 import { type Change, compare, named, remove, webPod, young } from './compare.js';
 

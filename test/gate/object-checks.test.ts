@@ -1,15 +1,15 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { withAccepted } from '../../src/gate/accept.js';
-import { alertDifferences, alertmanagerAlerts, prometheusAlerts, seriesOf } from '../../src/gate/alerts.js';
-import { addressDifferences } from '../../src/gate/recovery/addresses.js';
-import { meaningOf } from '../../src/gate/recovery/condition-meaning.js';
-import { conditionDifferences } from '../../src/gate/recovery/conditions.js';
-import { eventDifferences, withExplanations } from '../../src/gate/recovery/events.js';
-import { otherChanges } from '../../src/gate/recovery/other-changes.js';
-import { quotaDifferences } from '../../src/gate/recovery/recovery.js';
-import { checkedDifferences } from '../../src/gate/recovery/recovery.js';
-import { deletedButNeeded, webhookDifferences } from '../../src/gate/recovery/references.js';
+import { withAccepted } from '../../src/maintenance/gate/accept.js';
+import { alertDifferences, alertmanagerAlerts, prometheusAlerts, seriesOf } from '../../src/maintenance/gate/alerts.js';
+import { addressDifferences } from '../../src/maintenance/gate/recovery/addresses.js';
+import { meaningOf } from '../../src/maintenance/gate/recovery/condition-meaning.js';
+import { conditionDifferences } from '../../src/maintenance/gate/recovery/conditions.js';
+import { eventDifferences, withExplanations } from '../../src/maintenance/gate/recovery/events.js';
+import { otherChanges } from '../../src/maintenance/gate/recovery/other-changes.js';
+import { quotaDifferences } from '../../src/maintenance/gate/recovery/recovery.js';
+import { checkedDifferences } from '../../src/maintenance/gate/recovery/recovery.js';
+import { deletedButNeeded, webhookDifferences } from '../../src/maintenance/gate/recovery/references.js';
 import { at } from './cluster.js';
 import {
   between,

@@ -1,9 +1,9 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { verdictFields } from '../../src/gate/output/json.js';
-import { inSeconds, obstaclesOf, timestamp } from '../../src/gate/output/phrases.js';
-import { gateText } from '../../src/gate/output/text.js';
-import { passes } from '../../src/gate/verdict.js';
+import { verdictFields } from '../../src/maintenance/gate/output/json.js';
+import { inSeconds, obstaclesOf, timestamp } from '../../src/maintenance/gate/output/phrases.js';
+import { gateText } from '../../src/maintenance/gate/output/text.js';
+import { passes } from '../../src/maintenance/gate/verdict.js';
 import { at } from './cluster.js';
 import { time } from './states.js';
 

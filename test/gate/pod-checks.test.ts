@@ -1,11 +1,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { failedPods, restartDifferences, stuckTerminating } from '../../src/gate/recovery/containers.js';
-import { isOngoing } from '../../src/gate/recovery/difference.js';
-import { endpointDifferences, endpointsByService, portDifferences } from '../../src/gate/recovery/endpoints.js';
-import { excusedPods, groupsOf, rolloutLimit, startingPods } from '../../src/gate/recovery/pod-groups.js';
-import { stoppedWorkloads } from '../../src/gate/recovery/stopped-workloads.js';
-import { missingPods, workloadDifferences } from '../../src/gate/recovery/workloads.js';
+import { failedPods, restartDifferences, stuckTerminating } from '../../src/maintenance/gate/recovery/containers.js';
+import { isOngoing } from '../../src/maintenance/gate/recovery/difference.js';
+import { endpointDifferences, endpointsByService, portDifferences } from '../../src/maintenance/gate/recovery/endpoints.js';
+import { excusedPods, groupsOf, rolloutLimit, startingPods } from '../../src/maintenance/gate/recovery/pod-groups.js';
+import { stoppedWorkloads } from '../../src/maintenance/gate/recovery/stopped-workloads.js';
+import { missingPods, workloadDifferences } from '../../src/maintenance/gate/recovery/workloads.js';
 import { at, pod } from './cluster.js';
 import {
   between,

@@ -1,12 +1,12 @@
 /** Which new faults block. worker-1 is the node that is maintained, and the tenants run on worker-3 and worker-4. */
 import { execFileSync } from 'node:child_process';
 import { suite } from 'uvu';
-import { verdictFields } from '../../src/gate/output/json.js';
-import { gateText } from '../../src/gate/output/text.js';
-import { blocks, isSetAside } from '../../src/gate/recovery/difference.js';
-import { clusterStateOf } from '../../src/gate/state.js';
+import { verdictFields } from '../../src/maintenance/gate/output/json.js';
+import { gateText } from '../../src/maintenance/gate/output/text.js';
+import { blocks, isSetAside } from '../../src/maintenance/gate/recovery/difference.js';
+import { clusterStateOf } from '../../src/maintenance/gate/state.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
-import { createGate } from '../../src/project/gate/gate.js';
+import { createGate } from '../../src/maintenance/gate/gate.js';
 import { at, cluster, find, type Item, pod, reboot, unready, workload } from './cluster.js';
 import { type Change, named, remove, snapshotOf } from './compare.js';
 import { created, item, set } from './states.js';

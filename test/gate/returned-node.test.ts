@@ -2,11 +2,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { SIGNING_REQUESTS } from '../../src/input/collect/signing-requests.js';
-import { proofsOf } from '../../src/gate/proof.js';
-import { differencesOf } from '../../src/gate/recovery/recovery.js';
-import { restartsBetween } from '../../src/gate/restarts.js';
-import { unseenIn } from '../../src/gate/sources.js';
-import { clusterStateOf } from '../../src/gate/state.js';
+import { proofsOf } from '../../src/maintenance/gate/proof.js';
+import { differencesOf } from '../../src/maintenance/gate/recovery/recovery.js';
+import { restartsBetween } from '../../src/maintenance/gate/restarts.js';
+import { unseenIn } from '../../src/maintenance/gate/sources.js';
+import { clusterStateOf } from '../../src/maintenance/gate/state.js';
 import { at, type Item, node, pod } from './cluster.js';
 import { snapshotOf } from './compare.js';
 

@@ -1,8 +1,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { nodeProgressOf } from '../../src/gate/watch/node-progress.js';
-import { rolloutAfter, timeLeft } from '../../src/gate/watch/rollout.js';
-import { conclusionOf, eventsBetween, screenOf } from '../../src/gate/watch/view.js';
+import { nodeProgressOf } from '../../src/maintenance/gate/watch/node-progress.js';
+import { rolloutAfter, timeLeft } from '../../src/maintenance/gate/watch/rollout.js';
+import { conclusionOf, eventsBetween, screenOf } from '../../src/maintenance/gate/watch/view.js';
 import { paint } from '../../src/report/text/paint.js';
 import { at, budget } from './cluster.js';
 import { between, CORDONED, created, DELETED, host, MINUTE, NOT_READY, rebooted, replica, set, time } from './states.js';

@@ -1,11 +1,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { proofsOf, unprovenFor } from '../../src/gate/proof.js';
-import { componentOf, isEvictable } from '../../src/gate/pod-state.js';
-import { describeRestart, restartsBetween } from '../../src/gate/restarts.js';
-import { marksOf, NOT_SETTLING, settleTimeLeft, settlingAfter } from '../../src/gate/settle.js';
-import { isOnlyForUpgrades, lostSources, stepSources, unreadSources, unseenIn } from '../../src/gate/sources.js';
-import { differenceOfClusters } from '../../src/gate/state.js';
+import { proofsOf, unprovenFor } from '../../src/maintenance/gate/proof.js';
+import { componentOf, isEvictable } from '../../src/maintenance/gate/pod-state.js';
+import { describeRestart, restartsBetween } from '../../src/maintenance/gate/restarts.js';
+import { marksOf, NOT_SETTLING, settleTimeLeft, settlingAfter } from '../../src/maintenance/gate/settle.js';
+import { isOnlyForUpgrades, lostSources, stepSources, unreadSources, unseenIn } from '../../src/maintenance/gate/sources.js';
+import { differenceOfClusters } from '../../src/maintenance/gate/state.js';
 import { at, pod } from './cluster.js';
 import {
   between,

@@ -1,9 +1,9 @@
 /** Two states that have only the objects of one test, for calling a single check. */
 import { GATE_RESOURCES } from '../../src/input/collect/health.js';
 import { collectedResources } from '../../src/input/collect/resources.js';
-import { proofsOf } from '../../src/gate/proof.js';
-import { restartsBetween } from '../../src/gate/restarts.js';
-import { clusterStateOf } from '../../src/gate/state.js';
+import { proofsOf } from '../../src/maintenance/gate/proof.js';
+import { restartsBetween } from '../../src/maintenance/gate/restarts.js';
+import { clusterStateOf } from '../../src/maintenance/gate/state.js';
 import { setValue } from '../../src/gitops/desired/values.js';
 import { at, type Item, node, pod, workload } from './cluster.js';
 

@@ -1,8 +1,8 @@
 /** The status of any object, and what readiness hides. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { meaningOf } from '../../src/gate/recovery/condition-meaning.js';
-import { differencesOf } from '../../src/gate/recovery/recovery.js';
+import { meaningOf } from '../../src/maintenance/gate/recovery/condition-meaning.js';
+import { differencesOf } from '../../src/maintenance/gate/recovery/recovery.js';
 import { at, find, type Item, pod, reboot, unready } from './cluster.js';
 import { type Change, compare, named, remove, webPod, young } from './compare.js';
 

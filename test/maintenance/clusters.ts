@@ -1,6 +1,6 @@
 /** Small random inventories, with budgets, quorums and little spare capacity. The same seed gives the same cluster. */
 import { reportsHarms } from '../../src/check.js';
-import type { ClusterWithPolicy } from '../../src/maintenance/assessor.js';
+import type { ClusterWithPolicy } from '../../src/maintenance/cluster-with-policy.js';
 import type { Inventory } from '../../src/model/inventory.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { read } from '../../src/input/load/read.js';

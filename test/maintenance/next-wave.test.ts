@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { chooseWave } from '../../src/maintenance/next-wave.js';
+import { chooseWave } from '../../src/maintenance/waves/choose-wave.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
 import { randomOf } from '../lab/differential/generate.js';

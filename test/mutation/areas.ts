@@ -11,6 +11,6 @@ export const AREAS: Readonly<Record<string, Area>> = {
     tests: ['kubernetes/', 'simulate/scheduler.', 'simulate/placement.', 'simulate/host-ports.'],
   },
   dependencies: { sources: ['src/kubernetes/dependencies'], tests: ['dependencies/'] },
-  gate: { sources: ['src/gate'], tests: ['gate/'] },
+  gate: { sources: ['src/maintenance/gate'], tests: ['gate/'] },
   merge: { sources: ['src/gitops/merge'], tests: ['merge/'] },
 };

@@ -6,9 +6,9 @@ import { outcomeOfDrain, summarizeDrain } from '../../src/maintenance/drains.js'
 import { DRAIN_STEP, loadPlan, planText } from '../../src/maintenance/plans.js';
 import { underPolicy, whatIf } from '../../src/maintenance/what-if.js';
 import { amountsOf } from '../../src/kubernetes/quantity.js';
-import { assessorOf } from '../../src/project/maintenance/assessor.js';
-import { type Cluster, clusterIn } from '../../src/project/maintenance/cluster.js';
-import { editedCluster } from '../../src/project/maintenance/edited-cluster.js';
+import { assessorOf } from '../../src/maintenance/assessor.js';
+import { type Cluster, clusterIn } from '../../src/maintenance/cluster.js';
+import { editedCluster } from '../../src/maintenance/drainable/edited-cluster.js';
 import { loadConfiguration } from '../../src/project/config/settings.js';
 import { patchesFor } from '../../src/project/review/staged-cluster.js';
 import { parseInput } from '../../src/input/read/parse.js';

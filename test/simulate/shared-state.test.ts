@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { serialPlan } from '../../src/maintenance/trials.js';
+import { serialPlan } from '../../src/maintenance/waves/trials.js';
 import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { inventoryOf, inventoryText, randomInventory } from '../maintenance/clusters.js';
 

@@ -1,5 +1,5 @@
 import '../../plugins/registry/all.js';
-import { assessDrains } from '../../project/maintenance/drainable.js';
+import { assessDrains } from '../../maintenance/drainable/drainable.js';
 import { drainableJson, drainableLines, drainableMarkdown } from '../../report/maintenance/drainable.js';
 import { paint } from '../../report/text/paint.js';
 import { CommandError } from '../command.js';

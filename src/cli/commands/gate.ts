@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gateJson, verdictFields } from '../../gate/output/json.js';
-import { timestamp } from '../../gate/output/phrases.js';
-import { type Conclusion, gateText } from '../../gate/output/text.js';
-import { hasNextStep, passes, type Question, type Verdict } from '../../gate/verdict.js';
-import { conclusionOf } from '../../gate/watch/view.js';
-import { type OpenedGate, openGate } from '../../project/gate/open-gate.js';
+import { gateJson, verdictFields } from '../../maintenance/gate/output/json.js';
+import { timestamp } from '../../maintenance/gate/output/phrases.js';
+import { type Conclusion, gateText } from '../../maintenance/gate/output/text.js';
+import { hasNextStep, passes, type Question, type Verdict } from '../../maintenance/gate/verdict.js';
+import { conclusionOf } from '../../maintenance/gate/watch/view.js';
+import { type OpenedGate, openGate } from '../../project/maintenance/open-gate.js';
 import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { pretty } from '../../report/formats/pretty.js';
 import type { Kubectl } from '../collect/kubectl.js';

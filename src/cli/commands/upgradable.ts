@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import '../../plugins/registry/all.js';
-import { withCurrentVersion } from '../../project/maintenance/current-version.js';
-import { checkUpgrade } from '../../project/maintenance/upgradable.js';
+import { withCurrentVersion } from '../../maintenance/upgrade/current-version.js';
+import { checkUpgrade } from '../../maintenance/upgrade/upgradable.js';
 import { failureReason, thresholdOf } from '../../engine/policy/fail-on.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { formatReport, type ReportFormat } from '../../project/reporting/format-report.js';

@@ -1,6 +1,6 @@
 /** `--alerts`: the requests to Prometheus or Alertmanager. */
-import { type Alert, alertDifferences, alertmanagerAlerts, gapIn, prometheusAlerts, seriesOf } from '../../gate/alerts.js';
-import type { Difference } from '../../gate/recovery/difference.js';
+import { type Alert, alertDifferences, alertmanagerAlerts, gapIn, prometheusAlerts, seriesOf } from '../../maintenance/gate/alerts.js';
+import type { Difference } from '../../maintenance/gate/recovery/difference.js';
 import { CommandError } from '../command.js';
 
 export interface AlertServer {

@@ -4,13 +4,13 @@ import { candidatesOf, withReferences } from '../../input/collect/references.js'
 import type { Resource } from '../../input/collect/resources.js';
 import { type Item, type KubeletGroup, snapshotParts, type Source, statusesOf } from '../../input/collect/snapshot.js';
 import { keptPartOf } from '../../input/collect/trim.js';
-import { isListed, isOnlyForUpgrades } from '../../gate/sources.js';
-import { type ClusterState, clusterStateOf, DEFINITION } from '../../gate/state.js';
-import { hasNextStep, type Question } from '../../gate/verdict.js';
+import { isListed, isOnlyForUpgrades } from '../../maintenance/gate/sources.js';
+import { type ClusterState, clusterStateOf, DEFINITION } from '../../maintenance/gate/state.js';
+import { hasNextStep, type Question } from '../../maintenance/gate/verdict.js';
 import type { Mention } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
-import { type Observation, observationOf } from '../../project/gate/observation.js';
+import { type Observation, observationOf } from '../../maintenance/gate/observation.js';
 import type { Progress } from '../../model/progress.js';
 import { STORED_MENTIONS } from '../../input/read/kubectl/references/mentions.js';
 import { NAME_SOURCES } from '../../input/read/kubectl/snapshot-sources.js';

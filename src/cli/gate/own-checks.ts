@@ -1,8 +1,8 @@
 /** The user's own checks: `--check` and `--alerts`. They come from the command line only, never from a file. */
 import { spawn } from 'node:child_process';
-import { withAccepted } from '../../gate/accept.js';
-import type { Difference } from '../../gate/recovery/difference.js';
-import type { Question, Verdict } from '../../gate/verdict.js';
+import { withAccepted } from '../../maintenance/gate/accept.js';
+import type { Difference } from '../../maintenance/gate/recovery/difference.js';
+import type { Question, Verdict } from '../../maintenance/gate/verdict.js';
 import { describeDuration } from '../../model/duration.js';
 import { describeSystemError } from '../../project/system/error-message.js';
 import { withoutSecrets } from '../../source/secrets/find.js';

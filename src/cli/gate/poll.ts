@@ -1,6 +1,6 @@
-import { NOT_SETTLING, settleTimeLeft, settlingAfter } from '../../gate/settle.js';
-import { hasNextStep, passes, type StepResult, unreadableAt, type Verdict } from '../../gate/verdict.js';
-import type { Gate } from '../../project/gate/gate.js';
+import { NOT_SETTLING, settleTimeLeft, settlingAfter } from '../../maintenance/gate/settle.js';
+import { hasNextStep, passes, type StepResult, unreadableAt, type Verdict } from '../../maintenance/gate/verdict.js';
+import type { Gate } from '../../maintenance/gate/gate.js';
 import { CollectionError } from '../collect/objects.js';
 import type { LiveCluster } from './live-cluster.js';
 import type { OwnChecks } from './own-checks.js';

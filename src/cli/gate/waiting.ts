@@ -1,6 +1,6 @@
 /** What `gate` and `waves --next` share when they poll the live cluster. */
-import { describeSafeTime, obstaclesOf } from '../../gate/output/phrases.js';
-import type { Verdict } from '../../gate/verdict.js';
+import { describeSafeTime, obstaclesOf } from '../../maintenance/gate/output/phrases.js';
+import type { Verdict } from '../../maintenance/gate/verdict.js';
 import type { Progress } from '../../model/progress.js';
 import { type Kubectl, kubectlFor } from '../collect/kubectl.js';
 import { note } from '../output.js';

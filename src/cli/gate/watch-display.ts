@@ -1,6 +1,6 @@
 /** How a watch shows its progress: on a live screen, or as one line or JSON event for each change. */
-import type { Rollout } from '../../gate/watch/rollout.js';
-import { eventsBetween, screenOf } from '../../gate/watch/view.js';
+import type { Rollout } from '../../maintenance/gate/watch/rollout.js';
+import { eventsBetween, screenOf } from '../../maintenance/gate/watch/view.js';
 import type { DisplayOptions } from '../../report/reporter.js';
 import { line, paint } from '../../report/text/paint.js';
 import { openScreen } from '../terminal/screen.js';

@@ -1,8 +1,8 @@
 /** `gate --watch`: polls until a rollout that something else runs has ended, or has left a fault for too long. */
-import type { Comparison } from '../../gate/recovery/difference.js';
-import type { Verdict } from '../../gate/verdict.js';
-import { nodeProgressOf } from '../../gate/watch/node-progress.js';
-import { type Rollout, rolloutAfter } from '../../gate/watch/rollout.js';
+import type { Comparison } from '../../maintenance/gate/recovery/difference.js';
+import type { Verdict } from '../../maintenance/gate/verdict.js';
+import { nodeProgressOf } from '../../maintenance/gate/watch/node-progress.js';
+import { type Rollout, rolloutAfter } from '../../maintenance/gate/watch/rollout.js';
 import { quoted } from '../../model/command-error.js';
 import { CommandError } from '../command.js';
 import { failedPoll, type Polling } from './poll.js';

@@ -5,7 +5,7 @@ import { qualifiedName } from '../../model/resource.js';
 import { buildPlacementCommands, commandsBeforeDrain, workloadsWithRemedy } from '../../kubernetes/procedure/waves/preparation.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Prepared } from '../../model/work.js';
-import type { ClusterWithPolicy } from '../assessor.js';
+import type { ClusterWithPolicy } from '../cluster-with-policy.js';
 import { drainDepth } from '../drains.js';
 import { harmsByWorkload, type Outcome, outcomeOf } from '../what-if.js';
 import { DRAIN_STEP, drainsFile, loadPlan, planText } from '../plans.js';

@@ -6,10 +6,10 @@ import type { Harm } from '../../model/decision.js';
 import { findNode, isControlPlane, namesOfNode, workloadPath } from '../../model/inventory.js';
 import type { Waves } from '../../model/maintenance.js';
 import { type NodeMaintenance, type Prepared, stopsHost } from '../../model/work.js';
-import type { ClusterWithPolicy } from '../assessor.js';
-import { runSerialTrial } from '../trials.js';
+import type { ClusterWithPolicy } from '../cluster-with-policy.js';
+import { runSerialTrial } from '../waves/trials.js';
 import { type QuickOutcome } from '../what-if.js';
-import { isControlPlaneNode } from '../wave-steps.js';
+import { isControlPlaneNode } from '../waves/wave-steps.js';
 import { chooseRemedies } from '../../advice/before-drain.js';
 
 /**

@@ -1,5 +1,5 @@
 /** Reads the files, configuration and rules of the one cluster that a command answers for. */
-import { type Cluster, clusterIn } from './cluster.js';
+import { type Cluster, clusterIn } from '../../maintenance/cluster.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { withLastingFacts } from '../../input/read/native/lasting-facts.js';
 import { holdsVersionTables } from '../../input/read/version-tables.js';
@@ -7,7 +7,7 @@ import { loadConfiguration } from '../config/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-plans.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { discoverInputs } from '../discovery/discover.js';
-import { discoverFacts } from '../gate/inputs.js';
+import { discoverFacts } from './gate-inputs.js';
 import type { RunOptions } from '../../model/options.js';
 import type { Progress } from '../../model/progress.js';
 import { loadRuleset } from '../rules/ruleset.js';

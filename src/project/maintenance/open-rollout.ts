@@ -4,11 +4,11 @@ import { loadConfiguration } from '../config/settings.js';
 import { inputPaths } from '../discovery/discover.js';
 import { normalizePath, readTextFile } from '../discovery/files.js';
 import { CommandError } from '../../model/command-error.js';
-import type { OpenedGate } from '../gate/open-gate.js';
+import type { OpenedGate } from './open-gate.js';
 import type { Progress } from '../../model/progress.js';
-import { type Forecast, readForecast } from './forecast.js';
+import { type Forecast, readForecast } from '../../maintenance/waves/forecast.js';
 import { factsOfMaintenance, openCluster } from './open-cluster.js';
-import { createRollout, type Rollout, type RolloutRequest } from './rollout.js';
+import { createRollout, type Rollout, type RolloutRequest } from '../../maintenance/waves/rollout.js';
 
 interface RolloutOptions extends Omit<RolloutRequest, 'forecast'> {
   readonly paths: readonly string[];

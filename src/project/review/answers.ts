@@ -1,15 +1,15 @@
 /** Answers the questions of `review` about a cluster in slices of time, so that a newer question need not wait for an older one. */
 import { canAffordThorough } from '../../maintenance/drains.js';
-import { nodeRow } from '../../maintenance/node-rows.js';
+import { nodeRow } from '../../maintenance/drainable/node-rows.js';
 import { list } from '../../model/list.js';
 import { cached, memoizeRecent } from '../../model/memoize.js';
 import { type NodeRow, workloadsWith } from '../../model/staging.js';
 import type { Answer, Question } from '../../review/cluster/questions.js';
 import { CommandError } from '../../model/command-error.js';
-import type { Files, FixContext } from '../fix/linter.js';
-import { assessorOf } from '../maintenance/assessor.js';
-import { aboutCluster, type Cluster, clusterIn, refuseOversized, selectNodes } from '../maintenance/cluster.js';
-import { assessDrains } from '../maintenance/drainable.js';
+import type { Files, FixContext } from '../../maintenance/linter.js';
+import { assessorOf } from '../../maintenance/assessor.js';
+import { aboutCluster, type Cluster, clusterIn, refuseOversized, selectNodes } from '../../maintenance/cluster.js';
+import { assessDrains } from '../../maintenance/drainable/drainable.js';
 import { elapsed } from '../system/elapsed.js';
 import { offersFor } from './offers.js';
 import { lackingPatches, stageChoices, type StagedCluster } from './staged-cluster.js';

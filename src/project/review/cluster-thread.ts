@@ -8,7 +8,7 @@ import { lazy } from '../../model/memoize.js';
 import type { Question } from '../../review/cluster/questions.js';
 import type { ReviewHost } from '../../review/host.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
-import type { Files, FixContext } from '../fix/linter.js';
+import type { Files, FixContext } from '../../maintenance/linter.js';
 import { startThread, workerChunk } from '../workers/start.js';
 import { createStepper, type Step, type Stepper } from './answers.js';
 

@@ -34,7 +34,7 @@ import { loadConfiguration } from '../config/settings.js';
 import { describesCluster, isUserFile, type DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { type FleetTask, judgePairs } from '../workers/fleet.js';
 import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files.js';
-import { hasPlacedPods, noNodesError, selectNodes } from '../maintenance/cluster.js';
+import { hasPlacedPods, noNodesError, selectNodes } from '../../maintenance/cluster.js';
 import { type ClusterThread, openClusterThread } from './cluster-thread.js';
 import { maskerFor } from '../../report/masking/secrets.js';
 import { runWork } from '../workers/run-work.js';
@@ -206,7 +206,7 @@ export function openReviewHost(
     },
     async fix(waiting) {
       const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };
-      const offer = fixOffers.get(context.inputs) ?? (await (await import('../fix/offer.js')).fixOffer(context, waiting));
+      const offer = fixOffers.get(context.inputs) ?? (await (await import('./fix-offer.js')).fixOffer(context, waiting));
       fixOffers.set(context.inputs, offer);
       return offer;
     },

@@ -4,7 +4,7 @@ import { suggestTolerations } from '../../advice/tolerations.js';
 import { topicOf } from '../../engine/decision/decide.js';
 import { declaredFact } from '../../kubernetes/software/evidence.js';
 import { canAffordThorough, outcomeOfDrain } from '../../maintenance/drains.js';
-import { nodeRow } from '../../maintenance/node-rows.js';
+import { nodeRow } from '../../maintenance/drainable/node-rows.js';
 import { prepareDrain } from '../../maintenance/preparation/one-drain.js';
 import { declaredName } from '../../model/declaration.js';
 import { findNode } from '../../model/inventory.js';
@@ -16,8 +16,8 @@ import type { RemedyKind } from '../../model/work.js';
 import { commandLines, remarksOnChange } from '../../report/maintenance/patches.js';
 import { obstacleRemarks, preparationRemarks } from '../../report/maintenance/preparation.js';
 import type { Topic } from '../../review/cluster/questions.js';
-import { assessorOf } from '../maintenance/assessor.js';
-import { ignoreScopeOf } from '../maintenance/waves.js';
+import { assessorOf } from '../../maintenance/assessor.js';
+import { ignoreScopeOf } from '../../maintenance/waves/waves.js';
 import { lackingPatches, patchesFor, type StagedCluster } from './staged-cluster.js';
 
 /** Offers, and the sentences that say why something is not offered. */

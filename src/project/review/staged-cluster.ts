@@ -17,10 +17,10 @@ import { appendToConfig } from '../../advice/repair/suppress.js';
 import type { Staging } from '../../review/cluster/questions.js';
 import { loadConfiguration } from '../config/settings.js';
 import { CommandError } from '../../model/command-error.js';
-import { assessorOf } from '../maintenance/assessor.js';
-import { type Cluster, clusterIn } from '../maintenance/cluster.js';
-import { editedCluster } from '../maintenance/edited-cluster.js';
-import { type DecidedDrain, findPatches } from '../maintenance/patches.js';
+import { assessorOf } from '../../maintenance/assessor.js';
+import { type Cluster, clusterIn } from '../../maintenance/cluster.js';
+import { editedCluster } from '../../maintenance/drainable/edited-cluster.js';
+import { type DecidedDrain, findPatches } from '../../maintenance/drainable/patches.js';
 
 const LISTS = { tolerate: 'tolerate', ignore: 'ignores', declare: 'workloads' } as const;
 

@@ -1,7 +1,7 @@
 /** The waves of a staged cluster, and the files that carry them out. */
 import { existsSync } from 'node:fs';
 import { listsBudgets } from '../../advice/catalogue/patches/budgets.js';
-import { obstaclesOf } from '../../maintenance/node-rows.js';
+import { obstaclesOf } from '../../maintenance/drainable/node-rows.js';
 import { findResult } from '../../model/collections.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
@@ -17,8 +17,8 @@ import { isUsable } from '../../report/maintenance/waves.js';
 import type { Answers } from '../../review/cluster/questions.js';
 import { readWork, refusalOf } from '../../input/runbooks/work.js';
 import { readTextFile } from '../discovery/files.js';
-import { type Cluster, selectNodes } from '../maintenance/cluster.js';
-import { planWaves, type WavesRequest } from '../maintenance/waves.js';
+import { type Cluster, selectNodes } from '../../maintenance/cluster.js';
+import { planWaves, type WavesRequest } from '../../maintenance/waves/waves.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 import type { StagedCluster } from './staged-cluster.js';
 import { threadedRunner } from '../workers/run-work.js';

@@ -1,4 +1,4 @@
-/** The steps that `waves --next` prints for `maintain.sh` and `maintain.yml`. `maintenance/wave-steps.ts` has the plan that simulates them. */
+/** The steps that `waves --next` prints for `maintain.sh` and `maintain.yml`. `maintenance/waves/wave-steps.ts` has the plan that simulates them. */
 import type { Command } from '../../platforms/command.js';
 import { platformOf } from '../../platforms/detect.js';
 import { type Inventory, workloadPath } from '../../../model/inventory.js';

@@ -1,0 +1,138 @@
+/** Writes a plan as a new script or playbook, and lints that text as `lint` would. */
+import { hasTrait } from '../../model/actions.js';
+import { groupBy } from '../../model/collections.js';
+import { firstOf } from '../../model/list.js';
+import { namesOfPart } from '../../model/node-set.js';
+import type { Pair } from '../../model/plan.js';
+import type { Report } from '../../model/report.js';
+import { stagesOf } from '../../kubernetes/procedure/stages.js';
+import { clusterIdentityOf } from '../../input/read/cluster-identity.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import type { PlanFix } from '../../advice/plan/result.js';
+import { refusingDryRun } from '../../advice/repair/runbook/guards.js';
+import { playbookOf } from '../../advice/repair/runbook/playbook.js';
+import { scriptOf } from '../../advice/repair/runbook/script.js';
+import { ansibleReader } from '../../input/runbooks/ansible/reader.js';
+import { openRunbook } from '../../input/runbooks/open.js';
+import { shellReader } from '../../input/runbooks/shell/reader.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
+import { locationOf } from '../../source/location.js';
+import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
+import { type Files, type FixContext, lintPairs, readFiles, reportOf } from '../linter.js';
+import { type Obstacle, obstaclesOf, withTypedCommands } from './translation.js';
+import { besideFile, baseName } from '../../source/paths.js';
+
+const RESTORES = 'it restores what it has stopped, moved or disabled, and uncordons the nodes that are Ready.';
+const SCRIPT_ABORT = [`If it fails or is interrupted, ${RESTORES}`];
+const PLAYBOOK_ABORT = [
+  `If a task fails or a host is unreachable, ${RESTORES}`,
+  'It cannot start a service on a host that stays unreachable, and Ansible runs no rollback after Ctrl-C.',
+  'In those cases, run the commands in the comment above the play that was running.',
+];
+
+const LANGUAGES = {
+  shell: { noun: 'script', extension: 'sh', reader: shellReader, write: scriptOf, abort: SCRIPT_ABORT },
+  ansible: { noun: 'playbook', extension: 'yml', reader: ansibleReader, write: playbookOf, abort: PLAYBOOK_ABORT },
+} as const;
+
+export type Language = keyof typeof LANGUAGES;
+
+export interface Emitted {
+  readonly noun: string;
+  readonly text: string;
+  /** Why it does not pass. Empty if it does. */
+  readonly failures: readonly string[];
+  readonly counts: Pick<Report['summary'], 'error' | 'warning'>;
+  /** In the likely scenario, in milliseconds. */
+  readonly takes?: number | undefined;
+  /** The number of commands that are left to the operator. */
+  readonly manual: number;
+  /** The runbook that its steps were read from. */
+  readonly source: string | undefined;
+  /** What keeps the runbook or plan from being translated: the first of each line, as `FILE:LINE: what`. */
+  readonly obstacles: readonly string[];
+  /** Because of those, `text` is the runbook itself with the edits. Otherwise it is then empty. */
+  readonly isOriginal?: boolean;
+  readonly isMasked?: boolean;
+}
+
+type Edits = Pick<PlanFix, 'edits' | 'runbook'>;
+
+/** What a plan does to hosts, such as `reboot cp-1`. */
+const hostActions = ({ plan, inventory }: Pair): string[] =>
+  leafExecutions(executionsOf(inventory, plan)).flatMap(({ step, batch }) =>
+    step.kind === 'action' && hasTrait(step.action, 'stopsHost')
+      ? batch.parts.flatMap(namesOfPart).map((node) => `${step.action} ${node}`)
+      : [],
+  );
+
+/** The runbook with all edits, if it is in this language and stands alone. */
+function editedRunbook({ runbook, source, file }: Parsed, { edits, runbook: edited }: Edits, language: Language): string | undefined {
+  if (runbook?.reader.format !== language || runbook.variables.size > 0) return undefined;
+  const [change, ...others] = edited?.changes ?? [];
+  return edits.length === 0 ? source.text : change?.file === file && others.length === 0 ? change.after : undefined;
+}
+
+function describeObstacles(obstacles: readonly Obstacle[], { read }: Files): string[] {
+  const located = obstacles.map(({ place: { file, pointer }, what }) => {
+    const source = read.sources.get(file)!;
+    return { file, line: locationOf(source, source.locate(pointer)).line, what };
+  });
+  const firsts = [...groupBy(located, ({ file, line }) => `${file}:${line}`).values()].map(([first]) => first!);
+  return firsts.sort((a, b) => (a.file === b.file ? a.line - b.line : 0)).map(({ file, line, what }) => `${file}:${line}: ${what}`);
+}
+
+export function* emitPlan(context: FixContext, fixed: Files, pair: Pair, fix: Edits, language: Language): SimulationTask<Emitted> {
+  const { noun, extension, reader, write, abort } = LANGUAGES[language];
+  const { plan, inventory } = pair;
+  const { parsed } = fixed;
+  const original = parsed.find((one) => one.file === plan.at.file)!;
+  const source = original.runbook && original.file;
+  const { site, stages } = stagesOf(withTypedCommands(plan), inventory);
+  const obstacles = describeObstacles(obstaclesOf(original, pair, stages), fixed);
+  const isOriginal = obstacles.length > 0;
+  const heading = `The plan ${plan.name} for the cluster ${inventory.name}, generated by premortem. kubectl uses your current context.`;
+  const edited = isOriginal ? editedRunbook(original, fix, language) : undefined;
+  const cluster = { name: inventory.name, identity: clusterIdentityOf(parsed, inventory) };
+  const text = isOriginal
+    ? edited && (language === 'shell' ? refusingDryRun(edited) : edited)
+    : write(stages, site, [heading, ...abort], cluster);
+  if (text === undefined) return { noun, text: '', failures: [], counts: { error: 0, warning: 0 }, manual: 0, source, obstacles };
+
+  // Beside the plan, the same configuration applies to it.
+  const file = besideFile(plan.at.file, `new-${baseName(plan.name)}.${extension}`);
+  const facts = parsed.filter(({ runbook }) => !runbook).map((one): Parsed => ({ ...one, factsOnly: true }));
+  const files = readFiles(context, [
+    ...facts,
+    { ...openRunbook({ file, text }, reader, isOriginal ? original.runbook : {}), inventory: inventory.files, cluster: inventory.name },
+  ]);
+  const pairs = files.read.pairs.filter((one) => one.plan.at.file === file && one.inventory.name === inventory.name);
+  const { report } = reportOf(
+    context,
+    yield* lintPairs(
+      context,
+      files,
+      pairs.map((one) => ({ ...one, inventory })),
+      undefined,
+      false,
+    ),
+  );
+
+  const done = new Set(pairs.flatMap(hostActions));
+  const missing = [...new Set(hostActions(pair))].filter((action) => !done.has(action));
+  const failures = report.findings
+    .filter((finding) => (report.invalid && finding.severity === 'error') || isAtLeast(finding.severity, thresholdOf(context, finding)))
+    .map(({ severity, rule, message }) => `${severity}[${rule}]: ${message}`);
+  return {
+    noun,
+    text,
+    failures: [...new Set(failures), ...(missing.length > 0 ? [`the ${noun} does not ${firstOf(missing, 3, 'or')}`] : [])],
+    counts: report.summary,
+    takes: report.timelines[0]?.duration.likely,
+    obstacles,
+    isOriginal,
+    manual: isOriginal ? 0 : stages.flatMap(({ tasks }) => tasks).filter(({ command }) => command.manual).length,
+    source,
+  };
+}

@@ -1,0 +1,148 @@
+/** Fixes every plan of a project in memory. Both the command and `review` call this. */
+import { groupBy } from '../../model/collections.js';
+import type { Pair } from '../../model/plan.js';
+import type { Report } from '../../model/report.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import type { Change } from '../../advice/repair/change.js';
+import { compareSafety, regresses } from '../../advice/plan/assessment.js';
+import { keepsMaintenance } from '../../advice/plan/maintenance.js';
+import type { PlanFix } from '../../advice/plan/result.js';
+import { type Linter, searchFix } from '../../advice/plan/search.js';
+import { planChange } from '../../advice/repair/plan-edits.js';
+import { suggest, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
+import type { Sources } from '../../report/reporter.js';
+import type { Runbook } from '../../input/runbooks/open.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { hasAdHocPlans } from '../../model/options.js';
+import { isUserFile } from '../../input/load/discovered-inputs.js';
+import { CommandError } from '../../model/command-error.js';
+import { failureReason, thresholdOf } from '../../engine/policy/fail-on.js';
+import { maskerFor, maskReport } from '../../report/masking/secrets.js';
+import { type Emitted, emitPlan, type Language } from './emit.js';
+import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from '../linter.js';
+
+export interface ProjectFix {
+  readonly plans: readonly PlanFix[];
+  readonly changes: readonly Change[];
+  /** Set for the plans of `--run` and `--drill`, which have no file to edit. */
+  readonly isAdHoc: boolean;
+  /** The fixed plans as new runbooks. */
+  readonly emitted: readonly Emitted[];
+  /** The report with all edits made; with status 2, what is wrong with the input. */
+  readonly report: Report;
+  /** The files as they were read. */
+  readonly sources: Sources;
+  readonly status: 0 | 1 | 2;
+}
+
+const fileOf = ({ parsed }: Files, { plan }: Pair): Parsed => parsed.find(({ file }) => file === plan.at.file)!;
+
+function linterOf(context: FixContext): Linter<LintedVersion> {
+  return {
+    *estimate(pair, { files }) {
+      return (yield* lintPairs(context, files, [pair], 1)).assessment;
+    },
+    *apply(version, cluster, plan) {
+      const pair = version.pairs[cluster]!;
+      const { source, syntax, runbook } = fileOf(version.files, pair);
+      if (runbook) return yield* lintPairs(context, version.files, [{ ...pair, plan }]);
+      const change = planChange({ source, syntax: syntax === 'json' ? 'json' : 'yaml' }, pair.plan, plan);
+      return 'trouble' in change ? change : yield* lintChanges(context, version, [change]);
+    },
+  };
+}
+
+/** A diff of the runbook if linting the edited text confirms it, and otherwise instructions at its lines. */
+function* runbookFix(
+  context: FixContext,
+  { reader: { format }, aliases }: Runbook,
+  original: LintedVersion,
+  fixed: LintedVersion,
+): SimulationTask<Pick<PlanFix, 'runbook' | 'after'>> {
+  const pair = original.pairs[0]!;
+  const suggestions = (asDiff: boolean): Suggestions =>
+    suggest(pair, fixed.pairs[0]!.plan, original.files.read.sources, { format, aliases }, asDiff);
+  const { changes } = suggestions(true);
+  const edited = changes.length > 0 ? yield* lintChanges(context, original, changes, false) : undefined;
+  const isVerified =
+    edited &&
+    !('trouble' in edited) &&
+    keepsMaintenance(pair, edited.pairs[0]!) &&
+    !regresses(edited.assessment, original.assessment) &&
+    compareSafety(edited.assessment, fixed.assessment) <= 0;
+  return isVerified
+    ? { runbook: { changes, instructions: [] }, after: edited.assessment }
+    : { runbook: suggestions(false), after: fixed.assessment };
+}
+
+/** `version` is what the files say afterwards, and `best` has all edits. They differ for a runbook. */
+export function* fixPlan(
+  context: FixContext,
+  original: LintedVersion,
+): SimulationTask<{ fix: PlanFix; version: LintedVersion; best: LintedVersion }> {
+  const { file, runbook } = fileOf(original.files, original.pairs[0]!);
+  const { version, ...search } = yield* searchFix(original, linterOf(context), !runbook && original.pairs.length === 1);
+  const fix = { ...search, file, before: original.assessment, after: version.assessment };
+  if (!runbook || search.edits.length === 0) return { fix, version, best: version };
+  return { fix: { ...fix, ...(yield* runbookFix(context, runbook, original, version)) }, version: original, best: version };
+}
+
+/** With `language`, the one plan is also written as a new runbook. */
+export function* fixProject(context: FixContext, language?: Language): SimulationTask<ProjectFix> {
+  const isAdHoc = hasAdHocPlans(context.options);
+  const written = readFiles(context, context.inputs.parsed);
+  const { report: inputReport, sources: unpaired, hasPolicyErrors } = reportOf(context, { files: written, pairs: [], judged: [] });
+  const mask = maskerFor(written.parsed, written.read.pairs);
+  const sources = { ...unpaired, mask, line: (file: string, n: number) => mask(unpaired.line(file, n)) };
+  if (hasPolicyErrors || inputReport.invalid || context.inputs.problems.length > 0)
+    return { plans: [], changes: [], isAdHoc, emitted: [], report: maskReport(inputReport, mask), sources, status: 2 };
+
+  // The steps of a runbook differ between clusters, so each is fixed separately.
+  const keyOf = (pair: Pair): string =>
+    JSON.stringify([pair.plan.at.file, pair.plan.at.pointer, fileOf(written, pair).runbook && pair.inventory.name]);
+  const isFixed = ({ plan }: Pair): boolean => isAdHoc || (plan.kind === 'ChangePlan' && isUserFile(plan.at.file));
+  const candidates = written.read.pairs.filter(isFixed).length;
+  if (language && candidates > 1)
+    throw new CommandError(
+      `--emit needs one plan on one cluster, and there are ${candidates}`,
+      'name the plan, and its cluster with --inventory',
+    );
+  const plans: PlanFix[] = [];
+  const emitted: Emitted[] = [];
+  const versions: LintedVersion[] = [];
+  let files = written;
+  for (const pairs of groupBy(written.read.pairs, keyOf).values()) {
+    const original = yield* lintPairs(context, files, pairs);
+    const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original) : undefined;
+    if (fixed) plans.push(fixed.fix);
+    if (fixed && (language ?? (isAdHoc && fixed.fix.edits.length > 0)))
+      for (const pair of fixed.best.pairs) emitted.push(yield* emitPlan(context, fixed.best.files, pair, fixed.fix, language ?? 'shell'));
+    versions.push(fixed?.version ?? original);
+    files = fixed?.version.files ?? files;
+  }
+
+  const { report } = reportOf(context, {
+    files,
+    pairs: versions.flatMap(({ pairs }) => pairs),
+    judged: versions.flatMap(({ judged }) => judged),
+  });
+  const changes = written.parsed
+    .map(({ file, source }, index) => ({ file, before: source.text, after: files.parsed[index]!.source.text }))
+    .filter(({ before, after }) => !isAdHoc && before !== after);
+  const failure = failureReason(report, { limitOf: (finding) => thresholdOf(context, finding) }, false);
+  // The search ran on the real text, and `changes` keep it. Everything else is only shown.
+  const shown = plans.map(({ runbook, ...fix }) => ({
+    ...mask(fix),
+    ...(runbook && { runbook: { ...mask(runbook), changes: runbook.changes } }),
+  }));
+  const scripts = emitted.map((one) => ({ ...mask(one), isMasked: mask(one.text) !== one.text }));
+  return {
+    plans: shown,
+    changes,
+    isAdHoc,
+    emitted: scripts,
+    report: maskReport(report, mask),
+    sources,
+    status: failure === undefined ? 0 : 1,
+  };
+}

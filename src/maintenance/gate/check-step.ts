@@ -1,0 +1,153 @@
+/** The gate's second test: `lint` of the next step on the observed state. */
+import { buildReport, readInputs } from '../../check.js';
+import { decide, harmsAfterPolicy, isAbout } from '../../engine/decision/decide.js';
+import { earliestSafeTime, hasAftereffects, likelySafeTime, nextStepPlan, type PastRestart, restartsAsSteps } from './next-step.js';
+import type { Question, StepResult } from './verdict.js';
+import { isManifestRule } from '../../engine/judge/manifests/judge.js';
+import { whatIf } from '../what-if.js';
+import { counts } from '../../model/decision.js';
+import type { Finding } from '../../model/finding.js';
+import { COMMANDS_FILE } from '../../model/plan.js';
+import type { Timeline } from '../../model/timeline.js';
+import { parseInput } from '../../input/read/parse.js';
+import { simpleCommands, unknownNames } from '../../source/shell.js';
+import type { Configuration } from '../../engine/policy/settings.js';
+import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
+import { CommandError, errorWith, severalClusters } from '../../model/command-error.js';
+import type { RunOptions } from '../../model/options.js';
+import { failOnThreshold, isAtLeast, stricter } from '../../engine/policy/fail-on.js';
+import { finalReport } from '../../report/masking/final-report.js';
+import { type Ruleset, selectRules } from '../../engine/judge/rule/ruleset.js';
+import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.js';
+import type { Observation } from './observation.js';
+import { declarationsUnder } from '../../engine/policy/declarations.js';
+import { besideFile } from '../../source/paths.js';
+import type { Runner } from '../../engine/simulate/explore/work.js';
+
+/** What stays the same from one poll to the next. */
+export interface StepContext {
+  readonly question: Question;
+  readonly options: RunOptions;
+  readonly config: Configuration;
+  readonly facts: DiscoveredInputs;
+  readonly ruleset: Ruleset;
+  readonly runner: Runner;
+  /** Asked at each poll, because a gate may wait past midnight. */
+  readonly today: () => string;
+}
+
+type Outcome = Omit<StepResult, 'safeFrom'>;
+
+/**
+ * Throws a CommandError if an input is invalid or a command is not understood; no suppression changes that. `starting` are the ids of
+ * pods that are about to be Ready. `previous` saves the search for the safe time, and must be for the same restarts.
+ */
+export async function checkNextStep(
+  context: StepContext,
+  observed: Observation,
+  restarts: readonly PastRestart[],
+  starting: readonly string[],
+  previous: StepResult | undefined,
+): Promise<StepResult> {
+  const own = endedMaintenanceJobs(observed.state);
+  const result = await simulateStep(context, withStatuses(observed, own), restarts, previous);
+  if (starting.length === 0 || !result.blocking.some(isBlockedDrain)) return result;
+  // The simulation keeps a pod that is not Ready as it is. A real drain retries until the budget allows the eviction.
+  const later = await simulateStep(context, withStatuses(observed, [...readyPods(observed.state, starting), ...own]), restarts, previous);
+  if (later.blocking.some(isBlockedDrain)) return later;
+  const others = result.blocking.filter((finding) => !isBlockedDrain(finding));
+  return { ...(others.length > 0 ? { ...result, blocking: others } : later), awaitedPods: starting };
+}
+
+const isBlockedDrain = ({ rule }: Finding): boolean => rule === 'outage/drain-blocked';
+
+async function simulateStep(
+  context: StepContext,
+  { parsed: snapshot, state }: Observation,
+  restarts: readonly PastRestart[],
+  previous: StepResult | undefined,
+): Promise<StepResult> {
+  const { question, options, config, facts, ruleset, runner } = context;
+  const inventory = [snapshot, ...facts.parsed].map(({ file }) => file);
+  const file = besideFile(snapshot.file, COMMANDS_FILE);
+  const plan = { ...parseInput({ file, text: nextStepPlan(question.node, question.commands) }), inventory };
+  const inputs = { ...facts, parsed: [snapshot, ...facts.parsed, plan] };
+  const day = options.today ?? context.today();
+  const read = readInputs(inputs.parsed, { today: day, declarations: declarationsUnder(config, options) }, ruleset.rules);
+  if (read.pairs.length > 1) throw severalClusters(read.pairs.map((pair) => pair.inventory.name));
+  const rules = selectRules(ruleset, options.only).filter((rule) => !isManifestRule(rule));
+  const [pair] = read.pairs;
+  const pastAt = (time: number): PastRestart[] =>
+    restarts.filter((one) => {
+      const node = state.nodes.get(one.node ?? '');
+      // A node that is still down is simulated as such.
+      return pair && node?.isReady !== false && hasAftereffects(one, time, pair.inventory, node?.isServer === true);
+    });
+
+  async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
+    const cluster = pair && { inventory: pair.inventory, rules, today: day, seed: options.seed };
+    const depth = { scenarios: 'all', after: restartsAsSteps(past, time) } as const;
+    const judged = cluster ? [await runner.run(whatIf(cluster, pair.plan, depth))] : [];
+    const checked = buildReport(read, judged, rules);
+    const { report, sources, hasPolicyErrors } = finalReport(checked, {
+      inputs,
+      config,
+      ruleset,
+      paths: [],
+      options: { ...options, inventory, today: day },
+      isGenerated: true,
+    });
+    const errors = report.findings.filter(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
+    if (!pair || hasPolicyErrors || report.invalid || facts.problems.length > 0)
+      throw errorWith('the input is invalid', errors, sources.locate);
+    const remarks = checked.report.findings.filter((one) => isAboutReading(one) && one.evidence[0].place.file === file);
+    if (remarks.some(({ severity }) => severity !== 'info') || judged[0]!.timeline.coverage?.unrecognized.length)
+      throw notUnderstood(remarks.map(({ message }) => sources.mask(message)));
+    const timeline = report.timelines[0]!;
+    const blocking = report.findings.filter((finding) => blocksStep(finding, timeline, context));
+    return { report, sources, decision: decide(report, timeline), blocking };
+  }
+
+  runner.stage('simulating');
+  // Simulating a restart can move pods from where they really are, so it may add harms, but must not remove all.
+  const direct = await outcomeAfter([], state.time);
+  const past = pastAt(state.time);
+  const hasError = direct.blocking.some(({ severity }) => severity === 'error');
+  const outcome = hasError || past.length === 0 ? direct : await outcomeAfter(past, state.time);
+  if (direct.blocking.length > 0) return { ...(outcome.blocking.length > 0 ? outcome : direct), safeFrom: undefined };
+  if (outcome.blocking.length === 0) return { ...outcome, safeFrom: undefined };
+  const isAsBefore = previous && rulesOf(previous) === rulesOf(outcome) && (previous.safeFrom ?? Number.POSITIVE_INFINITY) > state.time;
+  const isSafeAt = async (time: number): Promise<boolean> => (await outcomeAfter(pastAt(time), time)).blocking.length === 0;
+  const impacts = outcome.blocking
+    .flatMap((one) => one.impacts ?? [])
+    .flatMap((index) => outcome.report.timelines[0]?.impacts[index] ?? []);
+  const guess = likelySafeTime(state.time, impacts, past);
+  return { ...outcome, safeFrom: isAsBefore ? previous.safeFrom : await earliestSafeTime(state.time, guess, isSafeAt) };
+}
+
+const isAboutReading = ({ rule, missing }: Finding): boolean => rule.startsWith('input/') && !missing;
+
+/** Throws a CommandError for a variable other than NODE, which the simulation could take for the node. */
+export function checkCommands(commands: readonly string[]): void {
+  if (commands.some((command) => command.trim() === '')) throw new CommandError('--run needs a value: COMMAND');
+  const words = commands.flatMap((command) => simpleCommands(command).flatMap((call) => call.words));
+  const unknown = words.flatMap(unknownNames).find((name) => name.toLowerCase() !== 'node');
+  if (unknown !== undefined) throw notUnderstood(['it has a variable other than $NODE, or a command substitution: pass the value instead']);
+}
+
+const notUnderstood = (reasons: readonly string[]): CommandError =>
+  new CommandError('--run was not understood, so the next step cannot be checked', reasons.join('\n'));
+
+const rulesOf = ({ blocking }: Outcome): string => blocking.map(({ rule }) => rule).join();
+
+/**
+ * A finding blocks if one of its harms counts in the decision. With `--fail-on`, severities decide instead. A configured `failOn` can only
+ * add to what blocks: `never` keeps a pipeline green, and must not open the gate.
+ */
+function blocksStep(finding: Finding, timeline: Timeline, { options, config }: StepContext): boolean {
+  const { rule, severity, evidence } = finding;
+  if (options.failOn) return isAtLeast(severity, options.failOn);
+  const threshold = stricter('error', failOnThreshold(config.of(evidence[0].place.file), rule));
+  if (threshold !== 'error' && isAtLeast(severity, threshold)) return true;
+  return isAbout(timeline, finding) ? harmsAfterPolicy(finding, timeline).some(counts) : severity === 'error';
+}

@@ -1,0 +1,164 @@
+/** Applies the rules about versions to the shortest plan that reaches a target. */
+import { buildReport } from '../../check.js';
+import { decide } from '../../engine/decision/decide.js';
+import { judge, type Judgement } from '../../engine/judge/judge.js';
+import type { World } from '../../engine/judge/relation.js';
+import type { Rule } from '../../engine/judge/rule/rule.js';
+import { describeChanges } from '../../kubernetes/bundles/changes.js';
+import { type InstalledAddon, installedAddons } from '../../kubernetes/installed-addons.js';
+import { dataDate, endOfLife, isBeyondTables, isDataStale, notesUpTo } from '../../kubernetes/versions/releases.js';
+import { versionTablesOf } from '../../kubernetes/versions/tables.js';
+import { loadPlan, planText } from '../plans.js';
+import { isManaged, autoUpgradesKubeProxy, leavesKubeProxy, upgradePathSteps } from './upgrade-path.js';
+import type { Decision } from '../../model/decision.js';
+import { type Finding, VERSION_DATA } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import { placeOf } from '../../model/place.js';
+import type { Readiness } from '../../model/readiness.js';
+import type { Timeline } from '../../model/timeline.js';
+import { identified } from '../../model/wording.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
+import { problem } from '../../input/read/explain/problem.js';
+import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
+import { plural } from '../../model/list.js';
+import { runToCompletion } from '../../engine/simulate/explore/work.js';
+import { simulationWork } from '../../advice/mitigations/simulate.js';
+import { applyPolicy, withFindings } from '../../engine/policy/apply-policy.js';
+import { type FinalReport, finalReport } from '../../report/masking/final-report.js';
+import { withPlan } from '../cluster.js';
+import type { CurrentVersion, VersionedCluster } from './current-version.js';
+import { pathTo } from './target-version.js';
+import { asBlocker, isVersionRule, onceEach, withoutPlan } from './version-findings.js';
+import { deriveCheckedTopics, findGaps } from './version-topics.js';
+import { besideFile } from '../../source/paths.js';
+
+/** The date of the oldest table that the rules read for this cluster. The path upgrades neither etcd itself nor an operator. */
+function oldestTableDate(inventory: Inventory, addons: readonly InstalledAddon[]): string {
+  const tables = versionTablesOf(inventory);
+  const { name, bundlesKubelet } = platformOf(inventory) ?? {};
+  const read = [
+    ...(bundlesKubelet ? tables.of('Bundles').filter(({ platform }) => platform === name) : []),
+    ...tables.of('Defects').filter(({ program }) => program !== 'etcd' || !isManaged(inventory)),
+    ...tables.of('RemovedApis').filter(({ component }) => component === undefined),
+    ...tables.of('RemovedFlags').filter(({ component }) => component !== 'etcd'),
+    ...(['FeatureGates', 'RemovedAdmissionPlugins', 'RemovedVolumeTypes'] as const).flatMap((kind) => tables.of(kind)),
+  ];
+  return [dataDate(tables, 'kubernetes'), ...read.map(({ date }) => date), ...addons.map(({ tableDate }) => tableDate)].sort()[0]!;
+}
+
+/** A finding, because some formats have no verdict. */
+function sourceFindings({ version, source, place }: CurrentVersion): Finding[] {
+  const text = versionSourceText(version.text, source);
+  const advice = 'Add the output of `kubectl version -o json` to the input.';
+  return text === undefined ? [] : [problem('input/unknown', place, identified(text, VERSION_SOURCE, source), advice, 'info')];
+}
+
+/** The findings are statements about the cluster, so they get the plan's name back. A gap in the version data is a doubt like any other. */
+function decideUpgrade(
+  { inventory }: VersionedCluster,
+  { report, policy }: FinalReport,
+  timeline: Timeline,
+  hasDataGap: boolean,
+): Decision {
+  const gap = { ...problem(VERSION_DATA, placeOf(inventory), 'the version data does not cover the target', '', 'warning'), doubt: {} };
+  const simulated = { inventories: [inventory], isGenerated: true };
+  const gaps = applyPolicy({ findings: hasDataGap ? [gap] : [], timelines: [timeline] }, [], policy, simulated).findings;
+  const findings = [...report.findings, ...gaps].map((finding) => ({ ...finding, plan: timeline.plan }));
+  return decide({ findings, suppressed: [] }, timeline);
+}
+
+const PROXY_SKEW = 'kube-proxy/outside-skew';
+const REGRESSION = 'upgrade/regression';
+
+/** The bugs that a finding of `upgrade/regression` lists. */
+const bugsOf = ({ message }: Finding): string[] => message.slice(message.indexOf(': ') + 2).split('; ');
+
+/**
+ * Where the platform leaves kube-proxy to the user, its skew is judged as if the user left it too. Its regressions are always listed with those
+ * of the control plane, as their fingerprints require. The step of kube-proxy keeps its finding only if its older version adds a bug.
+ */
+function judgePath(rules: readonly Rule[], world: World): Judgement {
+  const judged = judge(rules, world);
+  const withoutProxy = world.timeline.steps.filter(({ step }) => step.component !== 'kube-proxy');
+  if (withoutProxy.length === world.timeline.steps.length) return judged;
+  const findingsOf = (id: string, steps: Timeline['steps']): Finding[] =>
+    judge(
+      rules.filter((rule) => rule.id === id),
+      { ...world, timeline: { ...world.timeline, steps } },
+    ).findings.filter(({ rule }) => rule === id);
+  const regressions = findingsOf(
+    REGRESSION,
+    withoutProxy.map((one) => (one.step.component === 'control-plane' ? { ...one, step: { ...one.step, component: 'cluster' } } : one)),
+  );
+  const listed = new Set(regressions.flatMap(bugsOf));
+  const isLeft = leavesKubeProxy(world.inventory);
+  const isReplaced = (finding: Finding): boolean =>
+    finding.rule === REGRESSION ? bugsOf(finding).every((bug) => listed.has(bug)) : isLeft && finding.rule === PROXY_SKEW;
+  const others = judged.findings.filter((finding) => !isReplaced(finding));
+  return { ...judged, findings: [...regressions, ...others, ...(isLeft ? findingsOf(PROXY_SKEW, withoutProxy) : [])] };
+}
+
+export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): FinalReport {
+  const { context, inventory, current } = cluster;
+  const { today } = context.options;
+  const path = pathTo(cluster, wanted);
+  const steps = upgradePathSteps(path, autoUpgradesKubeProxy(inventory, current.version));
+  const generated = loadPlan(inventory, planText('upgrade', steps), besideFile(inventory.at.file, '<upgrade>'));
+  const { plan } = generated;
+  const rules = context.ruleset.rules.filter(isVersionRule);
+  // The rules need the order of the steps, but not what these do to pods.
+  const timeline = runToCompletion(simulationWork({ ...inventory, workloads: [], services: [] }, plan, { runs: 1, changes: false }));
+  const judged = judgePath(rules, { inventory, plan, timeline, today });
+  const addons = installedAddons(inventory, path.at(-1)!);
+  const supported = addons.filter(({ status }) => status === 'supported').length;
+  const planFile = generated.parsed.file;
+  const findings = onceEach(judged.findings, planFile).map((one) => withoutPlan(asBlocker(one, addons), inventory, planFile, path));
+  const gaps = findGaps(inventory);
+  const files = withPlan(cluster, generated, [
+    ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),
+    ...sourceFindings(current),
+    ...gaps.flatMap(({ rule, text, remedy }) =>
+      rule ? problem(rule, placeOf(inventory), identified(text, 'upgrade/gap'), remedy, 'info') : [],
+    ),
+  ]);
+  const checked = buildReport(
+    { ...files.read, pairs: [{ plan, inventory }] },
+    [{ plan, timeline, judged: { ...judged, findings } }],
+    rules,
+  );
+  const [tables, target] = [versionTablesOf(inventory), path.at(-1)!];
+  const isBeyond = isBeyondTables(tables, 'kubernetes', target);
+  const end = endOfLife(tables, 'kubernetes', target);
+  const lastRead = notesUpTo(tables, 'kubernetes', target);
+  const dataProblem = isBeyond ? 'beyond' : lastRead ? 'incomplete' : isDataStale(tables, today) ? 'stale' : undefined;
+  const final = finalReport({ ...checked, report: { ...checked.report, timelines: [] } }, context);
+  const passed = [...deriveCheckedTopics(inventory, rules, judged.findings, gaps), ...(supported > 0 ? [plural(supported, 'add-on')] : [])];
+  const unread = { text: `the changes after ${lastRead}, where the version data ends`, remedy: `Read the release notes of ${target}.` };
+  const { suppressed } = final.report;
+  const open = gaps.filter(({ rule }) => !suppressed.some(({ finding }) => finding.rule === rule));
+  // An open gap is listed in `unchecked`, so its note would repeat it.
+  const shown = final.report.findings.filter(({ rule, severity }) => severity !== 'info' || !open.some((gap) => gap.rule === rule));
+  const unchecked = [...open, ...(lastRead ? [unread] : [])];
+  const ended = { text: `upstream stopped maintaining the minor version of ${target} on ${end}`, remedy: 'Plan the next upgrade.' };
+  const platform = platformOf(inventory);
+  const bundled = platform?.bundlesKubelet && describeChanges({ platform, from: current.version.text, to: target, inventory });
+  const notes = [
+    ...(bundled ? [{ text: bundled, remedy: 'Read the release notes of these components.' }] : []),
+    ...(end !== undefined && end < today ? [ended] : []),
+  ];
+  const readiness: Readiness = {
+    result: decideUpgrade(cluster, final, timeline, dataProblem !== undefined).result,
+    cluster: inventory.name,
+    platform: platform?.title,
+    from: current.version.text.replace(/^v/, ''),
+    fromSource: current.source,
+    path,
+    checked: isBeyond || lastRead || final.report.findings.some(({ doubt }) => doubt) ? [] : passed,
+    unchecked: unchecked.map(({ text }) => text),
+    notes: notes.map(({ text }) => text),
+    remedies: Object.fromEntries([...unchecked, ...notes].map(({ text, remedy }) => [text, remedy])),
+    dataDate: oldestTableDate(inventory, addons),
+    dataProblem,
+  };
+  return { ...final, report: { ...withFindings(final.report, { findings: shown, suppressed }), readiness } };
+}

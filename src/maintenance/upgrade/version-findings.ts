@@ -1,0 +1,98 @@
+/** Which rules are about versions, and their findings as statements about a cluster instead of a plan. */
+import type { Rule } from '../../engine/judge/rule/rule.js';
+import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
+import { UPGRADE_STEP_ID, pathIndexOf } from './upgrade-path.js';
+import type { Evidence, Finding } from '../../model/finding.js';
+import { groupBy } from '../../model/collections.js';
+import type { Inventory } from '../../model/inventory.js';
+import { placeOf } from '../../model/place.js';
+import { identityText } from '../../model/wording.js';
+
+const VERSION_RELATIONS: ReadonlySet<string> = new Set([
+  'upgrade',
+  'skew',
+  'addonVersion',
+  'retiredAddon',
+  'bundledHazard',
+  'unlistedControllers',
+  'platformChange',
+  'upgradeWebhook',
+  'removal',
+  'newTaint',
+]);
+/** These describe how an upgrade is carried out. */
+const PROCEDURE_RELATIONS: ReadonlySet<string> = new Set(['plan', 'kubeletUpgrade']);
+
+/** Custom rules are selected in the same way. */
+export function isVersionRule(rule: Rule): boolean {
+  const { id, for: bindings } = rule;
+  const binds = (names: ReadonlySet<string>): boolean => bindings.some(({ relation }) => names.has(relation.name));
+  const readsTarget = bindings.some(
+    ({ name, relation }) => relation.name === 'step' && rule.reads.some((read) => read.name === name && read.field === 'version'),
+  );
+  return (id.startsWith('upgrade/') || binds(VERSION_RELATIONS) || readsTarget) && !binds(PROCEDURE_RELATIONS);
+}
+
+export const SKEW_RULES = [
+  'control-plane/outside-skew',
+  'kube-proxy/outside-skew',
+  'kubelet/too-old-for-apiserver',
+  'kubelet/newer-than-apiserver',
+  'control-plane/controllers-newer',
+];
+
+const ADDON_RULE = 'upgrade/addon-unsupported';
+
+const TIME = / from T\+\w+/g;
+const VERSION = /\bv?\d+\.\d+(?:\.\d+)?|\d+ minor versions/g;
+
+/** Removes the steps and times of the generated plan. */
+export function withoutPlan(finding: Finding, inventory: Inventory, planFile: string, path: readonly string[]): Finding {
+  const reword = (text: string): string =>
+    text
+      .replace(TIME, '')
+      .replace(UPGRADE_STEP_ID, (_, index: string) => `the upgrade to ${path[Number(index)]}`)
+      .replace(/but runs on (\S+) after the upgrade to \1/, 'not $1');
+  const ofCluster: Evidence = { place: placeOf(inventory, 'spec/kubernetesVersion'), label: 'the current version' };
+  const { plan: _plan, steps: _steps, alike: _alike, count: _count, ...rest } = finding;
+  const [first = ofCluster, ...others] = finding.evidence.flatMap(({ place, label }) =>
+    place.file === planFile ? [] : { place, label: reword(label) },
+  );
+  return { ...rest, message: reword(finding.message), identity: identityText(finding), evidence: [first, ...others] };
+}
+
+const indexOf = ({ steps = [] }: Finding): number => pathIndexOf(steps[0] ?? '0');
+
+/** The name and version in the identity of a finding about an add-on. */
+const addonOf = ({ identity = '' }: Finding): string => identity.replace(/^addon\/(.*) (?:unsupported|unknown) (.*?) ?\S*$/, '$1 $2');
+
+/** What holds for several versions of the path is kept for the first. An add-on has the last of its worst, which names a release for the target. */
+export function onceEach(findings: readonly Finding[], planFile: string): Finding[] {
+  const groups = groupBy(findings, (finding) => {
+    const { rule, severity, message, evidence } = finding;
+    const place = evidence.find((one) => one.place.file !== planFile)?.place;
+    const statement = message.replace(TIME, '').replace(UPGRADE_STEP_ID, '').replace(VERSION, '');
+    return JSON.stringify([rule, rule === ADDON_RULE ? addonOf(finding) : [severity, place, statement]]);
+  });
+  return [...groups.values()].flatMap((own) =>
+    own[0]!.rule === ADDON_RULE
+      ? (own.findLast(({ severity }) => severity !== 'info') ?? own.at(-1)!)
+      : own.filter((finding, index) => index === 0 || (finding.steps && indexOf(finding) === indexOf(own[0]!))),
+  );
+}
+
+/**
+ * A plan may pass through an unsupported combination, so `lint` only warns. A cluster that would stay in one is not ready, and neither is one
+ * with a node that cannot be upgraded. Skew at a later minor remains a warning, because it can be avoided on the way. So does an add-on that
+ * is merely untested, loses only an optional feature, can only follow the control plane, or is a provider's build.
+ */
+export function asBlocker(finding: Finding, addons: readonly InstalledAddon[]): Finding {
+  const { rule, severity } = finding;
+  const isLenient = ({ name, version, tested, lockstep, partial, builtBy }: InstalledAddon): boolean =>
+    (tested || lockstep || partial || builtBy !== '') && addonOf(finding) === `${name} ${version}`;
+  const blocks =
+    rule === 'upgrade/host-image-ends' ||
+    (SKEW_RULES.includes(rule) && indexOf(finding) === 0) ||
+    (rule === ADDON_RULE && !addons.some(isLenient));
+  return severity === 'warning' && blocks ? { ...finding, severity: 'error' } : finding;
+}

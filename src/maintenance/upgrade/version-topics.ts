@@ -1,0 +1,110 @@
+/** Derives what `upgradable` may call ok, and what the rules could not see. */
+import type { Rule } from '../../engine/judge/rule/rule.js';
+import { parseVersion } from '../../kubernetes/versions.js';
+import { isManaged, replacesRuntime } from './upgrade-path.js';
+import type { ClusterObject } from '../../model/cluster-object.js';
+import { type Finding, NODE_IMAGE } from '../../model/finding.js';
+import type { Inventory, Node } from '../../model/inventory.js';
+import { firstOf } from '../../model/list.js';
+import { matches } from '../../model/suppression.js';
+import { SKEW_RULES } from './version-findings.js';
+
+/** The rules of each topic. */
+export const TOPICS = {
+  'version skew': SKEW_RULES,
+  'removed APIs': ['upgrade/api-removed'],
+  flags: ['upgrade/flag-removed', 'upgrade/admission-plugin-gone', 'upgrade/in-tree-cloud-provider'],
+  'feature gates': ['upgrade/feature-gate-removed', 'upgrade/feature-gate-locked', 'upgrade/feature-gate-needs-another'],
+  etcd: ['etcd/*', 'upgrade/bundled-component'],
+  'container runtimes': ['upgrade/dockershim-gone', 'upgrade/runtime-too-old', 'kubelet/cgroup-v1-refused'],
+  'volume types': ['upgrade/volume-type-gone'],
+  'node labels and taints': ['upgrade/removed-label', 'upgrade/taint-added'],
+  'known regressions': [
+    'upgrade/regression',
+    'upgrade/unfixed-regression',
+    'upgrade/statefulsets-rolled',
+    'kube-proxy/host-nftables-newer',
+    'dns/corefile-replaced',
+  ],
+  webhooks: ['upgrade/webhook-sees-evictions', 'upgrade/webhook-sees-startup'],
+} satisfies Record<string, readonly string[]>;
+
+type Topic = keyof typeof TOPICS;
+
+/** A fact whose absence no rule reports, because the rules then have no row to test. */
+export interface Gap {
+  readonly text: string;
+  readonly remedy: string;
+  readonly topics: readonly Topic[];
+  /** The rule under which the configuration can accept the gap. */
+  readonly rule?: string;
+}
+
+const NEW_RUNTIME: Gap = {
+  text: 'the container runtime and whatever else the new node image or distribution brings',
+  remedy: `Read its release notes, and try your workloads on one upgraded node first. To accept this row, ignore ${NODE_IMAGE}.`,
+  topics: ['container runtimes'],
+  rule: NODE_IMAGE,
+};
+
+const NO_WORKLOADS: Gap = {
+  text: 'add-ons, volumes and node selectors, because the input has no workloads',
+  remedy: 'Run `premortem collect`.',
+  topics: ['volume types', 'node labels and taints'],
+};
+
+function findVersionGaps({ nodes }: Inventory): Gap[] {
+  const gapOn = (component: string, lacking: readonly Node[], remedy: string): Gap[] => {
+    const text = `the version of ${component} on ${firstOf(
+      lacking.map(({ name }) => name),
+      3,
+    )}`;
+    return lacking.length > 0 ? [{ text, remedy, topics: ['version skew', 'known regressions'] }] : [];
+  };
+  return [
+    ...gapOn(
+      'the kubelet',
+      nodes.filter(({ kubeletVersion = '' }) => !parseVersion(kubeletVersion)),
+      'Run `premortem collect`.',
+    ),
+    ...gapOn(
+      'kube-proxy',
+      nodes.filter(({ kubeProxyVersion = '', kubeProxyMode }) => kubeProxyMode !== 'none' && !parseVersion(kubeProxyVersion)),
+      'Run `premortem collect`. If kube-proxy is no pod, set kubeProxyVersion or `kubeProxyMode: none` in a ClusterInventory.',
+    ),
+  ];
+}
+
+function findHelmGaps({ helmReleases, objects }: Inventory): Gap[] {
+  const hasRelease = ({ references }: ClusterObject): boolean =>
+    references.some(({ target }) => /^(?:Release|HelmRelease\S*) /.test(target));
+  const gap = (detail: string, remedy: string): Gap[] => [{ text: `the APIs in Helm releases${detail}`, remedy, topics: ['removed APIs'] }];
+  if (!helmReleases) return [...(objects?.values() ?? [])].some(hasRelease) ? gap('', 'Collect the releases with --helm-releases.') : [];
+  const undecoded = helmReleases.flatMap(({ name, isDecoded }) => (isDecoded ? [] : name));
+  return undecoded.length > 0
+    ? gap(` that could not be decoded: ${firstOf(undecoded, 3)}`, 'Read their API versions with `helm get manifest`.')
+    : [];
+}
+
+export const findGaps = (inventory: Inventory): Gap[] => [
+  ...findVersionGaps(inventory),
+  ...(replacesRuntime(inventory) ? [NEW_RUNTIME] : []),
+  ...(inventory.unsaid?.has('workloads') ? [NO_WORKLOADS] : []),
+  ...findHelmGaps(inventory),
+];
+
+/** The topics whose rules all ran, had every fact and found nothing. `findings` are those before the policy. */
+export function deriveCheckedTopics(
+  inventory: Inventory,
+  rules: readonly Rule[],
+  findings: readonly Finding[],
+  gaps: readonly Gap[],
+): Topic[] {
+  const open = new Set(findings.flatMap(({ rule, missing }) => missing?.rules ?? rule));
+  const unseen = new Set([...gaps.flatMap(({ topics }) => topics), ...(isManaged(inventory) || !inventory.etcd ? ['etcd'] : [])]);
+  const hasPassed = (pattern: string): boolean => {
+    const own = rules.filter(({ id }) => matches(pattern, id));
+    return own.length > 0 && own.every(({ id }) => !open.has(id));
+  };
+  return (Object.keys(TOPICS) as Topic[]).filter((topic) => !unseen.has(topic) && TOPICS[topic].every(hasPassed));
+}

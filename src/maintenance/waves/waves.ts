@@ -1,0 +1,247 @@
+/** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
+import { topicOf } from '../../engine/decision/decide.js';
+import { compareHarms } from '../../advice/compare.js';
+import { excludeIfOutOfService, findOrder, type SimulatedOrder } from './order.js';
+import { canAffordThorough } from '../drains.js';
+import { planText } from '../plans.js';
+import { findPools } from './pool-rollouts.js';
+import { findPoolSettings } from './pools.js';
+import { PRECAUTION_PROPOSERS, routinePrecautions } from './precautions.js';
+import { hasRemedy } from '../../advice/before-drain.js';
+import { addDrainPrecautions } from '../preparation/waves.js';
+import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from './upgrade-order.js';
+import { stoppedNodeNotes } from '../request-notes.js';
+import { buildWaveSteps, isControlPlaneNode } from './wave-steps.js';
+import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
+import { counts, type Harm, worstResult } from '../../model/decision.js';
+import { workloadPath } from '../../model/inventory.js';
+import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
+import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
+import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
+import type { Settings } from '../../kubernetes/procedure/waves/emit.js';
+import { precautionNames } from '../../kubernetes/procedure/waves/precautions.js';
+import { unexpandedNodes } from '../../input/runbooks/work.js';
+import { assessorOf } from '../assessor.js';
+import { aboutCluster, type Cluster } from '../cluster.js';
+import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
+import { settingsOf } from './settings.js';
+import { balancerPrecautions } from '../../kubernetes/procedure/waves/balancers.js';
+import { baseName } from '../../source/paths.js';
+import type { Runner } from '../../engine/simulate/explore/work.js';
+
+export interface WavesRequest {
+  readonly nodes: readonly string[];
+  /** The arguments that select the nodes, if kubectl takes them too. */
+  readonly selection?: readonly string[] | undefined;
+  readonly work: Work;
+  /** An upgrade includes the control plane whichever nodes are selected. */
+  readonly controlPlane: 'first' | 'only' | undefined;
+  readonly maxWave: number | undefined;
+  readonly window: number | undefined;
+  /** The nodes of managed pools are maintained like any other. */
+  readonly isInPlace: boolean;
+  /** Deployments are surged, primaries moved and Jobs awaited before each drain, where that avoids a harm. */
+  readonly prepares: Prepared;
+}
+
+/** Nothing in it has a credential. */
+export interface PlannedWaves {
+  readonly result: Waves;
+  /** The ChangePlan of each part. */
+  readonly plans: readonly string[];
+  /** The settings of the script for a part. */
+  readonly settings: (part: number) => Settings;
+  /** A command of the work has a credential, which the user must put back. */
+  readonly isMasked: boolean;
+}
+
+/** As many waves as fit into each window, and at least one. `before` is the duration of what opens the first window. */
+function splitByWindow(
+  waves: readonly Wave[],
+  before: number | undefined,
+  window = Number.POSITIVE_INFINITY,
+): { from: number; to: number }[] {
+  const ranges: { from: number; to: number }[] = before === undefined ? [] : [{ from: 0, to: 0 }];
+  let used = before ?? 0;
+  for (const [index, { takes }] of waves.entries()) {
+    if (ranges.length > 0 && (used += takes) <= window) ranges.at(-1)!.to++;
+    else {
+      used = takes;
+      ranges.push({ from: index, to: index + 1 });
+    }
+  }
+  return ranges;
+}
+
+interface LintedOrder {
+  readonly work: NodeMaintenance;
+  readonly order: Order;
+  readonly upgrade: UpgradeOrder | undefined;
+  readonly parts: readonly (Part & LintedPlan)[];
+}
+
+async function lintOrder(
+  cluster: Cluster,
+  { work, upgrade, order: { simulated, ...order } }: Omit<LintedOrder, 'parts'> & { readonly order: SimulatedOrder },
+  window: number | undefined,
+  runner: Runner,
+  subset?: WorkloadSubset,
+): Promise<LintedOrder> {
+  const layout = order.waves.map((wave) => wave.nodes);
+  const controlPlane = upgrade?.controlPlane;
+  // A provider that also replaces all nodes leaves nothing for a plan.
+  const before = layout.length > 0 || controlPlane?.nodes.length || upgrade?.nodes.length === 0 ? controlPlane?.takes : undefined;
+  const ranges = splitByWindow(order.waves, before, window);
+  const parts: (Part & LintedPlan)[] = [];
+  for (const [index, { from, to }] of ranges.entries()) {
+    const steps = [...(index === 0 ? (upgrade?.steps ?? []) : []), ...buildWaveSteps(cluster.inventory, work, layout, from, to)];
+    const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
+    const inventory = index > 0 && controlPlane ? withControlPlaneAt(cluster.inventory, controlPlane.to) : cluster.inventory;
+    const takes = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
+    parts.push({ ...(await runner.run(lintPlan({ ...cluster, inventory }, text, simulated, subset))), from, to, takes });
+  }
+  const times = { takes: sumOf(parts, ({ takes }) => takes), takesOneAtATime: order.takesOneAtATime + (before ?? 0) };
+  return { work, upgrade, parts, order: { ...order, ...times } };
+}
+
+/** Keeps each precaution that removes or clearly shortens a harm. It may add another only in exchange for one that fails `lint`. */
+async function withPrecautions(
+  { inventory }: Cluster,
+  plain: NodeMaintenance,
+  lint: (work: NodeMaintenance) => Promise<LintedOrder>,
+): Promise<LintedOrder & { readonly precautions: readonly Precaution[] }> {
+  const harmsOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ harms }) => harms.filter(counts));
+  const failuresOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ failures }) => failures);
+  const precautions: Precaution[] = [];
+  let best = await lint(plain);
+  for (const propose of PRECAUTION_PROPOSERS) {
+    const proposal =
+      harmsOf(best).length > 0 &&
+      propose(
+        inventory,
+        best.work,
+        best.parts.flatMap(({ impacts }) => impacts),
+      );
+    if (!proposal) continue;
+    const tried = await lint({ ...best.work, ...proposal.precautions });
+    const avoids = compareHarms(harmsOf(tried), harmsOf(best)).added;
+    const errors = compareHarms(failuresOf(best), failuresOf(tried));
+    const isHarmless = compareHarms(harmsOf(best), harmsOf(tried)).added.length === 0;
+    if (avoids.length === 0 || !(isHarmless || (errors.removed.length > 0 && errors.added.length === 0))) continue;
+    precautions.push({ description: proposal.description, avoids });
+    best = tried;
+  }
+  return { ...best, precautions };
+}
+
+/** Trying a precaution lints the order again. In a large cluster, those of the control plane are found with its nodes and their pods alone. */
+async function precautionsOfControlPlane(
+  cluster: Cluster,
+  plain: NodeMaintenance,
+  selected: readonly string[],
+  runner: Runner,
+): Promise<{ readonly work: NodeMaintenance; readonly precautions: readonly Precaution[] }> {
+  const nodes = selected.filter((name) => isControlPlaneNode(cluster.inventory, name));
+  if (nodes.length === 0 || plain.upgradesTo !== undefined || canAffordThorough(cluster.inventory, selected.length - nodes.length))
+    return { work: plain, precautions: [] };
+  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: runner.stage });
+  const subset = cluster.inventory.workloads
+    .filter(({ kind, pods = [] }) => kind !== 'DaemonSet' && pods.some(({ node = '' }) => nodes.includes(node)))
+    .map(workloadPath);
+  return withPrecautions(cluster, plain, (work) =>
+    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, runner, subset),
+  );
+}
+
+/** The decision about the whole maintenance, from the harms of the likely scenario and from the linted plans. */
+function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 'result' | 'doubts' | 'possible'> {
+  const topics = new Set(likely.filter(counts).map(topicOf));
+  const linted = parts.flatMap(({ harms }) => harms.filter(counts));
+  return {
+    result: worstResult([...likely, ...linted]),
+    doubts: uniqueBy(
+      likely.filter(({ result }) => result === 'unknown'),
+      topicOf,
+    ),
+    possible: uniqueBy(
+      linted.filter((harm) => harm.kind !== 'rule' && !topics.has(topicOf(harm))),
+      topicOf,
+    ),
+  };
+}
+
+/** A suggested entry of `ignores` lasts a week, so that it does not hide the harms of the next maintenance. The project's own choice. */
+const IGNORED_FOR = 7 * 86_400_000;
+
+/** A doubt about a dump is ignored only for its files. Their folders are left out, because paths are relative to the configuration. */
+export function ignoreScopeOf({ doubts, context }: Cluster): Pick<Waves, 'ignoredPaths' | 'ignoredUntil'> {
+  const globsOf = (own: Cluster['doubts']): string[] => [...new Set(own.map(({ evidence }) => `**/${baseName(evidence[0].place.file)}`))];
+  return {
+    ignoredPaths: Object.fromEntries([...groupBy(doubts, ({ rule }) => rule)].map(([rule, own]) => [rule, globsOf(own)])),
+    ignoredUntil: new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10),
+  };
+}
+
+export async function planWaves(cluster: Cluster, request: WavesRequest, runner: Runner): Promise<PlannedWaves> {
+  const { context, inventory } = cluster;
+  const { window } = request;
+  const assessor = assessorOf(cluster);
+  const upgradeWith = (work: NodeMaintenance): UpgradeOrder | undefined =>
+    work.upgradesTo === undefined
+      ? undefined
+      : upgradeOrder(assessor, work, work.upgradesTo, request.nodes, request.controlPlane !== undefined);
+  const selected = upgradeWith(request.work)?.nodes ?? request.nodes;
+  const pools = request.isInPlace ? [] : findPools(inventory, selected);
+  const pooled = new Set(pools.flatMap((pool) => pool.nodes));
+  const nodes = selected.filter((name) => !pooled.has(name));
+  const inService = nodes.filter((name) => excludeIfOutOfService(inventory, name).length === 0);
+  const requested = { ...request.work, ...(request.prepares === true && balancerPrecautions(inventory, request.work, inService)) };
+  const { work: prepared, preparation } = addDrainPrecautions(assessor, requested, inService, request.prepares);
+  const early = await precautionsOfControlPlane(cluster, prepared, inService, runner);
+  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: runner.stage });
+  const { work, order, upgrade, parts, precautions } = await withPrecautions(cluster, early.work, (tried) =>
+    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeWith(tried) }, window, runner),
+  );
+  const settings = pools.map((pool) => {
+    runner.stage(`simulating the pool ${pool.name}`);
+    return findPoolSettings(assessor, pool);
+  });
+  const controlPlane = upgrade?.controlPlane;
+  const likelyHarms = [...order.waves, ...settings, ...(controlPlane ? [controlPlane] : [])].flatMap(({ harms }) => harms);
+  const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
+  const hasServers = controlPlane?.nodes.length || order.waves.some((wave) => wave.isControlPlane);
+  const [mask, about] = [maskerOfWork(cluster, work), aboutCluster(cluster, selected)];
+  const planned: Pick<PlannedWaves, 'result' | 'plans'> = {
+    result: {
+      ...about,
+      notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
+      ...order,
+      ...conclude(likelyHarms, parts),
+      ...ignoreScopeOf(cluster),
+      acceptsDoubts: context.options.failOn === 'never',
+      controlPlane,
+      preparation,
+      preventable: request.prepares === true ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),
+      work: ['drain', ...nouns.filter((noun) => typeof noun === 'string'), 'uncordon'],
+      commands: work.commands.map((command) => ({ ...command, warnings: unexpandedNodes(command) })),
+      precautions:
+        parts.length > 0
+          ? [...early.precautions, ...precautions, ...routinePrecautions(inventory, prepared, inService, Boolean(hasServers))]
+          : [],
+      precautionNames: precautionNames(work),
+      window,
+      parts: parts.map(({ text: _text, impacts: _impacts, ...part }) => part),
+      pools: settings,
+    },
+    plans: parts.map(({ text }) => text),
+  };
+  const isMasked = typedCommands(work).some((text) => text !== mask(text));
+  return {
+    ...mask(planned),
+    isMasked,
+    settings(part) {
+      const own = order.waves.slice(parts[part]!.from, parts[part]!.to).flatMap((wave) => wave.nodes);
+      return { ...settingsOf(cluster, request, { nodes: own, controlPlane: part === 0 ? controlPlane : undefined, work }, mask), isMasked };
+    },
+  };
+}
