@@ -1,4 +1,4 @@
-# What was observed while the plan ran. test/examples.test.ts holds the prediction against it.
+# What was observed while the plan ran. test/examples/incidents.test.ts holds the prediction against it.
 apiVersion: premortem.dev/v1alpha1
 kind: Observation
 metadata: { name: master-reboot }

@@ -262,3 +262,5 @@ export const individualNodes = memoize((nodes: Inventory['nodes']): readonly Nam
 
 /** The most nodes that are simulated individually for their pods. The timeline reports any excess. */
 export const MOST_POD_HOSTS = 10_000;
+
+export const isControlPlaneNode = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);

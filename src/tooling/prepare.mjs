@@ -14,7 +14,7 @@ const modifiedAt = (path) => statSync(join(root, path), { throwIfNoEntry: false 
 function isBuilt() {
   const builtAt = Math.min(modifiedAt('dist/cli.cjs'), modifiedAt('dist/library.mjs'));
   const below = (folder) => readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name));
-  const sources = ['package.json', ...['src', 'rules', 'versions'].flatMap(below)].filter((path) => !/^src.(?:generated|registry.parts)/.test(path));
+  const sources = ['package.json', ...['src', 'rules', 'versions'].flatMap(below)].filter((path) => !/^src.(?:generated|plugins.registry.parts)/.test(path));
   return builtAt > 0 && sources.every((path) => modifiedAt(path) <= builtAt);
 }
 

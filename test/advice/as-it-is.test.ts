@@ -4,9 +4,9 @@ import * as assert from 'uvu/assert';
 import { pickFields } from '../../src/kubernetes/kept-fields.js';
 import { POD_SPEC } from '../../src/input/read/kubectl/allow-lists/pod-spec.js';
 import { sleepSeconds } from '../../src/input/read/kubectl/pre-stop.js';
-import { drainable, drainCommand, filesOf, json, run, snapshotOf } from '../decision/cluster.js';
-import { at, node, pod } from '../gate/cluster.js';
-import { fix, fixOf, PROBE, SLEEP, server } from '../patches/cluster.js';
+import { drainable, drainCommand, filesOf, json, run, snapshotOf } from '../engine/decision/cluster.js';
+import { at, node, pod } from '../maintenance/gate/cluster.js';
+import { fix, fixOf, PROBE, SLEEP, server } from './patches/cluster.js';
 
 const test = suite('advice on the cluster as it is');
 

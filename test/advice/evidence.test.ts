@@ -3,8 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { pickFields } from '../../src/kubernetes/kept-fields.js';
 import { POD_SPEC } from '../../src/input/read/kubectl/allow-lists/pod-spec.js';
-import { drainable, filesOf, json, lintDrain, run } from '../decision/cluster.js';
-import { fix, PROBE, SLEEP, server } from '../patches/cluster.js';
+import { drainable, filesOf, json, lintDrain, run } from '../engine/decision/cluster.js';
+import { fix, PROBE, SLEEP, server } from './patches/cluster.js';
 
 const test = suite('evidence for advice');
 

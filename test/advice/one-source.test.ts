@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { isWorse } from '../../src/advice/compare.js';
-import { app, DATA, filesOf, lintDrain, run } from '../decision/cluster.js';
-import { fix, PROBE, SLEEP, server } from '../patches/cluster.js';
+import { app, DATA, filesOf, lintDrain, run } from '../engine/decision/cluster.js';
+import { fix, PROBE, SLEEP, server } from './patches/cluster.js';
 
 const test = suite('one source of advice');
 

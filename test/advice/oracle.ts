@@ -13,7 +13,7 @@ import { fixesOf } from '../../src/report/findings/verified-fixes.js';
 import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { proposalsOf } from '../../src/advice/catalogue/registry.js';
 import { outageKey } from '../../src/engine/simulate/results/impact-totals.js';
-import { catalogueRules as rules } from '../judge/rules.js';
+import { catalogueRules as rules } from '../engine/judge/rules.js';
 
 export function lintPair(pair: Pair, changes = true) {
   const judged = runToCompletion(judgePair(pair, rules, { changes }));

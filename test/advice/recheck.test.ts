@@ -3,8 +3,8 @@ import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { fixesOf, fixSentence } from '../../src/report/findings/verified-fixes.js';
-import { catalogueRules } from '../judge/rules.js';
-import { cluster, plan, workload } from '../repair/fix-project.js';
+import { catalogueRules } from '../engine/judge/rules.js';
+import { cluster, plan, workload } from './repair/fix-project.js';
 
 const test = suite('advice: the second lint');
 

@@ -7,7 +7,7 @@ import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { snapshotParts } from '../../src/input/collect/snapshot.js';
 import { openGate } from '../../src/project/maintenance/open-gate.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
-import type { Item } from '../gate/cluster.js';
+import type { Item } from '../maintenance/gate/cluster.js';
 import { cpuTime, fakeCluster, median } from './gate.js';
 import { openRollout } from '../../src/project/maintenance/open-rollout.js';
 import '../../src/plugins/registry/all.js';

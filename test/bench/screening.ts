@@ -5,7 +5,7 @@ import type { Timeline } from '../../src/model/timeline.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { simulateRequest } from '../../src/engine/simulate/explore/work.js';
 import { simulationWork } from '../../src/advice/mitigations/simulate.js';
-import { catalogueRules as rules } from '../judge/rules.js';
+import { catalogueRules as rules } from '../engine/judge/rules.js';
 import { clusterObjects, type ClusterShape, planOf, rollingPatch } from './production-cluster.js';
 
 const reboot = (role: string, batch: number) => ({ id: `reboot-${role}`, action: 'reboot', nodes: { role }, batch, duration: '4m' });

@@ -1,7 +1,7 @@
 /** Harm is blamed on the right thing, once, and in the same way in every view. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { madeBy, nodes, pod, serviceOf } from '../simulate/dumps.js';
+import { madeBy, nodes, pod, serviceOf } from '../engine/simulate/dumps.js';
 import { folderWith, premortem } from './premortem.js';
 
 const test = suite('what a report blames');

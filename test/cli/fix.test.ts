@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { applyPatch } from 'diff';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { cluster, fix, plan } from '../repair/fix-project.js';
+import { cluster, fix, plan } from '../advice/repair/fix-project.js';
 import { hostOf, pressed, screen, stateOf } from '../review/open.js';
 import { folderWith, premortem } from './premortem.js';
 

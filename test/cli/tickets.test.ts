@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { CLUSTER } from '../runbooks/helpers.js';
+import { CLUSTER } from '../input/runbooks/helpers.js';
 import { folderWith, premortem, root } from './premortem.js';
 
 const UNSUPPORTED = {
@@ -20,7 +20,7 @@ const lint = (...args) => premortem(['lint', ...args], { cwd: scratch.folder });
 test.before(() => {
   const files = Object.fromEntries(Object.entries(UNSUPPORTED).map(([name, [text]]) => [name, text]));
   scratch = folderWith({ ...files, 'cluster.yaml': CLUSTER, 'notes.text': 'Reboot them all', 'premortem.yaml': 'plans: [change.xlsx]' });
-  copyFileSync(join(root, 'test/runbooks/tables/openpyxl.xlsx'), join(scratch.folder, 'change.xlsx'));
+  copyFileSync(join(root, 'test/input/runbooks/tables/openpyxl.xlsx'), join(scratch.folder, 'change.xlsx'));
 });
 test.after(() => scratch.remove());
 

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { parseInput } from '../../src/input/read/parse.js';
 import { read } from '../../src/input/load/read.js';
 import { propertyTests } from '../property.js';
-import { cluster, runbook } from '../runbooks/helpers.js';
+import { cluster, runbook } from '../input/runbooks/helpers.js';
 import { mutatedSamples, readSample, samplesByFormat } from './parsers.js';
 
 const test = suite('fuzzing the parsers');

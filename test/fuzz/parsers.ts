@@ -8,7 +8,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { read } from '../../src/input/load/read.js';
 import { readerFor } from '../../src/project/discovery/runbooks.js';
 import { root } from '../cli/premortem.js';
-import { cluster, runbook } from '../runbooks/helpers.js';
+import { cluster, runbook } from '../input/runbooks/helpers.js';
 
 export interface Sample {
   readonly file: string;

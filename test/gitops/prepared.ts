@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { locateSide } from '../../src/project/changes/load-side.js';
 import { prepareDiff } from '../../src/project/gitops/gitops.js';
 import { folderWith } from '../cli/premortem.js';
-import { catalogueRules } from '../judge/rules.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 import { type Files, object, texts } from './pull-request.js';
 
 export function prepared(base: Files, changes: Files, scope: 'reached' | 'all' = 'reached') {

@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { alreadyBroken } from '../../src/kubernetes/already-broken.js';
 import { readPair } from '../properties/generate.js';
-import { nodes } from '../simulate/dumps.js';
-import { pairOf } from '../simulate/small.js';
+import { nodes } from '../engine/simulate/dumps.js';
+import { pairOf } from '../engine/simulate/small.js';
 
 const steps = [{ id: 'wait', action: 'wait', duration: '1m' }];
 const pods = (name, ...ready) => ready.map((is, index) => ({ name: `${name}-${index}`, node: 'worker-1', ready: is }));

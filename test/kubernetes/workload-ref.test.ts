@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { scaledToZeroIn, NEVER } from '../../src/engine/judge/facts/scaled-to-zero.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
-import { impactsOfKind, pairOf, web, WEB_SERVICE } from '../simulate/small.js';
+import { impactsOfKind, pairOf, web, WEB_SERVICE } from '../engine/simulate/small.js';
 
 /** Whether the simulation and the rules each notice that a step scales `web` to zero. */
 function scaleToZero(workload: string, namespace: string | undefined) {

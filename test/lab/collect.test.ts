@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, premortem, root } from '../cli/premortem.js';
-import { BUDGET, COREDNS, DRAIN, NODES, POD, SECRET, STATEFUL_SET } from '../collect/cluster.js';
-import { APPLICATION, EXTENSIONS } from '../collect/application.js';
+import { BUDGET, COREDNS, DRAIN, NODES, POD, SECRET, STATEFUL_SET } from '../input/collect/cluster.js';
+import { APPLICATION, EXTENSIONS } from '../input/collect/application.js';
 import { requires } from '../requires.js';
 import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 
@@ -54,7 +54,7 @@ labTest('the API server accepts the documented role and the cluster', async () =
   plane = await startControlPlane({ controllers: false, rbac: true });
   await kubectl('apply -f -', /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/collect.md'), 'utf8'))![1]);
   await kubectl('create clusterrolebinding documented --clusterrole premortem-collect --user documented');
-  await kubectl('apply -f -', readFileSync(join(root, 'test/collect/released-role.yaml'), 'utf8'));
+  await kubectl('apply -f -', readFileSync(join(root, 'test/input/collect/released-role.yaml'), 'utf8'));
   await kubectl('create clusterrolebinding released --clusterrole premortem-collect-released --user released');
   await kubectl('create clusterrolebinding admin --clusterrole cluster-admin --user administrator');
   await kubectl('create clusterrole restricted --verb list --resource nodes,pods');

@@ -10,7 +10,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { freePort } from '../ports.js';
-import { of, timelineOf } from '../simulate/timeline.js';
+import { of, timelineOf } from '../engine/simulate/timeline.js';
 
 const test = suite('lab: members of etcd');
 

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { of, timelineOf } from '../simulate/timeline.js';
+import { of, timelineOf } from '../engine/simulate/timeline.js';
 import { inside, partAt, firstOutput } from './inside.js';
 import { missing } from './missing.js';
 import { shell, activeNamespaces } from './network.js';

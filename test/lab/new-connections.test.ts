@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { of, timelineOf } from '../simulate/timeline.js';
+import { of, timelineOf } from '../engine/simulate/timeline.js';
 import { NGINX_STREAM } from './configs.js';
 import { inside, firstOutput } from './inside.js';
 import { missing } from './missing.js';

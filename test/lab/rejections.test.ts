@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { manifest, UPDATES } from '../merge/updates.js';
+import { manifest, UPDATES } from '../gitops/merge/updates.js';
 import { requires } from '../requires.js';
 import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { CONTEXT, mutatedCases } from './validation/cases.js';

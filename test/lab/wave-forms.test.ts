@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { locate } from '../procedure/stubs.js';
+import { locate } from '../kubernetes/procedure/stubs.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { hasSshd } from './scripts/sshd.js';

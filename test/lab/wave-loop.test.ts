@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { root } from '../cli/premortem.js';
-import { locate } from '../procedure/stubs.js';
+import { locate } from '../kubernetes/procedure/stubs.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { interruptAndResume, OUTAGES, restartApiServerUnder, withTrigger } from './scripts/interruptions.js';

@@ -4,7 +4,7 @@ import type { ClusterWithPolicy } from '../../src/maintenance/cluster-with-polic
 import type { Inventory } from '../../src/model/inventory.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { read } from '../../src/input/load/read.js';
-import { catalogueRules } from '../judge/rules.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 import { randomOf } from '../lab/differential/generate.js';
 
 export const inventoryText = (spec: object) =>

@@ -1,9 +1,9 @@
 /** Requests from outside: through a load balancer to a node, or to the host port of a DaemonSet. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { app, drainable, filesOf, json, run } from '../decision/cluster.js';
-import { served } from '../decision/serving.js';
-import { node } from '../gate/cluster.js';
+import { app, drainable, filesOf, json, run } from '../engine/decision/cluster.js';
+import { served } from '../engine/decision/serving.js';
+import { node } from './gate/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('requests from outside');

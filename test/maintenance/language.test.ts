@@ -2,8 +2,8 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { DRAINABLE, UPGRADABLE, WAVES } from '../../src/cli/definitions/maintenance.js';
-import { app, DATA, drainCommand, filesOf, run } from '../decision/cluster.js';
-import { server } from '../patches/cluster.js';
+import { app, DATA, drainCommand, filesOf, run } from '../engine/decision/cluster.js';
+import { server } from '../advice/patches/cluster.js';
 import { inventoryText } from './clusters.js';
 import { onCluster, shop, workload } from './shop.js';
 

@@ -6,7 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { chooseWave } from '../../src/maintenance/waves/choose-wave.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
-import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from '../gate/cluster.js';
+import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, workersOnly, workload } from './gate/cluster.js';
 import { randomOf } from '../lab/differential/generate.js';
 import { closed } from '../report/closed-schema.js';
 import { inventoryText } from './clusters.js';

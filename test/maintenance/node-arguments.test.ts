@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { NODES, PODS } from '../read/captures.js';
+import { NODES, PODS } from '../input/read/captures.js';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
 
 const test = suite('nodes as arguments');

@@ -2,7 +2,7 @@
 import { folderWith, premortem } from '../cli/premortem.js';
 import { inventoryText } from './clusters.js';
 
-export { workload } from '../repair/fix-project.js';
+export { workload } from '../advice/repair/fix-project.js';
 
 /** The workers w-1, w-2 and so on, with a Service for each workload. */
 export function shop(workers: number, workloads: readonly { name: string }[], more: { node?: object; nodes?: object[] } = {}) {

@@ -10,9 +10,9 @@ import { checkUpgrade } from '../../src/maintenance/upgrade/upgradable.js';
 import { TOPICS } from '../../src/maintenance/upgrade/version-topics.js';
 import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { standingOf } from '../../src/report/sections/readiness.js';
-import { catalogueRules } from '../judge/rules.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 import { propertyTests } from '../property.js';
-import { cluster, parsed, table } from '../versions/case.js';
+import { cluster, parsed, table } from '../kubernetes/versions/case.js';
 
 const test = suite('what upgradable claims');
 

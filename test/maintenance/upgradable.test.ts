@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FORMATS } from '../../src/report/reporters.js';
-import { upgrade as upgradePlan } from '../versions/case.js';
+import { upgrade as upgradePlan } from '../kubernetes/versions/case.js';
 import { inventoryText } from './clusters.js';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../cli/premortem.js';
-import { cluster, type Item, snapshot } from '../gate/cluster.js';
+import { cluster, type Item, snapshot } from './gate/cluster.js';
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('the loop of waves');

@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { mostCertain } from '../../src/model/impacts/certainty.js';
 import type { Impact } from '../../src/model/timeline.js';
-import { impact } from '../judge/world.js';
+import { impact } from '../engine/judge/world.js';
 
 const test = suite('model/certainty');
 

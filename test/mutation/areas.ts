@@ -5,12 +5,16 @@ export interface Area {
   readonly tests: readonly string[];
 }
 
+const KUBERNETES_TESTS = ['scheduler/', 'already-broken.', 'client-go.', 'selector.', 'webhook-selector.', 'workload-ref.'].map(
+  (name) => `kubernetes/${name}`,
+);
+
 export const AREAS: Readonly<Record<string, Area>> = {
   scheduler: {
     sources: ['src/kubernetes/scheduler', 'src/kubernetes/selector.ts'],
-    tests: ['kubernetes/', 'simulate/scheduler.', 'simulate/placement.', 'simulate/host-ports.'],
+    tests: [...KUBERNETES_TESTS, 'engine/simulate/scheduler.', 'engine/simulate/placement.', 'engine/simulate/host-ports.'],
   },
-  dependencies: { sources: ['src/kubernetes/dependencies'], tests: ['dependencies/'] },
-  gate: { sources: ['src/maintenance/gate'], tests: ['gate/'] },
-  merge: { sources: ['src/gitops/merge'], tests: ['merge/'] },
+  dependencies: { sources: ['src/kubernetes/dependencies'], tests: ['kubernetes/dependencies/'] },
+  gate: { sources: ['src/maintenance/gate'], tests: ['maintenance/gate/'] },
+  merge: { sources: ['src/gitops/merge'], tests: ['gitops/merge/'] },
 };

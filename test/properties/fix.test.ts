@@ -6,7 +6,7 @@ import { namesOfPart } from '../../src/model/node-set.js';
 import type { Report } from '../../src/model/report.js';
 import { executionsOf, leafExecutions } from '../../src/engine/simulate/plan/executions.js';
 import { load } from 'js-yaml';
-import { cluster, fix, lint, plan, workload } from '../repair/fix-project.js';
+import { cluster, fix, lint, plan, workload } from '../advice/repair/fix-project.js';
 import { propertyTests } from '../property.js';
 import { SAMPLE, readPair } from './generate.js';
 

@@ -1,10 +1,10 @@
 /** What `fix` calls verified holds when its printed commands are applied and `drainable` is asked again, wherever new pods land. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { DATA, json, run, snapshotOf } from '../decision/cluster.js';
-import { type Item, unready } from '../gate/cluster.js';
-import { applyCalls, kubectlCalls } from '../patches/apply.js';
-import { APART, autoscaler, fix, PROBE, SLEEP, server } from '../patches/cluster.js';
+import { DATA, json, run, snapshotOf } from '../engine/decision/cluster.js';
+import { type Item, unready } from '../maintenance/gate/cluster.js';
+import { applyCalls, kubectlCalls } from '../advice/patches/apply.js';
+import { APART, autoscaler, fix, PROBE, SLEEP, server } from '../advice/patches/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('patches');

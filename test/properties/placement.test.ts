@@ -5,7 +5,7 @@ import { createChoices, LIKELY_SCENARIO } from '../../src/engine/simulate/engine
 import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { executeSteps } from '../../src/engine/simulate/plan/executor.js';
 import type { World } from '../../src/engine/simulate/engine/world.js';
-import { pairOf } from '../simulate/small.js';
+import { pairOf } from '../engine/simulate/small.js';
 import { propertyTests } from '../property.js';
 import { SAMPLE } from './generate.js';
 import { buildPopulation } from '../../src/engine/simulate/nodes/build-population.js';

@@ -1,9 +1,9 @@
 /** What `drainable` prints for a drain is run through `lint`, which reads the commands as it would a user's. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { app, drainable, drainCommand, filesOf, json } from '../decision/cluster.js';
-import { served } from '../decision/serving.js';
-import type { Item } from '../gate/cluster.js';
+import { app, drainable, drainCommand, filesOf, json } from '../engine/decision/cluster.js';
+import { served } from '../engine/decision/serving.js';
+import type { Item } from '../maintenance/gate/cluster.js';
 import { randomOf } from '../lab/differential/generate.js';
 import { propertyTests } from '../property.js';
 

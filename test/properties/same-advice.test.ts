@@ -1,8 +1,8 @@
 /** For one drain, every command surges, scales and asks about the same workloads: those for which the generator knows it to be right. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { DATA, drainable, drainCommand, filesOf, json, lintDrain, run } from '../decision/cluster.js';
-import { autoscaler, fix, PROBE, SLEEP, server } from '../patches/cluster.js';
+import { DATA, drainable, drainCommand, filesOf, json, lintDrain, run } from '../engine/decision/cluster.js';
+import { autoscaler, fix, PROBE, SLEEP, server } from '../advice/patches/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
 
 const test = suite('the same advice');

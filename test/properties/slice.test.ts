@@ -16,11 +16,11 @@ import { simulateRun } from '../../src/engine/simulate/engine/run.js';
 import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { buildPopulation, wholePopulation } from '../../src/engine/simulate/nodes/build-population.js';
 import { simulateWithPods } from '../../src/engine/simulate/pods/step-pods.js';
-import { snapshotOf, WORKERS } from '../decision/cluster.js';
-import { type Item, workload } from '../gate/cluster.js';
-import { catalogueRules } from '../judge/rules.js';
+import { snapshotOf, WORKERS } from '../engine/decision/cluster.js';
+import { type Item, workload } from '../maintenance/gate/cluster.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 import { randomOf } from '../lab/differential/generate.js';
-import { PROBE, server, SLEEP } from '../patches/cluster.js';
+import { PROBE, server, SLEEP } from '../advice/patches/cluster.js';
 import { propertyTests } from '../property.js';
 
 const test = suite('slices');

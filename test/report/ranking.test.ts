@@ -10,8 +10,8 @@ import { causeChain } from '../../src/report/findings/cause-chain.js';
 import { entriesOf } from '../../src/report/findings/category.js';
 import { groupsOf } from '../../src/report/findings/grouping.js';
 import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
-import { catalogueRules } from '../judge/rules.js';
-import { madeBy, nodes, pod } from '../simulate/dumps.js';
+import { catalogueRules } from '../engine/judge/rules.js';
+import { madeBy, nodes, pod } from '../engine/simulate/dumps.js';
 
 const test = suite('ranking by user impact');
 

@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { answersChange } from '../../src/advice/repair/answers.js';
 import { answer, openPlain } from '../../src/review/plain.js';
 import { folderWith, premortem } from '../cli/premortem.js';
-import { CLUSTER } from '../runbooks/helpers.js';
+import { CLUSTER } from '../input/runbooks/helpers.js';
 import { hostOf, DISPLAY, pressed, screen, stateOf } from './open.js';
 
 const test = suite('guesses and their answers');

@@ -11,7 +11,7 @@ import { perform } from '../../src/review/perform.js';
 import { press } from '../../src/review/press.js';
 import { begin, type Size, type State } from '../../src/review/state.js';
 import { view } from '../../src/review/view.js';
-import { catalogueRules } from '../judge/rules.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 
 export const EXAMPLE = 'examples/master-reboot';
 export const SMALL: Size = { columns: 80, rows: 24 };

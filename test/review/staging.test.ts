@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { premortem } from '../cli/premortem.js';
-import { app, DATA, filesOf, snapshotOf } from '../decision/cluster.js';
+import { app, DATA, filesOf, snapshotOf } from '../engine/decision/cluster.js';
 import { shop, workload } from '../maintenance/shop.js';
-import { applyCalls, kubectlCalls } from '../patches/apply.js';
-import { server } from '../patches/cluster.js';
+import { applyCalls, kubectlCalls } from '../advice/patches/apply.js';
+import { server } from '../advice/patches/cluster.js';
 import { reviewOf, talkTo } from './cluster.js';
 import { pressed, screen } from './open.js';
 

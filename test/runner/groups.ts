@@ -7,7 +7,7 @@ const DECLARED_BY: Partial<Record<Group, string>> = { programs: 'requires.ts', c
 
 /** These files need only Node too, but would take `npm test` beyond ten minutes. */
 const SLOW =
-  /^(?:properties|advice|bumps|patches|repair|review)\/|^(?:fuzz|recipes)\b|\/(?:agreement|screening|outputs|snapshot|lowered|(?:shell-)?limits)\.test/;
+  /^(?:properties|advice|gitops\/bumps|review)\/|^(?:fuzz\/documents|docs\/recipes)\b|\/(?:agreement|screening|outputs|snapshot|lowered|(?:shell-)?limits)\.test/;
 
 /** The group in which a file runs a test that is declared for `group`. */
 export const groupIn = (name: string, group: Group): Group => (group === 'node' && SLOW.test(name) ? 'slow' : group);
@@ -15,7 +15,7 @@ export const groupIn = (name: string, group: Group): Group => (group === 'node' 
 /** The group of a file whose tests all belong to one. */
 export function groupOfFile(name: string): Group | undefined {
   if (name.startsWith('lab/')) return 'lab';
-  return name === 'install.test.ts' ? 'install' : undefined;
+  return name === 'tooling/install.test.ts' ? 'install' : undefined;
 }
 
 /** Whether a file may have tests of a group. `imports` are the modules of `test/` that it loads, directly or not. */

@@ -34,7 +34,7 @@ test('a test file triggers only the part of the build that it or its helpers use
   const needed = (...imports) => buildNeededBy({ imports: new Set([...imports, 'cli/premortem.ts']) });
   assert.is(needed('repair/fix-project.ts'), undefined);
   assert.is(needed('repair/fix-project.ts', 'gitops/pull-request.ts'), 'cli');
-  assert.is(needed('gitops/pull-request.ts', 'bumps/bumps.test.ts'), 'all');
+  assert.is(needed('gitops/pull-request.ts', 'gitops/bumps/bumps.test.ts'), 'all');
 });
 
 test('a file is loaded for the groups of the helpers that it imports, or for that of its folder', () => {

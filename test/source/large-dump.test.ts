@@ -14,7 +14,7 @@ import { kubectl } from '../../src/input/read/kubectl/kubectl.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { clusterObjects, planOf, rollingPatch } from '../bench/production-cluster.js';
-import { catalogueRules } from '../judge/rules.js';
+import { catalogueRules } from '../engine/judge/rules.js';
 
 const test = suite('streamed JSON dumps');
 const folder = mkdtempSync(join(tmpdir(), 'premortem-dump-'));

@@ -1,7 +1,7 @@
 /** Checks the version that the user wants to upgrade to. */
 import { compareMinors, compareVersions, parseVersion } from '../../kubernetes/versions.js';
 import { hasPatchVersion, isManaged, upgradePath } from './upgrade-path.js';
-import { isControlPlaneNode } from '../waves/wave-steps.js';
+import { isControlPlaneNode } from '../../model/inventory.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { VersionedCluster } from './current-version.js';

@@ -4,7 +4,7 @@ import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulabl
 import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import { HOLD_REMEDIES } from '../../model/impacts/holds.js';
-import { findNode, type Inventory } from '../../model/inventory.js';
+import { findNode, type Inventory, isControlPlaneNode } from '../../model/inventory.js';
 import type { LeftOut, Order } from '../../model/maintenance.js';
 import type { TimelineStep } from '../../model/timeline.js';
 import { worded } from '../../model/wording.js';
@@ -16,9 +16,9 @@ import { forecastWaves } from './forecast-waves.js';
 import { rankNodes, waveLimit } from './choose-wave.js';
 import type { GeneratedPlan } from '../plans.js';
 import { runSerialTrial, createNewHarmTest, limitsUnderPolicy, type WavesTrial, createWavesSimulator } from './trials.js';
-import { type QuickOutcome } from '../what-if.js';
+import type { QuickOutcome } from '../what-if.js';
 import { harmsOfDrain, splitSerialHarms } from './unavoidable.js';
-import { findWorkloadsAtRisk, isControlPlaneNode, type WaveLayout } from './wave-steps.js';
+import { findWorkloadsAtRisk, type WaveLayout } from './wave-steps.js';
 
 export interface OrderRequest {
   readonly nodes: readonly string[];

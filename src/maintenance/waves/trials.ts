@@ -1,7 +1,7 @@
 import { createAddedTest, type Extent } from '../../advice/compare.js';
 import { workloadsNamed } from '../../kubernetes/dependencies/selected-pods.js';
 import { type Harm, isTolerated } from '../../model/decision.js';
-import type { Inventory } from '../../model/inventory.js';
+import { type Inventory, isControlPlaneNode } from '../../model/inventory.js';
 import { cached, lazy } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { NodeMaintenance } from '../../model/work.js';
@@ -11,7 +11,7 @@ import { type Limit, limitsOf } from '../../engine/simulate/plan/disruption-limi
 import { limitsOfAlternatives } from './alternatives.js';
 import type { ClusterWithPolicy } from '../cluster-with-policy.js';
 import { type GeneratedPlan, loadPlan, planText } from '../plans.js';
-import { isControlPlaneNode, type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js';
+import { type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js';
 import { outcomeOf, type QuickOutcome } from '../what-if.js';
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */

@@ -1,14 +1,14 @@
 /** Plans an upgrade, control plane first (https://kubernetes.io/releases/version-skew-policy/#supported-component-upgrade-order). */
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { isSince } from '../../kubernetes/versions.js';
-import { findNode, type Inventory, isControlPlane, namesOfNode } from '../../model/inventory.js';
+import { findNode, type Inventory, isControlPlane, namesOfNode, isControlPlaneNode } from '../../model/inventory.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import type { NodeMaintenance } from '../../model/work.js';
 import type { ClusterWithPolicy } from '../cluster-with-policy.js';
 import { loadPlan, planText, type StepDocument } from '../plans.js';
 import { outcomeOf } from '../what-if.js';
 import { clusterVersion, isManaged } from '../upgrade/upgrade-path.js';
-import { batchSteps, isControlPlaneNode } from './wave-steps.js';
+import { batchSteps } from './wave-steps.js';
 
 export interface UpgradeOrder {
   /** The steps that upgrade the control plane, before the first wave of nodes. */

@@ -4,7 +4,7 @@ import { hasUnusedMember } from '../../kubernetes/entrances.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { formatDuration } from '../../model/duration.js';
 import { SETTLE_TIME } from '../../model/gate-command.js';
-import { findNode, type Inventory, isControlPlane, type Workload } from '../../model/inventory.js';
+import { type Inventory, type Workload, isControlPlaneNode } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type NodeMaintenance, stopsHost, type WorkCommand } from '../../model/work.js';
 import { API_SERVER_STOP_TIME, stopApiServer } from '../../kubernetes/procedure/api-server.js';
@@ -21,8 +21,6 @@ import { buildPlacementSteps, surgeSteps, toRunSteps } from '../preparation/step
 
 /** The node names of each wave, in order. */
 export type WaveLayout = readonly (readonly string[])[];
-
-export const isControlPlaneNode = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);
 
 /** The replicated workloads on each node that no budget protects. A budget does not help if pods are Ready before they listen. */
 const unprotectedByNode = memoize((inventory: Inventory) =>

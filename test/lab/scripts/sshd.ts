@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { freePort } from '../../ports.js';
-import { locate } from '../../procedure/stubs.js';
+import { locate } from '../../kubernetes/procedure/stubs.js';
 
 const SSHD = '/usr/sbin/sshd';
 const UID = 61234;

@@ -1,0 +1,42 @@
+/**
+ * Textbook plans on a fully described cluster: no rule may report a problem or stay undecided. A finding here would be a false alarm for
+ * every careful team. A missing fact must be added to the inventory, which shows what a new rule asks for.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { check } from '../../../src/check.js';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { catalogueRules as rules } from './rules.js';
+
+const test = suite('textbook maintenance plans');
+const own = fileURLToPath(new URL('./textbook/', import.meta.url));
+const file = (name: string) => parseInput({ file: name, text: readFileSync(join(own, name), 'utf8') });
+
+for (const [name, inventory] of [
+  ['roll', 'inventory'],
+  ['upgrade', 'inventory'],
+  ['managed-roll', 'managed'],
+  ['managed-upgrade', 'managed'],
+  ['managed-replace', 'managed'],
+] as const) {
+  test(`the textbook plan ${name}.yaml has no error, warning or unknown fact`, () => {
+    const { report } = check([file(`${inventory}.yaml`), file(`${name}.yaml`)], rules, { today: '2026-11-24', runs: 64 });
+    assert.equal(
+      report.findings
+        .filter(({ severity, rule }) => severity !== 'info' || rule === 'input/unknown')
+        .map(({ rule, message }) => `${rule}: ${message}`),
+      [],
+    );
+    assert.equal(report.summary.rules, { decided: rules.length, unknown: 0 });
+    assert.equal(
+      report.timelines[0]!.steps.some(({ action }) => action === 'drain'),
+      true,
+      'it was played',
+    );
+  });
+}
+
+test.run();

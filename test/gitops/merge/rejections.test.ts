@@ -1,0 +1,23 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { changedImmutableField, IMMUTABLE_FIELDS } from '../../../src/gitops/desired/immutable-fields.js';
+import { faultsOf } from '../validation/faults.js';
+import { manifest, UPDATES } from './updates.js';
+
+const test = suite('merge: what the API server refuses');
+const desired = (value: Record<string, unknown>) => ({ value, place: { file: 'a.yaml', pointer: '/0' }, inputs: [], owners: [] });
+
+test("predicts which of the lab's sample updates the API server refuses, and the samples cover every immutable field", () => {
+  const fields = UPDATES.map(({ old, now }) => changedImmutableField(desired(old), desired(now)));
+  const wrong = UPDATES.filter(({ now, isRefused }, index) => Boolean(fields[index] ?? faultsOf(now)[0]) !== isRefused);
+  assert.equal([wrong.map(({ title }) => title), IMMUTABLE_FIELDS.filter((field) => !fields.includes(field))], [[], []]);
+});
+
+test('a change of an immutable field is not reported if the cluster has the new value, or if it is an unresolved variable', () => {
+  const binding = (role: string) => desired(manifest('RoleBinding', 'web', { 'roleRef.name': role }).value);
+  assert.ok(changedImmutableField(binding('edit'), binding('view'), binding('edit')));
+  assert.not(changedImmutableField(binding('edit'), binding('view'), binding('view')));
+  assert.not(changedImmutableField(binding('edit'), binding(`$\{ROLE}`)));
+});
+
+test.run();
