@@ -205,10 +205,10 @@ readme('the glossary has the verdicts of every command', () => {
     'report/sections/verdict',
     'report/simulation/card-text',
     'report/maintenance/waves',
-    'compare/verdict',
-    'gate/output/text',
-    'gate/watch/view',
-    'project/fix/summary',
+    'report/compare/verdict',
+    'maintenance/gate/output/text',
+    'maintenance/gate/watch/view',
+    'maintenance/fix/summary',
   ]) {
     const verdicts =
       textOf(`src/${file}.ts`)

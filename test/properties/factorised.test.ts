@@ -76,18 +76,26 @@ property('skipping combinations of independent unknowns changes no certainty, in
   assert.ok(saved > 0, 'no case needed fewer runs');
 });
 
-property('drains and reboots of workers get the answer of the full product, often with half of its runs', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 40, minChecked: 3 }, (seed, checked) => {
-    const { inventory, plan } = workerCase(seed);
-    const usual = runToCompletion(explore(inventory, plan, FULL));
-    if (!usual.factorised || !usual.exhaustive) return;
-    const full = runToCompletion(explore(inventory, plan, FULL, { always: 'product' }));
-    if (full.factorised) return;
-    const ends = ({ runs }: Exploration) => [...new Set(runs.map(({ end, stuck }) => `${end} ${stuck?.step.id}`))].sort();
-    assert.equal(answers(usual).map(summarizeImpact), answers(full).map(summarizeImpact));
-    assert.equal(ends(usual), ends(full));
-    checked();
-  }),
+property(
+  'drains and reboots of workers get the answer of the full product, and at least half of them with half of its runs',
+  ({ forSeeds }) => {
+    const shares: number[] = [];
+    forSeeds({ seed: 1, cases: 40, minChecked: 3 }, (seed, checked) => {
+      const { inventory, plan } = workerCase(seed);
+      const usual = runToCompletion(explore(inventory, plan, FULL));
+      if (!usual.factorised || !usual.exhaustive) return;
+      const full = runToCompletion(explore(inventory, plan, FULL, { always: 'product' }));
+      if (full.factorised) return;
+      const ends = ({ runs }: Exploration) => [...new Set(runs.map(({ end, stuck }) => `${end} ${stuck?.step.id}`))].sort();
+      assert.equal(answers(usual).map(summarizeImpact), answers(full).map(summarizeImpact));
+      assert.equal(ends(usual), ends(full));
+      checked();
+      shares.push(usual.runs.length / full.runs.length);
+    });
+    const halved = shares.filter((share) => share <= 0.5).length;
+    assert.ok(halved * 2 >= shares.length, `only ${halved} of ${shares.length} cases took half of the runs or fewer`);
+    assert.ok(Math.max(...shares) < 1, 'a case saved no run');
+  },
 );
 
 test.run();

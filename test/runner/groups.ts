@@ -1,3 +1,5 @@
+import { isSlow } from './slow.js';
+
 /** Each group of tests has an npm script, and `node` is `npm test`. `properties` repeats the property tests of `node` and `slow` with more cases. */
 export const GROUPS = ['node', 'slow', 'programs', 'corpus', 'properties', 'install', 'lab'] as const;
 export type Group = (typeof GROUPS)[number];
@@ -5,12 +7,8 @@ export type Group = (typeof GROUPS)[number];
 /** The modules, relative to `test/`, that put single tests of a file into another group. */
 const DECLARED_BY: Partial<Record<Group, string>> = { programs: 'requires.ts', corpus: 'corpus.ts', properties: 'property.ts' };
 
-/** These files need only Node too, but would take `npm test` beyond ten minutes. */
-const SLOW =
-  /^(?:properties|advice|gitops\/bumps|review)\/|^(?:fuzz\/documents|docs\/recipes)\b|\/(?:agreement|screening|outputs|snapshot|lowered|(?:shell-)?limits)\.test/;
-
 /** The group in which a file runs a test that is declared for `group`. */
-export const groupIn = (name: string, group: Group): Group => (group === 'node' && SLOW.test(name) ? 'slow' : group);
+export const groupIn = (name: string, group: Group): Group => (group === 'node' && isSlow(name) ? 'slow' : group);
 
 /** The group of a file whose tests all belong to one. */
 export function groupOfFile(name: string): Group | undefined {

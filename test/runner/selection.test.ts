@@ -32,8 +32,8 @@ test('an output is stale if it or an input is missing, or an input was replaced,
 
 test('a test file triggers only the part of the build that it or its helpers use', () => {
   const needed = (...imports) => buildNeededBy({ imports: new Set([...imports, 'cli/premortem.ts']) });
-  assert.is(needed('repair/fix-project.ts'), undefined);
-  assert.is(needed('repair/fix-project.ts', 'gitops/pull-request.ts'), 'cli');
+  assert.is(needed('advice/repair/fix-project.ts'), undefined);
+  assert.is(needed('advice/repair/fix-project.ts', 'gitops/pull-request.ts'), 'cli');
   assert.is(needed('gitops/pull-request.ts', 'gitops/bumps/bumps.test.ts'), 'all');
 });
 
