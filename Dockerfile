@@ -16,7 +16,7 @@ COPY versions versions
 COPY examples examples
 RUN npm run build
 
-# The target "gate" adds kubectl, for a gate that runs in the cluster (docs/hooks.md). Set KUBECTL_VERSION to the cluster's version.
+# The target "gate" adds kubectl, for a gate that runs in the cluster (docs/guides/gate-another-tool.md). Set KUBECTL_VERSION to the cluster's version.
 FROM node:24-alpine3.22 AS gate
 ARG KUBECTL_VERSION=v1.34.3
 ARG TARGETARCH

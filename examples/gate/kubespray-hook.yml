@@ -1,4 +1,4 @@
-# Tasks for Kubespray's post_upgrade_hooks. premortem_since is the absolute path of the earlier snapshot. See docs/hooks.md.
+# Tasks for Kubespray's post_upgrade_hooks. premortem_since is the absolute path of the earlier snapshot. See docs/guides/gate-another-tool.md.
 # Kubespray runs a hook before its own uncordon, but a pod that is tied to the node can recover only after one.
 - name: Uncordon the node that Kubespray has cordoned
   ansible.builtin.command: "{{ kubectl }} uncordon {{ kube_override_hostname | default(inventory_hostname) }}"

@@ -1,4 +1,4 @@
-# A health check for Omni, which creates this Job before each node of a Talos upgrade. Set the image first. See docs/hooks.md.
+# A health check for Omni, which creates this Job before each node of a Talos upgrade. Set the image first. See docs/guides/gate-another-tool.md.
 apiVersion: batch/v1
 kind: Job
 metadata: { name: gate, namespace: premortem }

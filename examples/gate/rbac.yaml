@@ -1,4 +1,4 @@
-# The identity of a gate that runs in the cluster. The role can change nothing, and cannot read Secrets. See docs/hooks.md.
+# The identity of a gate that runs in the cluster. The role can change nothing, and cannot read Secrets. See docs/guides/gate-another-tool.md.
 apiVersion: v1
 kind: Namespace
 metadata: { name: premortem }

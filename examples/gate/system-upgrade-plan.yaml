@@ -1,4 +1,4 @@
-# Applying this file starts an upgrade. Set the version and the image first. See docs/hooks.md.
+# Applying this file starts an upgrade. Set the version and the image first. See docs/guides/gate-another-tool.md.
 # The gate shares its pod with the drain, and so runs as the controller's ServiceAccount.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

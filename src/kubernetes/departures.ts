@@ -1,4 +1,4 @@
-/** Which load balancers a node can leave before it stops, and how long leaving and returning take. See docs/requests.md. */
+/** Which load balancers a node can leave before it stops, and how long leaving and returning take. See docs/reference/requests.md. */
 import type { Inventory } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { balancerTraitsOf } from './balancers/vendors.js';

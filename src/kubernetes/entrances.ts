@@ -1,4 +1,4 @@
-/** Where requests from outside enter the cluster: at a port of some nodes, usually behind a load balancer. See docs/requests.md. */
+/** Where requests from outside enter the cluster: at a port of some nodes, usually behind a load balancer. See docs/reference/requests.md. */
 import {
   findNode,
   type Inventory,

@@ -1,4 +1,4 @@
-/** The two facts about a workload on which advice depends, and how its owner declares them. See docs/advice.md. */
+/** The two facts about a workload on which advice depends, and how its owner declares them. See docs/reference/advice.md. */
 
 export interface Fact {
   readonly answer: 'yes' | 'no' | 'unknown';

@@ -54,7 +54,7 @@ export interface Finding {
   readonly cluster?: string;
   /** One sentence, no full stop. Untrusted text may stand in it: reporters escape. */
   readonly message: string;
-  /** The values that identify it, independent of the wording. Defaults to the message. See docs/recipes.md. */
+  /** The values that identify it, independent of the wording. Defaults to the message. See docs/development/recipes.md. */
   readonly identity?: string;
   /** The facts that matched, the first primary. */
   readonly evidence: readonly [Evidence, ...Evidence[]];

@@ -1,6 +1,6 @@
 /**
  * The identity text of each released finding, by key. Fingerprints are computed from it, so a row never changes. Its words are what is left
- * of earlier messages, and are never shown. A new finding needs no row. See docs/recipes.md.
+ * of earlier messages, and are never shown. A new finding needs no row. See docs/development/recipes.md.
  *
  * Each `<name>` takes the next value. `<count:one|many>` chooses a form by whether the value is 1, and `#` in a form is the value.
  */

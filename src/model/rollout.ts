@@ -1,4 +1,4 @@
-/** How a platform updates or deletes the nodes of a pool. See docs/model.md. */
+/** How a platform updates or deletes the nodes of a pool. See docs/reference/simulation.md. */
 import type { Node } from './inventory.js';
 import type { Located } from './place.js';
 

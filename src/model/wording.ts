@@ -1,6 +1,6 @@
 import { RELEASED_IDENTITIES } from './released-identities.js';
 
-/** Text for the user, with the values that identify it however it is worded. See docs/recipes.md. */
+/** Text for the user, with the values that identify it however it is worded. See docs/development/recipes.md. */
 export interface Worded {
   readonly message: string;
   /** Never shown and never reworded. Defaults to the message. */

@@ -1,5 +1,5 @@
 /**
- * Prints the upstream release notes that mention a regression, and whose pull request no Defects row cites. See docs/recipes.md.
+ * Prints the upstream release notes that mention a regression, and whose pull request no Defects row cites. See docs/development/recipes.md.
  *
  *   npm run -s versions:regressions -- CHANGELOG...
  */

@@ -1,6 +1,6 @@
 /**
  * Writes `src/gitops/validation/deployer-types.json` from files with the CustomResourceDefinitions of Argo CD and Flux. Only the names and
- * types of fields are kept. A later file replaces an API version of an earlier one. See docs/recipes.md.
+ * types of fields are kept. A later file replaces an API version of an earlier one. See docs/development/recipes.md.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * Prints the rows that an upstream checkout has and `versions/` lacks, as tables. See docs/recipes.md.
+ * Prints the rows that an upstream checkout has and `versions/` lacks, as tables. See docs/development/recipes.md.
  *
  *   npm run -s versions:derive -- MINOR CHECKOUT [CHECKOUT_OF_THE_PREVIOUS_MINOR]
  */

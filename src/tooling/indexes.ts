@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './paths.js';
 
-/** The optional files of a subject's folder. docs/recipes.md describes each. */
+/** The optional files of a subject's folder. docs/development/recipes.md describes each. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
   addons: ['commands', 'steps'],
   balancers: ['connections', 'pods', 'reader', 'syntax'],

@@ -139,7 +139,7 @@ readme("the README shows the incident's actual first finding and verdict", () =>
 });
 
 readme('the README names every command, and none that does not exist', () => {
-  const named = [...textOf('docs/commands.md').matchAll(/^\| `premortem (\w+)/gm)].map((match) => match[1]!);
+  const named = [...textOf('docs/reference/commands.md').matchAll(/^\| `premortem (\w+)/gm)].map((match) => match[1]!);
   assert.equal(
     named,
     COMMANDS.map(({ name }) => name),
@@ -194,12 +194,12 @@ readme('all links and anchors resolve', () => {
 
 readme('the pages that messages and comments name exist', () => {
   const named = filesIn('src', '.ts').flatMap((file) => textOf(file).match(/(?<=\b(?:[Ss]ee|in|from) )docs\/[a-z-]+\.md/g) ?? []);
-  assert.ok(named.includes('docs/collect.md'));
+  assert.ok(named.includes('docs/reference/snapshots.md'));
   for (const page of named) assert.ok(pages.includes(page), page);
 });
 
 readme('the glossary has the verdicts of every command', () => {
-  const glossary = textOf('docs/glossary.md');
+  const glossary = textOf('docs/reference/verdicts.md');
   for (const result of RESULTS) assert.ok(glossary.includes(`\`${result}\``), result);
   for (const file of [
     'report/sections/verdict',
@@ -219,9 +219,9 @@ readme('the glossary has the verdicts of every command', () => {
   }
 });
 
-readme('the example in docs/commands.md runs', () => {
+readme('the example in docs/reference/commands.md runs', () => {
   const { folder, remove } = folderWith({ 'package.json': '{}' });
-  const code = blocksOf('docs/commands.md')
+  const code = blocksOf('docs/reference/commands.md')
     .find(({ language, code }) => language === 'js' && code.includes('check('))!
     .code.replace("'premortem'", JSON.stringify(join(root, 'dist/library.mjs')));
   writeFileSync(join(folder, 'use.mjs'), code);

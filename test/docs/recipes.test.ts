@@ -1,4 +1,4 @@
-/** Adds the kind, platform, add-on and balancer of docs/recipes.md to a copy of the sources, builds that, and runs its command line. */
+/** Adds the kind, platform, add-on and balancer of docs/development/recipes.md to a copy of the sources, builds that, and runs its command line. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -28,7 +28,7 @@ test.before(() => {
   mkdirSync(join(root, '.tmp'), { recursive: true });
   copy = mkdtempSync(join(root, '.tmp/recipe-'));
   for (const name of ['src', 'rules', 'package.json', 'tsconfig.json']) cpSync(join(root, name), join(copy, name), { recursive: true });
-  for (const [, file, code] of textOf('docs/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
+  for (const [, file, code] of textOf('docs/development/recipes.md').matchAll(/^\/\/ (src\/\S+)\n([^]*?)^```/gm)) write(file, code);
   for (const [registry, list, name, module] of [
     ['input/read/kubectl/kinds.ts', 'const builtInKinds', 'LIMIT_RANGES', 'kubectl/limit-ranges'],
     ['plugins/registry/traits.ts', 'const platforms', 'acme', 'platforms/acme/platform'],

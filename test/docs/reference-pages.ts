@@ -86,7 +86,7 @@ function page(title: string, kind: string, all: Definitions, middle: readonly st
   return `${[...blocks, ...types.map((name) => section(name, all))].join('\n\n')}\n`;
 }
 
-/** `docs/plan-reference.md`: every action, gate and field of a plan. */
+/** `docs/reference/plan-format.md`: every action, gate and field of a plan. */
 export function planReference(): string {
   const all = definitionsOf('plan');
   const actions = [...new Set(Object.values(STEPS))];
@@ -95,5 +95,5 @@ export function planReference(): string {
   return page('Plan reference', 'ChangePlan', all, middle, actions);
 }
 
-/** `docs/inventory-reference.md`: every field of an inventory. */
+/** `docs/reference/inventory-format.md`: every field of an inventory. */
 export const inventoryReference = (): string => page('Inventory reference', 'ClusterInventory', definitionsOf('inventory'), [], []);

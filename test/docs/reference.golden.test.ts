@@ -9,7 +9,7 @@ const pages = { plan: planReference(), inventory: inventoryReference() };
 
 for (const [name, text] of Object.entries(pages)) {
   test(`the ${name} reference matches the schema`, () => {
-    const file = new URL(`../../docs/${name}-reference.md`, import.meta.url);
+    const file = new URL(`../../docs/reference/${name}-format.md`, import.meta.url);
     if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, text);
     assert.ok(readFileSync(file, 'utf8') === text, 'out of date: run npm run golden');
   });

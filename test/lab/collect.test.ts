@@ -52,7 +52,7 @@ function lint(name: string) {
 labTest('the API server accepts the documented role and the cluster', async () => {
   work = folderWith({ 'raw/dump.json': '' });
   plane = await startControlPlane({ controllers: false, rbac: true });
-  await kubectl('apply -f -', /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/collect.md'), 'utf8'))![1]);
+  await kubectl('apply -f -', /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/reference/snapshots.md'), 'utf8'))![1]);
   await kubectl('create clusterrolebinding documented --clusterrole premortem-collect --user documented');
   await kubectl('apply -f -', readFileSync(join(root, 'test/input/collect/released-role.yaml'), 'utf8'));
   await kubectl('create clusterrolebinding released --clusterrole premortem-collect-released --user released');

@@ -65,9 +65,9 @@ async function maintain(node: string) {
   await patch(`/api/v1/nodes/${node}`, { spec: { unschedulable: false } });
 }
 
-/** The commands under test have only the role of docs/collect.md. */
+/** The commands under test have only the role of docs/reference/snapshots.md. */
 async function useDocumentedRole() {
-  const [, role] = /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/collect.md'), 'utf8'))!;
+  const [, role] = /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/reference/snapshots.md'), 'utf8'))!;
   const RBAC = '/apis/rbac.authorization.k8s.io/v1';
   const binding = {
     metadata: { name: 'gate' },

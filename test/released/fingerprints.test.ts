@@ -1,4 +1,4 @@
-/** Released fingerprints and baselines hold however messages are worded. If this fails, read docs/recipes.md. */
+/** Released fingerprints and baselines hold however messages are worded. If this fails, read docs/development/recipes.md. */
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { suite } from 'uvu';

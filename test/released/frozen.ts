@@ -1,4 +1,4 @@
-/** Reads `baselines.txt`: the baseline entries that commit 3365d24 computed, for findings of every severity. See docs/recipes.md. */
+/** Reads `baselines.txt`: the baseline entries that commit 3365d24 computed, for findings of every severity. See docs/development/recipes.md. */
 import { readFileSync } from 'node:fs';
 import type { AcceptedDocument } from '../../src/generated/documents.js';
 

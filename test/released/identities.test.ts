@@ -1,4 +1,4 @@
-/** The table of released identities has no unused row and is never edited. If this fails, read docs/recipes.md. */
+/** The table of released identities has no unused row and is never edited. If this fails, read docs/development/recipes.md. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';

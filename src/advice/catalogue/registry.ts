@@ -1,4 +1,4 @@
-/** The library of edits, from which every command takes its advice. See docs/fix.md. */
+/** The library of edits, from which every command takes its advice. See docs/reference/fix.md. */
 import { everyStep, isOnlyFailures } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationCandidate, MitigationContext, Proposer } from './mitigation.js';

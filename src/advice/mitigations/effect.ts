@@ -79,7 +79,7 @@ export function describeTrade({ worsens = [], remains, recheck }: Counterfactual
   });
 }
 
-/** How far a mitigation can be trusted. See docs/report.md. */
+/** How far a mitigation can be trusted. See docs/reference/report.md. */
 export function describeCertainty({ verified, left, kept, mitigation }: Effect): string {
   if (verified) return 'availability verified by simulation';
   if (mitigation.loses !== undefined) return `may lose ${mitigation.loses}`;

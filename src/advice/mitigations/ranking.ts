@@ -1,4 +1,4 @@
-/** The one ranking of mitigations, which every command and format uses. See docs/fix.md. */
+/** The one ranking of mitigations, which every command and format uses. See docs/reference/fix.md. */
 import { sumOf } from '../../model/collections.js';
 import { isBackground } from '../../model/impacts/audience.js';
 import { longestOutage } from '../../model/impacts/intervals.js';

@@ -1,4 +1,4 @@
-/** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/fix.md. */
+/** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/reference/fix.md. */
 import type { Harm } from '../../model/decision.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';

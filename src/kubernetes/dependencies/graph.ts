@@ -1,4 +1,4 @@
-/** What relies on what in one cluster. See docs/dependencies.md. */
+/** What relies on what in one cluster. See docs/reference/dependencies.md. */
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

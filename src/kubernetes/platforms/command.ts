@@ -52,7 +52,7 @@ export interface Command {
   readonly isPlaceholder?: true;
 }
 
-/** The timeout of a wait in seconds, unless its step may take longer. Our own choice, stated in docs/fix.md. */
+/** The timeout of a wait in seconds, unless its step may take longer. Our own choice, stated in docs/reference/fix.md. */
 const DEFAULT_TIMEOUT = 900;
 
 export const timeoutOf = ({ duration }: Pick<ActionStep, 'duration'>): number =>

@@ -188,7 +188,7 @@ export interface PoolSetting {
   readonly read: (text: string) => RolloutOptions | undefined;
 }
 
-/** How a platform updates and deletes the nodes of a pool. docs/model.md shows the defaults of each. */
+/** How a platform updates and deletes the nodes of a pool. docs/reference/simulation.md shows the defaults of each. */
 export interface PoolTraits {
   readonly title: string;
   /** Matches the node labels that the platform sets outside its `labelDomains`. */

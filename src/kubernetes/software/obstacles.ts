@@ -1,6 +1,6 @@
 /**
  * What speaks against a change to a workload, whichever command advises it. The simulation verifies only availability, so these conditions
- * protect data and consistency. Each obstacle is a predicate that follows the workload's name. See docs/advice.md.
+ * protect data and consistency. Each obstacle is a predicate that follows the workload's name. See docs/reference/advice.md.
  */
 import { installationsByWorkload } from '../addons/installations.js';
 import { proportionalAutoscalerOf } from '../addons/proportional-autoscaler.js';

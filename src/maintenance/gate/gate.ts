@@ -118,7 +118,7 @@ export function checkedBaseline(state: ClusterState): ClusterState {
   if (unread.length === 0) return state;
   throw new CommandError(
     `${state.file} lacks ${firstOf(unread, 5)}, so recovery cannot be checked`,
-    'grant the role in docs/collect.md and collect again',
+    'grant the role in docs/reference/snapshots.md and collect again',
   );
 }
 

@@ -71,7 +71,7 @@ export function unseenIn(before: ClusterState, now: ClusterState): string[] {
   return [
     ...[...unread].map(
       ([status, names]) =>
-        `${firstOf(names, 6)} could not be listed (${status})${status === 'forbidden' ? ': update the role from docs/collect.md' : ''}`,
+        `${firstOf(names, 6)} could not be listed (${status})${status === 'forbidden' ? ': update the role from docs/reference/snapshots.md' : ''}`,
     ),
     ...(isUnread(now.sources[DEFINITIONS])
       ? ['the custom resources, other than those of known add-ons, are unknown without their definitions']

@@ -19,7 +19,7 @@ function treeJson({ id, edges, share, repeated, dependents }: ImpactTree, locate
   return { id, ...nameOfEntity(id), share, repeated, evidence, dependents: dependents.map((one) => treeJson(one, locate)) };
 }
 
-/** The fields are described in docs/dependencies.md. */
+/** The fields are described in docs/reference/dependencies.md. */
 export function impactJson(impacts: readonly ClusterImpact[], locate: Locate): string {
   const clusters = impacts.map(({ cluster, trees, gaps }) => ({
     cluster,

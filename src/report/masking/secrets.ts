@@ -1,4 +1,4 @@
-/** Collects the credentials in a run's inputs, and masks them in its results. See docs/report.md. */
+/** Collects the credentials in a run's inputs, and masks them in its results. See docs/reference/report.md. */
 import { isPlan } from '../../input/load/documents.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';

@@ -10,7 +10,7 @@ import { builtInKinds, listableKinds } from '../../../src/input/read/kubectl/kin
 const test = suite('collect: the documented role');
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const documented = load(/```yaml\r?\n([^`]+)/.exec(read('../../../docs/collect.md'))![1]).rules;
+const documented = load(/```yaml\r?\n([^`]+)/.exec(read('../../../docs/reference/snapshots.md'))![1]).rules;
 const firstRelease = load(read('released-role.yaml')).rules;
 
 /** Each permission as `verb resource.group` or `verb resource/name`. */

@@ -69,7 +69,7 @@ test('impact reports an unknown or ambiguous object as an error', () => {
 });
 
 test('the custom rule from the docs finds a client whose only backend is drained', () => {
-  const text = /```yaml\n(severity[^`]+need: dependency[^`]+)/.exec(readFileSync(join(root, 'docs/writing-rules.md'), 'utf8'))![1]!;
+  const text = /```yaml\n(severity[^`]+need: dependency[^`]+)/.exec(readFileSync(join(root, 'docs/guides/write-a-rule.md'), 'utf8'))![1]!;
   const { rules, problems } = loadRules([{ id: 'team/only-backend', file: 'rule.yaml', text }]);
   assert.equal(problems, []);
   const messagesFor = (node: string) => {

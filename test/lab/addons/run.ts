@@ -1,4 +1,4 @@
-/** Usage: npm run lab:addons -- FOLDER [--load-only] [--cli FILE] [--keep FOLDER]. See docs/lab.md. */
+/** Usage: npm run lab:addons -- FOLDER [--load-only] [--cli FILE] [--keep FOLDER]. See docs/development/lab.md. */
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';

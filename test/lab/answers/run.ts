@@ -1,4 +1,4 @@
-/** Usage: npm run lab:answers -- drains|scripts|blocked FIRST_SEED COUNT FOLDER. FOLDER gets the dumps of wrong answers. See docs/lab.md. */
+/** Usage: npm run lab:answers -- drains|scripts|blocked FIRST_SEED COUNT FOLDER. FOLDER gets the dumps of wrong answers. See docs/development/lab.md. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

@@ -1,4 +1,4 @@
-/** Usage: tsx test/lab/differential/run.ts FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/lab.md. */
+/** Usage: tsx test/lab/differential/run.ts FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/development/lab.md. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

@@ -1,4 +1,4 @@
-/** Measures the gate on seeded runs. See docs/lab.md. */
+/** Measures the gate on seeded runs. See docs/development/lab.md. */
 import { existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

@@ -97,9 +97,9 @@ const setAside = ({ stdout }: Output): string[] =>
     .filter(({ excusedBy }) => excusedBy === 'out-of-reach' || excusedBy === 'owner-change')
     .map(({ excusedBy, message }) => `${excusedBy}: ${message}`);
 
-/** The commands have the role of docs/collect.md, and may list the custom resources. */
+/** The commands have the role of docs/reference/snapshots.md, and may list the custom resources. */
 async function grantRole(lab: Lab, folder: string) {
-  const [, role] = /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/collect.md'), 'utf8'))!;
+  const [, role] = /```yaml\n([^`]+)/.exec(readFileSync(join(root, 'docs/reference/snapshots.md'), 'utf8'))!;
   const rule = '  - { verbs: [list], apiGroups: [lab.example.com], resources: ["*"] }\n';
   const { status, err } = await lab.plane.kubectl(
     ['create', '--validate=false', '--cache-dir', join(folder, '.home/.kube/cache'), '-f', '-'],

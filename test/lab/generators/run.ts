@@ -1,4 +1,4 @@
-/** Compares the generators and templates of ApplicationSets with the tables of Argo CD's own tests. See docs/results.md. */
+/** Compares the generators and templates of ApplicationSets with the tables of Argo CD's own tests. See docs/reference/results.md. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

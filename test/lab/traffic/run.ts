@@ -1,4 +1,4 @@
-/** The oracle for requests during a drain. See docs/lab.md. */
+/** The oracle for requests during a drain. See docs/development/lab.md. */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

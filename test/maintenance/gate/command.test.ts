@@ -216,7 +216,7 @@ test('the verdict says what is proven, what has changed and what was not compare
   Object.assign(files['now.json'].health, { sources: { events: 'forbidden' } });
   const expected = `Changed since before.json: - Node worker-1 has kernel 6.12.1 instead of 6.8.0 Returned nodes:
     - worker-3 is unproven: no new pod has started there on the pod network - worker-1 is proven by 1 pod
-    Not compared: - events could not be listed (forbidden): update the role from docs/collect.md Compared 9 objects of 6 kinds.
+    Not compared: - events could not be listed (forbidden): update the role from docs/reference/snapshots.md Compared 9 objects of 6 kinds.
     PASSED: nothing that was compared is worse than in before.json (worker-3 is unproven; not everything could be compared) `;
   assert.is(gate('', files).text, expected.replaceAll(/\s+/g, ' '));
 });

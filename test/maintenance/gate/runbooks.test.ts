@@ -56,7 +56,7 @@ test('it protects nothing if it cannot hold the script', () => {
 });
 
 test('the script and the playbook of the manual are understood', () => {
-  const blocks = [...readFileSync(new URL('../../../docs/gate.md', import.meta.url), 'utf8').matchAll(/```(?:sh|yaml)\n([^`]+)```/g)].map(
+  const blocks = [...readFileSync(new URL('../../../docs/reference/gate.md', import.meta.url), 'utf8').matchAll(/```(?:sh|yaml)\n([^`]+)```/g)].map(
     ([, text]) => text!,
   );
   const script = blocks.find((text) => text.startsWith('#!'))!;

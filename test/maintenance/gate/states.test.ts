@@ -353,7 +353,7 @@ test('whatever either state lacks is named as not compared', () => {
       { sources: { a: 'forbidden', b: 'failed', c: 'empty', d: 'collected', e: 'empty' } },
     ),
     [
-      'a could not be listed (forbidden): update the role from docs/collect.md',
+      'a could not be listed (forbidden): update the role from docs/reference/snapshots.md',
       'b could not be listed (failed)',
       '0.json lacks c and d, so only their own times show what is new',
     ],

@@ -46,7 +46,7 @@ export interface ScriptStyle extends Words {
 const requiredVariable = ({ variable, maker }: Appliance): string =>
   `"\${${variable.toUpperCase()}:?set ${variable.toUpperCase()} to the ssh destination of the ${maker}}"`;
 
-/** How long a script waits for the operator, in seconds. Our own choice, stated in docs/fix.md. */
+/** How long a script waits for the operator, in seconds. Our own choice, stated in docs/reference/fix.md. */
 export const PROMPT_TIMEOUT = 4 * 3600;
 
 /** `retry` pauses between two attempts, and exits once the time of `set_timeout` is over. */

@@ -18,7 +18,7 @@ export function fingerprintsOf({ findings, suppressed }: Pick<Report, 'findings'
 
 /**
  * A name for each finding that survives moved lines, renamed files, changed figures and rewording: 64-bit FNV-1a (draft-eastlake-fnv) of
- * its identity. Findings with the same identity are numbered. See docs/configuration.md.
+ * its identity. Findings with the same identity are numbered. See docs/reference/configuration.md.
  */
 export function fingerprints(findings: readonly Finding[]): string[] {
   const all = findings.map((one, index) => ({ index, key: hashOf(one), words: wordsOf(one), file: one.evidence[0].place.file }));

@@ -60,7 +60,7 @@ export const maxTerminationTime = (grace: number): number => (grace >= 86_400 * 
 export const POD_GRACE_PERIOD = DEFAULT_GRACE_SECONDS * s;
 /**
  * From SIGTERM until the pod is gone: between almost at once and the whole grace period. The likely value is that of a program that exits
- * at once, as measured with real kubelets (docs/lab.md).
+ * at once, as measured with real kubelets (docs/development/lab.md).
  */
 export const estimateTermination = (grace: number): Range => ({
   least: Math.min(grace, 1 * s),

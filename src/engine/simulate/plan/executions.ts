@@ -42,7 +42,7 @@ export interface StepBatch {
 const firstBatches = (length: number): number[] => Array.from({ length }, (_, index) => index + 1);
 /** Batches of asynchronous steps overlap, so they cannot be merged. To bound the work, only the first 50 are kept separate. */
 const OVERLAPPING_BATCHES = firstBatches(50);
-/** Merged batches would all stop before the first starts again. The limit is our own, stated in docs/model.md. */
+/** Merged batches would all stop before the first starts again. The limit is our own, stated in docs/reference/simulation.md. */
 const STOPPING_BATCHES = firstBatches(500);
 
 function separateBatches(step: Step): readonly number[] {

@@ -10,7 +10,7 @@ export interface Kind extends GroupKind {
   /** The group of its beta versions. */
   readonly formerGroup?: string;
 
-  /** With it, `collect` lists the kind, and the role in docs/collect.md must allow that. */
+  /** With it, `collect` lists the kind, and the role in docs/reference/snapshots.md must allow that. */
   readonly plural?: string;
   /** What is kept besides metadata. Without it, only objects that were written through a removed API version are kept. */
   readonly fields?: FieldMap;

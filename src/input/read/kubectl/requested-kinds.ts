@@ -11,7 +11,7 @@ import { POD_TEMPLATES } from '../../../kubernetes/pod-templates.js';
 import { POD_AUTOSCALERS } from '../../../kubernetes/reconcilers.js';
 import { CILIUM_CONFIG } from '../../../kubernetes/cilium.js';
 
-/** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/collect.md. */
+/** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/reference/snapshots.md. */
 export const requestedKinds = lazy((): readonly ResourceRequest[] => [
   ...registered('addons').flatMap(({ requests }) => requests),
   ...POD_TEMPLATES,

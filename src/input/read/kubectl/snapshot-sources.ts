@@ -33,7 +33,7 @@ export function readGraphSources(snapshot: Cursor, sources: Cursor, draft: Draft
     message: 'this snapshot predates dependency data, such as routes and Jobs: run premortem collect again',
     evidence: [evidence(placeAt(snapshot, 'collectedAt'), 'collected by an earlier version')],
     remediation:
-      'update the role from docs/collect.md and run premortem collect again, which adds Jobs, APIServices, conversion webhooks, routes, NetworkPolicies, revisions, release ownership and what pods refer to',
+      'update the role from docs/reference/snapshots.md and run premortem collect again, which adds Jobs, APIServices, conversion webhooks, routes, NetworkPolicies, revisions, release ownership and what pods refer to',
   });
   return { listedKinds, lacksReferences: true };
 }

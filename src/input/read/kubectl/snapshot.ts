@@ -1,4 +1,4 @@
-/** Reads what a snapshot of `premortem collect` holds besides its objects. The format is described in docs/collect.md. */
+/** Reads what a snapshot of `premortem collect` holds besides its objects. The format is described in docs/reference/snapshots.md. */
 import type { Finding } from '../../../model/finding.js';
 import { token } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
@@ -107,7 +107,7 @@ function reportIncomplete(sources: Cursor, draft: Draft): void {
           names,
         ),
       evidence: [evidence(placeAt(sources, token(name)), 'unknown, not empty')],
-      remediation: `${status === 'forbidden' ? 'grant the role in docs/collect.md and ' : ''}run premortem collect again`,
+      remediation: `${status === 'forbidden' ? 'grant the role in docs/reference/snapshots.md and ' : ''}run premortem collect again`,
     });
   }
 }

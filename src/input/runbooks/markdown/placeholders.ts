@@ -35,7 +35,7 @@ const partialVersionPattern = lazyRegexWith(
   'gi',
 )`(${() => fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`;
 
-/** A longer line is data. Our own limit, stated in docs/inputs.md. */
+/** A longer line is data. Our own limit, stated in docs/reference/inputs.md. */
 const MAX_LINE = 2_000;
 
 const products = lazy(() => ['k8s', 'kube', 'kubernetes', ...distributionNames()].map((name) => name.toUpperCase()));

@@ -30,7 +30,7 @@ export function reportRow({ session, at }: StepRow, severity: 'error' | 'warning
     at,
     severity,
     message,
-    advice: 'use the words in docs/step-tables.md, or add a cell such as "premortem: skip"',
+    advice: 'use the words in docs/reference/step-tables.md, or add a cell such as "premortem: skip"',
   });
   return [];
 }

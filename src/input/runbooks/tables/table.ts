@@ -95,7 +95,7 @@ function reportColumns(context: RunbookContext, { header, columns, inferred }: L
       at,
       severity: 'info',
       message: `identified by their cells: ${list(inferred.map((column) => `column ${nameOf(columns[column]!)} as ${column}`))}`,
-      advice: 'if that is wrong, use the column titles in docs/step-tables.md',
+      advice: 'if that is wrong, use the column titles in docs/reference/step-tables.md',
     });
   const { description: _description, step: _step, ...used } = columns;
   const indices = new Set(Object.values(used));
@@ -106,7 +106,7 @@ function reportColumns(context: RunbookContext, { header, columns, inferred }: L
       at,
       severity: 'info',
       message: `${unused.length === 1 ? 'column' : 'columns'} ${list(unused.map(nameOf))} ${unused.length === 1 ? 'is' : 'are'} not used`,
-      advice: 'only a pace, an overlap or a disruption is noticed there; see the column titles in docs/step-tables.md',
+      advice: 'only a pace, an overlap or a disruption is noticed there; see the column titles in docs/reference/step-tables.md',
     });
 }
 

@@ -1,4 +1,4 @@
-/** Decides which new faults are only listed. It asks first what changed, and then where. docs/gate.md has the table. */
+/** Decides which new faults are only listed. It asks first what changed, and then where. docs/reference/gate.md has the table. */
 import { isNodeControllerKind } from '../../../kubernetes/platforms/node-controllers.js';
 import { blocks, type Difference, type Excuse, isSetAside, keyOf } from '../recovery/difference.js';
 import { evidenceAgainstChange, failingPodsOf } from './evidence.js';

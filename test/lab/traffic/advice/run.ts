@@ -1,4 +1,4 @@
-/** The oracles for advice: the data of real stores, and requests during surges. See docs/lab.md. */
+/** The oracles for advice: the data of real stores, and requests during surges. See docs/development/lab.md. */
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The oracle for the patch of a whole cluster. See docs/lab.md. */
+/** The oracle for the patch of a whole cluster. See docs/development/lab.md. */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
