@@ -32,7 +32,7 @@ const escaped = (text: string) => text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 const withoutTimes = (text: string) => text.replaceAll(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g, 'TIME');
 
 /** A line of three dots stands for any number of lines. */
-function agrees(shown: string, printed: string): boolean {
+export function agrees(shown: string, printed: string): boolean {
   const lines = withoutTimes(shown).trimEnd().split('\n');
   const pattern = lines.map((line) => (line === '...' ? '(?:.*\\n)*?' : `${escaped(line)}\\n`)).join('');
   return new RegExp(`^${pattern}$`).test(`${withoutTimes(printed).trimEnd()}\n`);

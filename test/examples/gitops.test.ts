@@ -4,7 +4,9 @@ import { delimiter, join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, repository } from '../cli/git.js';
-import { entry, folderWith, root } from '../cli/premortem.js';
+import { entry, folderWith, premortem, root } from '../cli/premortem.js';
+import { textOf } from '../docs/pages.js';
+import { agrees } from '../docs/transcript.js';
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops');
@@ -70,6 +72,22 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
     const shallow = check();
     assert.is(shallow.status, 2);
     assert.match(shallow.stderr, /^check\.sh: this clone does not know where HEAD left main: .*fetch-depth: 0/m);
+  } finally {
+    remove();
+  }
+});
+
+requiresPrograms(test, 'kustomize')('the README shows what diff prints for a lower replica count', () => {
+  const { folder, remove } = folderWith({});
+  try {
+    cpSync(join(root, 'examples/gitops'), folder, { recursive: true });
+    repository(folder);
+    const overlay = join(folder, 'apps/shop/prod/kustomization.yaml');
+    writeFileSync(overlay, readFileSync(overlay, 'utf8').replace('count: 4', 'count: 2'));
+    const { status, stdout } = premortem(['diff', 'main'], { cwd: folder, env: { PATH: process.env.PATH } });
+    const [, shown] = /^\$ premortem diff main\n([^]*?)^```$/m.exec(textOf('README.md'));
+    assert.is(status, 1);
+    assert.ok(agrees(`${shown}...`, stdout), stdout);
   } finally {
     remove();
   }
