@@ -3,7 +3,27 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './paths.js';
 
-/** The optional files of a subject's folder. docs/development/recipes.md describes each. */
+/**
+ * The optional files of a subject's folder.
+ *
+ * Add-ons: `commands` and `steps` read the add-on's commands in a runbook.
+ * Balancers: `syntax` parses and recognizes the configuration, and `reader` turns it into an inventory. `pods` reads a balancer that runs
+ * in the cluster, and `connections` reads its table of connections.
+ * Platforms:
+ * - `programs`: the effects of its programs' calls, and the calls that are harmless.
+ * - `steps`: a rewrite of the steps whose effect depends on the cluster.
+ * - `queries`: what its programs print, for scripts that branch or loop on that.
+ * - `shell`: a command, completed with what a script has configured before it.
+ * - `reader`: the kinds, ConfigMaps and command output that describe it.
+ * - `installer`, `files`: the effects of its install script and packages, and its configuration files on a node.
+ * - `kubectl`, `manifests`: what its controller does after a patch, and after a manifest is applied.
+ * - `ansible`, `markdown`: what playbooks and prose leave implicit about its commands.
+ * - `galaxy`: models of its Ansible roles and playbooks.
+ * - `versions`: where a repository declares its version, and the rollout that follows.
+ * - `terraform`: what a change of each of its Terraform resources does to nodes.
+ * - `descriptions`: where its command line prints the labels and taints of a pool.
+ * - `changes`: its breaking changes.
+ */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
   addons: ['commands', 'steps'],
   balancers: ['connections', 'pods', 'reader', 'syntax'],

@@ -1,3 +1,10 @@
+/**
+ * Why each older release is tested:
+ * - 1.18.8: kube-proxy stays on a dead watch, as in the published incident. The kubelet closes its own connections.
+ * - 1.20.1: kube-proxy detects the dead connection. The kubelet still closes its own.
+ * - 1.23.6: the kubelet waits for the HTTP/2 health check, which is too late for a grace period of 40 s.
+ * - 1.30.3: kube-proxy leaves clients that reuse a source port on deleted pods.
+ */
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 

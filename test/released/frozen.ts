@@ -1,4 +1,10 @@
-/** Reads `baselines.txt`: the baseline entries that commit 3365d24 computed, for findings of every severity. See docs/development/recipes.md. */
+/**
+ * Reads `baselines.txt`: the baseline entries that commit 3365d24 computed, for findings of every severity. See
+ * docs/development/recipes.md.
+ *
+ * An entry has the rule, fingerprint, likeness (a hash of `similarityKey`), severity, count and impact. If an input file changes, take its
+ * new values from a build of that commit.
+ */
 import { readFileSync } from 'node:fs';
 import type { AcceptedDocument } from '../../src/generated/documents.js';
 

@@ -1,3 +1,8 @@
+/**
+ * To add a relation: a list that the input does not give is one row of unknowns, and an empty list is no row. Rows are built for each phase
+ * between steps that change facts (phases.ts), and `world.whole` shows the other phases. A rule about what a step does to nodes binds
+ * `reachedNode`, `reachedComponent` or `reachedWorkload`, and joins on `step == planStep`.
+ */
 import { manifestApi } from './manifests/api.js';
 import { manifestBudget } from './manifests/budget.js';
 import { manifestDns } from './manifests/dns.js';

@@ -1,4 +1,4 @@
-/** What a report may show of a change, by the origin of each value. See docs/guides/check-pull-requests.md. */
+/** What a report may show of a change, by the origin of each value. See docs/reference/gitops.md. */
 import { cached, lazy } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
 import { createMasker } from '../../source/secrets/masker.js';

@@ -1,4 +1,10 @@
-/** Usage: npm run lab:addons -- FOLDER [--load-only] [--cli FILE] [--keep FOLDER]. See docs/development/lab.md. */
+/**
+ * Usage: npm run lab:addons -- FOLDER [--load-only] [--cli FILE] [--keep FOLDER]. See docs/development/lab.md.
+ *
+ * Each cluster has three emulated nodes, and no webhook is called. A row that is not safe needs a blocked drain, or a Service without a
+ * ready endpoint. A safe row is wrong if the drain blocks, or if the emptied Service backs a webhook, an APIService, an Ingress, a load
+ * balancer, a node port or DNS.
+ */
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';

@@ -1,4 +1,13 @@
-/** Usage: npm run lab:answers -- drains|scripts|blocked FIRST_SEED COUNT FOLDER. FOLDER gets the dumps of wrong answers. See docs/development/lab.md. */
+/**
+ * Usage: npm run lab:answers -- drains|scripts|blocked FIRST_SEED COUNT FOLDER. FOLDER gets the dumps of wrong answers. See
+ * docs/development/lab.md.
+ *
+ * `drains` and `scripts` use the clusters of ../differential, with a Service for each workload. `drains` also judges the quick check that
+ * large tables use. In `scripts`, pods take 1.5 s to start, and the EndpointSlices are sampled four times a second.
+ * `blocked` judges `lint`, and `drainable` on a snapshot and on a plain dump. A timeout counts once a repeated drain removes no pod. A
+ * possible block is accepted only where the result depends on a controller or on a NotReady kubelet. kubectl must have the minor version of
+ * the cluster. A second run on the same folder only repeats the predictions.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

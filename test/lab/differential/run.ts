@@ -1,4 +1,10 @@
-/** Usage: tsx test/lab/differential/run.ts FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/development/lab.md. */
+/**
+ * Usage: tsx test/lab/differential/run.ts FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See
+ * docs/development/lab.md.
+ *
+ * Forty clusters share a control plane, each with its own namespace and nodes. Workloads are scaled down until all pods run. The outcome is
+ * read once nothing changes, even after a forced retry of the scheduler.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

@@ -1,4 +1,15 @@
-/** Measures the gate on seeded runs. See docs/development/lab.md. */
+/**
+ * Measures the gate on seeded runs. See docs/development/lab.md.
+ *
+ * A run has its own control plane, with RBAC and the documented role. Four to six nodes run 17 workloads, a CronJob, an autoscaler, a
+ * webhook, an aggregated API and custom resources. Some clusters have faults from the start. Everything outside the control plane is
+ * emulated.
+ * The healthy round must pass within `--wait 15m`, and the round with a fault must fail within `--wait 90s`. The seed chooses the kind of
+ * fault. With `--caused` or `--tenants`, it also chooses whether the fault comes at the first, a middle or the last worker. With `--kind
+ * app-crashes` or `--kind scheduled-run-fails`, a block is counted as a coincidence.
+ * The lab reads the API itself to confirm that the churn ended well and that the fault persisted. If not, or if the machine delayed a
+ * heartbeat, the run is repeated. The logs of a wrong result are kept.
+ */
 import { existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

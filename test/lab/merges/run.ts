@@ -1,4 +1,9 @@
-/** `npm run lab:merges -- FIRST COUNT`: compares the stated effect of generated merges with what a control plane does. */
+/**
+ * `npm run lab:merges -- FIRST COUNT`: compares the stated effect of generated merges with what a control plane does.
+ *
+ * A side has four to nine objects, and many edits only respell a value. The layouts are a folder, an overlay, a Helm release, two
+ * Kustomizations and an Application.
+ */
 import '../../../src/plugins/registry/all.js';
 import { countBy } from '../../../src/model/collections.js';
 import { comparePair, startPlane } from './compare.js';

@@ -1,4 +1,16 @@
-/** The oracle for requests during a drain. See docs/development/lab.md. */
+/**
+ * The oracle for requests during a drain. See docs/development/lab.md.
+ *
+ * kube-proxy runs in iptables mode with default timers. The Debian packages may be installed, or extracted with `dpkg-deb -x` and put on
+ * the PATH. PREMORTEM names another cli.cjs.
+ * A third of the workloads are built to be safe. Ten share a round, each with a pod on the drained node w1. A request times out after 2 s.
+ * Clients run on a node that stays. With `internalTrafficPolicy: Local`, they run on each node that has a pod. With `externalTrafficPolicy:
+ * Local`, one is also behind an emulated load balancer that checks every 5 s and removes a node after two failures.
+ * One further round runs the `preparation` commands, and one the output of `fix`. Predictions without a length are counted apart. The run
+ * also fails if a command fails, or if a request fails before the drain.
+ * FOLDER gets workloads.jsonl, with the parameters, prediction and measurement of each workload, and the records of each round. `--again`
+ * needs no cluster: it predicts again from the snapshots, or with `--dump` from the dumps, and writes workloads-again.jsonl.
+ */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,4 +1,10 @@
-/** The oracles for advice: the data of real stores, and requests during surges. See docs/development/lab.md. */
+/**
+ * The oracles for advice: the data of real stores, and requests during surges. See docs/development/lab.md.
+ *
+ * Redis and PostgreSQL must be on the PATH. The seed chooses whether the port, the variables, the command or the probe shows the software.
+ * The losses of a real drain are compared with those that were named. In two further drains, 24 stateless single replicas are surged by the
+ * printed commands beside four controls, each under up to ten requests a second without retries.
+ */
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,14 @@
-/** The oracle for the patch of a whole cluster. See docs/development/lab.md. */
+/**
+ * The oracle for the patch of a whole cluster. See docs/development/lab.md.
+ *
+ * The seed decides whether Traefik is a Deployment or a DaemonSet, has a node port or a host port, and has nodes of its own, and whether a
+ * reboot is orderly or a power cut. For one seed in three, the script may take control-plane nodes out of HAProxy. A node is off for 20 s.
+ * Clients wait 10 s for an answer and do not retry. The inner client also connects to the API and to Traefik, and looks up a name.
+ * The ways are `plain`, `script` (with `--settle 10s`) and, only if it is named, `fix`: the script after the patches of `fix --notes`. Each
+ * node must be rebooted exactly once, after its workloads have left. A run takes up to 25 minutes.
+ * The ways of `incident` are `original` and `script`. HAProxy keeps dead connections there, and every kube-proxy starts on the API server
+ * that reboots first.
+ */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
