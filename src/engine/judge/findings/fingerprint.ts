@@ -65,7 +65,7 @@ export function identityIn(finding: Finding, saying: (name: string) => string): 
 
 /**
  * The names in an identity (`cp-1`, `kube-system/coredns`), and the ids of named steps. Figures, versions, addresses and positions are left
- * out, because they change while the finding stays the same.
+ * out, because they change while the finding stays the same. A name is a word with a letter and one of `0-9 / _ . -`.
  */
 function namesIn(identity: string, steps: readonly string[], saying: (name: string) => string): string[] {
   const words = identity.split(/[\s,;:()"'`]+/).map((word) => word.replace(/[.?!]+$/, ''));

@@ -8,7 +8,7 @@ import type { Excerpt, Session } from './session.js';
 /** A relative path of a playbook or a script that a line runs. */
 const CALLED_FILE =
   /^[^#\n]*?\bansible-playbook(?: +(?:\\\n)?(?:-[a-zA-Z]|--[\w-]+) +[^\s-]\S*| +-\S+| *\\\n)* +([\w.][\w./-]*\.ya?ml)\b|^ *(?:\w+=\S* +|sudo +|(?:ba)?sh +)*([\w.][\w./-]*\.sh)(?!\S)/m;
-/** Our own limit, stated in docs/reference/step-tables.md. */
+/** How many levels of subfolders are searched for that file. Our own limit. */
 const MAX_DEPTH = 2;
 
 /** The nearest folder above the runbook that has the file, or else the only one below those. */
