@@ -56,9 +56,9 @@ test('it protects nothing if it cannot hold the script', () => {
 });
 
 test('the script and the playbook of the manual are understood', () => {
-  const blocks = [...readFileSync(new URL('../../../docs/reference/gate.md', import.meta.url), 'utf8').matchAll(/```(?:sh|yaml)\n([^`]+)```/g)].map(
-    ([, text]) => text!,
-  );
+  const blocks = [
+    ...readFileSync(new URL('../../../docs/guides/gate-another-tool.md', import.meta.url), 'utf8').matchAll(/```(?:sh|yaml)\n([^`]+)```/g),
+  ].map(([, text]) => text!);
   const script = blocks.find((text) => text.startsWith('#!'))!;
   const playbook = blocks.find((text) => text.includes('delegate_to'))!;
   for (const [file, text] of [

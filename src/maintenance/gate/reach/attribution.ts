@@ -55,6 +55,8 @@ function judge(fault: Difference, subject: Subject, reach: Reach, tolerates: Tol
       return evidence === undefined ? { outcome: 'owner-change' } : { reason: evidence };
     }
   }
+  // A fault that began before the first step blocks after that step. Timestamps cannot show which came first: a returned Node does not
+  // record when its drain began, and the drain replaces the failing pod with one that may fail for another reason.
   if (!hasBegun()) return { outcome: 'out-of-reach' };
   const link =
     reachedThroughPods(subject, reach) ?? (node && `it refers to ${node}`) ?? reachedThroughDependencies(subject, reach) ?? everywhere();

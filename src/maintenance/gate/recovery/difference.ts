@@ -2,7 +2,7 @@ import type { Place } from '../../../model/place.js';
 import type { Proof } from '../proof.js';
 import type { ClusterState, ListedObject } from '../state.js';
 
-/** The rules that excuse a difference, each with its reason. docs/reference/gate.md lists them. */
+/** The rules that excuse a difference, each with its reason. `gate --verbose` prints those that applied. */
 export const EXCUSES = {
   'there-before': 'the earlier snapshot shows the same fault',
   recurring: 'similar objects failed in the same way before',
