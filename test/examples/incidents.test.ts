@@ -41,7 +41,7 @@ test('there are at least eight incidents, and the docs give the right counts of 
     const reached = facts.filter(({ miss }) => miss === undefined).length;
     sum.reached += reached;
     sum.facts += facts.length;
-    const row = model.split('\n').find((line) => line.startsWith(`| [${name}](../examples/${name}) |`));
+    const row = model.split('\n').find((line) => line.startsWith(`| [${name}](../../examples/${name}) |`));
     assert.ok(row, `docs/reference/results.md has no row for ${name}`);
     assert.match(row, new RegExp(`\\| ${reached} of ${facts.length} \\|$`), `${name}: ${reached} of ${facts.length}`);
     assert.ok(existsSync(join(root, 'examples', name, 'README.md')), name);

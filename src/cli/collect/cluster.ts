@@ -104,7 +104,10 @@ export async function collectSnapshot(
   const serverVersion = await getServerVersion(kubectl);
   const lists = await listResources(kubectl, resources, progress);
   if (lists.every(({ status }) => status === 'forbidden' || status === 'not-served'))
-    throw new CommandError('this user is forbidden to list any resource', 'grant the role in docs/reference/snapshots.md; nothing was written');
+    throw new CommandError(
+      'this user is forbidden to list any resource',
+      'grant the role in docs/reference/snapshots.md; nothing was written',
+    );
   const definitions = lists.find(({ name }) => name === DEFINITIONS)?.items.map(({ json }) => JSON.parse(json) as Json) ?? [];
   progress.stage('collecting the status of custom resources');
   const nodeNames = new Set(lists.find(({ name }) => name === 'nodes')?.items.map(({ name }) => name));

@@ -84,7 +84,8 @@ function summarize({ sources: all, serverVersion }: Snapshot, file: string): voi
   note(`wrote ${file === '-' ? 'the snapshot' : file}: ${objects} ${objects === 1 ? 'object' : 'objects'}, Kubernetes ${serverVersion}`);
   const withStatus = (status: string): string[] => sources.filter((source) => source.status === status).map(({ name }) => name);
   const lacking = withStatus('forbidden').filter(isGraphSource);
-  if (lacking.length > 0) note(`dependencies are incomplete: the role lacks ${lacking.join(', ')}; update it from docs/reference/snapshots.md`);
+  if (lacking.length > 0)
+    note(`dependencies are incomplete: the role lacks ${lacking.join(', ')}; update it from docs/reference/snapshots.md`);
   // The documented role leaves the names of ConfigMaps out on purpose.
   const isReported = (name: string): boolean => !lacking.includes(name) && name !== NAME_SOURCES.ConfigMap;
   if ([...withStatus('forbidden'), ...withStatus('failed')].includes(NAME_SOURCES.ConfigMap))
@@ -95,6 +96,7 @@ function summarize({ sources: all, serverVersion }: Snapshot, file: string): voi
   }
   for (const status of ['forbidden', 'failed']) {
     const names = all.flatMap((source) => (source.isForGate && source.status === status ? source.name : []));
-    if (names.length > 0) note(`premortem gate will not be able to compare ${firstOf(names, 5)} (${status}); see docs/reference/snapshots.md`);
+    if (names.length > 0)
+      note(`premortem gate will not be able to compare ${firstOf(names, 5)} (${status}); see docs/reference/snapshots.md`);
   }
 }

@@ -36,7 +36,7 @@ export const SCHEMA: Definition = {
   usage: 'schema KIND',
   summary: 'print the JSON Schema of an input document or of -f json output',
   details: `KIND is inventory, plan, drill, config or versions; report (of lint), timeline (of simulate) or
-difference (of diff); or drainable, waves, fix, upgradable or gate.`,
+difference (of diff); or drainable, waves, next-wave, fix, upgradable or gate.`,
   options: [output, help],
   takes: { least: 1, most: 1, what: 'KIND' },
 };
