@@ -13,11 +13,19 @@ import { auditAdvice } from './oracle.js';
 const test = suite('advice: verified fixes hold, and nothing is asked for twice');
 const property = propertyTests(test);
 
+const counts = { plans: 0, verified: 0 };
+test.after(() => {
+  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+});
+
 /** A case counts as checked if its report has a verified fix. */
 function audit(pair: Pair, checked: () => void) {
   const { labels, faults } = auditAdvice(pair);
   assert.equal(faults, []);
-  if (labels.includes('availability verified by simulation')) checked();
+  const verified = labels.filter((label) => label === 'availability verified by simulation').length;
+  counts.plans++;
+  counts.verified += verified;
+  if (verified > 0) checked();
 }
 
 property('drains and reboots of workers', ({ forSeeds }) => {
