@@ -111,7 +111,7 @@ function roundsOf(plan: Plan, inventory: Inventory, site: Site): { title: string
         else if (hasTrait(action.action, 'stopsHost') || action.operation === 'stop') rebooted.delete(node);
       const tasks = isOnlyGates ? [] : tasksOf(own, (node) => commandsOfAction(action, site, node, written));
       // Moved pods must not land on a node of the batch. `kubectl drain` cordons only its own.
-      const needsCordon = action.action === 'surge' || (action.action === 'drain' && own.length > 1 && !runsOnce);
+      const needsCordon = action.action === 'drain' && own.length > 1 && !runsOnce;
       const cordons = needsCordon && !isOnlyGates ? tasksOf(own, (node) => cordon(action, site, node)) : [];
       return { batch: own, tasks: [...cordons, ...tasks, ...waits(action, own)] };
     });

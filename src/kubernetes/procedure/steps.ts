@@ -54,7 +54,8 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
   upgrade,
   scale,
   rollout,
-  surge,
+  // Without the cordon, the new pods could start on the same node.
+  surge: (step, site, node) => [...cordon(step, site, node), ...surge(step, site)],
   apply,
   configure: (step) => [manualStep(step, `Set ${settings(step)}`)],
   'lb-member': lbMember,
