@@ -190,4 +190,10 @@ test('a soak time counts only if it covers the slow starts in the dump', () => {
   assert.equal(severities, ['warning', 'info']);
 });
 
+test('the toleration that waves suggests leaves nothing to accept, also without a readiness probe', () => {
+  const files = filesOf([server('shop/web', [1], { container: {} })]);
+  const suggestion = (...args) => /^To accept that: (.*)/m.exec(run(files, 'waves', 'cluster.json', ...args).stdout)?.[1];
+  assert.is(suggestion(...suggestion().split(' ')), undefined);
+});
+
 test.run();

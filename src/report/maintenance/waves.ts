@@ -84,12 +84,12 @@ const acceptRemarks = (harms: readonly Harm[], { clauses }: Room): string[] =>
   );
 
 function harmRemarks(
-  serial: SerialHarms & Partial<Pick<Waves, 'preventable'>>,
+  serial: SerialHarms & Partial<Pick<Waves, 'preventable' | 'parts'>>,
   possible: readonly Harm[],
   room: Room,
   isRefused = false,
 ): string[] {
-  const { unavoidable, alsoOneAtATime, preventable = [] } = serial;
+  const { unavoidable, alsoOneAtATime, preventable = [], parts = [] } = serial;
   const { clauses } = room;
   const groups = [
     ['--prepare may avoid', preventable],
@@ -98,7 +98,8 @@ function harmRemarks(
     ['In less likely scenarios', possible],
   ] as const;
   const accepted = unavoidable.filter((harm) => harm.accepted).map(describeHarm);
-  const tolerable = groups.flatMap(([, own]) => own.filter(({ needs }) => needs));
+  // A toleration must also cover a named harm where it lasts longer than in the likely scenario.
+  const tolerable = [...groups.flatMap(([, own]) => own), ...parts.flatMap(({ harms }) => harms)].filter(({ needs }) => needs);
   return [
     ...groups.flatMap(([title, own]) => (own.length > 0 ? `${title}: ${describeHarms(own, clauses)}.` : [])),
     // A refusal ends with the options that it needs, which are fewer.
