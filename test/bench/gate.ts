@@ -1,6 +1,7 @@
 /** What a poll of the gate costs beside a parse of the dump, and whether memory grows from poll to poll. kubectl's own time is left out. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import '../../src/plugins/registry/all.js';
 import type { Kubectl } from '../../src/cli/collect/kubectl.js';
 import { liveCluster } from '../../src/cli/gate/live-cluster.js';
 import { ownChecksOf } from '../../src/cli/gate/own-checks.js';
@@ -14,7 +15,6 @@ import type { Item } from '../maintenance/gate/cluster.js';
 import { resourceOf } from '../maintenance/gate/compare.js';
 import { clusterObjects } from './production-cluster.js';
 import { today } from '../../src/project/system/today.js';
-import '../../src/plugins/registry/all.js';
 
 /** A pipe delivers so many characters at a time. */
 const CHUNK = 65_536;
