@@ -61,6 +61,12 @@ test('an embedded etcd has the version of its release, and one rule reports its 
   assert.equal([findings(ALONG, old, advised), findings(RULE, old, advised)], ['', '']);
 });
 
+test('the advice before etcd 3.7 names a release of the distribution, and no setting of kubeadm', () => {
+  const text = remedy('etcd/members-do-not-mix', servers('v1.36.0+k3s1'), upgrade('v1.37.0+k3s1', 'cluster'));
+  assert.match(text, 'k3s 1.36.2+k3s1, which has etcd 3.6.12');
+  assert.not.match(text, 'kubeadm');
+});
+
 test('going back one patch can downgrade etcd', () => {
   assert.match(findings(RULE, servers('v1.33.11+k3s1'), upgrade('v1.33.10+k3s1')), /^error: .* etcd 3.5.26 in place of 3.6.7/);
 });

@@ -96,6 +96,7 @@ export const upgrade = relation({
         : isAllOfKubernetes(step.component)
           ? 'kubelet'
           : step.component!;
+      const etcdFix = release && etcd && etcdRemedy(release, etcd);
       const fact = FACTS[component] ?? (isNetworkPlugin(component) ? 'images' : undefined);
       return [
         {
@@ -117,7 +118,7 @@ export const upgrade = relation({
           place: placeOf(step, 'to'),
           places: { step: placeOf(step, 'action'), component: placeOf(step, 'component'), nodes: placeOf(step, 'nodes') },
           facts: { ...(fact !== undefined && { from: fact, minors: fact }), etcd: 'etcd/version' },
-          remedies: { 'etcd/upgraded-along': release && etcd && etcdRemedy(release, etcd) },
+          remedies: { 'etcd/upgraded-along': etcdFix, 'etcd/members-do-not-mix': etcdFix },
           of: id,
           steps: [id],
         },
