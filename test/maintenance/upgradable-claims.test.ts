@@ -71,6 +71,21 @@ test('a topic is not ok without its facts, with a new runtime, or if one of its 
   assert.not.ok(checked.includes('etcd'));
 });
 
+test('etcd is not ok if the version data lacks the running release of a distribution, or its target', () => {
+  const outcome = (version, target, ...tables) => {
+    const nodes = [{ name: 'server', roles: ['control-plane', 'etcd'], kubeletVersion: version }];
+    const { checked, unchecked } = upgradable([cluster(version, { nodes, etcd: { topology: 'stacked' } }), ...tables], target);
+    return [checked.includes('etcd'), unchecked.flatMap((text) => /^the components of (.*), which/.exec(text)?.[1] ?? []).join()];
+  };
+  assert.equal(outcome('v1.33.4+k3s1', 'v1.33.5+k3s1'), [true, '']);
+  assert.equal(outcome('v1.33.4+k3s1', '1.33.7'), [true, '']);
+  assert.equal(outcome('v1.33.4+k3s1', 'v1.33.4+k3s9'), [false, 'k3s 1.33.4+k3s9']);
+  assert.equal(outcome('v1.33.4+k3s9', 'v1.33.5+k3s1'), [false, 'k3s 1.33.4+k3s9']);
+  assert.equal(outcome('v1.34.3+rke2r1', 'v1.34.99+rke2r1'), [false, 'RKE2 1.34.99+rke2r1']);
+  const own = table('Bundles', { platform: 'k3s', releases: [{ release: 'v1.33.4+k3s9', components: { etcd: '3.5.21' } }] });
+  assert.equal(outcome('v1.33.4+k3s1', 'v1.33.4+k3s9', own), [true, '']);
+});
+
 test('regressions keep their released fingerprints where kube-proxy has its own step', () => {
   for (const [minor, build, lag, released] of [
     [28, EKS, 0, { cluster: '72c5a305fb0037d5', kubelet: 'f9273c2847fa2a11' }],

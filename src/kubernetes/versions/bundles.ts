@@ -6,6 +6,8 @@ import type { VersionTables } from './tables.js';
 
 export interface Bundle extends BundleRow {
   /** False if the tables lack the release, and this is the nearest one. */
+  readonly isKnown: boolean;
+  /** False also if the version can mean several releases. */
   readonly isExact: boolean;
 }
 
@@ -34,5 +36,5 @@ export function findBundle(tables: VersionTables, platform: string, release: str
   const matching = /^v?\d+\.\d+$/.test(release) ? ofMinor : ofMinor.filter((row) => compareReleases(row.release, release) === 0);
   const isEarlier = (row: BundleRow): boolean => compareReleases(row.release, release) < 0;
   const row = matching.at(prefer === 'oldest' ? 0 : -1) ?? ofMinor.findLast(isEarlier) ?? ofMinor[0] ?? rows.findLast(isEarlier);
-  return row && { ...row, isExact: matching.length === 1 };
+  return row && { ...row, isKnown: matching.length > 0, isExact: matching.length === 1 };
 }

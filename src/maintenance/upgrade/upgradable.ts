@@ -113,7 +113,7 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const supported = addons.filter(({ status }) => status === 'supported').length;
   const planFile = generated.parsed.file;
   const findings = onceEach(judged.findings, planFile).map((one) => withoutPlan(asBlocker(one, addons), inventory, planFile, path));
-  const gaps = findGaps(inventory);
+  const gaps = findGaps(inventory, [current.version.text, ...path]);
   const files = withPlan(cluster, generated, [
     ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),
     ...sourceFindings(current),

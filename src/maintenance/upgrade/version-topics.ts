@@ -1,6 +1,9 @@
 /** Derives what `upgradable` may call ok, and what the rules could not see. */
 import type { Rule } from '../../engine/judge/rule/rule.js';
+import { platformOf } from '../../kubernetes/platforms/detect.js';
 import { parseVersion } from '../../kubernetes/versions.js';
+import { findBundle } from '../../kubernetes/versions/bundles.js';
+import { versionTablesOf } from '../../kubernetes/versions/tables.js';
 import { isManaged, replacesRuntime } from './upgrade-path.js';
 import type { ClusterObject } from '../../model/cluster-object.js';
 import { type Finding, NODE_IMAGE } from '../../model/finding.js';
@@ -86,8 +89,22 @@ function findHelmGaps({ helmReleases, objects }: Inventory): Gap[] {
     : [];
 }
 
-export const findGaps = (inventory: Inventory): Gap[] => [
+/** The rules judge an unknown release by its nearest known one, which can have another version of etcd. */
+function findBundleGaps(inventory: Inventory, releases: readonly string[]): Gap[] {
+  const platform = platformOf(inventory);
+  if (!platform?.bundlesKubelet) return [];
+  const tables = versionTablesOf(inventory);
+  const names = new Set(releases.map((release) => release.replace(/^v/, '')));
+  const unknown = [...names].filter((release) => !findBundle(tables, platform.name, release, 'newest')?.isKnown);
+  const text = `the components of ${platform.title} ${firstOf(unknown, 3)}, which the version data does not list`;
+  const remedy = 'Compare the versions of etcd and containerd in the release notes, or add them in a Bundles table.';
+  return unknown.length > 0 ? [{ text, remedy, topics: ['etcd', 'container runtimes'] }] : [];
+}
+
+/** `releases` are the running version and those of the upgrade path. */
+export const findGaps = (inventory: Inventory, releases: readonly string[]): Gap[] => [
   ...findVersionGaps(inventory),
+  ...findBundleGaps(inventory, releases),
   ...(replacesRuntime(inventory) ? [NEW_RUNTIME] : []),
   ...(inventory.unsaid?.has('workloads') ? [NO_WORKLOADS] : []),
   ...findHelmGaps(inventory),
