@@ -242,6 +242,12 @@ test('a new Lease that has expired may be a lock, unless it belongs to a node or
   assert.is(leases([], [host('a'), lease(5, 'a', 'shop/a')]).outcome, 'listed');
 });
 
+test('the clock of a Ready node is suspected only if its Lease is more than a minute old', () => {
+  const text = (renewed) => leases([host('a')], [host('a'), lease(renewed, 'a', 'kube-node-lease/a')]).text;
+  assert.match(text(9), /renewed it 1m ago$/);
+  assert.match(text(8), /renewed it 2m ago, or the clock of that Ready node is behind$/);
+});
+
 test('a Lease may expire with the node that it is named after, or with the pods that held it', () => {
   const outcome = (id: string, earlier: object[], later: object[], holder?: string) =>
     leases([lease(0, holder, id), earlier], [lease(1, holder, id), later]).outcome;
