@@ -16,6 +16,7 @@ const available = spawnSync('bash', ['-c', '((BASH_VERSINFO[0] * 100 + BASH_VERS
 const property = propertyTests(test, { needs: 'Bash 5.2', available });
 const SSH = 'ssh() { [ "$1" = -n ] || cat >/dev/null; }';
 
+// Known failure of long runs, such as case 1503028173: Bash 5.2 drops a semicolon after a here-document within $(...). Bash 5.1 does not.
 property('nested loops with redirections print what Bash prints', ({ forSeeds }) => {
   const cwd = mkdtempSync(join(tmpdir(), 'premortem-'));
   try {
