@@ -67,6 +67,12 @@ test('the advice before etcd 3.7 names a release of the distribution, and no set
   assert.not.match(text, 'kubeadm');
 });
 
+test('a newer patch of etcd 3.5 is not advised as the way to 3.7', () => {
+  const [old, to] = [servers('v1.33.7+k3s1'), upgrade('v1.37.0+k3s1', 'cluster')];
+  assert.match(findings('etcd/members-do-not-mix', old, to), 'skips 3.6');
+  assert.not.match(remedy('etcd/members-do-not-mix', old, to) ?? '', 'etcd 3.5');
+});
+
 test('going back one patch can downgrade etcd', () => {
   assert.match(findings(RULE, servers('v1.33.11+k3s1'), upgrade('v1.33.10+k3s1')), /^error: .* etcd 3.5.26 in place of 3.6.7/);
 });

@@ -8,7 +8,7 @@ import { findNode, type Inventory, isControlPlane } from '../../../model/invento
 import { placeOf } from '../../../model/place.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { NodeSet } from '../../../model/node-set.js';
-import { compareMinors, parseVersion } from '../../../kubernetes/versions.js';
+import { compareMinors, isSince, parseVersion } from '../../../kubernetes/versions.js';
 import { emptiesNodes } from '../facts/empties-nodes.js';
 import { relation } from '../relation.js';
 import { isNetworkPlugin, versionOfPlugin } from '../facts/network-plugin.js';
@@ -118,7 +118,7 @@ export const upgrade = relation({
           place: placeOf(step, 'to'),
           places: { step: placeOf(step, 'action'), component: placeOf(step, 'component'), nodes: placeOf(step, 'nodes') },
           facts: { ...(fact !== undefined && { from: fact, minors: fact }), etcd: 'etcd/version' },
-          remedies: { 'etcd/upgraded-along': etcdFix, 'etcd/members-do-not-mix': etcdFix },
+          remedies: { 'etcd/upgraded-along': etcdFix, 'etcd/members-do-not-mix': etcd && isSince(etcd, '3.6') ? etcdFix : undefined },
           of: id,
           steps: [id],
         },
