@@ -16,7 +16,7 @@ import { windowProblems } from './input/load/validate/window.js';
 import { type Read, read, type ReadOptions } from './input/load/read.js';
 import { isSingleDrain, podsOfSteps } from './engine/simulate/pods/step-pods.js';
 import { type SimulationOptions, simulationWork } from './advice/mitigations/simulate.js';
-import { runToCompletion, type SimulationTask } from './engine/simulate/explore/work.js';
+import { runToCompletion, type SimulationTask, withRunOptions } from './engine/simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './input/runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './engine/judge/rule/requests.js';
@@ -87,7 +87,8 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
   function* lint(changed: Pair): SimulationTask<Linted> {
     return linted(changed, yield* simulateAndJudge(changed, rules.filter(mayCount), { ...options, changes: false, answers: false }));
   }
-  return { ...result, timeline: yield* recheckAdvice(pair, linted(pair, result), lint) };
+  const recheck = recheckAdvice(pair, linted(pair, result), lint);
+  return { ...result, timeline: yield* withRunOptions(recheck, { purpose: 'verification' }) };
 }
 
 function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {

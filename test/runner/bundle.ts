@@ -41,6 +41,14 @@ const declaredSuites: Plugin = {
   },
 };
 
+/** Lets a test run a command from the sources. */
+const embeddedRules: Plugin = {
+  name: 'embedded-rules',
+  setup(bundle) {
+    bundle.onResolve({ filter: /^premortem:rules$/ }, () => ({ path: join(root, 'test/runner/embedded-rules.ts') }));
+  },
+};
+
 function importsOf(name: string, { inputs }: Metafile): Set<string> {
   const found = new Set([name]);
   for (const file of found)
@@ -69,7 +77,7 @@ export async function bundleTests(
     sourcemap: 'external',
     sourcesContent: false,
     metafile: true,
-    plugins: [...plugins, sourceLocations, declaredSuites],
+    plugins: [...plugins, sourceLocations, declaredSuites, embeddedRules],
     logLevel: 'error',
   });
   const bundleOf = (name: string) => join(outdir, name.replace(/\.tsx?$/, '.js'));

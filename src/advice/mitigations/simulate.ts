@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
-import { runToCompletion, type SimulationTask } from '../../engine/simulate/explore/work.js';
+import { runToCompletion, type SimulationTask, withRunOptions } from '../../engine/simulate/explore/work.js';
 import { type SimulationOptions as PlainOptions, simulatePlan } from '../../engine/simulate/simulate.js';
 import { evaluateMitigations } from './evaluate.js';
 
@@ -15,7 +15,7 @@ export function* simulationWork(inventory: Inventory, plan: Plan, options: Simul
   const { timeline, exploration } = yield* simulatePlan(inventory, plan, options);
   if (options.changes === false) return timeline;
   const context = { inventory, plan, impacts: timeline.impacts, steps: exploration.likely.steps };
-  const { tried, of, written } = yield* evaluateMitigations(context, exploration);
+  const { tried, of, written } = yield* withRunOptions(evaluateMitigations(context, exploration), { purpose: 'mitigations' });
   const scope = { ...timeline.scope, ...(tried.length < of && { changes: { tried: tried.length, of } }) };
   return { ...timeline, counterfactuals: tried, written, scope };
 }

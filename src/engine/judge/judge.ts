@@ -17,6 +17,7 @@ import {
 } from './findings/unknown.js';
 import type { Unknown } from './cel/value.js';
 import { collectInto, type Draft, finish, mergeBatches, planStepIdsOf } from './findings/drafts.js';
+import { countWork } from '../../model/work-counters.js';
 
 /** The findings for one plan and cluster, with the numbers of decided and undecided rules. */
 export interface Judgement {
@@ -97,7 +98,9 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
     }
     if (budget.left < 0) fail(`more than ${MAX_STEPS} steps`, '/0/when');
     if (isUndecided) unknown++;
-    costs.push({ rule: rule.id, steps: MAX_STEPS - budget.left, ...(clock && { ms: clock() - startedAt! }) });
+    const steps = MAX_STEPS - budget.left;
+    countWork('rule evaluations', steps);
+    costs.push({ rule: rule.id, steps, ...(clock && { ms: clock() - startedAt! }) });
     for (const one of mergeBatches([...drafts.values()], planStepIds, world.timeline)) findings.push(finish(rule, one, world));
   }
   const { plan, cluster } = world.timeline;

@@ -10,7 +10,7 @@ import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
 import { typedCommands, type Work } from '../../model/work.js';
-import { type SimulationTask, withLikelyRun, withSubset } from '../../engine/simulate/explore/work.js';
+import { type SimulationTask, withLikelyRun, withRunOptions } from '../../engine/simulate/explore/work.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import { reportOf } from '../linter.js';
 import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
@@ -35,7 +35,7 @@ export function* lintPlan(
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
   const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all' });
-  const judged = yield* subset ? withSubset(linting, subset) : known ? withLikelyRun(linting, pair, known.run) : linting;
+  const judged = yield* subset ? withRunOptions(linting, { subset }) : known ? withLikelyRun(linting, pair, known.run) : linting;
   const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });
   const timeline = report.timelines[0]!;
   const own = report.findings.filter(

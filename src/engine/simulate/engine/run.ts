@@ -12,6 +12,7 @@ import type { World } from './world.js';
 import type { PlanBlocker } from '../plan/blockers.js';
 import { buildPopulation } from '../nodes/build-population.js';
 import { createWorld } from './create-world.js';
+import { countWork } from '../../../model/work-counters.js';
 
 /** The result of simulating one scenario. Plain data, so that it can cross threads. */
 export interface Run {
@@ -89,6 +90,7 @@ export function simulateRun(
     // The step of the clock in which the plan ends still counts toward its duration.
     if (running) end = world.clock.now;
   }
+  countWork('events', events);
   const busiestApiServer = world.busiestApiServer();
   const blocker = execution.done() ? undefined : execution.blocker();
   return {

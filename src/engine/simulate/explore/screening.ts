@@ -9,7 +9,7 @@ import { isMaskedByRetries } from '../results/aggregate.js';
 import { causeSignature, exceedsWeight, intervalWeight } from '../results/worst-case.js';
 import type { BisectedExploration } from './bisect.js';
 import type { Exploration } from './explore.js';
-import { type SimulationTask, withSubset } from './work.js';
+import { type SimulationTask, withRunOptions } from './work.js';
 import { countMovablePods, reducePopulation } from './workload-sample.js';
 
 /** From this many movable pods, scenarios are first tried on a workload sample. Fewer take seconds (`npm run bench -- production`). */
@@ -39,7 +39,7 @@ export function* screenScenarios(
   const job = (scenario: Scenario) => ({ inventory, plan, scenario });
   const extremes = yield UNSCREENED_SCENARIOS.map(job);
   if (mayPlanStopEarly(extremes)) return undefined;
-  const sample = yield* withSubset(search, 'sample');
+  const sample = yield* withRunOptions(search, { subset: 'sample' });
   const sampleExtremes = yield UNSCREENED_SCENARIOS.map((scenario) => ({ ...job(scenario), subset: 'sample' as const }));
   const [core, shortest] = yield [
     { ...job(LIKELY_SCENARIO), subset: 'core' },

@@ -5,6 +5,7 @@ import { reducePopulation, type WorkloadSubset } from './workload-sample.js';
 import { createRunCache } from './run-cache.js';
 import { simulateRun, type Run } from '../engine/run.js';
 import { buildPopulation } from '../nodes/build-population.js';
+import { countWork, type RunPurpose } from '../../../model/work-counters.js';
 
 /** A request to simulate one scenario of a plan. Plain data, so that it can be sent to a worker thread. */
 export interface RunRequest {
@@ -14,6 +15,7 @@ export interface RunRequest {
   /** The run also records lost redundancy, and the state of the cluster at the end of the plan. */
   readonly watch?: true;
   readonly subset?: WorkloadSubset;
+  readonly purpose?: RunPurpose;
 }
 
 /** A generator that yields batches of simulation requests and receives their results in order, so the caller chooses the threads. */
@@ -27,7 +29,8 @@ export interface Runner {
 }
 
 /** Simulates one requested scenario. Requests with the same inventory and plan share one model of the nodes and workloads. */
-export function simulateRequest({ inventory, plan, scenario, watch, subset }: RunRequest): Run {
+export function simulateRequest({ inventory, plan, scenario, watch, subset, purpose = 'scenarios' }: RunRequest): Run {
+  countWork(`runs for ${purpose}`, 1);
   const population = buildPopulation(inventory, plan);
   return simulateRun(inventory, plan, scenario, subset ? reducePopulation(population, plan, subset) : population, watch ?? false);
 }
@@ -40,10 +43,10 @@ export function runToCompletion<T>(work: SimulationTask<T>): T {
   return step.value;
 }
 
-/** Wraps a generator of simulation requests so that each run has only some of the workloads. */
-export function* withSubset<T>(work: SimulationTask<T>, subset: WorkloadSubset): SimulationTask<T> {
+/** Wraps a generator of simulation requests so that each request has these options. */
+export function* withRunOptions<T>(work: SimulationTask<T>, options: Pick<RunRequest, 'subset' | 'purpose'>): SimulationTask<T> {
   let step = work.next();
-  while (!step.done) step = work.next(yield step.value.map((job) => ({ ...job, subset })));
+  while (!step.done) step = work.next(yield step.value.map((job) => ({ ...job, ...options })));
   return step.value;
 }
 

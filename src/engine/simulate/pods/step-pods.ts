@@ -29,6 +29,7 @@ import { fallbackTimeOf, isReadyBeforeServing, servingOfFacts, workloadOfFacts }
 import { type PodRecord, type PodWatch, watchPods } from './watch-pods.js';
 import { missingGatesOf } from '../../../kubernetes/readiness-gates.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
+import { countWork } from '../../../model/work-counters.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
 const MAX_DRAINED_NODES = 10;
@@ -49,6 +50,7 @@ export interface WatchedRun {
 
 /** Pure and deterministic. The pods that are not `isRanked` are sorted by name, which saves finding the users of their Services. */
 export function simulateWithPods(inventory: Inventory, plan: Plan, population?: Population, isRanked = needsAttention): WatchedRun {
+  countWork('runs for pods', 1);
   let watched: { readonly world: World; readonly watch: PodWatch } | undefined;
   const run = simulateRun(inventory, plan, LIKELY_SCENARIO, population, false, (world) => {
     watched = { world, watch: watchPods(world) };

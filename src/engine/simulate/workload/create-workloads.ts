@@ -8,6 +8,8 @@ import { dnsFacts, type WorkloadFacts, workloadFacts } from './facts.js';
 import { IndexedPodSet, type PodSetHooks } from './indexed-pod-set.js';
 import type { PodSet, Workloads } from './pod-set.js';
 import { fallbackTimeOf } from './serving.js';
+import { countWork } from '../../../model/work-counters.js';
+import { sumOf } from '../../../model/collections.js';
 
 /** The initial pod sets of a run. `inventory` returns the current one. */
 export function createWorkloads(facts: readonly WorkloadFacts[], population: Population, inventory: () => Inventory): Workloads {
@@ -33,6 +35,8 @@ export function createWorkloads(facts: readonly WorkloadFacts[], population: Pop
     changed: (set) => void changes.push(set),
   };
   const sets = facts.map((own) => new IndexedPodSet(own, peersOf(own), hooks));
+  const podCount = sumOf(facts, ({ pods }) => pods.length);
+  countWork('pods set up', podCount);
   const withPorts = sets.filter((set) => set.facts.hostPorts);
   for (const set of withPorts)
     set.hostPortConflicts = withPorts.filter((other) => other !== set && conflictingHostPort(set.facts.hostPorts, other.facts.hostPorts));

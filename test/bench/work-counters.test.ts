@@ -1,0 +1,95 @@
+/** The work of the main commands, in counts that do not depend on the machine. A commit that raises a count says why. */
+import { writeFileSync } from 'node:fs';
+import os from 'node:os';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parse } from '../../src/cli/arguments.js';
+import { takeWorkCounts } from '../../src/model/work-counters.js';
+import { folderWith, root } from '../cli/premortem.js';
+import { golden } from '../report/golden.js';
+import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
+
+const test = suite('work counters');
+
+/** The smallest cluster is simulated in full, and the others with the shortcuts for large clusters. */
+const WORKERS = [20, 60, 180];
+const MAX_GROWTH = 4;
+const BATCHES = 10;
+
+/** Runs a command on this thread alone, because each thread has its own counters. */
+async function countsOf(args, folder) {
+  const { availableParallelism } = os;
+  os.availableParallelism = () => 1;
+  try {
+    const { command, paths, values } = parse([...args, '-f', 'json', '-o', join(folder, 'output')], () => true);
+    takeWorkCounts();
+    const status = await (await command.load()).run(paths, values);
+    assert.ok(status < 2, args.join(' '));
+    return takeWorkCounts();
+  } finally {
+    os.availableParallelism = availableParallelism;
+  }
+}
+
+async function countsOfCluster(workers, folder) {
+  const dump = join(folder, 'cluster.json');
+  const plan = join(folder, 'plan.json');
+  const shape = { workers, autoscaled: true };
+  writeDump(dump, shape);
+  writeFileSync(plan, planOf([rollingPatch(workers / BATCHES)]));
+  const { unsafe } = sampleNodes(shape);
+  const commands = {
+    drainable: ['drainable', dump],
+    'drainable NODE': ['drainable', unsafe, dump],
+    fix: ['fix', dump],
+    'lint of a patch': ['lint', plan, dump],
+    'lint of one node': ['lint', dump, '--run', `kubectl drain ${unsafe} --ignore-daemonsets`],
+    waves: ['waves', dump],
+  };
+  const counts = {};
+  for (const [name, args] of Object.entries(commands)) counts[name] = await countsOf(args, folder);
+  return counts;
+}
+
+function section(title, ...columns) {
+  const counters = [...new Set(columns.flatMap(Object.keys))].sort();
+  const cells = (counter) => columns.map((counts) => String(counts[counter] ?? 0).padStart(10)).join('');
+  return `${title}\n${counters.map((counter) => `  ${counter.padEnd(22)}${cells(counter)}\n`).join('')}`;
+}
+
+let example;
+const clusters = [];
+
+test.before(async () => {
+  const { folder, remove } = folderWith({});
+  try {
+    example = await countsOf(['lint', join(root, 'examples/master-reboot')], folder);
+    for (const workers of WORKERS) clusters.push(await countsOfCluster(workers, folder));
+  } finally {
+    remove();
+  }
+});
+
+test('the counts are those of the golden file', () => {
+  const columnsOf = (name) => clusters.map((counts) => counts[name]);
+  const sections = Object.keys(clusters[0]).map((name) => section(`${name} (${WORKERS.join(', ')} workers)`, ...columnsOf(name)));
+  golden('work-counters.txt', [section('lint of the example', example), ...sections].join('\n'));
+});
+
+const excessiveCounts = (small, large) =>
+  Object.entries(large).flatMap(([name, counts]) =>
+    Object.keys(counts)
+      .filter((counter) => counts[counter] > MAX_GROWTH * (small[name][counter] ?? 0))
+      .map((counter) => `${name}: ${counter}`),
+  );
+
+test('three times the workers give at most four times each count', () => {
+  assert.equal(excessiveCounts(clusters[1], clusters[2]), []);
+});
+
+test('known failure: where screening begins, waves takes many more runs, each with a sample of the workloads', () => {
+  assert.equal(excessiveCounts(clusters[0], clusters[1]), ['waves: runs for scenarios']);
+});
+
+test.run();
