@@ -21,6 +21,7 @@ import type { Source } from './source/source.js';
 import { coverageOf } from './input/runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './engine/judge/rule/requests.js';
 import type { Checked } from './engine/judge/checked.js';
+import { asNoteUnlessReached } from './engine/decision/doubt-scope.js';
 
 export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
@@ -119,7 +120,9 @@ export function buildReport(
   // If no step was simulated, no rule counts as checked.
   const simulatedNothing = judged.every(({ timeline }) => timeline.steps.length === 0);
   const unknown = judged.reduce((most, pair) => Math.max(most, pair.judged.unknown), 0);
-  const ordered = orderFindings([...findings, ...judged.flatMap((pair) => pair.judged.findings)], timelines);
+  const all = [...findings, ...judged.flatMap((pair) => pair.judged.findings)];
+  const scoped = all.map((finding) => asNoteUnlessReached(finding, timelines));
+  const ordered = orderFindings(scoped, timelines);
   return {
     report: {
       version: 1,

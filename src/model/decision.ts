@@ -53,18 +53,6 @@ export interface Acceptance {
   readonly place?: Place;
 }
 
-/** What the input or the simulation lacks. Without a list, the doubt concerns every plan. */
-export interface Doubt {
-  /** Only plans that stop a pod of these workloads, as namespace/name. */
-  readonly workloads?: readonly string[];
-  /** Only plans that stop a pod in these namespaces. */
-  readonly namespaces?: readonly string[];
-  /** Only plans that act on these nodes. The list is empty for what every dump of a format lacks, which is only said. */
-  readonly nodes?: readonly string[];
-  /** With `workloads`: the field that is not simulated. */
-  readonly field?: string;
-}
-
 export interface Decision {
   /** The worst result of the harms. */
   readonly result: Result;

@@ -1,7 +1,8 @@
-import type { Acceptance, Doubt, Harm } from './decision.js';
+import type { Acceptance, Harm } from './decision.js';
 import type { Place } from './place.js';
 import type { GuessSummary } from './reading.js';
 import type { ImpactKind } from './timeline.js';
+import type { Doubt } from './doubt.js';
 
 export type Severity = 'error' | 'warning' | 'info';
 /** How well sourced a rule is, never how likely the event. */

@@ -1,4 +1,4 @@
-import type { Doubt } from './decision.js';
+import { type Doubt, joinDoubts } from './doubt.js';
 import type { Evidence, Finding } from './finding.js';
 import type { Place } from './place.js';
 import { withSimilar, worded, type Wording } from './wording.js';
@@ -60,11 +60,6 @@ export class Remarks {
       ...(doubts.length > 0 && { doubt: joinDoubts(doubts) }),
     }));
   }
-}
-
-function joinDoubts(all: readonly Doubt[]): Doubt {
-  const lists = (['workloads', 'namespaces', 'nodes'] as const).filter((key) => all[0]![key]);
-  return { ...all[0], ...Object.fromEntries(lists.map((key) => [key, [...new Set(all.flatMap((one) => one[key] ?? []))]])) };
 }
 
 /** Up to four distinct names, and a count of the rest. */

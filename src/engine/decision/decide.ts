@@ -12,13 +12,10 @@ import { type Allowance, combineAllowances } from '../../model/toleration.js';
 import { ALWAYS, harmsOf, type Period, plainHarm, type RankedHarm } from './harms.js';
 import { podNotes } from './pod-notes.js';
 import { approximateDuration } from '../../model/duration.js';
+import { isAbout } from './doubt-scope.js';
 
 /** The findings of a report after policy. */
 export type Findings = Pick<Report, 'findings' | 'suppressed'>;
-
-/** A finding about the input names no plan, and concerns all plans of its cluster. */
-export const isAbout = (timeline: Timeline, { plan, cluster, doubt }: Finding): boolean =>
-  (cluster ?? timeline.cluster) === timeline.cluster && (plan === timeline.plan || (plan === undefined && doubt !== undefined));
 
 const acceptanceOf = ({ by, reason = '', place }: Suppression): Acceptance => ({ by, reason, place });
 

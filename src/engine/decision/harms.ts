@@ -1,5 +1,5 @@
 /** The harms that a finding reports, one for each target, before policy is applied. */
-import type { Doubt, Harm, Result } from '../../model/decision.js';
+import type { Harm, Result } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding, Severity } from '../../model/finding.js';
 import { groupBy, sumOf } from '../../model/collections.js';
@@ -9,9 +9,10 @@ import { headlineLength, longestOutage } from '../../model/impacts/intervals.js'
 import { KINDS, kindHas } from '../../model/impacts/kinds.js';
 import { isBrief, isRisk } from '../../model/impacts/severity.js';
 import { memoize } from '../../model/memoize.js';
-import { namesOfPart } from '../../model/node-set.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import type { Allowance } from '../../model/toleration.js';
+import type { Doubt } from '../../model/doubt.js';
+import { isReached } from './doubt-scope.js';
 
 /** Whether a harm that begins at this time is asked for. */
 export type Period = (time: number) => boolean;
@@ -26,15 +27,10 @@ const endsDrained = memoize(
     steps.findLastIndex(({ action }) => action === 'drain') > steps.findLastIndex(({ action }) => action === 'uncordon'),
 );
 
-/** The pods that the steps stop or wait for, each with the start of its step. */
-const indexOfPods = memoize(({ steps, pods = [] }: Timeline) => {
-  const starts = new Map(steps.map(({ id, from }) => [id, from]));
-  const all = pods.flatMap(({ step, pods: own }) => own.map((pod) => ({ pod, from: starts.get(step) ?? 0 })));
-  return {
-    byWorkload: groupBy(all, ({ pod }) => pod.workload),
-    byNamespace: groupBy(all, ({ pod }) => pod.namespace),
-    unprobedServices: new Set(all.flatMap(({ pod }) => pod.unprobedFor ?? [])),
-  };
+/** The pods that the steps stop or wait for. */
+const indexOfPods = memoize(({ pods = [] }: Timeline) => {
+  const all = pods.flatMap((step) => step.pods);
+  return { byWorkload: groupBy(all, (pod) => pod.workload), unprobedServices: new Set(all.flatMap((pod) => pod.unprobedFor ?? [])) };
 });
 
 /** How long a harm lasts, as the end of its clause. */
@@ -83,7 +79,7 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
     return `${possibly}${reason!.event}`;
   const deleted = ['emptyDir', 'container'].includes(first.class['loss'] ?? '') ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
-  const data = deleted?.find(({ pod }) => pod.loses !== undefined)?.pod.loses;
+  const data = deleted?.find((pod) => pod.loses !== undefined)?.loses;
   if (kind === 'irreversible-loss') return data === undefined ? cause.at(-1)!.event : `${target} may lose ${data}`;
   if (kind === 'drain-blocked') return `the drain ${isPossible ? 'may wait' : 'waits'} ${during} for ${target}`;
   const [is, stay] = isPossible ? ['may be', 'may stay'] : ['is', 'stay'];
@@ -146,22 +142,12 @@ export const plainHarm = (result: Result, kind: Harm['kind'], target: string, me
   isAlone: false,
 });
 
-/** A timeline without a list of pods cannot rule a doubt out. */
 function harmsOfDoubt({ rule, message }: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
-  const { workloads, namespaces, nodes, field } = doubt;
-  const { byWorkload, byNamespace } = indexOfPods(timeline);
-  const isReached = (pods: readonly { readonly from: number }[] = []): boolean => !timeline.pods || pods.some(({ from }) => isWithin(from));
-  if (workloads)
-    return workloads
-      .filter((workload) => isReached(byWorkload.get(workload)))
-      .map((workload) => ({
-        ...plainHarm('unknown', 'unknown', workload, `${field} is not simulated, so pods of ${workload} may stay Pending`),
-        needs: allowanceFor(null),
-      }));
-  const isRelevant = nodes
-    ? timeline.steps.some(({ from, parts }) => isWithin(from) && parts.flatMap(namesOfPart).some((name) => nodes.includes(name)))
-    : (namespaces?.some((namespace) => isReached(byNamespace.get(namespace))) ?? true);
-  return isRelevant ? [plainHarm('unknown', 'unknown', rule, message)] : [];
+  const { workloads, downtime, through } = doubt;
+  if (!workloads || !downtime) return isReached(doubt, timeline, isWithin) ? [plainHarm('unknown', 'unknown', rule, message)] : [];
+  return workloads
+    .filter((workload) => isReached({ workloads: [workload], ...(through && { through }) }, timeline, isWithin))
+    .map((workload) => ({ ...plainHarm('unknown', 'unknown', workload, downtime.join(` ${workload} `)), needs: allowanceFor(null) }));
 }
 
 /** The result of each harm follows the severity, so a finding that is only informational has only notes. */

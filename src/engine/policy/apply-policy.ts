@@ -1,4 +1,4 @@
-import { type Findings, isAbout } from '../decision/decide.js';
+import type { Findings } from '../decision/decide.js';
 import { tolerate, type Tolerations } from '../decision/tolerate.js';
 import { compareFindings, summarize, orderFindings } from '../judge/findings/order.js';
 import { compareText } from '../../model/compare-text.js';
@@ -17,6 +17,7 @@ import { fingerprints, fingerprintsOf } from '../judge/findings/fingerprint.js';
 import { matchesPath } from '../../source/paths.js';
 import type { Locate } from '../../source/source.js';
 import type { Baselines, Configuration, Settings } from './settings.js';
+import { isAbout } from '../decision/doubt-scope.js';
 
 /** Everything that decides which findings are reported, and with which severity. */
 export interface Policy {

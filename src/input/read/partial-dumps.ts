@@ -1,5 +1,5 @@
 /** Detects dumps that were taken without `--all-namespaces`. The workloads that they lack would otherwise look like passed checks. */
-import type { Doubt } from '../../model/decision.js';
+import type { Doubt } from '../../model/doubt.js';
 import { isControlPlane, namesOfNode, type Node, type Workload } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { placeOf } from '../../model/place.js';

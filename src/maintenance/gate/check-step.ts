@@ -1,6 +1,6 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
 import { buildReport, readInputs } from '../../check.js';
-import { decide, harmsAfterPolicy, isAbout } from '../../engine/decision/decide.js';
+import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
 import { earliestSafeTime, hasAftereffects, likelySafeTime, nextStepPlan, type PastRestart, restartsAsSteps } from './next-step.js';
 import type { Question, StepResult } from './verdict.js';
 import { isManifestRule } from '../../engine/judge/manifests/judge.js';
@@ -23,6 +23,7 @@ import type { Observation } from './observation.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { besideFile } from '../../source/paths.js';
 import type { Runner } from '../../engine/simulate/explore/work.js';
+import { isAbout } from '../../engine/decision/doubt-scope.js';
 
 /** What stays the same from one poll to the next. */
 export interface StepContext {

@@ -1,4 +1,4 @@
-import type { Doubt } from '../../model/decision.js';
+import type { Doubt } from '../../model/doubt.js';
 import type { Finding } from '../../model/finding.js';
 import { fieldOf } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';

@@ -1,7 +1,7 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
 import { suggestTolerations } from '../../advice/tolerations.js';
 import { withBlockedWorkloads } from '../../engine/decision/blocked-workloads.js';
-import { harmsAfterPolicy, isAbout, topicOf } from '../../engine/decision/decide.js';
+import { harmsAfterPolicy, topicOf } from '../../engine/decision/decide.js';
 import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { NodeDetail, NodeResult } from '../../model/maintenance.js';
@@ -19,6 +19,7 @@ import { preparationLines, preparationMarkdown } from './preparation.js';
 import { DRAIN_FLAGS, missingFlags } from '../../model/drain-flags.js';
 import type { Finding } from '../../model/finding.js';
 import { impactsOf } from '../findings/description.js';
+import { isAbout } from '../../engine/decision/doubt-scope.js';
 
 export const podsOf = ({ timeline }: NodeDetail): StepPods | undefined => timeline.pods?.[0];
 

@@ -34,7 +34,7 @@ export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Findin
         subject,
         message: messageFor(subject),
         many: (_count, names) => messageFor(names),
-        doubt: { workloads: [qualifiedName(workload)], field: constraint },
+        doubt: { workloads: [qualifiedName(workload)], downtime: [`${constraint} is not simulated, so pods of`, 'may stay Pending'] },
         evidence: [evidence(placeOf(workload, workload.scheduling ? 'scheduling' : 'volumes'), 'not simulated')],
         remediation: 'check that the remaining nodes can run these pods, then suppress this warning with a reason',
       });

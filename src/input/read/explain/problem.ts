@@ -2,6 +2,7 @@ import type { Finding, Severity } from '../../../model/finding.js';
 import { type Place, token } from '../../../model/place.js';
 import { worded, type Wording } from '../../../model/wording.js';
 import type { Source, SyntaxProblem } from '../../../source/source.js';
+import type { Unused } from '../../../model/doubt.js';
 
 /** A finding about the inputs themselves. */
 export function problem(
@@ -13,6 +14,17 @@ export function problem(
   more: readonly { place: Place; label: string }[] = [],
 ): Finding {
   return { rule, severity, confidence: 'high', ...worded(message), evidence: [{ place, label }, ...more], references: [] };
+}
+
+/** A finding about a part of the input that is not used as it was written. */
+export function unusedInput(
+  rule: `input/${string}`,
+  place: Place,
+  message: Wording,
+  label: string,
+  { severity = 'warning', remediation, doubt }: Unused & Partial<Pick<Finding, 'severity' | 'remediation'>>,
+): Finding {
+  return { ...problem(rule, place, message, label, severity), ...(remediation !== undefined && { remediation }), ...(doubt && { doubt }) };
 }
 
 /** An error for a name that is defined a second time. */

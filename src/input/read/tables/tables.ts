@@ -1,4 +1,4 @@
-import type { Doubt } from '../../../model/decision.js';
+import type { Doubt } from '../../../model/doubt.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Place } from '../../../model/place.js';
 import type { KubectlText, Table, TableRow } from '../../../source/kubectl-text.js';

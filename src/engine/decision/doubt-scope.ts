@@ -1,0 +1,85 @@
+/** Where a simulated plan reaches the scope of a doubt. */
+import { actionsWith, hasTrait } from '../../model/actions.js';
+import { groupBy } from '../../model/collections.js';
+import { type Doubt, hasTargets } from '../../model/doubt.js';
+import { isOpaque } from '../../model/effects.js';
+import type { Finding } from '../../model/finding.js';
+import { memoize } from '../../model/memoize.js';
+import type { NodePart } from '../../model/node-set.js';
+import type { ActionStep } from '../../model/plan.js';
+import type { Timeline, TimelineStep } from '../../model/timeline.js';
+
+/** A finding about the input names no plan, and concerns all plans of its cluster. */
+export const isAbout = (timeline: Timeline, { plan, cluster, doubt }: Finding): boolean =>
+  (cluster ?? timeline.cluster) === timeline.cluster && (plan === timeline.plan || (plan === undefined && doubt !== undefined));
+
+const DISRUPTIVE_ACTIONS = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'targetsPoolMember');
+
+function isDisruptive(step: ActionStep): boolean {
+  const { action, affects } = step;
+  if (affects) return Object.values(affects).some(({ length }) => length > 0);
+  return DISRUPTIVE_ACTIONS.has(action) || ['failover', 'surge', 'taint'].includes(action) || isOpaque(step);
+}
+
+const callsEvictionApi = ({ action, flags }: ActionStep): boolean =>
+  action === 'evict' || (action === 'drain' && flags?.disableEviction !== true);
+
+const STEP_TESTS = { eviction: callsEvictionApi, disruption: isDisruptive };
+
+const isOfKind = ({ through }: Doubt, { step }: TimelineStep): boolean => through === undefined || STEP_TESTS[through](step);
+
+const stoppedPodsOf = memoize(({ steps, pods = [] }: Timeline) => {
+  const stepsById = groupBy(steps, ({ id }) => id);
+  const all = pods.flatMap((own) => own.pods.map((pod) => ({ pod, steps: stepsById.get(own.step) ?? [] })));
+  return { workloads: groupBy(all, ({ pod }) => pod.workload), namespaces: groupBy(all, ({ pod }) => pod.namespace) };
+});
+
+/** A timeline without a list of pods cannot rule any step out. */
+function stepsStoppingPods(doubt: Doubt, scope: 'workloads' | 'namespaces', timeline: Timeline): readonly TimelineStep[] {
+  const names = doubt[scope] ?? [];
+  if (names.length === 0) return [];
+  if (!timeline.pods) return timeline.steps;
+  const stopped = stoppedPodsOf(timeline)[scope];
+  return names.flatMap((name) => stopped.get(name) ?? []).flatMap(({ steps }) => steps);
+}
+
+function includesNode({ entry, first, last = first }: NodePart, names: ReadonlySet<string>): boolean {
+  if (names.has(entry)) return true;
+  if (first === undefined || last === undefined) return false;
+  const numbers = [...names].filter((name) => name.startsWith(`${entry}-`)).map((name) => Number(name.slice(entry.length + 1)));
+  return numbers.some((number) => number >= first && number <= last);
+}
+
+const nodesOf = memoize(({ nodes }: Doubt): ReadonlySet<string> => new Set(nodes));
+
+function actsOnTarget(doubt: Doubt, { action, parts, nodes, step }: TimelineStep): boolean {
+  if (doubt.balancers && (action === 'failover' || hasTrait(action, 'targetsPoolMember'))) return true;
+  const names = nodesOf(doubt);
+  const hosts = [...nodes, ...(step.affects?.nodes ?? [])];
+  return hosts.some((host) => names.has(host)) || parts.some((part) => includesNode(part, names));
+}
+
+/** The steps that reach a doubt. A step may be repeated. */
+function stepsReaching(doubt: Doubt, timeline: Timeline): TimelineStep[] {
+  if (!hasTargets(doubt)) return timeline.steps.filter((step) => isOfKind(doubt, step));
+  const targeted = [
+    ...(doubt.nodes || doubt.balancers ? timeline.steps.filter((step) => actsOnTarget(doubt, step)) : []),
+    ...stepsStoppingPods(doubt, 'workloads', timeline),
+    ...stepsStoppingPods(doubt, 'namespaces', timeline),
+  ];
+  return targeted.filter((step) => isOfKind(doubt, step));
+}
+
+/** Whether a step reaches a doubt. `isWithin` selects the steps by their start. */
+export function isReached(doubt: Doubt, timeline: Timeline, isWithin: (time: number) => boolean = () => true): boolean {
+  if (!hasTargets(doubt) && doubt.through === undefined) return true;
+  return stepsReaching(doubt, timeline).some(({ from }) => isWithin(from));
+}
+
+/** A warning about a doubt becomes a note if plans were simulated on its cluster, and none of them reaches the doubt. */
+export function asNoteUnlessReached(finding: Finding, timelines: readonly Timeline[]): Finding {
+  const { doubt, severity } = finding;
+  if (!doubt || severity !== 'warning' || doubt.nodes?.length === 0) return finding;
+  const own = timelines.filter((timeline) => isAbout(timeline, finding));
+  return own.length === 0 || own.some((timeline) => isReached(doubt, timeline)) ? finding : { ...finding, severity: 'info' };
+}
