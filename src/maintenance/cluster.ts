@@ -144,7 +144,7 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
       ...(unsaid?.has('webhooks') ? ['the input has no webhook configurations'] : []),
       ...(unplaced.length > 0 ? [`the input has no pods of ${firstOf(unplaced.map(qualifiedName), 3)}`] : []),
       ...(unseen.length > 0 ? [`the input has no PersistentVolumes of ${firstOf(unseen, 3)}, which may bind pods to a node or zone`] : []),
-      ...new Set(warnings.flatMap(({ doubt, message }) => (doubt?.nodes ? message : []))),
+      ...new Set(warnings.flatMap(({ doubt, message }) => (doubt?.nodes && !doubt.through ? message : []))),
     ],
   };
 }

@@ -13,8 +13,15 @@ export interface Doubt {
   readonly nodes?: readonly string[];
   /** Steps that act on a load balancer or on its members. */
   readonly balancers?: true;
-  /** Narrows the scope to steps that call the Eviction API, or to steps that stop a host, a process or a pod. */
-  readonly through?: 'eviction' | 'disruption';
+  /** Steps that act on an API server, an etcd member or a host of the API's load balancer. The join adds those hosts to `nodes`. */
+  readonly controlPlane?: true;
+  /** Narrows the scope to the clusters that have a file at or below each of these paths. */
+  readonly paths?: readonly string[];
+  /**
+   * Narrows the scope to steps that call the Eviction API, or to steps that stop a host, a process or a pod. `stop` is any such disruption
+   * that does more than move pods.
+   */
+  readonly through?: 'eviction' | 'disruption' | 'stop';
   /**
    * With `workloads`: the worst outcome is their downtime, so a toleration of any downtime accepts the doubt. The harm of each workload
    * reads as its name between these two texts.
@@ -24,6 +31,13 @@ export interface Doubt {
 
 /** Why a part of the input is not used. `irrelevant` is the reason why that part cannot change the result. */
 export type Unused = { readonly irrelevant: string; readonly doubt?: never } | { readonly doubt: Doubt; readonly irrelevant?: never };
+
+/** The steps that can interrupt the path to the API. A drain cannot, because it leaves static Pods running. */
+export const API_PATH: Doubt = { controlPlane: true, balancers: true, through: 'stop' };
+
+/** A doubt about steps on some nodes, unless there is no such node. */
+export const doubtOnNodes = (nodes: readonly string[], through: NonNullable<Doubt['through']>): Unused =>
+  nodes.length > 0 ? { doubt: { nodes, through } } : { irrelevant: 'no node can be meant' };
 
 const SCOPE_LISTS = ['workloads', 'namespaces', 'nodes'] as const;
 

@@ -1,4 +1,4 @@
-import { type Doubt, joinDoubts } from './doubt.js';
+import { type Doubt, joinDoubts, type Unused } from './doubt.js';
 import type { Evidence, Finding } from './finding.js';
 import type { Place } from './place.js';
 import { withSimilar, worded, type Wording } from './wording.js';
@@ -6,10 +6,12 @@ import { withSimilar, worded, type Wording } from './wording.js';
 /** How many locations one finding keeps as evidence. Further remarks are only counted. */
 const MAX_EVIDENCE = 20;
 
-/** One occurrence of a problem in the input. Remarks with the same `rule` and `key` become one finding. */
-export interface Remark {
+/** One occurrence of a problem in the input. Remarks with the same `rule` and `key` become one finding, with the scopes of all their doubts. */
+export type Remark = RemarkText &
+  (({ readonly severity: Finding['severity'] } & Unused) | { readonly severity: 'error'; readonly doubt?: never });
+
+interface RemarkText {
   readonly rule: 'input/schema' | 'input/ignored' | 'input/contradiction' | 'input/reference' | 'input/unknown';
-  readonly severity: Finding['severity'];
   readonly key: string;
   /** The message if this is the only remark of its key. */
   readonly message: Wording;
@@ -20,8 +22,6 @@ export interface Remark {
   readonly evidence: readonly [Evidence, ...Evidence[]];
   readonly remediation?: string;
   readonly missing?: Finding['missing'];
-  /** The workloads, namespaces or nodes whose results the problem makes unknown. Remarks of one key merge their lists. */
-  readonly doubt?: Doubt;
 }
 
 interface Group {

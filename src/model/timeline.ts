@@ -296,6 +296,8 @@ export interface Timeline {
   readonly plan: string;
   readonly cluster: string;
   readonly planFile: string;
+  /** The files that describe the cluster. A stored report of an earlier version lacks them. */
+  readonly clusterFiles?: readonly string[];
   readonly nodes: number;
   /** Of kube-proxy, where every node has the same: `none` where something else serves Services. */
   readonly kubeProxyMode?: string;

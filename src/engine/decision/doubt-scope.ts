@@ -8,10 +8,16 @@ import { memoize } from '../../model/memoize.js';
 import type { NodePart } from '../../model/node-set.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
+import { matchesPath } from '../../source/paths.js';
+
+const hasFileAt = ({ clusterFiles, planFile }: Timeline, path: string): boolean =>
+  matchesPath(planFile, path) || (clusterFiles?.some((file) => matchesPath(file, path)) ?? true);
 
 /** A finding about the input names no plan, and concerns all plans of its cluster. */
 export const isAbout = (timeline: Timeline, { plan, cluster, doubt }: Finding): boolean =>
-  (cluster ?? timeline.cluster) === timeline.cluster && (plan === timeline.plan || (plan === undefined && doubt !== undefined));
+  (cluster ?? timeline.cluster) === timeline.cluster &&
+  (plan === timeline.plan || (plan === undefined && doubt !== undefined)) &&
+  (doubt?.paths?.every((path) => hasFileAt(timeline, path)) ?? true);
 
 const DISRUPTIVE_ACTIONS = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'targetsPoolMember');
 
@@ -24,7 +30,13 @@ function isDisruptive(step: ActionStep): boolean {
 const callsEvictionApi = ({ action, flags }: ActionStep): boolean =>
   action === 'evict' || (action === 'drain' && flags?.disableEviction !== true);
 
-const STEP_TESTS = { eviction: callsEvictionApi, disruption: isDisruptive };
+const onlyMovesPods = ({ action }: ActionStep): boolean => hasTrait(action, 'evictsPods') || hasTrait(action, 'targetsNodeObject');
+
+const STEP_TESTS = {
+  eviction: callsEvictionApi,
+  disruption: isDisruptive,
+  stop: (step: ActionStep) => isDisruptive(step) && !onlyMovesPods(step),
+};
 
 const isOfKind = ({ through }: Doubt, { step }: TimelineStep): boolean => through === undefined || STEP_TESTS[through](step);
 
@@ -53,7 +65,8 @@ function includesNode({ entry, first, last = first }: NodePart, names: ReadonlyS
 const nodesOf = memoize(({ nodes }: Doubt): ReadonlySet<string> => new Set(nodes));
 
 function actsOnTarget(doubt: Doubt, { action, parts, nodes, step }: TimelineStep): boolean {
-  if (doubt.balancers && (action === 'failover' || hasTrait(action, 'targetsPoolMember'))) return true;
+  const isDecidedByNodes = doubt.nodes !== undefined && parts.length > 0;
+  if (doubt.balancers && (action === 'failover' || (hasTrait(action, 'targetsPoolMember') && !isDecidedByNodes))) return true;
   const names = nodesOf(doubt);
   const hosts = [...nodes, ...(step.affects?.nodes ?? [])];
   return hosts.some((host) => names.has(host)) || parts.some((part) => includesNode(part, names));

@@ -80,6 +80,7 @@ export function* simulatePlan(
   const timeline: Timeline = {
     plan: plan.name,
     cluster: inventory.name,
+    clusterFiles: inventory.files,
     planFile: plan.at.file,
     nodes: population.total,
     ...commonProxyMode(inventory),

@@ -29,6 +29,7 @@ import { withIncludes } from '../runbooks/open.js';
 import { withUnrecognizedLines } from '../runbooks/readings/lines.js';
 import type { Declaration } from '../../model/declaration.js';
 import { cached, memoize } from '../../model/memoize.js';
+import { withinOwnClusters } from '../read/join/doubt-scopes.js';
 
 /** Everything that was read, and which plan is checked against which inventory. */
 export interface Read {
@@ -77,8 +78,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   const sources = new Map(withIncludes(files).map(({ file, source }) => [file, source]));
   const canonical = runbooks.pairs.map(({ plan, inventory }) => ({ ...canonicalPlan(plan, inventory, sources), inventory }));
   const findings = [
-    ...readings.flatMap(({ problems }) => problems),
-    ...pairing.findings,
+    ...withinOwnClusters([...readings.flatMap(({ problems }) => problems), ...pairing.findings], pairing.inventories),
     ...runbooks.findings,
     ...canonical.flatMap(({ notes }) => notes),
   ];

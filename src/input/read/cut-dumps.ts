@@ -7,7 +7,7 @@ import { recordOf, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { Opened } from '../../source/open.js';
 import type { Span, SyntaxProblem } from '../../source/source.js';
-import { offsets, problem } from './explain/problem.js';
+import { offsets, problem, unusedInput } from './explain/problem.js';
 
 const LAST_MARKER = /==== END logs for container (\S+) of pod \S+\/(\S+) ====$/;
 
@@ -48,9 +48,8 @@ export function cutOffWarning(opened: Opened): Finding | undefined {
     ? `in the logs${namespace ? ` of namespace ${namespace}` : ''}: any later namespaces`
     : 'before the pods of a namespace: these pods and any later namespaces';
   const message = identified(`the dump is cut off ${loss} are missing, and their workloads are not checked`, 'dump/cut-off');
-  return {
-    ...problem('input/ignored', offsets(opened.source.file, start, end), message, 'the dump ends here', 'warning'),
+  return unusedInput('input/ignored', offsets(opened.source.file, start, end), message, 'the dump ends here', {
     remediation: 'run premortem collect, which needs no logs',
     doubt: {},
-  };
+  });
 }

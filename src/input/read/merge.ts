@@ -5,6 +5,7 @@ import { identified } from '../../model/wording.js';
 import { canonical, isAddress } from './join/addresses.js';
 import { evidence, type Remarks } from '../../model/remarks.js';
 import { isRecord } from '../../model/values.js';
+import { API_PATH, type Doubt } from '../../model/doubt.js';
 
 /** One input's version of an object. `written` means by hand, as opposed to dumped. */
 export interface InputSource<T> {
@@ -181,23 +182,37 @@ class Merge<T extends Located> {
 export const keepsClients = (field: string): boolean => field === 'serviceDownAction' || field === 'onMarkedDown';
 const KEEPS = 'none';
 
+/** The steps whose result depends on which of two values is right. */
+function scopeOf({ kind, name }: Subject, field: string): Doubt {
+  if (['balancer', 'members', 'etcd', 'control plane', 'the API'].includes(kind)) return API_PATH;
+  const isAboutCapacity = /^(?:ready|unschedulable|taints|allocatable)/.test(field);
+  if (kind === 'node' && !isAboutCapacity) return { nodes: [name], through: 'disruption' };
+  const namespace = /^([^/]+)\//.exec(name)?.[1];
+  return { ...(namespace && kind !== 'certificate' && { namespaces: [namespace] }), through: 'disruption' };
+}
+
 /** Reports a contradiction between two inputs, once per kind of object and field. */
 export function contradiction(
   subject: Subject,
   field: string,
   used: { readonly value: unknown; readonly place: Place; readonly written: boolean; readonly worse?: boolean },
-  other: { readonly value: unknown; readonly place: Place },
+  other: { readonly value: unknown; readonly place: Place; readonly intended?: true },
   remarks: Remarks,
 ): void {
   const why = used.written ? 'the written inventory takes precedence' : used.worse ? 'the worse one is used' : 'the first one is used';
   const label = [subject.kind, subject.name].filter(Boolean).join(' ');
   const [one, another] = [shown(used.value), shown(other.value)];
   const text = `${field} of ${label} is ${one} in ${used.place.file} and ${another} in ${other.place.file}: ${why}`;
+  // Within one file, the values are those of several instances, as during an upgrade.
+  const isDecided = used.written || used.worse || other.intended || used.place.file === other.place.file;
   remarks.add({
     rule: 'input/contradiction',
     severity: 'warning',
     key: `${subject.kind} ${field} ${used.written}`,
     subject: subject.name,
+    ...(isDecided
+      ? { irrelevant: why }
+      : { doubt: scopeOf(subject, field), remediation: 'remove the outdated file, or state the value in a ClusterInventory' }),
     message: identified(text, 'conflicting-field', field, label, one, used.place.file, another, other.place.file, why),
     many(_, names) {
       const labels = [subject.kind, names].filter(Boolean).join(' ');

@@ -2,8 +2,9 @@ import type { Evidence, Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { worded, type Wording } from '../../model/wording.js';
 import { type Assumed, describeDefaults, type InferenceWithDefaults } from './assumed.js';
-import { problem } from './explain/problem.js';
+import { problem, unusedInput } from './explain/problem.js';
 import { some } from '../../model/remarks.js';
+import type { Doubt } from '../../model/doubt.js';
 
 /** Further locations of a note are only counted. */
 const MAX_PLACES = 20;
@@ -18,6 +19,8 @@ export interface NoteTemplate {
   /** Printed at the source location. */
   readonly label: string;
   readonly remediation?: string;
+  /** For input that belongs to no load balancer, and that the join therefore cannot report. */
+  readonly doubt?: Doubt;
 }
 
 interface Group extends NoteTemplate {
@@ -44,7 +47,7 @@ export class Notes {
 
   /** Records input that is not simulated. */
   ignore(key: string, name: Subject, place: Place, template: NoteTemplate): void {
-    this.add('input/ignored', 'info', key, name, place, template);
+    this.add('input/ignored', template.doubt ? 'warning' : 'info', key, name, place, template);
   }
 
   /** Records an unresolved reference. Use `info` if it is not the user's mistake, such as a built-in object. */
@@ -70,11 +73,13 @@ export class Notes {
 
   findings(): Finding[] {
     return [...this.groups.values()].flatMap((group) => {
-      const { rule, severity, label, remediation, subjects } = group;
+      const { rule, severity, label, remediation, subjects, doubt } = group;
+      const unused = doubt ? { doubt } : { irrelevant: 'the join reports what matters of each load balancer that the cluster uses' };
       if (rule === 'belief') return [];
       const [first, ...rest] = group.places.map((place): Evidence => ({ place, label }));
       return {
-        ...problem(rule, first!.place, wordingOf(group), label, severity, rest),
+        ...unusedInput(rule, first!.place, wordingOf(group), label, { severity, ...unused }),
+        evidence: [first!, ...rest],
         ...(remediation !== undefined && { remediation }),
         ...(subjects.length > 1 && { count: subjects.length }),
       };

@@ -193,7 +193,7 @@ test('LVS: reads a virtual server with its real servers, checks and defaults', (
 
 test('reports placeholders and malformed lines without revealing secrets', () => {
   const open = dump({ 'a.conf': vrrp('MASTER', 150).replace('10.0.0.100/24', '${VIP}') });
-  assert.equal(open.found, ['input/ignored info: the virtual IP of VI_1 is an unresolved placeholder: it is unknown']);
+  assert.equal(open.found, ['input/ignored warning: the virtual IP of VI_1 is an unresolved placeholder: it is unknown']);
   const broken = dump({
     'a.conf': vrrp('MASTER', 150).replace('    }\n    virtual_ip', '    virtual_ip').replace(/\}\n$/, ''),
     'haproxy.cfg': HAPROXY('*'),

@@ -1,6 +1,7 @@
 import type { Finding } from '../../../model/finding.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import { evidence, type Remarks } from '../../../model/remarks.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 /** A balancer setting that could change the result and that the simulation does not use. */
 export interface Unsimulated {
@@ -49,6 +50,7 @@ export function warnUnsimulated(balancer: string, settings: readonly Unsimulated
       rule: 'input/ignored',
       severity: 'warning',
       key: message,
+      doubt: API_PATH,
       message,
       many: () => message,
       evidence: [evidence(place, 'not simulated')],

@@ -1,8 +1,9 @@
 import { identified } from '../../../model/wording.js';
 import { readingOf } from '../balancers/reading.js';
-import { problem } from '../explain/problem.js';
+import { problem, unusedInput } from '../explain/problem.js';
 import type { Adapter, ListedConnection } from '../fragment.js';
 import { tableOf } from './table.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 /** Reads lists of established connections from balancers and nodes. They show which client uses which member. */
 export const connections: Adapter = {
@@ -25,7 +26,12 @@ export const connections: Adapter = {
     const message = identified(`${count} not recognized in the output of ${tool}`, 'unrecognized-lines', unrecognized.length, tool);
     const problems = unrecognized
       .slice(0, 1)
-      .map((number) => problem('input/ignored', lineAt(number), message, 'not recognized', 'warning'));
+      .map((number) =>
+        unusedInput('input/ignored', lineAt(number), message, 'not recognized', {
+          doubt: API_PATH,
+          remediation: 'save the output again, or remove the lines',
+        }),
+      );
     const listing = { tool: tool ?? '', rows: found, place: lineAt(0) };
     return readingOf({ format: 'connections', authority: 'dumped', at, connections: listing, problems });
   },

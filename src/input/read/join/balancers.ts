@@ -12,6 +12,7 @@ import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../balancers/u
 import { knownBy, nodeOf, withNodes } from './members.js';
 import { unusedFields } from './unused-fields.js';
 import { undecidedMonitors } from './undecided-monitors.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 /**
  * The balancers of a cluster. Members are matched to nodes by InternalIP or name. The API's balancer is found by the endpoint's address and
@@ -92,6 +93,7 @@ function withApiBalancer(
       rule: 'input/unknown',
       severity: probable ? 'warning' : 'info',
       key: 'fronts',
+      ...(probable ? { doubt: API_PATH } : { irrelevant: 'no load balancer can lead to the API servers' }),
       message:
         candidates.length === 0
           ? 'cannot tell which load balancer fronts the API: none has the API endpoint as its address or the control plane as members'

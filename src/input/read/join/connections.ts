@@ -58,6 +58,7 @@ export function joinConnections(
       rule: 'input/ignored',
       severity: 'warning',
       key: 'connections of nobody',
+      irrelevant: 'a node may then be connected to any member',
       message: identified('none of the listed connections is from a node to a member of the API load balancer', 'no-api-connections'),
       evidence: [evidence(place, dumps[0]!.tool)],
       remediation: "add the nodes with their InternalIP (kubectl get nodes -o json) and the load balancer's members",
@@ -86,6 +87,7 @@ export function joinConnections(
       rule: 'input/unknown',
       severity: 'info',
       key: 'strange clients',
+      irrelevant: 'a node without a listed connection may be connected to any member',
       message: identified(
         `${unknownClients.size} ${unknownClients.size === 1 ? 'address is' : 'addresses are'} connected to the API but not the InternalIP of any node: ${some([...unknownClients])}`,
         'unknown-clients',

@@ -18,6 +18,8 @@ export function resolveGroupReferences(inventory: Inventory, remarks: Remarks): 
       rule: 'input/reference',
       severity,
       key: `${severity} on group ${name}`,
+      doubt: { nodes: [name], through: 'disruption' },
+      remediation: `name one node, as in node: ${name}-1`,
       message: identified(`${what} is ${group}`, 'group-as-node', what, group),
       subject: what,
       many: (_, subjects) => identified(`${subjects} are ${group}`, 'groups-as-nodes', subjects, group),

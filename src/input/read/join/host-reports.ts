@@ -1,6 +1,6 @@
 /** Matches the reports of the host script to nodes, and adds their facts. */
 import { groupBy } from '../../../model/collections.js';
-import { countOf, findNode, type Node } from '../../../model/inventory.js';
+import { countOf, findNode, type Node, namesOfNode } from '../../../model/inventory.js';
 import { basisOf, type Place, placeOf } from '../../../model/place.js';
 import type { Given } from '../fragment.js';
 import { type NodeFacts, nodeFactsOf, unknownsOf } from '../hosts/facts.js';
@@ -8,6 +8,7 @@ import type { HostReport } from '../hosts/records.js';
 import { contradiction, same } from '../merge.js';
 import type { Cluster } from './facts.js';
 import { evidence } from '../../../model/remarks.js';
+import { doubtOnNodes } from '../../../model/doubt.js';
 
 /** Reports by the name of their node. A node can have several: Ansible prints each twice. */
 export type ReportsByNode = ReadonlyMap<string, readonly HostReport[]>;
@@ -25,6 +26,8 @@ export function matchHostReports({ fragments, remarks }: Cluster, nodes: readonl
     return exact ?? (other ? undefined : only?.name);
   };
   const matched = new Map<string, readonly HostReport[]>();
+  const reported = new Set(reports.map(({ node }) => nodeOf(node)));
+  const unreported = nodes.filter((node) => namesOfNode(node).some((name) => !reported.has(name))).map(({ name }) => name);
   for (const [host, own] of groupBy(reports, ({ node }) => node)) {
     const name = nodeOf(host);
     if (name !== undefined) matched.set(name, [...(matched.get(name) ?? []), ...own]);
@@ -34,6 +37,7 @@ export function matchHostReports({ fragments, remarks }: Cluster, nodes: readonl
         severity: 'warning',
         key: 'host report',
         subject: host,
+        ...doubtOnNodes(unreported, 'stop'),
         message: `the host script ran on ${host}, which is not a node of this cluster: its output is not used`,
         many: (_, hosts) => `the host script ran on ${hosts}, which are not nodes of this cluster: their output is not used`,
         evidence: [evidence(own[0]!.place, 'no such node')],
@@ -52,6 +56,7 @@ function reportUnknowns(node: string, reports: readonly HostReport[], remarks: C
     severity: 'info',
     key: 'host report',
     subject: node,
+    irrelevant: 'the rules that need these facts report them as missing',
     message: `the host script could not determine some facts of ${node}`,
     many: (_, nodes) => `the host script could not determine some facts of ${nodes}`,
     evidence: [evidence(first.place, 'unknown, not absent')],
@@ -90,6 +95,7 @@ function commonFacts(node: Node, members: readonly (readonly NodeFacts[])[], { r
       rule: 'input/contradiction',
       severity: 'warning',
       key: `host report ${path}`,
+      doubt: { nodes: [node.name], through: 'stop' },
       message: `the host script's outputs for ${node.name} differ in ${path}, so it is unknown`,
       evidence: [evidence(first!.place, 'one value'), evidence(other.place, 'another value')],
       remediation: node.count === undefined ? 'keep only the latest output' : 'list the nodes of the group separately',

@@ -24,7 +24,7 @@ import { resolveNodeNames, withoutUnknownNodes } from './hosts.js';
 import { joinNamed, joinServices, joinWebhooks } from './named.js';
 import { joinCgroups, joinPools, withSchedulableServers } from './node-facts.js';
 import { joinNodes } from './nodes.js';
-import { oneCluster } from './one-cluster.js';
+import { oneCluster, checkPodNodes } from './one-cluster.js';
 import { referenceProblems, reportDeclarations } from './references.js';
 import { withRequested } from './requested.js';
 import { Remarks } from '../../../model/remarks.js';
@@ -37,6 +37,7 @@ import { joinWorkloads } from './workloads.js';
 import { joinClusterObjects, withWorkloadState } from './cluster-objects.js';
 import { withFinishedPods } from './pods.js';
 import { withAddonFacts } from '../../../kubernetes/addons/installations.js';
+import { withControlPlaneHosts } from './doubt-scopes.js';
 
 /** One inventory for each cluster that the fragments speak of. Never throws. */
 export function joinFragments(fragments: readonly Fragment[]): { readonly inventories: Inventory[]; readonly findings: Finding[] } {
@@ -93,7 +94,7 @@ function joinOne(
   const listed = joinNodeSettings(joinRoles(joinNodes(cluster), cluster), cluster);
   const reports = matchHostReports(cluster, listed);
   const settled = joinCgroups(withHostFacts(listed, reports, cluster));
-  oneCluster(cluster, settled);
+  oneCluster(cluster);
   reportPartialDump(observed === given ? cluster : { ...cluster, fragments: joinTables(observed, new Remarks()) }, settled);
   const endpoint = joinEndpoint(cluster);
   const { nodes, balancers } = joinConnections(cluster, settled, joinBalancers(cluster, settled, endpoint));
@@ -101,6 +102,7 @@ function joinOne(
   const withHosts = withHostLists(fragments, reports, nodes, controlPlane);
   const graphFacts = joinClusterObjects(withHosts);
   const workloads = withWorkloadState(withAttachedVolumes(joinWorkloads(cluster), fragments), graphFacts);
+  checkPodNodes(cluster, settled, workloads);
   reportMissingPods(cluster, workloads);
   const services = joinServices(cluster);
   const { clients, cni } = joinClients(cluster, workloads);
@@ -148,10 +150,9 @@ function joinOne(
   const meant = behindServices(resolveNodeNames(withAddonFacts(inventory), written));
   referenceProblems(meant, remarks, written);
   reportDeclarations(meant, remarks);
-  return {
-    inventories: [resolveGroupReferences(withSchedulableServers(withoutUnknownNodes(meant, written)), remarks)],
-    findings: withoutRepeatedNotes([...onceEach(fragments.flatMap(({ problems }) => problems)), ...remarks.findings()]),
-  };
+  const complete = resolveGroupReferences(withSchedulableServers(withoutUnknownNodes(meant, written)), remarks);
+  const findings = withoutRepeatedNotes([...onceEach(fragments.flatMap(({ problems }) => problems)), ...remarks.findings()]);
+  return { inventories: [complete], findings: findings.map((finding) => withControlPlaneHosts(finding, complete)) };
 }
 
 /** The most locations that are shown for content that is left out of many files. */

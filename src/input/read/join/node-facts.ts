@@ -7,6 +7,7 @@ import { placeOf } from '../../../model/place.js';
 import { evidence } from '../../../model/remarks.js';
 import { identified } from '../../../model/wording.js';
 import { type Cluster, withFacts } from './facts.js';
+import { doubtOnNodes } from '../../../model/doubt.js';
 
 /**
  * The first kernel on which containers can run with cgroup v2: version 2 is official from 4.5 on and has the cpu controller, which the
@@ -28,11 +29,16 @@ export const joinCgroups = (nodes: readonly Node[]): readonly Node[] =>
 export function joinPools({ fragments, remarks }: Cluster, nodes: readonly Node[]): Pick<Inventory, 'pools'> {
   const described = fragments.flatMap(({ pools = [] }) => pools);
   const pools = [...new Map(described.map((pool) => [`${pool.platform} ${pool.name}`, pool])).values()];
+  const unlabeled = nodes
+    .filter((node) => !node.labels && !isControlPlane(node) && !pools.some((pool) => isInPool(node, pool)))
+    .map(({ name }) => name);
   for (const pool of pools.filter((one) => !nodes.some((node) => isInPool(node, one))))
     remarks.add({
       rule: 'input/ignored',
-      severity: 'info',
+      severity: unlabeled.length > 0 ? 'warning' : 'info',
       key: `pool ${pool.name}`,
+      ...doubtOnNodes(unlabeled, 'disruption'),
+      ...(unlabeled.length > 0 && { remediation: 'add the labels of the nodes: kubectl get nodes -o json' }),
       message: identified(`no node is in the pool ${pool.name}, so its description is not used`, 'pools/without-nodes', pool.name),
       evidence: [evidence(placeOf(pool), 'has no nodes')],
     });

@@ -1,5 +1,5 @@
 import { append } from '../../../model/collections.js';
-import type { Node } from '../../../model/inventory.js';
+import { type Node, namesOfNode } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import { mergeSources, type InputSource } from '../merge.js';
@@ -51,11 +51,14 @@ function resolveGroup(group: Node, sources: Map<string, InputSource<Node>[]>, du
   for (let number = 1; number <= count; number++)
     append(sources, `${prefix}${number}`, { value: { ...template, name: `${prefix}${number}` }, written: true });
   if (members.length === count && members.every((name) => Number(name.slice(prefix.length)) <= count)) return true;
+  const hasUndumpedNodes = namesOfNode(group).some((name) => !dumped.has(name));
   const example = sources.get(members[0]!)!.find((source) => !source.written)!.value;
   remarks.add({
     rule: 'input/contradiction',
     severity: 'warning',
     key: `group ${group.name}`,
+    ...(hasUndumpedNodes ? { doubt: { through: 'disruption' } } : { irrelevant: 'every node is in the dump' }),
+    remediation: 'correct the count, or list the nodes one by one',
     message: identified(
       `group ${group.name} declares ${count} nodes, but the dump has ${members.length} nodes of that name: nodes from both are used`,
       'group-size-mismatch',
@@ -87,6 +90,7 @@ function reportUndumped(
     rule: 'input/contradiction',
     severity: 'warning',
     key: 'undumped nodes',
+    doubt: { through: 'disruption' },
     message: identified(
       `${names} ${all.length === 1 ? 'is' : 'are'} in the inventory but not among the ${dumped.size} nodes of the dump: nodes from both are used`,
       'nodes-not-in-dump',

@@ -1,15 +1,16 @@
-import { isControlPlane, type Node } from '../../../model/inventory.js';
+import { isControlPlane, type Node, findNode, namesOfNode, type Workload } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import type { ListedPod } from '../fragment.js';
 import { type Cluster, listed } from './facts.js';
 import { evidence, some } from '../../../model/remarks.js';
+import { qualifiedName } from '../../../model/resource.js';
 
 /**
  * Reports dumps that seem to come from two clusters: two kube-system namespaces, two kubeadm cluster names, one node name with two uids,
- * disjoint node dumps, or pods that are all on unknown nodes.
+ * or disjoint node dumps.
  */
-export function oneCluster(cluster: Cluster, nodes: readonly Node[]): void {
+export function oneCluster(cluster: Cluster): void {
   const dumps = cluster.fragments.filter(({ authority }) => authority === 'dumped');
   const uids = dumps.flatMap(({ systemUid }) => (systemUid ? [systemUid] : []));
   const namespace = uids.find(({ value }) => value !== uids[0]!.value);
@@ -19,7 +20,6 @@ export function oneCluster(cluster: Cluster, nodes: readonly Node[]): void {
   if (name) reportTwoClusters(cluster, `kubeadm calls one ${names[0]!.value} and the other ${name.value}`, names[0]!.place, name.place);
   checkNodeUids(cluster);
   checkDisjointDumps(cluster);
-  checkPodNodes(cluster, nodes);
 }
 
 function reportTwoClusters({ remarks }: Cluster, why: string, one: Place, other: Place, severity: 'error' | 'warning' = 'error'): void {
@@ -84,15 +84,10 @@ function checkDisjointDumps(cluster: Cluster): void {
   if (other) reportTwoClusters(cluster, why, placeOf(first[0]!), placeOf(other[0]!), 'warning');
 }
 
-function checkPodNodes(cluster: Cluster, nodes: readonly Node[]): void {
+/** Reports dumped pods on unknown nodes. Such a node may be gone, or may be a known node without pods under another name. */
+export function checkPodNodes(cluster: Cluster, nodes: readonly Node[], workloads: readonly Workload[]): void {
   if (nodes.length === 0) return;
-  const known = new Map(nodes.map((node) => [node.name, node]));
-  const isKnown = (name: string): boolean => {
-    if (known.has(name)) return true;
-    const member = /^(.+)-([1-9]\d*)$/.exec(name);
-    const count = member ? known.get(member[1]!)?.count : undefined;
-    return count !== undefined && Number(member![2]) <= count;
-  };
+  const isKnown = (name: string): boolean => findNode({ nodes }, name) !== undefined;
   const placed = listed(cluster, 'pods').filter((pod): pod is ListedPod & { node: string } => pod.node !== undefined);
   const onUnknownNodes = placed.filter(({ node }) => !isKnown(node));
   const [first] = onUnknownNodes;
@@ -102,10 +97,14 @@ function checkPodNodes(cluster: Cluster, nodes: readonly Node[]): void {
   const why = `the pods run on ${where}, and none of these is among the nodes`;
   if (onUnknownNodes.length === placed.length && dumped)
     return reportTwoClusters(cluster, why, placeOf(dumped, 'name'), placeOf(first, 'node'));
+  const affected = workloads.filter(({ kind, pods }) => kind !== 'DaemonSet' && pods?.some(({ node }) => node && !isKnown(node)));
+  const occupied = new Set(placed.map(({ node }) => node));
+  const empty = nodes.filter((node) => namesOfNode(node).some((name) => !occupied.has(name))).map(({ name }) => name);
   cluster.remarks.add({
     rule: 'input/reference',
     severity: 'warning',
     key: 'pods elsewhere',
+    doubt: { workloads: affected.map(qualifiedName), ...(empty.length > 0 && { nodes: empty }), through: 'disruption' },
     message: identified(
       `pods run on ${where}, which ${new Set(onUnknownNodes.map(({ node }) => node)).size === 1 ? 'is' : 'are'} not among the known nodes: the plan's effect on them is unknown`,
       'pods-on-unknown-nodes',

@@ -15,6 +15,7 @@ import { evidence } from '../../../model/remarks.js';
 import { TERMINAL_PHASES, type Budget, type Workload } from '../../../model/inventory.js';
 import { withBoundVolumes } from './volumes.js';
 import { amountsOf, resourcesOf } from '../../../kubernetes/quantity.js';
+import { qualifiedName } from '../../../model/resource.js';
 
 const keyOf = (namespace: string | undefined, kind: string | undefined, name: string): string => `${namespace ?? ''}/${kind ?? ''}/${name}`;
 
@@ -258,6 +259,7 @@ function reportTwo(workload: Workload, budgets: readonly ListedBudget[], { remar
     rule: 'input/contradiction',
     severity: 'warning',
     key: 'two budgets',
+    irrelevant: 'the refused evictions are simulated',
     subject: `${workload.namespace}/${workload.name}`,
     message: identified(
       `PodDisruptionBudgets ${names} both select the pods of ${workload.namespace}/${workload.name}: the API refuses to evict pods with more than one budget; only the limits of ${budgets[0]!.name} are read`,
@@ -285,10 +287,17 @@ function reportIdle(budget: ListedBudget, workloads: readonly Workload[], { rema
   const elsewhere = workloads.find(
     (other) => hasLabels && other.labels && other.namespace !== namespace && matchesLabelSelector(other.labels, selector!),
   );
+  const unlabeled = workloads.filter((one) => (one.namespace ?? namespace) === namespace && !one.labels && !one.budget && !one.images);
   remarks.add({
     rule: 'input/reference',
-    severity: elsewhere ? 'warning' : 'info',
-    key: elsewhere ? 'budget elsewhere' : 'idle budget',
+    ...(unlabeled.length > 0
+      ? {
+          doubt: { workloads: unlabeled.map(qualifiedName), through: 'eviction' },
+          remediation: 'give the workloads of its namespace their labels',
+        }
+      : { irrelevant: 'the budget limits no eviction' }),
+    severity: elsewhere || unlabeled.length > 0 ? 'warning' : 'info',
+    key: elsewhere ? 'budget elsewhere' : `idle budget ${unlabeled.length > 0}`,
     subject: `${namespace}/${name}`,
     message: elsewhere
       ? identified(

@@ -66,6 +66,7 @@ function selectsNothing(cursor: Cursor, name: string): void {
     rule: 'input/schema',
     severity: 'info',
     key: 'budget without selector',
+    irrelevant: 'the budget limits no eviction',
     subject: name,
     message: identified(`PodDisruptionBudget ${name} has no selector: it protects no pods`, 'budget-without-selector', name),
     many: (count, names) =>
@@ -84,6 +85,7 @@ function both(spec: Cursor, name: string): void {
     rule: 'input/schema',
     severity: 'warning',
     key: 'budget with both',
+    irrelevant: 'the budget cannot exist in a cluster',
     subject: name,
     message: identified(
       `PodDisruptionBudget ${name} sets both minAvailable and maxUnavailable, which the API server rejects: it is ignored`,

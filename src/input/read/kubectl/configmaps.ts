@@ -15,6 +15,7 @@ import { type KubeObject, type NamedObject, withName } from './objects.js';
 import { configMapData } from './allow-lists/config-maps.js';
 import { configMapMentions } from './references/mentions.js';
 import type { Kind } from './kind.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 type Read = (object: KubeObject, draft: Draft) => void;
 
@@ -55,6 +56,8 @@ function readEmbedded(data: Cursor, key: string, read: Read, draft: Draft): void
       rule: 'input/schema',
       severity: 'warning',
       key: `embedded ${key}`,
+      doubt: API_PATH,
+      remediation: 'correct the ConfigMap, or collect it again',
       message: identified(`the text of ${key} cannot be read: ${problem.message}`, 'unreadable-config-map', key, problem.message),
       evidence: [evidence(place, 'cannot be read')],
     });

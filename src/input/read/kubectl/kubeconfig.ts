@@ -5,6 +5,7 @@ import { child, children, type Cursor, placeAt, text } from '../../../model/curs
 import { type Draft, given } from './draft.js';
 import type { KubeObject } from './objects.js';
 import { baseName } from '../../../source/paths.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 export const kubeconfigOf =
   (client: ApiClient['name']) =>
@@ -39,6 +40,7 @@ export function readKubeconfig(object: KubeObject, draft: Draft, client?: ApiCli
       rule: 'input/unknown',
       severity: 'warning',
       key: 'kubeconfig clusters',
+      doubt: API_PATH,
       message: `this kubeconfig names ${clusters.length} clusters and no current context: cannot tell which one is meant`,
       evidence: [evidence(placeAt(cursor, 'clusters'), 'several clusters')],
       remediation: 'kubectl config view --minify',

@@ -120,6 +120,7 @@ function readObject(object: KubeObject, draft: Draft): void {
     rule: 'input/schema',
     severity: 'warning',
     key: `group of ${kind}`,
+    irrelevant: 'the object cannot exist in a cluster',
     subject: name,
     message: identified(
       `apiVersion ${apiVersion} has no ${kind} (it is in ${reader.group}): the API server rejects ${name}, so it is ignored`,
@@ -167,6 +168,7 @@ function reportUnread(draft: Draft): void {
     rule: 'input/ignored',
     severity: 'info',
     key: 'unread',
+    irrelevant: 'no rule or model uses these kinds',
     message: identified(`kinds that no rule uses are not read: ${some(kinds)}`, 'unused-kinds', some(kinds)),
     evidence: [first!, ...rest.slice(0, 3)],
   });

@@ -6,7 +6,7 @@ import { token } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import { isAddress } from '../join/addresses.js';
 import { evidence } from '../../../model/remarks.js';
-import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text } from '../../../model/cursor.js';
+import { child, children, type Cursor, flag, originOf, placeAt, reportInvalidValue, strings, text, word } from '../../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { type NamedObject, withName } from './objects.js';
 import { nodeDetails } from './references/routes.js';
@@ -142,6 +142,7 @@ function addressOf(status: Cursor, node: string): { value: string; index: number
       rule: 'input/ignored',
       severity: 'info',
       key: 'hidden address',
+      irrelevant: 'the join reports each member that matches no node',
       subject: node,
       message: identified(`the InternalIP of ${node} is redacted: it cannot be matched to load balancer members`, 'redacted-address', node),
       many: (count, names) =>
@@ -166,7 +167,7 @@ function readyOf(status: Cursor): { value: string; index: number; heard: string 
 function taintsOf(spec: Cursor): NonNullable<Node['taints']> {
   return children(spec, 'taints').flatMap((taint) => {
     const key = text(taint, 'key');
-    const effect = EFFECTS.find((word) => word === taint.value.effect);
+    const effect = word(taint, 'effect', EFFECTS);
     const value = text(taint, 'value');
     return key !== undefined && effect ? [{ key, effect, ...(value !== undefined && { value }) }] : [];
   });

@@ -32,6 +32,9 @@ export const withName =
       rule: 'input/schema',
       severity: 'warning',
       key: `nameless ${kind}`,
+      ...(text(metadata, 'generateName')
+        ? { irrelevant: 'the object has not been created yet' }
+        : { doubt: {}, remediation: 'add the name' }),
       message: identified(`a ${kind} without metadata.name is not read`, 'unnamed-object', kind),
       many: (count) => identified(`${count} objects of kind ${kind} without metadata.name are not read`, 'unnamed-objects', count, kind),
       evidence: [evidence(placeAt(cursor), 'no name')],
@@ -107,6 +110,7 @@ function collectTable(cursor: Cursor, depth: number, found: KubeObject[]): void 
     rule: 'input/ignored',
     severity: 'warning',
     key: 'table',
+    doubt: {},
     message: identified('this is a Table response, which contains display text instead of objects: it is not read', 'table-response'),
     evidence: [evidence(placeAt(cursor, token('kind')), 'a Table, not a list of objects')],
     remediation:

@@ -86,6 +86,7 @@ export function reportInvalidAnnotations({ id, tolerates, declared }: ClusterObj
       rule: 'input/ignored',
       severity: 'warning',
       key,
+      irrelevant: 'the more cautious value is used',
       message: identified(`${key} of ${id} ${problem}`, identity, id),
       evidence: [evidence(placeAt(cursor, pointer.slice(1)), 'not understood')],
     });

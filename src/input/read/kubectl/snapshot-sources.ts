@@ -30,6 +30,7 @@ export function readGraphSources(snapshot: Cursor, sources: Cursor, draft: Draft
     rule: 'input/ignored',
     severity: 'info',
     key: 'snapshot without references',
+    irrelevant: 'all that the snapshot has is used',
     message: 'this snapshot predates dependency data, such as routes and Jobs: run premortem collect again',
     evidence: [evidence(placeAt(snapshot, 'collectedAt'), 'collected by an earlier version')],
     remediation:

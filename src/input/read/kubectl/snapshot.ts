@@ -89,7 +89,7 @@ function reportIncomplete(sources: Cursor, draft: Draft): void {
     draft.remarks.add({
       rule: 'input/unknown',
       severity: isMinor ? 'info' : 'warning',
-      ...(!isMinor && { doubt: {} }),
+      ...(isMinor ? { irrelevant: 'the source is optional, and its facts stay unknown' } : { doubt: {} }),
       key: `snapshot ${status} ${isGraphSource(name)}`,
       subject: name,
       message: identified(

@@ -31,6 +31,7 @@ export function readVersion(cursor: Cursor, draft: Draft): void {
     rule: 'input/ignored',
     severity: 'info',
     key: 'client version',
+    irrelevant: 'nothing depends on the version of kubectl',
     message: identified('this output has only the kubectl version: the server version is missing', 'client-version-only'),
     evidence: [{ place: placeAt(cursor, 'clientVersion'), label: 'the client only' }],
     remediation: 'run this with access to the cluster: kubectl version -o json',

@@ -4,7 +4,7 @@ import { valueAtKeys } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import type { Source } from '../../../source/source.js';
 import { mismatches } from '../explain/mismatch.js';
-import { problem } from '../explain/problem.js';
+import { problem, unusedInput } from '../explain/problem.js';
 import type { Parsed } from '../fragment.js';
 import { validate } from '../schema/validate.js';
 import { canonicalValue, isNodeForNone } from './spellings.js';
@@ -60,5 +60,6 @@ function nodeNote(place: Place, text: string): Finding {
     'unknown-down-action',
     text,
   );
-  return { ...problem('input/ignored', place, message, 'read as none', 'info'), fix: { say: 'write none', place, text: 'none' } };
+  const note = unusedInput('input/ignored', place, message, 'read as none', { severity: 'info', irrelevant: 'none is the worst case' });
+  return { ...note, fix: { say: 'write none', place, text: 'none' } };
 }

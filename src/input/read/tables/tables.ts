@@ -37,7 +37,7 @@ function note(draft: Draft, severity: Finding['severity'], place: Place, message
     key: message,
     message,
     evidence: [evidence(place, 'incomplete')],
-    ...(doubt && { doubt }),
+    ...(doubt ? { doubt } : { irrelevant: 'the text lacks the facts, so they stay unknown' }),
   });
 }
 

@@ -9,6 +9,7 @@ import { type Answer, responseOf } from './answers.js';
 import { balancerOf, type Route } from './balancer.js';
 import { balancerFragment, type BalancerReader, readingOf } from '../../../input/read/balancers/reading.js';
 import { CROSS_ZONE } from './unsimulated.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 /** Reads Network Load Balancers from the output of the `aws elbv2 describe-*` commands. */
 const adapter: Adapter = {
@@ -145,6 +146,7 @@ function noteAmbiguous(left: readonly Answer[], { length }: readonly ApiObject[]
       one: (file) => identified(`${file} ${ambiguity}: it is not used`, 'ambiguous-response', file, length),
       many: (count, list) =>
         identified(`${count} responses ${ambiguity} (${list}): they are not used`, 'ambiguous-responses', count, length, list),
+      doubt: API_PATH,
       label: 'cannot be matched',
       remediation: "include the target group's name in the file name",
     });

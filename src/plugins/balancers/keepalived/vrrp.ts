@@ -7,6 +7,7 @@ import { amount, type Entry, entry, word } from './config.js';
 import { unsimulatedField } from '../../../input/read/balancers/unsimulated.js';
 import { watchedBy } from './scripts.js';
 import { unsimulatedOfInstance } from './unsimulated.js';
+import { API_PATH } from '../../../model/doubt.js';
 
 /** VRRP defaults (keepalived.conf(5), 2.2, "VRRP instance(s)"; RFC 5798, 5.2.4 for the priority). */
 const ADVERT = 1;
@@ -44,6 +45,7 @@ export function floatingOf(entries: readonly Entry[], host: string | undefined, 
               list,
             ),
           label: 'unknown',
+          doubt: API_PATH,
           remediation: 'copy the file from the host that runs keepalived',
         });
       if (addresses.length === 0) return [];

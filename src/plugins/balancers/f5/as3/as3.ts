@@ -1,7 +1,7 @@
 import type { Finding } from '../../../../model/finding.js';
 import { isRecord } from '../../../../model/values.js';
 import { below, type Place } from '../../../../model/place.js';
-import { problem } from '../../../../input/read/explain/problem.js';
+import { problem, unusedInput } from '../../../../input/read/explain/problem.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { Notes } from '../../../../input/read/notes.js';
 import type { F5Objects, Monitor, Pool, Profile, Virtual } from '../bigip/objects.js';
@@ -25,7 +25,11 @@ function customResource(document: Record<string, unknown>, place: Place): Findin
   const name = isRecord(document['metadata']) && typeof document['metadata']['name'] === 'string' ? ` ${document['metadata']['name']}` : '';
   const message = `${kind}${name} of F5's ingress controller is not read: the load balancer that it creates is not simulated`;
   const remediation = 'add the objects that the controller created on the device: tmsh list ltm virtual; tmsh list ltm pool';
-  return { ...problem('input/ignored', below(place, 'kind'), message, 'not read', 'info'), remediation };
+  return unusedInput('input/ignored', below(place, 'kind'), message, 'not read', {
+    severity: 'info',
+    irrelevant: 'a controller keeps the members current',
+    remediation,
+  });
 }
 
 /**
