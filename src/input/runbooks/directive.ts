@@ -3,7 +3,9 @@ import { isRecord } from '../../model/values.js';
 import { actionsWith } from '../../model/actions.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { hasTarget } from './groups.js';
-import { type FileSpan, RunbookError, type RunbookStep } from './runbook.js';
+import { type FileSpan, RunbookError, type RunbookStep, type StepDocument } from './runbook.js';
+import { shellComments } from '../../source/shell.js';
+import { unlessRefused } from './context.js';
 
 const ON_HOSTS: ReadonlySet<unknown> = new Set([...actionsWith('requiresNodes', 'restartsProcess'), 'gate', 'run']);
 
@@ -22,4 +24,22 @@ export function directiveSteps(comment: string, at: FileSpan, hosts?: readonly s
     at,
     document: hosts && !hasTarget(step) && ON_HOSTS.has(step['action']) ? { ...step, nodes: hosts } : step,
   }));
+}
+
+/** The fields that a comment such as `# premortem: { affects: {} }` declares at the end of a command of one line. */
+function declaredFields(command: unknown): StepDocument | undefined {
+  if (typeof command !== 'string' || !command.includes('premortem:') || command.trim().includes('\n')) return undefined;
+  const [comment] = shellComments(command);
+  const steps = comment && unlessRefused(() => directiveSteps(comment.text, { file: '', ...comment.span }));
+  const fields = steps?.length === 1 ? steps[0]?.document : undefined;
+  return fields && 'affects' in fields ? { ...fields, command } : undefined;
+}
+
+/** Gives the `run` steps of a plan document the fields that their comments declare, since `--run` has no other place for fields. */
+export function withDeclaredFields(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withDeclaredFields);
+  if (!isRecord(value)) return value;
+  if (value['action'] === 'run') return { ...value, ...declaredFields(value['command']) };
+  const groups = ['spec', 'steps', 'parallel', 'sequence'].filter((key) => key in value);
+  return { ...value, ...Object.fromEntries(groups.map((key) => [key, withDeclaredFields(value[key])])) };
 }

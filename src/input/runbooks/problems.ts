@@ -2,7 +2,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { showUnknown } from '../../source/shell.js';
-import { offsets, problem } from '../read/explain/problem.js';
+import { offsets, problem, unusedInput } from '../read/explain/problem.js';
 import { guessFinding } from './readings/guesses.js';
 import type { FileSpan, RunbookProblem } from './runbook.js';
 
@@ -10,8 +10,19 @@ type Unresolved = Pick<RunbookProblem, 'severity' | 'message'> & { readonly gues
 
 export const placeAt = ({ file, start, end }: FileSpan): Place => offsets(file, start, end);
 
-export function problemFinding({ severity, message, advice }: Omit<RunbookProblem, 'at'>, place: Place): Finding {
-  return problem('input/plan', place, identified(showUnknown(message), 'runbook-problem', severity), showUnknown(advice), severity);
+/** What a reader did not understand is a doubt. A note states how the plan was read. */
+export function accountOfProblem({
+  severity,
+  advice,
+  isDoubt,
+}: Pick<RunbookProblem, 'severity' | 'advice' | 'isDoubt'>): Parameters<typeof unusedInput>[4] {
+  if (severity === 'info' && !isDoubt) return { severity, irrelevant: 'the plan is simulated in its evident or more disruptive reading' };
+  return { severity, doubt: {}, remediation: showUnknown(advice) };
+}
+
+export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place): Finding {
+  const message = identified(showUnknown(problem.message), 'runbook-problem', problem.severity);
+  return unusedInput('input/plan', place, message, showUnknown(problem.advice), accountOfProblem(problem));
 }
 
 /** What `import` could not turn into steps stays a finding of the imported plan, until its entry under `unresolved` is deleted. */

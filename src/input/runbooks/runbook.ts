@@ -31,6 +31,8 @@ export interface RunbookProblem {
   readonly message: string;
   /** What to do about it; printed beside the source line. */
   readonly advice: string;
+  /** An assumption that may hide a harm. Every warning and error is a doubt too. */
+  readonly isDoubt?: boolean | undefined;
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
   readonly missingVariables?: readonly string[];
 }

@@ -52,3 +52,12 @@ export function stepsOf(file, text, options = {}) {
 
 export const lintFiles = (...files) => check([...files, cluster], catalogueRules, { changes: false }).report;
 export const lintRunbook = (file, text, options = {}) => lintFiles(runbook(file, text, options));
+
+/** Lints the steps of a ChangePlan. `spec` is YAML that is appended to the spec of the cluster. */
+export function lintSteps(steps, { file = 'plan.yaml', spec = '', base = CLUSTER } = {}) {
+  const text = JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'change' }, spec: { steps } });
+  const files = [parseInput({ file, text }), parseInput({ file: 'cluster.yaml', text: base + spec })];
+  return check(files, catalogueRules, { changes: false }).report;
+}
+
+export const doubtsOf = ({ findings }) => findings.filter(({ doubt }) => doubt);

@@ -16,7 +16,7 @@ import {
   unreadFields,
 } from '../../../model/resource.js';
 import { identified } from '../../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { selectNodes } from '../../read/pools/groups.js';
 
 const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
@@ -46,7 +46,7 @@ function fieldProblem(request: ResourceRequest, [use, ...others]: readonly Field
   const message = identified(`${subject} is not simulated: ${why}`, 'unsimulated-addon-field', qualifiedKind(request), path);
   const remediation = 'check how this field affects the plan, then suppress this warning with a reason';
   const doubt = { nodes: [...new Set([use!, ...others].flatMap(({ nodes }) => nodes))] };
-  return { ...problem('input/ignored', placeOfPath(first, path), message, 'not simulated', 'warning'), remediation, doubt };
+  return unusedInput('input/ignored', placeOfPath(first, path), message, 'not simulated', { remediation, doubt });
 }
 
 /** One warning for each field that is set and not simulated, in the custom resources of the add-ons that a plan affects. */

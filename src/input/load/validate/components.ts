@@ -11,7 +11,7 @@ import { placeOf } from '../../../model/place.js';
 import { actionsOf, type ActionStep, type Plan } from '../../../model/plan.js';
 import { identified } from '../../../model/wording.js';
 import { didYouMean } from '../../../source/nearest.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { installationsOf } from '../../../kubernetes/addons/installations.js';
 
 /**
@@ -61,7 +61,12 @@ export function componentProblems(plan: Plan, inventory: Inventory): Finding[] {
     const text = `${id} ${action}s ${component}, ${why}: it is simulated as if nothing stopped${hint}`;
     const message = identified(text, 'unknown-component', id, action, component, why, hint);
     const label = known.includes(component) ? 'not found in the inventory' : 'unknown component';
-    return [problem('input/plan', placeOf(step, 'component'), message, label, 'warning')];
+    return [
+      unusedInput('input/plan', placeOf(step, 'component'), message, label, {
+        doubt: {},
+        remediation: 'correct the name, or describe the component in the inventory',
+      }),
+    ];
   });
 }
 

@@ -11,7 +11,7 @@ import { type Place, placeOf } from '../../../model/place.js';
 import { actionsOf, type Plan } from '../../../model/plan.js';
 import { identified } from '../../../model/wording.js';
 import { didYouMean, nearest } from '../../../source/nearest.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { withExpandedPatterns } from '../../runbooks/plan/patterns.js';
 import { ambiguousReferences } from './ambiguous.js';
 import { componentProblems } from './components.js';
@@ -36,7 +36,11 @@ export function emptyEvictionProblems(plan: Plan, inventory: Inventory): Finding
   const [pods, named, actual] = [step.pods, from, [...new Set(hosts as string[])]].map((names) => list(names));
   const text = `${step.id} evicts ${pods} from ${named}, where none of them runs: they are on ${actual}`;
   const message = identified(text, 'empty-eviction', step.id, pods, named, actual);
-  return [problem('input/contradiction', placeOf(step, 'nodes'), message, 'none of them here', 'warning')];
+  return [
+    unusedInput('input/contradiction', placeOf(step, 'nodes'), message, 'none of them here', {
+      irrelevant: 'the step is simulated as written',
+    }),
+  ];
 }
 
 /** The pods of cluster DNS or of the named workload. Undefined if they are not listed. */
@@ -55,7 +59,12 @@ function stackedEtcdProblems({ etcd, nodes, loadBalancers }: Inventory): Finding
     'etcd is stacked, but no node has the control-plane role, so all are treated as workers: set roles: [control-plane]',
     'no-control-plane-role',
   );
-  return [problem('input/contradiction', placeOf(etcd, 'topology'), message, 'no control-plane nodes', 'warning')];
+  return [
+    unusedInput('input/contradiction', placeOf(etcd, 'topology'), message, 'no control-plane nodes', {
+      doubt: { through: 'disruption' },
+      remediation: 'add `roles: [control-plane]` to the nodes that run etcd',
+    }),
+  ];
 }
 
 /** Problems that the schema cannot detect, such as references to missing objects, or an uncordon without a cordon. */
@@ -123,9 +132,21 @@ function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }
     return [];
   if (workloads.length === 0 && (unsaid?.has('workloads') ?? true) && nearest(given, known) === undefined) {
     const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
-    return removesPods ? [problem('input/plan', place, identified(text, 'no-workloads', given), 'not known', 'warning')] : [];
+    return removesPods
+      ? [
+          unusedInput('input/plan', place, identified(text, 'no-workloads', given), 'not known', {
+            doubt: {},
+            remediation: 'add the workloads to the input with premortem collect',
+          }),
+        ]
+      : [];
   }
   const hint = didYouMean(given, known);
   const message = identified(`no workload or pod is named ${given}${hint}`, 'unknown-workload', given, hint);
-  return [problem('input/reference', place, message, 'matches nothing', 'warning')];
+  return [
+    unusedInput('input/reference', place, message, 'matches nothing', {
+      doubt: {},
+      remediation: 'correct the name, or add the workload to the input',
+    }),
+  ];
 }

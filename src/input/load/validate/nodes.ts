@@ -13,7 +13,7 @@ import { isControlRole, targetMatchesNode } from '../../../model/targets.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { didYouMean, nearest } from '../../../source/nearest.js';
 import { candidates } from '../../read/explain/candidates.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { addsItsNodes } from '../plan/new-nodes.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
 import { removedTargetError, missingTargetError } from './references.js';
@@ -116,7 +116,9 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
 
 function duplicateName(step: Step, name: string, index: number): Finding {
   const message = identified(`${step.id} names ${name} twice: was another node meant?`, 'repeated-node', step.id, name);
-  return problem('input/contradiction', locateNodeName(step, index), message, 'again here', 'warning');
+  return unusedInput('input/contradiction', locateNodeName(step, index), message, 'again here', {
+    irrelevant: 'the step is simulated as written',
+  });
 }
 
 const itemPlace = (place: Place, index: number): Place => ({ ...place, pointer: `${place.pointer}/${index}` });

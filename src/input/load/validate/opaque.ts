@@ -4,11 +4,13 @@ import { lazy } from '../../../model/memoize.js';
 import { callsOf, isOpaque } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../../model/plan.js';
-import { identified } from '../../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { identified, type Wording } from '../../../model/wording.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
 import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
+import { accountOfProblem } from '../../runbooks/problems.js';
+import { declarationAdvice, REVIEW_AND_ACCEPT } from './declaration-advice.js';
 
 /** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
 export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
@@ -16,13 +18,7 @@ export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Findin
   const unrecognized = new Map(unrecognizedSteps(plan.steps).map((entry) => [entry.step, entry]));
   const commands = actionsOf(plan.steps).flatMap((step) => {
     const entry = unrecognized.get(step);
-    return (
-      uncheckedUpgrade(step) ??
-      (entry
-        ? notSimulated(entry, entry.isDisruptive || entry.endangersNode ? places().get(step) : undefined)
-        : checkMissingStopMode(step)) ??
-      []
-    );
+    return uncheckedUpgrade(step) ?? (entry ? notSimulated(entry, places().get(step)) : checkMissingStopMode(step)) ?? [];
   });
   const steps = everyStep(plan.steps);
   const found = oncePerLine([...commands, ...steps.filter(hasDisruptiveGate).map(disruptiveGate), ...steps.flatMap(caveatProblems)]);
@@ -39,9 +35,12 @@ function oncePerLine(findings: readonly Finding[]): Finding[] {
 }
 
 const caveatProblems = (step: Step): Finding[] =>
-  (step.caveats ?? []).map(({ key, severity, message, advice }) =>
-    problem('input/plan', placeOf(step, 'command'), identified(`${step.id}: ${message}`, 'step-caveat', step.id, key), advice, severity),
-  );
+  (step.caveats ?? []).map(({ key, severity, message, advice, incomplete }) => {
+    const wording = identified(`${step.id}: ${message}`, 'step-caveat', step.id, key);
+    const place = placeOf(step, 'command');
+    if (severity === 'error' && !incomplete) return problem('input/plan', place, wording, advice);
+    return unusedInput('input/plan', place, wording, advice, accountOfProblem({ severity, advice, isDoubt: incomplete }));
+  });
 
 function disruptiveGate(step: Step): Finding {
   const message = identified(
@@ -49,7 +48,12 @@ function disruptiveGate(step: Step): Finding {
     'disruptive-gate',
     step.id,
   );
-  return problem('input/plan', placeOf(step, 'gate'), message, 'a gate only checks: move the command to a run step');
+  const remediation = 'move the command to a run step';
+  return unusedInput('input/plan', placeOf(step, 'gate'), message, `a gate only checks: ${remediation}`, {
+    severity: 'error',
+    doubt: {},
+    remediation,
+  });
 }
 
 const adviseSplittingCommand = (step: ActionStep): string =>
@@ -77,7 +81,8 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
       'opaque-manifest',
       step.id,
     );
-    return problem('input/plan', place, message, 'list them under workload or affects, or write affects: {} for none', 'warning');
+    const label = 'list them under workload or affects, or write affects: {} for none';
+    return unusedInput('input/plan', place, message, label, { doubt: {}, remediation: declarationAdvice(step) });
   }
   const label = `${adviseSplittingCommand(step)}list its nodes, components or workloads under affects`;
   const outcome = isPartial ? 'is only partly simulated' : 'is not simulated';
@@ -89,10 +94,13 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
     : `${step.id} runs ${subject} ${outcome}`;
   const text = step.unknownPart === undefined ? general : `${step.id} ${step.unknownPart}`;
   const [severity, reason = ''] = severityOf(unrecognized, where);
-  const finding = problem('input/plan', place, identified(text + reason, isPartial ? partialKey : wholeKey, step.id), label, severity);
-  const remediation =
-    'Declare what it stops, as in affects: { nodes: [NAME] } with mode: graceful or abrupt. If it stops nothing, write affects: {}. Or suppress this finding with a reason.';
-  return { ...finding, remediation };
+  const wording = (ending: string): Wording => identified(text + ending, isPartial ? partialKey : wholeKey, step.id);
+  if (unrecognized.staysOnHost && where?.isGated && severity !== 'error') {
+    const irrelevant = 'its node is drained and then rebooted, and the plan waits until the node is Ready';
+    return unusedInput('input/plan', place, wording(`, but ${irrelevant}`), 'runs on a drained node', { severity, irrelevant });
+  }
+  const remediation = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
+  return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: {}, remediation });
 }
 
 /** Warns of a disruptive command that has `affects` but no `mode`, and so stops nothing in the simulation. */
@@ -120,5 +128,6 @@ function uncheckedUpgrade(step: ActionStep): Finding | undefined {
     version,
   );
   const label = `write { action: upgrade, component: cluster, to: ${version} }`;
-  return problem('input/plan', placeOf(step, 'command'), message, label, step.affects === undefined ? 'error' : 'warning');
+  const severity = step.affects === undefined ? 'error' : 'warning';
+  return unusedInput('input/plan', placeOf(step, 'command'), message, label, { severity, doubt: {}, remediation: label });
 }

@@ -5,7 +5,7 @@ import { placeOf } from '../../../model/place.js';
 import type { Action, ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
 import { identified } from '../../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 
 /** Reports steps that undo something that was never done, or that stop another node than the one that was drained. */
 export function checkStepOrder(plan: Plan, inventory: Inventory): Finding[] {
@@ -59,7 +59,7 @@ function nothingToUndo(
     prerequisites.has(other.step.action) && (other.reached.length === 0 ? other.step.action === 'run' : overlap(reached, other.reached));
   if (reached.length === 0 || before.some(isDoneBy)) return [];
   const wording = identified(`${step.id} ${message}`, 'nothing-to-undo', step.id, message);
-  return [problem('input/contradiction', targetPlace(step), wording, label, 'warning')];
+  return [unusedInput('input/contradiction', targetPlace(step), wording, label, { irrelevant: 'the step is simulated as written' })];
 }
 
 const STOP_VERBS: Readonly<Partial<Record<Action, string>>> = { reboot: 'reboots', shutdown: 'shuts down', replace: 'replaces' };
@@ -85,7 +85,10 @@ function mismatchedDrain(drain: ResolvedAction, actions: readonly ResolvedAction
   const text = `${step.id} ${verb} ${stopped}, which is not drained; ${drain.step.id} drains ${emptied}, which has no maintenance step`;
   const message = identified(text, 'wrong-node-drained', step.id, verb, stopped, drain.step.id, emptied);
   const drained = { place: targetPlace(drain.step), label: 'drained but not maintained' };
-  return [problem('input/contradiction', targetPlace(step), message, 'not drained', 'warning', [drained])];
+  const finding = unusedInput('input/contradiction', targetPlace(step), message, 'not drained', {
+    irrelevant: 'the step is simulated as written',
+  });
+  return [{ ...finding, evidence: [...finding.evidence, drained] }];
 }
 
 function isCordoned(reached: readonly TargetedNode[], before: readonly ResolvedAction[]): boolean {

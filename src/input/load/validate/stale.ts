@@ -3,11 +3,14 @@ import { type Place, token } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import { didYouMean } from '../../../source/nearest.js';
 import type { Parsed } from '../../read/fragment.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { isSnapshot } from '../../read/kubectl/snapshot.js';
 import { isNative } from '../../read/native/kind.js';
 
 const DAY = 86_400_000;
+
+/** The passing of time alone fails no pipeline. */
+export const ONLY_OLD = { severity: 'info', irrelevant: 'old data is used as it is' } as const;
 
 /**
  * Checks the age of snapshots and of `provenance` entries. Data older than `after` days gets an info, unless `after` is 0. An entry that
@@ -25,7 +28,7 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
       const at = `/${index}/spec/provenance/${token(pointer)}`;
       const cluster = typeof metadata?.name === 'string' && { cluster: metadata.name };
       const invalid = (message: string, place: Place): Finding => ({
-        ...problem('input/reference', place, message, 'invalid', 'warning'),
+        ...unusedInput('input/reference', place, message, 'invalid', { irrelevant: 'provenance does not change a fact' }),
         ...cluster,
       });
       const mismatch = unmatchedPointerReason(pointer, spec as Readonly<Record<string, unknown>>);
@@ -42,7 +45,7 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
       const by = typeof source === 'string' ? ` (${source})` : '';
       const text = `${pointer} was observed ${days} days ago, on ${date}${by}: it may have changed since`;
       const message = identified(text, 'stale-fact', pointer, days, date, by);
-      return [...pointerProblems, { ...problem('input/stale', datePlace, message, 'verify it again', 'info'), ...cluster }];
+      return [...pointerProblems, { ...unusedInput('input/stale', datePlace, message, 'verify it again', ONLY_OLD), ...cluster }];
     });
   });
 }
@@ -57,7 +60,7 @@ function staleSnapshot(collectedAt: unknown, place: Place, today: string, after:
     days,
     day,
   );
-  return [problem('input/stale', place, message, 'run premortem collect again', 'info')];
+  return [unusedInput('input/stale', place, message, 'run premortem collect again', ONLY_OLD)];
 }
 
 /**

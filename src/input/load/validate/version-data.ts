@@ -14,7 +14,9 @@ import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { distributionOn, isAllOfKubernetes } from '../../../kubernetes/platforms/components.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
+import type { Unused } from '../../../model/doubt.js';
+import { ONLY_OLD } from './stale.js';
 
 const KUBERNETES_PARTS = /^(?:control-plane|kubelet|kube-(?:proxy|apiserver|controller-manager|scheduler))$/;
 
@@ -24,8 +26,8 @@ function upgradedProgram({ component }: ActionStep): Program | undefined {
 }
 
 /** A finding about missing version data. `label` is also printed as the verdict, so it must be a whole clause. */
-const coverageGap = (step: ActionStep, message: Wording, label: string, severity: Severity): Finding => ({
-  ...problem(VERSION_DATA, placeOf(step, 'to'), message, label, severity),
+const coverageGap = (step: ActionStep, message: Wording, label: string, account: Unused & { severity?: Severity }): Finding => ({
+  ...unusedInput(VERSION_DATA, placeOf(step, 'to'), message, label, account),
   remediation: 'read the release notes, and update premortem or add version tables of your own',
 });
 
@@ -40,15 +42,19 @@ export function versionDataProblems(plan: Plan, inventory: Inventory, today: str
     const target = `${PROGRAM_NAMES[program]} ${to}`;
     if (isBeyondTables(tables, program, to)) {
       const text = `${target} is newer than the version data (${newestMinor(tables, program)}, as of ${dataDate(tables, program)}): its removals and defects are unknown`;
-      return coverageGap(step, identified(text, 'versions/newer-target', target), 'the target is newer than the version data', 'warning');
+      return coverageGap(step, identified(text, 'versions/newer-target', target), 'the target is newer than the version data', {
+        doubt: {},
+      });
     }
     const last = notesUpTo(tables, program, to);
     if (last === undefined) return [];
     const text = `the version data covers ${target} only up to ${last}: later removals and defects are unknown`;
-    return coverageGap(step, identified(text, 'versions/partly-covered', target), 'the version data of the target is incomplete', 'info');
+    return coverageGap(step, identified(text, 'versions/partly-covered', target), 'the version data of the target is incomplete', {
+      severity: 'info',
+      doubt: {},
+    });
   });
   if (today === undefined || !isDataStale(tables, today)) return found;
-  // The severity is info, so that the passing of time alone fails no pipeline.
   const text = `the version data is of ${dataDate(tables, 'kubernetes')}, more than two release cycles ago: defects found since are unknown`;
-  return [...found, coverageGap(upgrades[0]!, identified(text, 'versions/stale'), 'the version data is out of date', 'info')];
+  return [...found, coverageGap(upgrades[0]!, identified(text, 'versions/stale'), 'the version data is out of date', ONLY_OLD)];
 }

@@ -3,7 +3,7 @@ import type { Finding } from '../../../model/finding.js';
 import { placeOf } from '../../../model/place.js';
 import type { Plan } from '../../../model/plan.js';
 import { identified } from '../../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 
 /** Reports a plan whose simulated duration, including gates and default durations, exceeds its window. */
 export function windowProblems({ window }: Plan, { least, likely, most }: Range): Finding[] {
@@ -14,7 +14,12 @@ export function windowProblems({ window }: Plan, { least, likely, most }: Range)
     least > length ? ['take at least', least] : likely > length ? ['are likely to take', likely] : ['may take up to', most];
   const message = `the steps ${verb} ${describeDuration(time)}, but the window is ${describeDuration(length)} long`;
   const severity = likely > length ? 'warning' : 'info';
-  return [problem('input/window', placeOf(window, 'duration'), identified(message, 'window-too-short'), 'too short', severity)];
+  return [
+    unusedInput('input/window', placeOf(window, 'duration'), identified(message, 'window-too-short'), 'too short', {
+      severity,
+      irrelevant: 'the steps are simulated beyond the window',
+    }),
+  ];
 }
 
 /** Reports a window that ended before `today`, a date such as `2026-11-24`. */
@@ -26,5 +31,7 @@ export function pastWindow({ window }: Plan, today: string | undefined): Finding
   const ended = end.toISOString().slice(0, 10);
   if (ended >= today) return [];
   const message = identified(`the window ended on ${ended}, before today (${today})`, 'window-ended', ended, today);
-  return [problem('input/window', placeOf(window, 'start'), message, 'in the past', 'warning')];
+  return [
+    unusedInput('input/window', placeOf(window, 'start'), message, 'in the past', { irrelevant: 'the date does not change the steps' }),
+  ];
 }

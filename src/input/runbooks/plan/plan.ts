@@ -5,11 +5,12 @@ import { actionsOf, everyStep, type Plan, type Step } from '../../../model/plan.
 import { timeAmbiguity, localTime } from '../../../model/time-zone.js';
 import { identified } from '../../../model/wording.js';
 import { readDocument } from '../../read/native/normalize.js';
-import { duplicateProblem, problem } from '../../read/explain/problem.js';
+import { duplicateProblem, problem, unusedInput } from '../../read/explain/problem.js';
 import type { Adapter, Parsed, Reading } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
 import { stepsOf } from './steps.js';
 import type { Inventory } from '../../../model/inventory.js';
+import { withDeclaredFields } from '../directive.js';
 
 export const changePlan: Adapter = {
   accepts: (document) => isNative(document, 'ChangePlan'),
@@ -33,7 +34,8 @@ interface PlanDocument {
 
 /** Reads a ChangePlan or Drill. If `cluster` is given, commands that query the cluster are evaluated. */
 export function readPlan(kind: Plan['kind'], written: unknown, index: number, parsed: Parsed, cluster?: Inventory): Reading {
-  const { document, findings } = readDocument(`${kind}Document`, written, index, parsed);
+  const declared = parsed.source.text.includes('premortem:') ? withDeclaredFields(written) : written;
+  const { document, findings } = readDocument(`${kind}Document`, declared, index, parsed);
   if (findings.length > 0) return { fragments: [], plans: [], problems: findings, invalid: true };
   const { metadata, spec } = document as PlanDocument;
   const origin = (pointer: string): Origin => ({ file: parsed.file, pointer: `/${index}${pointer}` });
@@ -97,7 +99,7 @@ function startTimeProblems({ start, zone }: NonNullable<PlanDocument['spec']['wi
   }
   const choices = ambiguity.instead.join(' or ');
   const message = identified(`${ambiguity.said}; specify which one: ${choices}`, 'repeated-time', ambiguity.said, choices);
-  return [problem('input/window', place, message, 'comes twice', 'warning')];
+  return [unusedInput('input/window', place, message, 'comes twice', { irrelevant: 'the simulation counts from the start of the plan' })];
 }
 
 /** Reports a downtime that exceeds its step's duration. It would be cut short, and hide an overlap with the next reboot. */
@@ -133,4 +135,6 @@ function duplicateIds(steps: readonly Step[]): Finding[] {
 }
 
 const noStepsWarning = (name: string, place: Place): Finding =>
-  problem('input/plan', place, identified(`${name} has no steps`, 'empty-plan', name), 'nothing to do', 'warning');
+  unusedInput('input/plan', place, identified(`${name} has no steps`, 'empty-plan', name), 'nothing to do', {
+    irrelevant: 'there is no step to simulate',
+  });

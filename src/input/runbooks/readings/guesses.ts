@@ -4,7 +4,7 @@ import type { Place } from '../../../model/place.js';
 import { describeGuess, GUESS_RULE, type Guess, type GuessSummary } from '../../../model/reading.js';
 import { releasedAction } from '../../../model/stand-ins.js';
 import { identified } from '../../../model/wording.js';
-import { problem } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 import { leavesOf } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 
@@ -29,7 +29,7 @@ export const summaryOf = ({ action, nodes, pace, reason, setAside }: GuessSummar
 export function guessFinding(guess: GuessSummary & Partial<Pick<Guess, 'steps'>>, place: Place, advice: string): Finding {
   const message = identified(describeGuess(guess), guess.setAside ? 'guess-set-aside' : 'guessed-step', releasedAction(guess.action));
   return {
-    ...problem(GUESS_RULE, place, message, advice, 'info'),
+    ...unusedInput(GUESS_RULE, place, message, advice, { severity: 'info', doubt: {}, remediation: advice }),
     guess: summaryOf(guess),
     ...(guess.steps?.length && { steps: guess.steps }),
   };

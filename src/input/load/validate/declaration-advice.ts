@@ -1,0 +1,27 @@
+/** How to declare the effect of a step, in the syntax of its plan. */
+import type { ActionStep } from '../../../model/plan.js';
+import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
+
+/** For a step that is simulated as far as any declaration could describe it. */
+export const REVIEW_AND_ACCEPT = 'review the change, then suppress this finding with a reason';
+
+/** A name for the command, without arguments, which may hold credentials or need quotes. */
+function commandName(step: ActionStep): string {
+  const call = callsOf(step).find((one) => !isReadOnlyCall(one));
+  const name = [call?.program, call?.subcommand].join(' ').trim();
+  return /^[a-z][\w. -]*$/i.test(name) ? name : 'work';
+}
+
+/** The remediation for a command whose effect is unknown. */
+export function declarationAdvice(step: ActionStep): string {
+  const otherwise = 'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`.';
+  const { file, pointer } = step.at;
+  if (pointer.startsWith('/#')) {
+    // The default duration of a command would pass for a wait.
+    const comment = `# premortem: { action: run, command: ${commandName(step)}, duration: 1s, affects: {} }`;
+    return `If the command stops nothing, write \`${comment}\` above the command or task. ${otherwise}`;
+  }
+  const isGenerated = file.endsWith('>');
+  if (isGenerated) return `If the command stops nothing, end it with \` # premortem: { affects: {} }\` inside its quotes. ${otherwise}`;
+  return `If the step stops nothing, add \`affects: {}\` to it. ${otherwise}`;
+}

@@ -1,0 +1,81 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { lintPlaybook, play } from './ansible/helpers.js';
+import { doubtsOf, lintRunbook, lintSteps } from './helpers.js';
+
+const test = suite('doubts about steps');
+
+const DRAIN = { action: 'drain' };
+const REBOOT = { action: 'reboot' };
+const GATE = { action: 'gate', gate: 'node-ready' };
+const UNCORDON = { action: 'uncordon' };
+const WORK = { action: 'run', command: './patch.sh' };
+const loop = (...steps) => ({ each: { nodes: ['worker-1', 'worker-4'] }, steps });
+
+for (const [title, steps, count] of [
+  ['a drain, a reboot and a gate', [loop(DRAIN, WORK, REBOOT, GATE, UNCORDON)], 0],
+  ['a gate after the uncordon', [loop(DRAIN, WORK, REBOOT, UNCORDON, GATE)], 0],
+  ['no drain', [loop(WORK, REBOOT, GATE)], 1],
+  ['no reboot', [loop(DRAIN, WORK, GATE, UNCORDON)], 1],
+  ['no gate', [loop(DRAIN, WORK, REBOOT, UNCORDON)], 1],
+  ['a gate after the loop', [loop(DRAIN, WORK, REBOOT, UNCORDON), GATE], 1],
+  ['a gate on another node', [loop(DRAIN, WORK, REBOOT, { ...GATE, node: 'cp-1' }, UNCORDON)], 1],
+  ['a gate that gives up', [loop(DRAIN, WORK, REBOOT, { ...GATE, continueAfter: '1m' }, UNCORDON)], 1],
+  ['a gate that passes before the node stops', [loop(DRAIN, WORK, { ...REBOOT, async: true }, GATE, UNCORDON)], 1],
+  ['another node as an argument', [loop(DRAIN, { ...WORK, command: './patch.sh cp-1' }, REBOOT, GATE, UNCORDON)], 1],
+  ['an effect beyond its host', [loop(DRAIN, { ...WORK, command: './tune-cluster.sh' }, REBOOT, GATE, UNCORDON)], 1],
+])
+  test(`unknown work with ${title} leaves ${count} doubts, and is not counted as simulated`, () => {
+    const report = lintSteps(steps);
+    const { unrecognized } = report.timelines[0].coverage;
+    assert.is(unrecognized.length, 1);
+    assert.equal(
+      doubtsOf(report).map(({ evidence }) => evidence[0].place),
+      unrecognized.slice(0, count),
+    );
+  });
+
+const commandsOn = (node, reboot = 'sudo reboot') => [
+  `kubectl drain ${node} --ignore-daemonsets`,
+  `ssh ${node} 'sudo apt-get update && sudo apt-get upgrade -y'`,
+  `ssh ${node} '${reboot}'`,
+  'sleep 90',
+  `kubectl wait --for=condition=Ready node/${node} --timeout=15m`,
+  `kubectl uncordon ${node}`,
+];
+const withoutGate = (lines) => lines.filter((line) => !line.includes('kubectl wait'));
+const script = (lines) => lintRunbook('roll.sh', `set -e\nfor n in worker-1 worker-4; do\n${lines.join('\n')}\ndone\n`);
+const typed = (lines) =>
+  lintSteps(
+    lines.map((command) => ({ action: 'run', command })),
+    { file: '<run>' },
+  );
+const local = (command) => `command: "${command}", delegate_to: localhost`;
+const [drain, , , , wait, uncordon] = commandsOn('{{ inventory_hostname }}').map(local);
+const playbook = (tasks) => lintPlaybook(play('worker-1:worker-4, serial: 1', ...tasks));
+
+for (const [title, lint, lines] of [
+  ['a script', script, commandsOn('$n')],
+  ['a script with a conditional reboot', script, commandsOn('$n', 'if [ -f /var/run/reboot-required ]; then sudo reboot; fi')],
+  ['--run', typed, commandsOn('worker-1')],
+  ['a playbook', playbook, [drain, 'apt: { upgrade: dist }', 'reboot: {}', wait, uncordon]],
+])
+  test(`a sound loop in ${title} has no doubt, unless its gate is missing`, () => {
+    assert.equal(doubtsOf(lint(lines)), []);
+    assert.ok(doubtsOf(lint(withoutGate(lines))).length > 0);
+  });
+
+for (const [title, lint] of [
+  ['a script', (line) => lintRunbook('a.sh', `${line}\nssh cp-1 ./bios-flash.sh\n`)],
+  ['a playbook', (line) => lintPlaybook(`- hosts: cp-1\n  tasks:\n    ${line}\n    - command: ./bios-flash.sh\n`)],
+  ['Markdown', (line) => lintRunbook('a.md', `# Work\n\n~~~sh\n${line}\nssh cp-1 ./bios-flash.sh\nkubectl cordon cp-1\n~~~\n`)],
+  ['--run', (line) => typed([`ssh cp-1 ./bios-flash.sh${line}`])],
+])
+  test(`the advised line settles an unknown command in ${title}`, () => {
+    const [doubt] = doubtsOf(lint(''));
+    const settled = lint(doubt.remediation.split('`')[1]);
+    assert.equal(doubtsOf(settled), []);
+    assert.equal(settled.timelines[0].coverage.unrecognized, []);
+  });
+
+test.run();
