@@ -19,14 +19,16 @@ export interface Doubt {
   readonly paths?: readonly string[];
   /**
    * Narrows the scope to steps that call the Eviction API, or to steps that stop a host, a process or a pod. `stop` is any such disruption
-   * that does more than move pods.
+   * that does more than move pods. `terminating-pod` is one after which only a terminating pod of the workloads serves.
    */
-  readonly through?: 'eviction' | 'disruption' | 'stop';
+  readonly through?: 'eviction' | 'disruption' | 'stop' | 'terminating-pod';
   /**
    * With `workloads`: the worst outcome is their downtime, so a toleration of any downtime accepts the doubt. The harm of each workload
    * reads as its name between these two texts.
    */
   readonly downtime?: readonly [before: string, after: string];
+  /** As `downtime`, where the worst outcome is lost data or lost work. */
+  readonly dataLoss?: readonly [before: string, after: string];
 }
 
 /** Why a part of the input is not used. `irrelevant` is the reason why that part cannot change the result. */

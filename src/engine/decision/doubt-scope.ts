@@ -35,6 +35,7 @@ const onlyMovesPods = ({ action }: ActionStep): boolean => hasTrait(action, 'evi
 const STEP_TESTS = {
   eviction: callsEvictionApi,
   disruption: isDisruptive,
+  'terminating-pod': isDisruptive,
   stop: (step: ActionStep) => isDisruptive(step) && !onlyMovesPods(step),
 };
 
@@ -52,7 +53,10 @@ function stepsStoppingPods(doubt: Doubt, scope: 'workloads' | 'namespaces', time
   if (names.length === 0) return [];
   if (!timeline.pods) return timeline.steps;
   const stopped = stoppedPodsOf(timeline)[scope];
-  return names.flatMap((name) => stopped.get(name) ?? []).flatMap(({ steps }) => steps);
+  return names
+    .flatMap((name) => stopped.get(name) ?? [])
+    .filter(({ pod }) => doubt.through !== 'terminating-pod' || pod.servesFor !== undefined)
+    .flatMap(({ steps }) => steps);
 }
 
 function includesNode({ entry, first, last = first }: NodePart, names: ReadonlySet<string>): boolean {

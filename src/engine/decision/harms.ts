@@ -143,11 +143,13 @@ export const plainHarm = (result: Result, kind: Harm['kind'], target: string, me
 });
 
 function harmsOfDoubt({ rule, message }: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
-  const { workloads, downtime, through } = doubt;
-  if (!workloads || !downtime) return isReached(doubt, timeline, isWithin) ? [plainHarm('unknown', 'unknown', rule, message)] : [];
+  const { workloads, downtime, dataLoss, through } = doubt;
+  const texts = dataLoss ?? downtime;
+  const needs: Allowance = dataLoss ? { dataLoss: true } : allowanceFor(null);
+  if (!workloads || !texts) return isReached(doubt, timeline, isWithin) ? [plainHarm('unknown', 'unknown', rule, message)] : [];
   return workloads
     .filter((workload) => isReached({ workloads: [workload], ...(through && { through }) }, timeline, isWithin))
-    .map((workload) => ({ ...plainHarm('unknown', 'unknown', workload, downtime.join(` ${workload} `)), needs: allowanceFor(null) }));
+    .map((workload) => ({ ...plainHarm('unknown', 'unknown', workload, texts.join(` ${workload} `)), needs }));
 }
 
 /** The result of each harm follows the severity, so a finding that is only informational has only notes. */
