@@ -22,6 +22,7 @@ import { coverageOf } from './input/runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './engine/judge/rule/requests.js';
 import type { Checked } from './engine/judge/checked.js';
 import { asNoteUnlessReached } from './engine/decision/doubt-scope.js';
+import { gapFindings } from './input/runbooks/plan/gaps.js';
 
 export interface Options extends ReadOptions, SimulationOptions {
   /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
@@ -104,7 +105,10 @@ function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], op
   return {
     plan,
     timeline,
-    judged: { ...judged, findings: [...overruns.map((finding) => ({ ...finding, ...about })), ...judged.findings] },
+    judged: {
+      ...judged,
+      findings: [...[...overruns, ...gapFindings(timeline.steps)].map((finding) => ({ ...finding, ...about })), ...judged.findings],
+    },
   };
 }
 

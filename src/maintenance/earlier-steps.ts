@@ -7,6 +7,7 @@ import type { ActionStep, Pair, Plan, Step, StepProgress } from '../model/plan.j
 import type { Impact, Timeline } from '../model/timeline.js';
 import { coverageOf } from '../input/runbooks/plan/unrecognized.js';
 import type { SimulationTask } from '../engine/simulate/explore/work.js';
+import { gapFindings } from '../input/runbooks/plan/gaps.js';
 
 export interface EarlierSteps {
   readonly steps: readonly ActionStep[];
@@ -35,11 +36,9 @@ export function* judgeAfter(
   const alone = later.some(isInDoubt) ? (yield* simulate([])).timeline.impacts : [];
   const impacts = later.filter((one) => !isInDoubt(one) || !alone.some(({ kind, target }) => kind === one.kind && target === one.target));
   const timeline = fromStart({ ...whole, impacts }, next, plan);
-  return {
-    plan,
-    timeline,
-    judged: judge(rules, { inventory, plan, timeline, ...(options.today !== undefined && { today: options.today }) }),
-  };
+  const judged = judge(rules, { inventory, plan, timeline, ...(options.today !== undefined && { today: options.today }) });
+  const gaps = gapFindings(timeline.steps).map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name }));
+  return { plan, timeline, judged: { ...judged, findings: [...gaps, ...judged.findings] } };
 }
 
 /** The timeline without the restarts' steps, and with times from `start`. */

@@ -249,3 +249,15 @@ export function isOpaque(step: ActionStep): boolean {
   const { namespaces, workloads, affected } = deletesOf(step);
   return !affected || (namespaces.length + workloads.length === 0 && !affects?.workloads);
 }
+
+/**
+ * Whether a step declares that components or nodes are down while it runs. Without a `mode`, both modes apply. For a command that is known
+ * to stop nothing, such as a renewal of certificates, nodes alone only say where it runs.
+ */
+export function declaresStop(step: ActionStep): boolean {
+  const { affects, mode } = step;
+  if (!affects) return false;
+  if (mode !== undefined || affects.components?.length) return true;
+  const stopsNothing = tagsOf(step).length > 0 && everyCall(step, (call) => call.effect.kind === 'inert' || isReadOnlyCall(call));
+  return Boolean(affects.nodes?.length) && !stopsNothing;
+}

@@ -82,6 +82,9 @@ export interface Caveat {
   readonly incomplete?: true;
 }
 
+/** The remediation for a step that is simulated as far as a plan can describe it. */
+export const REVIEW_AND_ACCEPT = 'review the change, then suppress this finding with a reason';
+
 interface StepBase extends Located {
   /** The declared id, or else one derived from its position, such as `step-3` or `workers/2`. */
   readonly id: string;

@@ -10,6 +10,7 @@ import type { LineStatus } from './reading.js';
 import type { ActionStep } from './plan.js';
 import type { Site } from './site.js';
 import type { StepPods } from './step-pods.js';
+import type { Wording } from './wording.js';
 
 export { IMPACT_KINDS, type ImpactKind } from './impacts/kinds.js';
 
@@ -109,7 +110,20 @@ export interface TimelineStep {
   readonly lost?: readonly string[];
   /** The commands among its gates that are simulated. The others are assumed to pass. */
   readonly simulatedChecks?: readonly string[];
+  /** What the simulation did not apply. Absent if the whole step took effect. */
+  readonly gaps?: readonly SimulationGap[];
   readonly step: ActionStep;
+}
+
+/** A part of a step that is not modelled or cannot work. It is reported as a doubt, and the step is not counted as simulated. */
+export interface SimulationGap {
+  readonly rule: 'input/plan' | 'input/reference';
+  readonly place: Place;
+  readonly message: Wording;
+  readonly label: string;
+  readonly remediation: string;
+  /** The step found nothing to act on. That is no gap if it finds something in another batch. */
+  readonly isIdle?: true;
 }
 
 /** How much of a plan was simulated, in steps as they are written. */

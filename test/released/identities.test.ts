@@ -28,7 +28,8 @@ test('every row of the identity table is used', () => {
     .join('\n');
   assert.equal(
     Object.keys(RELEASED_IDENTITIES).filter((key) => !callers.includes(`'${key}'`)),
-    [],
+    // A command without a mode is simulated in both modes, so this finding no longer occurs.
+    ['command-without-mode'],
   );
   assert.equal(
     [...Object.keys(DEFECT_IDENTITIES), ...OTHER_RELEASED_DEFECTS].filter((id) => !Object.hasOwn(FIXES, id)),

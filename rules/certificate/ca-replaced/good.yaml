@@ -13,4 +13,4 @@ kind: ChangePlan
 metadata: { name: rotate }
 spec:
   steps:
-    - { id: ca, action: run, command: openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -enddate, affects: { nodes: [cp-1] }, duration: 1m }
+    - { id: ca, action: run, command: openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -enddate, node: cp-1, duration: 1m }

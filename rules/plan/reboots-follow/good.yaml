@@ -22,4 +22,4 @@ metadata: { name: patch }
 spec:
   steps:
     - { id: lock, action: run, command: "kubectl -n kube-system annotate ds kured weave.works/kured-node-lock={\"nodeID\":\"manual\"}", affects: { workloads: [kube-system/DaemonSet/kured] }, duration: 1m }
-    - { id: patch, action: run, command: apt-get -y dist-upgrade, affects: { nodes: [worker-a, worker-b, worker-c] }, duration: 5m }
+    - { id: patch, action: run, command: apt-get -y dist-upgrade, nodes: [worker-a, worker-b, worker-c], affects: {}, duration: 5m }

@@ -13,6 +13,7 @@ import type { CaseFailure, CaseOutcome } from '../../report/rules/test-results.j
 import { locator } from '../../source/location.js';
 import { didYouMean } from '../../source/nearest.js';
 import { manifestHazards } from '../../gitops/merge/hazards.js';
+import { isGapFinding } from '../../input/runbooks/plan/gaps.js';
 
 /** A rule's test case. `bad*.yaml` must trigger it at the lines marked `# <-`, and `good*.yaml` must not. */
 export interface RuleCase {
@@ -46,7 +47,9 @@ export function runCase({ rule: id, file, text }: RuleCase, rule: Rule): CaseOut
   const blamed = [...new Set(counted.map(({ evidence }) => lineOf(evidence[0].place)))].sort((a, b) => a - b);
   const failures: CaseFailure[] = [];
   // A note about an unrecognized command does not invalidate a case.
-  const relevant = report.findings.filter(({ rule: by, severity }) => by !== 'input/plan' || severity !== 'info');
+  const relevant = report.findings
+    .filter(({ rule: by, severity }) => by !== 'input/plan' || severity !== 'info')
+    .filter((finding) => !isGapFinding(finding, report.timelines));
   for (const { rule: by, message, evidence, missing } of relevant)
     if (by.startsWith('input/') && (by !== 'input/unknown' || missing !== undefined))
       failures.push({

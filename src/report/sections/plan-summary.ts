@@ -1,4 +1,4 @@
-import { deletesOf, isReadOnly } from '../../model/effects.js';
+import { deletesOf, isReadOnly, declaresStop } from '../../model/effects.js';
 import { describeDurationRange, describeDuration, type Range } from '../../model/duration.js';
 import { groupBy } from '../../model/collections.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
@@ -98,10 +98,10 @@ export function describeAction(step: ActionStep, nodeCount: number): string {
     case 'lb-connections':
       return `connections of ${member ?? (nodeCount === 0 ? 'every member' : 'the members there')} on ${loadBalancer ?? 'the load balancer'} are deleted`;
     case 'run':
-      if (mode !== undefined && affects?.components)
+      if (affects?.components?.length)
         return `runs ${command ?? 'a command'}: ${list(affects.components)} ${affects.components.length === 1 ? 'is' : 'are'} down meanwhile on ${list(affects.nodes ?? []) || (nodeCount === 0 ? 'every node' : plural(nodeCount, 'node'))}`;
-      if (mode !== undefined && affects?.nodes)
-        return `runs ${command ?? 'a command'}: ${list(affects.nodes)} ${mode === 'abrupt' ? 'stops abruptly' : 'stops gracefully'} and starts again`;
+      if (declaresStop(step) && affects?.nodes)
+        return `runs ${command ?? 'a command'}: ${list(affects.nodes)} stops ${mode === undefined ? 'gracefully or abruptly' : `${mode}ly`} and starts again`;
       if (deletesOf(step).affected) return `runs ${command}: what it deletes${gone(affects?.workloads)} is not recreated`;
       if (affects === undefined && isReadOnly(step)) return `runs ${command}, which is read-only`;
       return `runs ${command ?? 'an unspecified command'}: assumed to affect ${only(affects)}`;

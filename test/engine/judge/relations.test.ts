@@ -129,7 +129,7 @@ relations('rule relation stop: an undescribed command on a control-plane node ma
     `{ nodes: [${MASTERS}], loadBalancers: [${F5}] }`,
     '[{ id: a, action: run, command: ./x, affects: { nodes: [m-1] } }]',
   );
-  assert.equal(rows('stop', simulated, 'node', 'mayBeAbrupt'), [{ node: 'm-1', mayBeAbrupt: undefined }]);
+  assert.equal(rows('stop', simulated, 'node', 'mayBeAbrupt'), [{ node: 'm-1', mayBeAbrupt: true }]);
 });
 
 relations(

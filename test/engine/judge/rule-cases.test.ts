@@ -17,6 +17,7 @@ import type { Finding } from '../../../src/model/finding.js';
 import { IMPACT_KINDS } from '../../../src/model/timeline.js';
 import { FIXES } from '../../../src/kubernetes/versions/defects.js';
 import type { Fix } from '../../../src/kubernetes/versions/defects.js';
+import { isGapFinding } from '../../../src/input/runbooks/plan/gaps.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { locator } from '../../../src/source/location.js';
 import { catalogueProblems as problems, catalogueRules as rules } from './rules.js';
@@ -37,7 +38,10 @@ interface Case {
 }
 
 function run(name: string, text: string, applied: readonly Rule[]): Case {
-  const { report, sources, simulated } = check([parseInput({ file: name, text })], applied, { changes: false });
+  const { report: whole, sources, simulated } = check([parseInput({ file: name, text })], applied, { changes: false });
+  // Many rules check exactly what the simulation leaves out. A misspelt component is still a mistake.
+  const isExpectedGap = (finding) => isGapFinding(finding, whole.timelines) && !finding.message.includes('as if nothing stopped');
+  const report = { ...whole, findings: whole.findings.filter((finding) => !isExpectedGap(finding)) };
   const broken = report.findings.filter(({ rule }) => rule.startsWith('input/') && rule !== 'input/unknown');
   assert.equal(
     broken.map(({ message }) => message),

@@ -47,7 +47,8 @@ test('an unknown component is reported with a suggestion', () => {
   assert.equal(messagesFor('calicoo'), [
     'u upgrades calicoo, which is not a known component: it is simulated as if nothing stopped; did you mean "calico"?',
   ]);
-  for (const known of ['calico', 'containerd', 'control-plane', 'etcd', 'k3s']) assert.equal(messagesFor(known), [], known);
+  assert.equal(messagesFor('calico'), ['u upgrades calico, which is not simulated: only its known risks are checked']);
+  for (const known of ['containerd', 'control-plane', 'etcd', 'k3s']) assert.equal(messagesFor(known), [], known);
 });
 
 test.run();

@@ -25,7 +25,7 @@ test('the nodes in affects go down if it names no component', () => {
     '  workloads: [{ name: web, namespace: shop, kind: Deployment, replicas: 1, budget: { minAvailable: 1 }, pods: [{ name: web-0, node: worker-3 }] }]';
   const below = (rest: string) => of(timelineOf({ version: 'v1.31.4', more: pods, steps: run(rest) }), 'workload-below-budget').length;
   assert.is(below('affects: { nodes: [worker-3] }, mode: abrupt'), 1);
-  assert.is(below('affects: { nodes: [worker-3] }'), 0, 'without a mode it is taken to stop nothing');
+  assert.is(below('affects: { nodes: [worker-3] }'), 1, 'without a mode, both are simulated');
 });
 
 test('a reboot command returns at once, so without a wait the next host may go down too', () => {

@@ -16,12 +16,12 @@ const read = (steps: readonly Record<string, unknown>[], more: Record<string, un
   actionsOf(pairOf({ spec: more, workers, steps }).plan.steps).map(({ action, mode }) => (mode ? `${action} ${mode}` : action));
 
 test('a replace step drains its nodes first, unless the plan already does or the stop is abrupt', () => {
-  assert.equal(read([replace]), ['drain', 'replace graceful']);
+  assert.equal(read([replace]), ['drain', 'replace']);
   assert.equal(read([replace], {}), ['replace']);
   assert.equal(read([{ ...replace, mode: 'abrupt' }]), ['replace abrupt']);
   assert.equal(read([{ action: 'drain', node: 'worker-1' }, replace]), ['drain', 'replace']);
-  assert.equal(read([{ action: 'drain', node: 'worker-2' }, replace]), ['drain', 'drain', 'replace graceful']);
-  assert.equal(read([{ each: { role: 'worker' }, steps: [{ action: 'replace', duration: '5m' }] }]), ['drain', 'replace graceful']);
+  assert.equal(read([{ action: 'drain', node: 'worker-2' }, replace]), ['drain', 'drain', 'replace']);
+  assert.equal(read([{ each: { role: 'worker' }, steps: [{ action: 'replace', duration: '5m' }] }]), ['drain', 'replace']);
   const rolled = pairOf({
     spec,
     workers,

@@ -35,7 +35,9 @@ test('an unknown etcd member is an error with a suggestion', () => {
   assert.equal(problems([remove('cp-11')]), ['error etcd has no member cp-11; did you mean "cp-1"?']);
   assert.equal(problems(['{ action: defrag, nodes: [worker-1] }']).length, 1, 'a node without a member');
   assert.equal(problems([remove('e1')], '{ topology: external, members: [{ name: e1 }, { name: e2 }] }'), []);
-  assert.equal(problems([remove('e9')], '{ topology: external }'), [], 'nobody knows which there are');
+  assert.equal(problems([remove('e9')], '{ topology: external }'), [
+    'warning drop is not simulated, because the members of etcd are unknown',
+  ]);
 });
 
 test('stacked etcd without control-plane nodes is a contradiction, unless a balancer names them', () => {

@@ -296,30 +296,15 @@ test('does not report an uncordon after a cordon, or of a node that is already c
   finds('- { action: uncordon, node: off }\n');
 });
 
-test('reports unknown load balancers, workloads and setting paths', () => {
+test('reports unknown load balancers and setting paths', () => {
   finds('- { action: failover, loadBalancer: vpi }\n', [
     'input/reference error: there is no load balancer vpi; did you mean "vip"?',
     'vpi',
-  ]);
-  finds('- { action: evict, pods: wbe, node: worker-1 }\n', [
-    'input/reference warning: no workload or pod is named wbe; did you mean "web"?',
-    'wbe',
-  ]);
-  finds('- { action: scale, workload: shop/Deployment/wep, replicas: 1 }\n', [
-    'input/reference warning: no workload or pod is named shop/Deployment/wep; did you mean "shop/Deployment/web"?',
-    'shop/Deployment/wep',
   ]);
   assert.match(
     plan('- { action: configure, set: { "loadBalancers/vpi/onMarkedDown": shutdown-sessions } }\n').found[0]!,
     /vpi.*did you mean "vip"/,
   );
-});
-
-test('the DNS workload can be named as in kubectl even if the inventory lists only its pods', () => {
-  const more = '  dns: { provider: coredns, pods: [{ name: a, node: worker-1 }] }\n';
-  const findingCount = (name: string) => plan(`- { action: scale, workload: ${name}, replicas: 3 }\n`, { more }).found.length;
-  assert.equal(['coredns', 'kube-system/Deployment/coredns', 'kube-system/coredns', 'Deployment/coredns'].map(findingCount), [0, 0, 0, 0]);
-  assert.is(findingCount('shop/Deployment/coredns'), 1);
 });
 
 test('reports duplicate step ids and a plan without steps', () => {

@@ -15,6 +15,7 @@ import {
   replaceSteps,
   stepsCausing,
 } from '../mitigation.js';
+import { declaresStop } from '../../../model/effects.js';
 
 /** A drain respects PodDisruptionBudgets, and removes pods from their Services before the node stops. */
 export const drainFirst: Proposer = (situation) => {
@@ -77,9 +78,10 @@ const TAKES_DOWN: ReadonlySet<Action> = new Set<Action>([...HOST_STOPPING_ACTION
 const NO_NODES = 'none';
 
 /** The nodes that a step stops, or undefined for the enclosing batch. A command stops nodes if it has a `mode` and names no component. */
-function nodesOf({ action, nodes, mode, affects }: ActionStep): NodeTarget | undefined | typeof NO_NODES {
+function nodesOf(step: ActionStep): NodeTarget | undefined | typeof NO_NODES {
+  const { action, nodes, affects } = step;
   if (action !== 'run') return nodes;
-  const names = mode === undefined || affects?.components?.length ? undefined : affects?.nodes;
+  const names = !declaresStop(step) || affects?.components?.length ? undefined : affects?.nodes;
   return names?.length ? { names } : NO_NODES;
 }
 

@@ -7,7 +7,7 @@ import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Action, actionsOf, isExcerpt } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
-import { hasTag, tagsOf } from '../../../model/effects.js';
+import { hasTag, tagsOf, declaresStop } from '../../../model/effects.js';
 import { commandsOf, effectsOf } from '../facts/commands.js';
 import { emptiesNodes } from '../facts/empties-nodes.js';
 import { networkPluginOf } from '../facts/network-plugin.js';
@@ -155,7 +155,7 @@ export const step = relation({
           planNodes: counts.get(given.id)!,
           goneNodes,
           atOnce,
-          mode: given.mode ?? (hasTrait(given.action, 'stopsHost') ? undefined : ''),
+          mode: given.mode ?? (hasTrait(given.action, 'stopsHost') || declaresStop(given) ? undefined : ''),
           component: given.component ?? (given.action === 'restart' ? undefined : ''),
           workload: given.workload ?? (hasTrait(given.action, 'targetsWorkload') ? undefined : ''),
           networkPlugin: networkPluginOf(given, inventory.networking?.cni),

@@ -7,6 +7,7 @@ import type { TimelineStep } from '../../../model/timeline.js';
 import { apiPath, membersOf, missingPath, nodeOfMember, serversOf } from '../facts/api-path.js';
 import { relation, type Row } from '../relation.js';
 import { isEverywhere } from '../facts/targets.js';
+import { declaresStop } from '../../../model/effects.js';
 
 const fields = {
   step: { type: 'string', what: "the step's id" },
@@ -19,7 +20,7 @@ const fields = {
     fact: 'mode',
     words: ['graceful', 'abrupt'],
   },
-  mayBeAbrupt: { type: 'bool', what: 'true unless mode is graceful; unknown for a custom command', fact: 'mode' },
+  mayBeAbrupt: { type: 'bool', what: 'true unless mode is graceful', fact: 'mode' },
   at: { type: 'double', what: 'the likely time, in seconds since the plan started' },
   proved: {
     type: 'bool',
@@ -89,7 +90,7 @@ export const stop = relation({
             node: name,
             balancer: members.get(name)?.name ?? (undescribed || memberless !== undefined ? undefined : ''),
             mode: orderly ? 'graceful' : step.mode,
-            mayBeAbrupt: stopKind === 'opaque' ? undefined : stopKind === 'host' && !orderly && step.mode !== 'graceful',
+            mayBeAbrupt: stopKind === 'host' && !orderly && step.mode !== 'graceful',
             at: from / 1000,
             proved: wasVerified,
             takenOut: namesOf(name, inventory, members.get(name)).some((alias) => out.has(alias)),
@@ -129,12 +130,12 @@ function namesOf(node: string, inventory: Inventory, balancer: LoadBalancer | un
 /** Whether a gate verifies that the control plane has recovered. A custom command is assumed to. */
 const verifiesControlPlane = (gate: Gate): boolean => typeof gate === 'object' || gate === 'etcd-healthy' || gate === 'apiserver-ready';
 
-/** How a step stops an API server: with its host, gracefully (closing its connections), or by a command whose mode is unknown. */
-function stopKindOf({ action, component, affects, mode }: ActionStep): 'host' | 'graceful' | 'opaque' | undefined {
+/** How a step stops an API server: with its host, or gracefully, which closes its connections. */
+function stopKindOf(step: ActionStep): 'host' | 'graceful' | undefined {
+  const { action, component, affects } = step;
   if (hasTrait(action, 'stopsHost')) return 'host';
   if (hasTrait(action, 'restartsProcess') && component === 'kube-apiserver') return 'graceful';
-  if (action !== 'run' || !affects) return undefined;
-  if (affects.components) return mode !== undefined && affects.components.includes('kube-apiserver') ? 'graceful' : undefined;
-  if ((affects.nodes?.length ?? 0) === 0) return undefined;
-  return mode === undefined ? 'opaque' : 'host';
+  if (!declaresStop(step)) return undefined;
+  if (!affects?.components?.length) return affects?.nodes?.length ? 'host' : undefined;
+  return affects.components.includes('kube-apiserver') ? 'graceful' : undefined;
 }

@@ -13,7 +13,11 @@ import type { ActionHandler } from './handler.js';
  * The load balancers and member hosts that a step targets. The defaults are all API load balancers and the hosts of the batch. `hosts` is
  * undefined if the step names neither a member nor nodes.
  */
-function targetsOf(world: World, step: ActionStep, batch: Batch): { names: readonly string[]; hosts: readonly string[] | undefined } {
+export function targetsOf(
+  world: World,
+  step: ActionStep,
+  batch: Batch,
+): { names: readonly string[]; hosts: readonly string[] | undefined } {
   const names = step.loadBalancer === undefined ? world.rotation.balancers().map((balancer) => balancer.name) : [step.loadBalancer];
   if (step.member === undefined) return { names, hosts: batch.count === 0 ? undefined : batch.hosts };
   const members = world.inventory().loadBalancers.flatMap((balancer) => balancer.members ?? []);
@@ -126,7 +130,7 @@ function hasStandby(world: World, name: string): boolean {
 /** The standby does not know the open connections unless they are mirrored. A client finds out when its next packet gets an RST. */
 export const failover: ActionHandler = {
   begin(world, step, batch, { id }) {
-    const stop = { at: world.clock.now, abrupt: false, step: id, place: placeOf(step, 'action'), gone: false };
+    const stop = { at: world.clock.now, abrupt: step.mode === 'abrupt', step: id, place: placeOf(step, 'action'), gone: false };
     for (const name of targetsOf(world, step, batch).names)
       if (hasStandby(world, name)) world.rotation.failOver(name, stop, step.to);
       else

@@ -23,8 +23,8 @@ export const label: ActionHandler = {
   },
 };
 
-/** `operation` holds one label or a JSON array of them. */
-function textsOf({ operation }: ActionStep): readonly string[] {
+/** `operation` holds one label or taint, or a JSON array of them. */
+export function textsOf({ operation }: ActionStep): readonly string[] {
   if (operation === undefined) return [];
   return operation.startsWith('[') ? (JSON.parse(operation) as string[]) : [operation];
 }

@@ -170,35 +170,3 @@ export const scale: ActionHandler = {
     return undefined;
   },
 };
-
-/**
- * With `replicas`, this scales the workload. Otherwise the named workloads are rolled out, unless their pod template is unchanged, which is
- * explored because manifests are not read here.
- */
-export const apply: ActionHandler = {
-  begin(world, step, batch, execution) {
-    if (step.workload !== undefined && step.replicas !== undefined) return scale.begin(world, step, batch, execution);
-    const named = [...(step.workload === undefined ? [] : [step.workload]), ...(step.affects?.workloads ?? [])];
-    if (named.length > 0) {
-      if (changesPods(world, step, named)) for (const workload of named) rollout.begin(world, { ...step, workload }, batch, execution);
-      return undefined;
-    }
-    world.assume({
-      fact: `what ${step.id} changes`,
-      assumed: 'nothing that moves a pod',
-      why: 'the plan names no workload, and manifests are not read',
-      place: placeOf(step, 'action'),
-    });
-    return undefined;
-  },
-};
-
-const changesPods = ({ choices }: World, step: ActionStep, named: readonly string[]): boolean =>
-  choices.fact({
-    key: `changes ${step.id}`,
-    options: ['it does', 'it does not'],
-    what: `whether ${step.id} changes the pods of ${list(named)}`,
-    clauses: [`${step.id} changes the pods of ${list(named)}`, `${step.id} does not change the pods of ${list(named)}`],
-    place: placeOf(step, 'manifest'),
-    collect: 'kubectl diff -f MANIFEST',
-  }) === 0;

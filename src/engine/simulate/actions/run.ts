@@ -1,44 +1,55 @@
-import { deletesOf, hasTag, returnsImmediately, stopsNoWorkload } from '../../../model/effects.js';
+import { deletesOf, hasTag, returnsImmediately, stopsNoWorkload, declaresStop } from '../../../model/effects.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
-import { batchesOf, EMPTY_BATCH } from '../plan/batches.js';
+import { batchesOf, EMPTY_BATCH, type Batch } from '../plan/batches.js';
 import { QUICK_COMMAND_DURATION } from '../engine/timing.js';
 import { type PodSet, reasonFromStep } from '../workload/pod-set.js';
 import type { World } from '../engine/world.js';
-import type { ActionHandler } from './handler.js';
+import type { ActionHandler, ActionExecution } from './handler.js';
 import { reboot } from './hosts.js';
 import { restart } from './processes.js';
 import { operatorsOf } from '../addons/operators.js';
 
-/** A `mode` declares downtime, whose length the command does not reveal. */
-const isQuickCommand = memoize((step: ActionStep): boolean => step.mode === undefined && returnsImmediately(step));
+/** The command does not reveal the length of a declared stop. */
+const isQuickCommand = memoize((step: ActionStep): boolean => step.mode === undefined && !declaresStop(step) && returnsImmediately(step));
 
 /**
- * A command has no simulated effect unless the step declares one. With a `mode`, the affected components, or else the nodes themselves, are
+ * A command has no simulated effect unless the step declares one. The affected components, or else the nodes themselves, are
  * down for the duration of the step. Affected workloads are down too; without a `mode`, they only may be. What kubectl or helm deletes
  * stays deleted.
  */
 export const run: ActionHandler = {
   lasts: (_world, step) => (isQuickCommand(step) ? QUICK_COMMAND_DURATION : undefined),
   begin(world, step, batch, execution) {
-    const { affects, mode } = step;
     if (hasTag(step, 'may-remove-etcd-member')) world.etcd?.removeReplacedMembers();
     operatorsOf(world)?.upgrade(step);
     stopWorkloads(world, step, execution.duration);
-    if (hasTag(step, 'deletes-volume-claims')) return () => world.pods.releaseVolumes();
-    if (mode === undefined || !affects) return undefined;
-    const { components = [], nodes } = affects;
-    const [targeted = EMPTY_BATCH] = nodes ? batchesOf(world.inventory(), world.population, { names: nodes }, undefined) : [batch];
-    if (components.length === 0) return targeted.count > 0 ? reboot.begin(world, step, targeted, execution) : undefined;
-    const ends = components.map((component) => {
-      return restart.begin(world, asRestartOf(step, component), targeted, execution);
-    });
+    const end = stopAffected(world, step, batch, execution);
     return () => {
-      for (const end of ends) if (typeof end === 'function') end();
+      if (hasTag(step, 'deletes-volume-claims')) world.pods.releaseVolumes();
+      end();
     };
   },
 };
+
+/** The nodes under `affects`, or else those of the step. */
+export function affectedBatch(world: World, { affects }: ActionStep, batch: Batch): Batch {
+  if (!affects?.nodes) return batch;
+  return batchesOf(world.inventory(), world.population, { names: affects.nodes }, undefined)[0] ?? EMPTY_BATCH;
+}
+
+/** Stops the components under `affects`, or else the nodes. The result starts them again. */
+export function stopAffected(world: World, step: ActionStep, batch: Batch, execution: ActionExecution): () => void {
+  if (!declaresStop(step)) return () => undefined;
+  const targeted = affectedBatch(world, step, batch);
+  const components = step.affects?.components ?? [];
+  const ends = components.map((component) => restart.begin(world, asRestartOf(step, component), targeted, execution));
+  if (components.length === 0 && targeted.count > 0) ends.push(reboot.begin(world, step, targeted, execution));
+  return () => {
+    for (const end of ends) if (typeof end === 'function') end();
+  };
+}
 
 /** Removes the workloads that a command deletes, and stops those that it affects for its duration. */
 function stopWorkloads(world: World, step: ActionStep, duration: number): void {
@@ -66,7 +77,8 @@ const mayStop = ({ choices }: World, step: ActionStep): boolean =>
     place: placeOf(step, 'affects/workloads'),
   }) === 1;
 
-const asRestartOf = (step: ActionStep, component: string): ActionStep => ({
+/** The step as a restart of one component under its `affects`. */
+export const asRestartOf = (step: ActionStep, component: string): ActionStep => ({
   ...step,
   action: 'restart',
   component,

@@ -5,6 +5,7 @@ import type { ActionStep } from '../../../model/plan.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { ActionHandler } from './handler.js';
 import { OUT_OF_SERVICE_TAINT } from '../workload/volume-attachment.js';
+import { textsOf } from './labels.js';
 
 /**
  * `kubectl taint`: `key=value:Effect` sets a taint, and a trailing `-` removes it. NoExecute also deletes the running pods, at once or
@@ -40,11 +41,8 @@ export const taint: ActionHandler = {
   },
 };
 
-/** `operation` holds one taint or a JSON array of them. */
-function taintsOf({ operation }: ActionStep): { readonly taint: Taint; readonly on: boolean }[] {
-  if (operation === undefined) return [];
-  const texts = operation.startsWith('[') ? (JSON.parse(operation) as string[]) : [operation];
-  return texts.flatMap((text) => {
+function taintsOf(step: ActionStep): { readonly taint: Taint; readonly on: boolean }[] {
+  return textsOf(step).flatMap((text) => {
     const [, key, value, effect, off] =
       /^([^=:\s-][^=:\s]*?)(?:=([^:\s]*))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?(-)?$/.exec(text) ?? [];
     if (key === undefined) return [];

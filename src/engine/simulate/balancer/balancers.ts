@@ -97,7 +97,7 @@ export interface HaInstances {
   /** Adds an instance on a host that has joined. */
   readonly admit?: (host: string) => void;
   /** A manual failover to `to`, or to the first standby. Undefined if `to` is already active. */
-  readonly failOver: (to: string | undefined) => Failover | undefined;
+  readonly failOver: (to: string | undefined, stop: HostStop) => Failover | undefined;
   /** Why the balancer is down. Empty if it is up. */
   readonly downCauses: () => readonly Cause[];
 }

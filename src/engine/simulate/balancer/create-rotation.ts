@@ -165,7 +165,7 @@ function instanceEvents({
     spareInstances: (name) => instances.get(name)?.spare(),
     failOver(name, stop, to) {
       const balancer = named(name);
-      const found = instances.get(name)?.failOver(to);
+      const found = instances.get(name)?.failOver(to, stop);
       if (balancer && found && !found.mirrored) listener.connectionsLost(balancer, stop, found.peer, false);
     },
   };

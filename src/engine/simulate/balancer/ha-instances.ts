@@ -100,13 +100,16 @@ export function createHaInstances(
     isServing,
     isFailingOver: () => hasActive() && clock.now < readyAt,
     downCauses: () => (isServing() ? [] : hasActive() ? handedOver : [...gone.values()]),
-    failOver(to) {
+    failOver(to, stop) {
       if (to !== undefined && to === active) return undefined;
       const next = to !== undefined && up.has(to) ? to : hosts.find((other) => other !== active && up.has(other));
+      handedOver = [takeoverCause(name, active ?? 'the active host', next ?? 'another host', stop)];
       if (next !== undefined) active = unlessUndecided(next);
-      readyAt = clock.now;
+      const isFailure = stop.abrupt && next !== undefined;
+      readyAt = clock.now + (isFailure ? takeoverTime(balancer, stop, choices) : 0);
       changed();
-      return { peer: peerFrom(active, clock.now), mirrored };
+      if (isFailure) clock.schedule(readyAt, EVENT_RANK.network, changed);
+      return { peer: peerFrom(active, readyAt), mirrored };
     },
     stopped(host, stop) {
       if (!up.delete(host)) return undefined;

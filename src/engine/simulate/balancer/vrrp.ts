@@ -149,7 +149,7 @@ export function createVrrp(
       elect();
       return undefined;
     },
-    failOver(to) {
+    failOver(to, stop) {
       const next = candidates().find((one) => one !== holder && (to ?? one.host) === one.host);
       if (next) move(next, orderly(next));
       return undefined;

@@ -1,8 +1,8 @@
 import { findNode } from '../../../model/inventory.js';
 import type { ActionStep, Plan } from '../../../model/plan.js';
 import { placeOf } from '../../../model/place.js';
-import type { TimelineStep } from '../../../model/timeline.js';
-import { ACTION_HANDLERS } from '../actions/handlers.js';
+import type { TimelineStep, SimulationGap } from '../../../model/timeline.js';
+import { ACTION_HANDLERS, ACTION_ACCOUNTS } from '../actions/handlers.js';
 import type { OngoingAction } from '../actions/handler.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { type Batch, batchesOf, batchWithout } from './batches.js';
@@ -10,6 +10,8 @@ import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import { waitTime, type Blockers } from './blockers.js';
 import { durationQuestion } from '../engine/questions.js';
+import { trackStoppedHosts } from '../actions/gaps/stopped-hosts.js';
+import { fieldGaps } from '../actions/gaps/fields.js';
 
 /** Runs actions on batches of nodes, and records when each began and ended. */
 export interface ActionRunner {
@@ -40,6 +42,7 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
   const ongoing = new Set<OngoingAction>();
   /** Hosts with an injected fault. Later steps skip them, so they stay down. */
   const failed = new Set<string>();
+  const stoppedHostGaps = trackStoppedHosts();
   // In a plan that is under way, the remaining steps follow those that are inserted at the present time.
   const resumesAt =
     course?.next === undefined ? undefined : (course.now ?? []).reduce((sum, step) => sum + (step.duration?.likely ?? 0), course.next);
@@ -64,6 +67,12 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     clock.schedule(from, EVENT_RANK.plan, done);
   }
 
+  const gapsOf = (step: ActionStep, batch: Batch): SimulationGap[] => [
+    ...ACTION_ACCOUNTS[step.action](world, step, batch),
+    ...stoppedHostGaps(world, step, batch),
+    ...fieldGaps(step),
+  ];
+
   function begin(step: ActionStep, batch: Batch, id: string, done: () => void): void {
     const known = course?.known?.get(id);
     const handler = ACTION_HANDLERS[step.action];
@@ -79,7 +88,8 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     const duration = once * rounds + waitTime(world, course, step, id) * (rounds - 1);
     const from = clock.now;
     const nodes = { nodes: batch.names, nodeCount: batch.count, parts: batch.parts, ...(rounds > 1 && { rounds, turn: batch.turn }) };
-    const index = steps.push({ id, action: step.action, from, to: from + duration, ...nodes, step }) - 1;
+    const gaps = step.fault || step.observed ? [] : gapsOf(step, batch);
+    const index = steps.push({ id, action: step.action, from, to: from + duration, ...nodes, ...(gaps.length > 0 && { gaps }), step }) - 1;
     running.add(index);
     const begun = handler.begin(world, step, batch, { duration, id });
     if (typeof begun === 'object') ongoing.add(begun);

@@ -1,6 +1,6 @@
 import { hasTrait } from '../../../model/actions.js';
 import type { Inventory, Node } from '../../../model/inventory.js';
-import { deletesOf, isReadOnly } from '../../../model/effects.js';
+import { deletesOf, isReadOnly, declaresStop } from '../../../model/effects.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { Assumption } from '../../../model/timeline.js';
@@ -65,7 +65,7 @@ function bySkewPolicy(inventory: Inventory, plan: Plan): Assumption[] {
 
 /** The part of a command's effect that is simulated. */
 const besides = (step: ActionStep): string =>
-  deletesOf(step).affected ? ' besides deleting pods' : step.mode && step.affects ? ' besides stopping the affected workloads' : '';
+  deletesOf(step).affected ? ' besides deleting pods' : declaresStop(step) ? ' besides stopping the affected workloads' : '';
 
 /** Everything that the simulation assumed or could not know. */
 export function collectAssumptions(

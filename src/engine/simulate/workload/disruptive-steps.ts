@@ -8,7 +8,8 @@ export const restartsKubelets = ({ action, component, operation }: ActionStep): 
   hasTrait(action, 'restartsProcess') && operation !== 'stop' && (component === 'kubelet' || distributionOn(component) !== undefined);
 
 /** Whether a step disrupts nodes or their pods. That includes stopping a kubelet or runtime long enough for the node to become NotReady. */
-export const disruptsNodesOrPods = ({ action, component, operation, duration }: ActionStep): boolean =>
+export const disruptsNodesOrPods = ({ action, component, operation, duration, affects }: ActionStep): boolean =>
+  affects?.nodes !== undefined ||
   hasTrait(action, 'affectsNodePods') ||
   (hasTrait(action, 'restartsProcess') && isDocker(component)) ||
   (action === 'restart' &&

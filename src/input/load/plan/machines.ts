@@ -38,16 +38,12 @@ function withPlatformDrains(steps: readonly Step[]): Step[] {
   });
 }
 
-/** Expands a `replace` step into a drain followed by a graceful replacement of the machine. */
+/** Expands a `replace` step into a drain followed by the replacement of the machine. */
 function drainThenReplace(step: ActionStep): Step[] {
   const { id, at, nodes, batch, gates, wait, ...rest } = step;
   const drain = platformDrain(step);
-  if (nodes === undefined || batch === undefined)
-    return [
-      { ...drain, ...(nodes && { nodes }) },
-      { ...step, mode: 'graceful' },
-    ];
-  const replace: ActionStep = { ...rest, id: `${id}/replace`, at, gates, ...(wait && { wait }), mode: 'graceful', unwritten: true };
+  if (nodes === undefined || batch === undefined) return [{ ...drain, ...(nodes && { nodes }) }, step];
+  const replace: ActionStep = { ...rest, id: `${id}/replace`, at, gates, ...(wait && { wait }), unwritten: true };
   return [{ kind: 'each', id, at, gates: [], nodes, batch, unwritten: true, steps: [drain, replace] }];
 }
 

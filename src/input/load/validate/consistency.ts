@@ -14,7 +14,6 @@ import { didYouMean, nearest } from '../../../source/nearest.js';
 import { problem, unusedInput } from '../../read/explain/problem.js';
 import { withExpandedPatterns } from '../../runbooks/plan/patterns.js';
 import { ambiguousReferences } from './ambiguous.js';
-import { componentProblems } from './components.js';
 import { checkMemberReferences } from './members.js';
 import { checkNodeReferences } from './nodes.js';
 import { addonFieldProblems } from './addon-fields.js';
@@ -84,14 +83,13 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
     ...reportUnsimulatedSteps(plan, inventory),
     ...unsimulatedConstraints(plan, inventory),
     ...addonFieldProblems(plan, inventory),
-    ...componentProblems(named, inventory),
     ...versionDataProblems(plan, inventory, today),
     ...pastWindow(plan, today),
   ];
   return found.map((finding) => ({ ...finding, ...about }));
 }
 
-/** Reports load balancers, workloads and field paths that are not in the inventory. */
+/** Reports load balancers and field paths that are not in the inventory. */
 function referenceProblems(plan: Plan, inventory: Inventory): Finding[] {
   const balancers = inventory.loadBalancers.map(({ name }) => name);
   return actionsOf(plan.steps).flatMap((step): Finding[] => {
@@ -102,10 +100,6 @@ function referenceProblems(plan: Plan, inventory: Inventory): Finding[] {
       const message = identified(`there is no load balancer ${loadBalancer}${hint}`, 'unknown-balancer', loadBalancer, hint);
       found.push(problem('input/reference', placeOf(step, 'loadBalancer'), message, 'no such load balancer'));
     }
-    const workloads = step.action === 'apply' ? [] : [step.workload ?? []].flat();
-    const removesPods = hasTrait(step.action, 'mayEmptyWorkload');
-    for (const name of workloads) found.push(...workloadProblem(name, placeOf(step, 'workload'), inventory, removesPods));
-    for (const name of step.pods ?? []) found.push(...workloadProblem(name, placeOf(step, 'pods'), inventory, removesPods));
     if (step.set)
       for (const { message, place, given, known } of applySet(inventory, step.set, step.at).problems) {
         const hint = given === undefined ? '' : didYouMean(given, known ?? []);
@@ -113,40 +107,4 @@ function referenceProblems(plan: Plan, inventory: Inventory): Finding[] {
       }
     return found;
   });
-}
-
-const lowercaseAliases = memoize(
-  (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
-);
-
-/** Reports an unknown workload or pod. If the input lists no workloads, only a step that removes pods is reported. */
-function workloadProblem(given: string, place: Place, { workloads, dns, unsaid }: Inventory, removesPods: boolean): Finding[] {
-  if (lowercaseAliases(workloads).has(given.toLowerCase())) return [];
-  if (dns && refersToDns(given, [dns.provider, dns.workload])) return [];
-  const dnsNames = [dns?.provider, dns?.workload, ...(dns?.pods ?? []).map((pod) => pod.name), ...(dns ? ['coredns'] : [])];
-  const wanted = given.toLowerCase();
-  if (dnsNames.some((name) => name?.toLowerCase() === wanted)) return [];
-  const known = [...workloads.flatMap(workloadAliases), ...dnsNames.flatMap((name) => name ?? [])];
-  // If the DNS pods are not listed, any name with their prefix may be one.
-  if (dns && dns.pods === undefined && dnsNames.some((name) => name !== undefined && wanted.startsWith(`${name.toLowerCase()}-`)))
-    return [];
-  if (workloads.length === 0 && (unsaid?.has('workloads') ?? true) && nearest(given, known) === undefined) {
-    const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
-    return removesPods
-      ? [
-          unusedInput('input/plan', place, identified(text, 'no-workloads', given), 'not known', {
-            doubt: {},
-            remediation: 'add the workloads to the input with premortem collect',
-          }),
-        ]
-      : [];
-  }
-  const hint = didYouMean(given, known);
-  const message = identified(`no workload or pod is named ${given}${hint}`, 'unknown-workload', given, hint);
-  return [
-    unusedInput('input/reference', place, message, 'matches nothing', {
-      doubt: {},
-      remediation: 'correct the name, or add the workload to the input',
-    }),
-  ];
 }

@@ -2,9 +2,6 @@
 import type { ActionStep } from '../../../model/plan.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 
-/** For a step that is simulated as far as any declaration could describe it. */
-export const REVIEW_AND_ACCEPT = 'review the change, then suppress this finding with a reason';
-
 /** A name for the command, without arguments, which may hold credentials or need quotes. */
 function commandName(step: ActionStep): string {
   const call = callsOf(step).find((one) => !isReadOnlyCall(one));

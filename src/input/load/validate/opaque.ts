@@ -3,14 +3,14 @@ import type { Inventory } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { callsOf, isOpaque } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
-import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, everyStep, type Plan, type Step, REVIEW_AND_ACCEPT } from '../../../model/plan.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { problem, unusedInput } from '../../read/explain/problem.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
 import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
 import { accountOfProblem } from '../../runbooks/problems.js';
-import { declarationAdvice, REVIEW_AND_ACCEPT } from './declaration-advice.js';
+import { declarationAdvice } from './declaration-advice.js';
 
 /** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
 export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
@@ -18,7 +18,7 @@ export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Findin
   const unrecognized = new Map(unrecognizedSteps(plan.steps).map((entry) => [entry.step, entry]));
   const commands = actionsOf(plan.steps).flatMap((step) => {
     const entry = unrecognized.get(step);
-    return uncheckedUpgrade(step) ?? (entry ? notSimulated(entry, places().get(step)) : checkMissingStopMode(step)) ?? [];
+    return uncheckedUpgrade(step) ?? (entry ? notSimulated(entry, places().get(step)) : []);
   });
   const steps = everyStep(plan.steps);
   const found = oncePerLine([...commands, ...steps.filter(hasDisruptiveGate).map(disruptiveGate), ...steps.flatMap(caveatProblems)]);
@@ -101,20 +101,6 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   }
   const remediation = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
   return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: {}, remediation });
-}
-
-/** Warns of a disruptive command that has `affects` but no `mode`, and so stops nothing in the simulation. */
-function checkMissingStopMode(step: ActionStep): Finding | undefined {
-  const { affects, mode } = step;
-  if (mode !== undefined || !(affects?.nodes?.length || affects?.components?.length) || affects.workloads) return undefined;
-  if (!isOpaque(step) || !callsOf(step).some((call) => call.looksDisruptive)) return undefined;
-  const message = identified(
-    `${step.id} runs a command that looks disruptive but has no mode: it is simulated as if nothing stopped`,
-    'command-without-mode',
-    step.id,
-  );
-  const label = `${adviseSplittingCommand(step)}add mode: graceful or abrupt to stop what it affects while it runs`;
-  return problem('input/plan', placeOf(step, 'command'), message, label, 'warning');
 }
 
 /** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */

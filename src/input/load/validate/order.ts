@@ -2,7 +2,7 @@ import { actionsWith, hasTrait } from '../../../model/actions.js';
 import type { Finding } from '../../../model/finding.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import type { Action, ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js';
+import { type Action, type ActionStep, type NodeTarget, type Plan, type Step, everyStep } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
 import { identified } from '../../../model/wording.js';
 import { problem, unusedInput } from '../../read/explain/problem.js';
@@ -10,10 +10,29 @@ import { problem, unusedInput } from '../../read/explain/problem.js';
 /** Reports steps that undo something that was never done, or that stop another node than the one that was drained. */
 export function checkStepOrder(plan: Plan, inventory: Inventory): Finding[] {
   const actions = resolveActions(plan.steps, undefined, inventory);
-  return actions.flatMap((one, index) => {
+  const misordered = actions.flatMap((one, index) => {
     if (one.step.action === 'uncordon') return needlessUncordon(one, actions.slice(0, index));
     if (one.step.action === 'start') return needlessStart(one, actions.slice(0, index));
     return one.step.action === 'drain' ? mismatchedDrain(one, actions, index) : [];
+  });
+  return [...misordered, ...changedSelectors(plan)];
+}
+
+/** Selectors are resolved on the inventory, so they miss the nodes that an earlier step labels. */
+function changedSelectors({ steps }: Plan): Finding[] {
+  const changed = new Set<string>();
+  return everyStep(steps).flatMap((step) => {
+    const labels = 'nodes' in step ? step.nodes?.labels : undefined;
+    const key = Object.keys(labels ?? {}).find((name) => changed.has(name));
+    if (step.kind === 'action' && step.action === 'label')
+      for (const name of step.operation?.match(/[\w./-]+(?==|-"|-$)/g) ?? []) changed.add(name);
+    if (key === undefined) return [];
+    const text = `${step.id} selects nodes by the label ${key}, and is simulated without the earlier change of that label`;
+    const message = identified(text, 'step/changed-selector', step.id, key);
+    return unusedInput('input/plan', placeOf(step, 'nodes'), message, 'may select other nodes', {
+      doubt: {},
+      remediation: 'list the nodes by name',
+    });
   });
 }
 

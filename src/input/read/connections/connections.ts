@@ -24,14 +24,12 @@ export const connections: Adapter = {
     const count = unrecognized.length === 1 ? 'a line is' : `${unrecognized.length} lines are`;
     const tool = table?.tool;
     const message = identified(`${count} not recognized in the output of ${tool}`, 'unrecognized-lines', unrecognized.length, tool);
-    const problems = unrecognized
-      .slice(0, 1)
-      .map((number) =>
-        unusedInput('input/ignored', lineAt(number), message, 'not recognized', {
-          doubt: API_PATH,
-          remediation: 'save the output again, or remove the lines',
-        }),
-      );
+    const problems = unrecognized.slice(0, 1).map((number) =>
+      unusedInput('input/ignored', lineAt(number), message, 'not recognized', {
+        doubt: API_PATH,
+        remediation: 'save the output again, or remove the lines',
+      }),
+    );
     const listing = { tool: tool ?? '', rows: found, place: lineAt(0) };
     return readingOf({ format: 'connections', authority: 'dumped', at, connections: listing, problems });
   },

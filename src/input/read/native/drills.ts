@@ -20,7 +20,7 @@ const patchLines = (id: string, role: string, batch: number, gates: string): str
   `  each: { role: ${role}, batch: ${batch} }`,
   '  steps:',
   '    - { id: drain, action: drain, flags: { ignoreDaemonsets: true, deleteEmptydirData: true } }',
-  `    - { id: reboot, action: reboot, mode: graceful, gate: [${gates}] }`,
+  `    - { id: reboot, action: reboot, gate: [${gates}] }`,
   '    - { id: uncordon, action: uncordon }',
 ];
 

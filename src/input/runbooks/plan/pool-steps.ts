@@ -85,7 +85,7 @@ const inPlaceSteps = (step: ActionStep, isCordoned: boolean): ActionStep[] => [
 function replacementSteps(step: ActionStep): ActionStep[] {
   const { component: _component, to: _to, ...machine } = step;
   const { pool: _pool, mode: _mode, async: _async, ...version } = step;
-  const replace: ActionStep = { ...machine, id: `${step.id}/replace`, action: 'replace', mode: 'graceful' };
+  const replace: ActionStep = { mode: 'graceful', ...machine, id: `${step.id}/replace`, action: 'replace' };
   const upgrade = step.action === 'upgrade' ? [{ ...version, id: `${step.id}/upgrade`, duration: NO_TIME }] : [];
   return [replace, ...upgrade];
 }

@@ -62,6 +62,7 @@ export function stepsOf(
         problems.push(problem('input/schema', { file: at.file, pointer: below(at.pointer, 'command') }, message, 'too long'));
         return [];
       }
+      problems.push(...rivalTargetProblems(document, at));
       const defaultId = `${prefix}${index + 1}`;
       const nodes = targetOf(document);
       const hasNodes = inEach || nodes !== undefined;
@@ -221,6 +222,17 @@ const locateFieldsAtCommand = (document: StepFields, written: StepFields): Recor
       .map((field) => [field, 'command']),
   ),
 });
+
+/** Reports a step that selects its nodes in two ways, of which only one would count. The `role` of an `add` step selects none. */
+function rivalTargetProblems(document: StepFields, { file, pointer }: Origin): Finding[] {
+  const target = (document['each'] ?? document) as StepFields;
+  const fields = document['action'] === 'add' ? ['node', 'nodes'] : ['node', 'nodes', 'role', 'labels'];
+  const [first, second] = fields.filter((field) => target[field] !== undefined);
+  if (second === undefined || first === 'role') return [];
+  const place = { file, pointer: below(target === document ? pointer : below(pointer, 'each'), second) };
+  const message = identified(`"${first}" and "${second}" both select the nodes of this step`, 'step/rival-targets', first, second);
+  return [problem('input/schema', place, message, 'keep one of them')];
+}
 
 function targetOf(document: StepFields): NodeTarget | undefined {
   const { node, nodes, role, labels } = document;

@@ -7,6 +7,7 @@ import { hasDisruptiveName } from '../commands/disruptive.js';
 import { hostStepOf } from '../commands/idioms.js';
 import { isSimulatedUpgrade } from '../commands/resolve/package-upgrades.js';
 import { looksDisruptive } from '../commands/steps.js';
+import { writtenStepKey, gapsByWrittenStep } from './gaps.js';
 
 /** A step whose effect is neither known nor declared under `affects`. */
 export interface UnrecognizedStep {
@@ -69,19 +70,21 @@ function isHarmlessOrSimulated(call: Call, { affects }: ActionStep, hasNodes: bo
 
 /** Which of a plan's steps a simulation covered. Steps that were expanded from the same written step count as one. */
 export function coverageOf(plan: Plan, started: readonly TimelineStep[]): Coverage {
-  const keyOf = ({ at }: Step): string => `${at.file}#${at.pointer}`;
-  const written = new Set(actionsOf(plan.steps).map(keyOf));
-  const unrecognized = new Map(unrecognizedSteps(plan.steps).map(({ step, place }) => [keyOf(step), place]));
+  const written = new Set(actionsOf(plan.steps).map(writtenStepKey));
+  const unrecognized = new Map(unrecognizedSteps(plan.steps).map(({ step, place }) => [writtenStepKey(step), place]));
   for (const step of actionsOf(plan.steps).filter(hasDisruptiveGate))
-    if (!unrecognized.has(keyOf(step))) unrecognized.set(keyOf(step), placeOf(step, 'gate'));
+    if (!unrecognized.has(writtenStepKey(step))) unrecognized.set(writtenStepKey(step), placeOf(step, 'gate'));
   for (const step of everyStep(plan.steps).filter(isIncomplete))
-    if (written.has(keyOf(step)) && !unrecognized.has(keyOf(step))) unrecognized.set(keyOf(step), placeOf(step, 'command'));
-  const simulated = new Set(started.map(({ step }) => keyOf(step)).filter((key) => written.has(key) && !unrecognized.has(key)));
+    if (written.has(writtenStepKey(step)) && !unrecognized.has(writtenStepKey(step)))
+      unrecognized.set(writtenStepKey(step), placeOf(step, 'command'));
+  for (const [key, [gap]] of gapsByWrittenStep(started))
+    if (gap && written.has(key) && !unrecognized.has(key)) unrecognized.set(key, gap.place);
+  const simulated = new Set(started.map(({ step }) => writtenStepKey(step)).filter((key) => written.has(key) && !unrecognized.has(key)));
   const counts = { total: written.size, simulated: simulated.size };
   const ids = new Map(
     everyStep(unrecognized.size > 0 ? plan.steps : [])
       .toReversed()
-      .map((step) => [keyOf(step), step.id]),
+      .map((step) => [writtenStepKey(step), step.id]),
   );
   return {
     ...counts,

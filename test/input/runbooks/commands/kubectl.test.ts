@@ -9,7 +9,6 @@ for (const [command, ...expected] of [
   ['sudo -E kubectl --context prod delete node/w-1 node/w-2 --timeout 1m', 'remove w-1 w-2'],
   ['kubectl delete pod -nshop -l "app in (web, api)"', `delete ${WEB} ${API}`],
   ['kubectl delete pod -A -l app=web --field-selector spec.nodeName=w-1', `delete ${WEB} blog/Deployment/web w-1`],
-  ['kubectl -n shop set image deploy/web web=example.com/web:2', `rollout ${WEB}`],
   ['kubectl -n kube-system set image ds/kube-proxy kube-proxy=registry.k8s.io/kube-proxy:v1.32.1', 'upgrade kube-proxy v1.32.1'],
   ['kubectl -n shop scale deploy web api --replicas=0', `scale ${WEB} 0`, `scale ${API} 0`],
   ['kubectl -n shop scale deploy,sts -l tier=front,app!=web --replicas 2', `scale ${API} 2`],
@@ -24,6 +23,12 @@ for (const [command, ...expected] of [
     const { lines, findings } = readSteps(run(command));
     assert.equal([lines, findings.filter((finding) => !finding.startsWith('info'))], [expected, []]);
   });
+
+test('set image is a rollout whose new image is not simulated', () => {
+  const { lines, findings } = readSteps(run('kubectl -n shop set image deploy/web web=example.com/web:2'));
+  assert.equal(lines, [`rollout ${WEB}`]);
+  assert.match(findings.join(), /^warning: .*without the content of the new image/);
+});
 
 test('a name or selector that matches in two namespaces is ambiguous', () => {
   for (const step of [

@@ -39,7 +39,7 @@ export function withUnknownUpgrades(plan: Plan, inventory: Inventory): Plan {
     const own = { ...step, id: `${step.id}/one-at-a-time`, at: { ...step.at, fields: { ...step.at.fields, ...fields } } };
     const steps = [
       platformDrain(own),
-      derivedStep(own, 'reboot', { mode: 'graceful', gates: ['node-ready'] }),
+      derivedStep(own, 'reboot', { gates: ['node-ready'] }),
       derivedStep(own, 'uncordon', { gates: ['pods-ready'] }),
     ];
     return [

@@ -45,7 +45,14 @@ export const setImage: Subcommand = {
     const reading = upgradesProxy
       ? clusterStep({ action: 'upgrade', component: 'kube-proxy', to })
       : onWorkloads(query, { action: 'rollout' });
-    return { ...reading, immediate: true, ...(!upgradesProxy && { images: images.map((word) => word.slice(word.indexOf('=') + 1)) }) };
+    return {
+      ...reading,
+      immediate: true,
+      ...(!upgradesProxy && {
+        unreadContent: 'the content of the new image',
+        images: images.map((word) => word.slice(word.indexOf('=') + 1)),
+      }),
+    };
   },
 };
 

@@ -1,0 +1,98 @@
+/** The gaps of steps that name workloads or pods. */
+import { memoize, memoizeRecent } from '../../../../model/memoize.js';
+import { type Inventory, workloadAliases, type Workload } from '../../../../model/inventory.js';
+import { refersToDns } from '../../../../kubernetes/platforms/cluster-dns.js';
+import { didYouMean } from '../../../../source/nearest.js';
+import { type ActionStep, REVIEW_AND_ACCEPT } from '../../../../model/plan.js';
+import { placeOf } from '../../../../model/place.js';
+import { identified } from '../../../../model/wording.js';
+import type { World } from '../../engine/world.js';
+import { gapAt, type Account } from './gap.js';
+import { refersToWorkload } from '../../../../model/workload-ref.js';
+import { hasTrait } from '../../../../model/actions.js';
+import { deletesOf, stopsNoWorkload } from '../../../../model/effects.js';
+import { componentGaps } from './components.js';
+import { asRestartOf, affectedBatch } from '../run.js';
+import type { SimulationGap } from '../../../../model/timeline.js';
+
+const lowercaseAliases = memoize(
+  (workloads: Inventory['workloads']): ReadonlySet<string> => new Set(workloads.flatMap(workloadAliases).map((name) => name.toLowerCase())),
+);
+
+const dnsNamesOf = ({ dns }: Inventory): string[] =>
+  dns ? [dns.provider ?? [], dns.workload ?? [], (dns.pods ?? []).map(({ name }) => name), 'coredns'].flat() : [];
+
+function isKnown(given: string, inventory: Inventory): boolean {
+  const { workloads, dns } = inventory;
+  const wanted = given.toLowerCase();
+  if (lowercaseAliases(workloads).has(wanted)) return true;
+  if (dns && refersToDns(given, [dns.provider, dns.workload])) return true;
+  const dnsNames = dnsNamesOf(inventory).map((name) => name.toLowerCase());
+  // If the DNS pods are not listed, any name with their prefix may be one.
+  return dnsNames.some((name) => name === wanted || (dns?.pods === undefined && wanted.startsWith(`${name}-`)));
+}
+
+const spellingHints = memoize((inventory: Inventory) =>
+  memoizeRecent((given) => didYouMean(given, [...inventory.workloads.flatMap(workloadAliases), ...dnsNamesOf(inventory)])),
+);
+
+const COLLECT = 'add the workloads and their pods to the input with premortem collect';
+
+const lacksWorkloads = ({ workloads, unsaid }: Inventory): boolean => workloads.length === 0 && (unsaid?.has('workloads') ?? true);
+
+function unknownNameGaps(given: string, step: ActionStep, field: string, inventory: Inventory): SimulationGap[] {
+  const place = placeOf(step, field);
+  const hint = spellingHints(inventory)(given);
+  if (hint === '' && lacksWorkloads(inventory)) {
+    if (step.action === 'gate') return [];
+    const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
+    return [{ rule: 'input/plan', place, message: identified(text, 'no-workloads', given), label: 'not known', remediation: COLLECT }];
+  }
+  // A manifest may create its workload.
+  if (hint === '' && step.action === 'apply' && field === 'workload') return [];
+  const message = identified(`no workload or pod is named ${given}${hint}`, 'unknown-workload', given, hint);
+  const remediation = 'correct the name, or add the workload to the input';
+  return [{ rule: 'input/reference', place, message, label: 'matches nothing', remediation }];
+}
+
+function knownNameGaps({ pods, before }: World, given: string, step: ActionStep, field: string): SimulationGap[] {
+  if (step.action === 'gate' || step.action === 'surge' || step.unwritten) return [];
+  if (step.action === 'run' && step.mode === undefined && stopsNoWorkload(step)) return [];
+  const set = pods.findSet(given);
+  if (step.replicas !== undefined && set?.kind === 'DaemonSet')
+    return [gapAt(step, field, 'scales-daemon-set', `cannot work: ${given} is a DaemonSet, which has no replicas`, 'correct the step')];
+  const isUnlisted = (workload: Workload): boolean =>
+    workload.pods === undefined && workload.replicas !== 0 && refersToWorkload(given, workload);
+  const needsPlacement = step.nodes !== undefined && hasTrait(step.action, 'targetsPods');
+  const hasPods = set !== undefined && (needsPlacement ? set.pods.some(({ host }) => host !== undefined) : set.facts.pods.length > 0);
+  if (hasPods || !before.workloads.some(isUnlisted)) return [];
+  return [gapAt(step, field, `unlisted-pods/${given}`, `is not simulated, because the input does not list the pods of ${given}`, COLLECT)];
+}
+
+/** Names that match no workload or pod, and workloads whose pods are unknown. */
+export const workloadGaps: Account = (world, step) => {
+  const { namespaces, workloads: deleted } = deletesOf(step);
+  const fields = {
+    workload: [step.workload ?? []].flat(),
+    pods: step.pods,
+    'affects/workloads': step.affects?.workloads,
+    command: lacksWorkloads(world.before) ? [...deleted, ...namespaces] : deleted,
+  };
+  return Object.entries(fields).flatMap(([field, names = []]) =>
+    names.flatMap((name) =>
+      isKnown(name, world.before) ? knownNameGaps(world, name, step, field) : unknownNameGaps(name, step, field, world.before),
+    ),
+  );
+};
+
+export const rolloutGaps: Account = (world, step, batch) => {
+  const gaps = workloadGaps(world, step, batch);
+  if (step.operation !== 'undo') return gaps;
+  return [...gaps, gapAt(step, 'operation', 'undo', 'is simulated without the pod template of the earlier revision', REVIEW_AND_ACCEPT)];
+};
+
+/** The gaps of what a command or a manifest lists under `affects`. */
+export const affectedGaps: Account = (world, step, batch) => [
+  ...workloadGaps(world, step, batch),
+  ...(step.affects?.components ?? []).flatMap((name) => componentGaps(world, asRestartOf(step, name), affectedBatch(world, step, batch))),
+];
