@@ -23,7 +23,7 @@ rules:
   - { verbs: [list], apiGroups: [policy], resources: [poddisruptionbudgets, podsecuritypolicies] }
   - { verbs: [list], apiGroups: [scheduling.k8s.io], resources: [priorityclasses] }
   - { verbs: [list], apiGroups: [discovery.k8s.io], resources: [endpointslices] }
-  - { verbs: [list], apiGroups: [admissionregistration.k8s.io], resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations] }
+  - { verbs: [list], apiGroups: [admissionregistration.k8s.io], resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations, validatingadmissionpolicies, validatingadmissionpolicybindings] }
   - { verbs: [list], apiGroups: [cluster.x-k8s.io, machine.openshift.io], resources: [machinehealthchecks] }
   - { verbs: [list], apiGroups: [upgrade.cattle.io], resources: [plans] }
   - { verbs: [list], apiGroups: [postgresql.cnpg.io], resources: [clusters] }
@@ -40,6 +40,8 @@ rules:
   - { verbs: [list], apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes, grpcroutes, tlsroutes, tcproutes, udproutes] }
   - { verbs: [list], apiGroups: [elbv2.k8s.aws, eks.amazonaws.com], resources: [targetgroupbindings] }
   - { verbs: [list], apiGroups: [projectcontour.io], resources: [httpproxies] }
+  - { verbs: [list], apiGroups: [route.openshift.io], resources: [routes] }
+  - { verbs: [list], apiGroups: [policy.kruise.io], resources: [podunavailablebudgets] }
   - { verbs: [list], apiGroups: [traefik.io], resources: [ingressroutes, ingressroutetcps, ingressrouteudps, traefikservices] }
   - { verbs: [list], apiGroups: [apiregistration.k8s.io], resources: [apiservices] }
   - { verbs: [list], apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions] }

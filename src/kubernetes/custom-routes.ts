@@ -7,7 +7,7 @@ import { objectsOfKind } from './dependencies/objects.js';
 
 /** By `Kind.group`. */
 export const customRouteKinds = lazy((): ReadonlyMap<string, RouteKind> => {
-  const kinds = registered('addons').flatMap(({ routes = [] }) => routes);
+  const kinds = [...registered('addons'), ...registered('platforms')].flatMap(({ routes = [] }) => routes);
   return new Map(kinds.map((kind) => [qualifiedKind(kind), kind]));
 });
 

@@ -1,8 +1,11 @@
 /** The admission webhooks that can stop a drain, or the start of an API server. */
-import type { Inventory, Webhook, Workload } from '../model/inventory.js';
+import type { Inventory, Node, Webhook, Workload } from '../model/inventory.js';
 import { type AdmissionRequest, matchesRules, maySelectNamespace, POD_CREATION, selectsObject } from './webhooks.js';
 
 const EVICTION: AdmissionRequest = { ...POD_CREATION, subresource: 'eviction' };
+
+const EVICTION_RESOURCES = ['pods/eviction', 'pods/*', '*/eviction'];
+const CORDON: AdmissionRequest = { operations: ['UPDATE'], group: '', version: 'v1', resource: 'nodes', scope: 'Cluster' };
 
 /** `Fail` is the default of admissionregistration.k8s.io/v1. */
 export const failsClosed = ({ failurePolicy }: Webhook): boolean => failurePolicy !== 'Ignore';
@@ -14,7 +17,11 @@ export const failsClosed = ({ failurePolicy }: Webhook): boolean => failurePolic
 export const canStopEvictions = (webhook: Webhook): boolean =>
   matchesRules(webhook, EVICTION) &&
   selectsObject(webhook, {}) &&
-  (failsClosed(webhook) || webhook.rules!.some(({ resources }) => resources?.includes('pods/eviction')));
+  (failsClosed(webhook) || webhook.rules!.some(({ resources }) => resources?.some((name) => EVICTION_RESOURCES.includes(name))));
+
+/** A drain begins with an update of its Node. */
+export const seesCordonOf = (webhook: Webhook, { labels = {} }: Node): boolean =>
+  matchesRules(webhook, CORDON) && selectsObject(webhook, labels);
 
 /** Whether a drain evicts the pods of a workload, in a namespace that the webhook may select. */
 export const seesEvictionsOf = (inventory: Inventory, webhook: Webhook, { kind, namespace = 'default' }: Workload): boolean =>

@@ -9,6 +9,20 @@ const DATABASE = /\b(?:data|datadir|pgdata|db|database|tsdb|wal)\b/;
 /** These suggest data only in a workload that is declared to have state. */
 const STORAGE = /\b(?:storage|store|state|var\/lib)\b/;
 
+/** Whether the name or a mount path of a volume suggests data. `isStateful` lets the words for storage count. */
+export function looksLikeData({ volume, paths = [] }: Pick<Mount, 'volume' | 'paths'>, isStateful: boolean): boolean {
+  const words = [volume, ...paths].join(' ');
+  return !SCRATCH.test(words) && (DATABASE.test(words) || (isStateful && STORAGE.test(words)));
+}
+
+/** Whether the name or a mount path of a volume shows another purpose than the data of a store. */
+export function isAuxiliary({ volume, paths = [] }: Pick<Mount, 'volume' | 'paths'>): boolean {
+  const words = [volume, ...paths].join(' ');
+  return /\b(?:backups?|dumps?)\b| \/(?:etc|sys|proc|dev)\b/.test(words) || (SCRATCH.test(words) && !DATABASE.test(words));
+}
+
+/** A Job or a pod without a controller loses more than a volume, and a DaemonSet stays on its node. */
+const WITHOUT_OWN_DATA: ReadonlySet<string | undefined> = new Set([undefined, 'DaemonSet', 'Job', 'CronJob', 'Pod']);
 const INTERCHANGEABLE: ReadonlySet<string | undefined> = new Set([undefined, 'Deployment', 'ReplicaSet', 'DaemonSet', 'Job', 'Pod']);
 const ETCD_IMAGE = /(?:^|\/)etcd(?:[:@][^/]*)?$/;
 
@@ -17,18 +31,18 @@ export const isEtcdCluster = ({ kind, images }: { readonly [Field in 'kind' | 'i
   !INTERCHANGEABLE.has(kind) && images?.some((image) => ETCD_IMAGE.test(image)) === true;
 
 /**
- * The emptyDir in which a workload seems to keep its data. Workloads with a claim keep it there, and the replicas of other kinds than
+ * The emptyDir or generic ephemeral volume in which a workload seems to keep its data. Workloads with a claim keep it there, and the replicas of other kinds than
  * StatefulSet are interchangeable, so none of several has anything of its own. With `isCautious`, the words for storage count in a Deployment too.
  */
 export function dataEmptyDirOf(workload: Workload, isCautious = false): Mount | undefined {
   const { kind, mounts = [], pods, replicas = pods?.length } = workload;
   const isStateful = kind === 'StatefulSet' || isEtcdCluster(workload);
-  if (!isStateful && (kind !== 'Deployment' || replicas !== 1)) return undefined;
+  if (!isStateful && (WITHOUT_OWN_DATA.has(kind) || replicas !== 1)) return undefined;
   if (mounts.some(({ type }) => type === 'persistentVolumeClaim')) return undefined;
-  return mounts.find(({ type, volume, paths, readOnly, memory, initialized, cache }) => {
-    if (type !== 'emptyDir' || readOnly || memory || cache || paths?.length === 0 || (initialized && !isStateful)) return false;
-    const words = [volume, ...(paths ?? [])].join(' ');
-    return !SCRATCH.test(words) && (DATABASE.test(words) || ((isStateful || isCautious) && STORAGE.test(words)));
+  return mounts.find((mount) => {
+    const { type, paths, readOnly, memory, initialized, cache } = mount;
+    if (type === 'hostPath' || readOnly || memory || cache || paths?.length === 0 || (initialized && !isStateful)) return false;
+    return looksLikeData(mount, isStateful || isCautious);
   });
 }
 

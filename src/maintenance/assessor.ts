@@ -4,8 +4,7 @@ import { memoize } from '../model/memoize.js';
 import type { ClusterWithPolicy } from './cluster-with-policy.js';
 import { planDrain } from './drains.js';
 import { namesOfNode } from '../model/inventory.js';
-import { addonFieldProblems } from '../input/load/validate/addon-fields.js';
-import { unsimulatedConstraints } from '../input/load/validate/scheduling.js';
+import { podDoubts } from '../input/load/validate/pod-doubts.js';
 import { applyPolicy, tolerationsFor } from '../engine/policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 
@@ -14,7 +13,7 @@ const rulesForPlans = memoize((rules: ClusterWithPolicy['rules']) => rules.filte
 export const assessorOf = memoize(({ context, inventory, doubts: ofInput, policy }: Cluster): ClusterWithPolicy => {
   const { ruleset, options, config } = context;
   const everyDrain = planDrain(inventory, inventory.nodes.flatMap(namesOfNode));
-  const doubts = [...ofInput, ...unsimulatedConstraints(everyDrain, inventory), ...addonFieldProblems(everyDrain, inventory)];
+  const doubts = [...ofInput, ...podDoubts(everyDrain, inventory)];
   const tolerations = tolerationsFor(inventory, config.of(everyDrain.at.file), policy);
   const apply: ClusterWithPolicy['applyPolicy'] = (timeline, findings) => {
     // As in `lint`, the warnings about a plan's constraints have its name in their fingerprints.

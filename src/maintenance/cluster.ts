@@ -21,6 +21,7 @@ import { describeAssumedStarts } from '../engine/simulate/workload/start-time.js
 import { declaredName } from '../model/declaration.js';
 import { dataLossOf } from '../kubernetes/software/data-loss.js';
 import { nodeLimitProblems, replicaLimitProblems } from '../input/load/validate/size-limits.js';
+import { movedDataOf } from '../kubernetes/software/moved-data.js';
 
 export interface Cluster {
   readonly context: FixContext;
@@ -128,7 +129,7 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
   const unseen = workloads.filter((one) => one.hasUnseenVolume && isAsked(one)).map(qualifiedName);
   const undecided = workloads.flatMap((one) => {
     const loss = one.pods?.length === 1 && isAsked(one) ? dataLossOf(inventory, one) : undefined;
-    return loss?.isAtRisk && loss.answer === 'unknown' ? `${qualifiedName(one)} (${loss.evidence})` : [];
+    return loss?.isAtRisk && loss.answer === 'unknown' && !movedDataOf(inventory, one) ? `${qualifiedName(one)} (${loss.evidence})` : [];
   });
   return {
     cluster: name,

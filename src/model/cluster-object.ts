@@ -142,6 +142,11 @@ export interface ClusterObject extends EntityName, Located {
   readonly group: string;
   /** It stands for a workload that the input lacks, and was read from one of its pods. */
   readonly fromPod?: true;
+  /** The object has a deletionTimestamp. A pod that stands for its owner does not set this. */
+  readonly isBeingDeleted?: true;
+  /** Of a custom resource that no reader knows: the words that may name a Service to route to. Never shown or stored. */
+  readonly backendWords?: readonly string[];
+  readonly isEvictionPolicy?: true;
   readonly references: readonly Reference[];
   readonly mentions?: readonly Mention[];
   readonly ports?: readonly Port[];
@@ -161,6 +166,10 @@ export interface ClusterObject extends EntityName, Located {
   /** The condition types of its readiness gates, and of those of a running pod. */
   readonly readinessGates?: readonly string[];
   readonly admittedGates?: readonly string[];
+  /** The service mesh that one of the containers belongs to. */
+  readonly mesh?: string;
+  /** Absent for `Always`. */
+  readonly restartPolicy?: 'Never' | 'OnFailure';
   readonly hostNetwork?: true;
   readonly withoutClusterDns?: true;
   readonly leaderElection?: LeaderElection;

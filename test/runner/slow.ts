@@ -23,6 +23,7 @@ const SLOW_FILES = new Set([
   'docs/recipes.test.ts',
   'docs/transcripts.test.ts',
   'engine/decision/agreement.test.ts',
+  'engine/decision/pod-doubts.test.ts',
   'engine/decision/preparation.test.ts',
   'engine/decision/requests.test.ts',
   'engine/decision/rows.test.ts',

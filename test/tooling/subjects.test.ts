@@ -31,6 +31,7 @@ const SUBJECTS = [
       'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
       'plugins/platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
       'plugins/platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],
+      'kubernetes/pod-data.ts': ['istio', 'a word in the names of scratch volumes'],
       'gitops/bumps/declared.ts': ['vault', 'Ansible Vault'],
       'gitops/desired/classify.ts': ['vault', 'Ansible Vault'],
       'input/runbooks/ansible/documents.ts': ['vault', 'Ansible Vault'],

@@ -8,6 +8,7 @@ spec:
     - { name: worker-c }
   workloads:
     - { name: web, namespace: shop, replicas: 2, pods: [{ name: web-a, node: worker-b }, { name: web-b, node: worker-c }] }
+    - { name: render, namespace: shop, kind: Job, job: { backoffLimit: 6 } }
 ---
 apiVersion: v1
 kind: Pod

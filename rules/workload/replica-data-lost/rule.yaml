@@ -1,14 +1,15 @@
 severity: warning
 confidence: low
-inferred: The name and the mount path of the emptyDir suggest data. Its content is not known.
+inferred: The name and the mount path of the volume suggest data. Its content is not known.
 for: { harm: podHarm }
 when: harm.kind == "pod-data"
 say: '{{harm.description}}'
 identity: 'workload/{{harm.workload}}'
 blame:
-  harm.workload: 'deleted with its pod'
+  harm.workload: 'does not follow its pod'
 why: |
-  One replica of a StatefulSet may lose the data in its emptyDir. An emptyDir is deleted with its pod. The volume
+  One replica of a StatefulSet may lose the data in its emptyDir. An emptyDir is deleted with its pod. Likewise,
+  a pod of any workload leaves a hostPath behind when it moves to another node. The volume
   looks like data, and nothing shows that a new replica copies the data from the others. This is checked for a plan
   with one drain, and by waves.
 fix: |
@@ -17,3 +18,4 @@ unless: |
   The data is a cache: tolerate the data loss of the workload.
 sources:
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
+  - https://kubernetes.io/docs/concepts/storage/volumes/#hostpath

@@ -74,8 +74,8 @@ export interface ListedPod extends Located, model.OwnerMarks {
   readonly finalizers?: string[];
   /** It has owners, but no controller. */
   readonly unmanaged?: boolean;
-  /** The API group of its owner, if that is a DaemonSet of a custom resource. */
-  readonly daemonSetGroup?: string;
+  /** The API group of its owner, if that is a custom resource. */
+  readonly ownerGroup?: string;
   readonly labels?: Readonly<Record<string, string>>;
   readonly owner?: { readonly kind: string; readonly name: string };
   readonly images?: string[];
@@ -131,6 +131,8 @@ export interface ListedBudget extends Located {
   readonly maxUnavailable?: number | string;
   readonly unhealthyPodEvictionPolicy?: 'IfHealthyBudget' | 'AlwaysAllow';
   readonly syncFailed?: true;
+  /** The counts in the status, if that status allows no disruption. */
+  readonly exhausted?: { readonly expectedPods: number | undefined; readonly desiredHealthy: number | undefined };
   readonly perNode?: true;
 }
 

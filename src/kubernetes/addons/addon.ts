@@ -4,7 +4,7 @@ import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Node, Workload } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
-import type { ResourceRequest, RouteKind } from '../../model/resource.js';
+import type { GroupKind, ResourceRequest, RouteKind } from '../../model/resource.js';
 import type { NodeTemplate } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
 import type { FieldMap } from '../kept-fields.js';
@@ -18,6 +18,11 @@ export interface Addon extends ProgramSyntax {
   readonly requests: readonly ResourceRequest[];
   /** The kinds by which the add-on routes requests to the pods of a Service, without kube-proxy. */
   readonly routes?: readonly RouteKind[];
+  /** Matches the name or image of a container of a service mesh, whose proxies choose the endpoints of a Service themselves. */
+  readonly meshContainer?: RegExp;
+  /** The kinds whose controllers keep a number of interchangeable pods, as a ReplicaSet does. */
+  readonly replicaKinds?: readonly GroupKind[];
+  readonly evictionAdmission?: EvictionAdmission;
   /** The workloads whose new pods are Ready before the add-on's load balancer sends them requests. */
   readonly missingGates?: (inventory: Inventory) => MissingGate[];
   readonly health?: HealthReport;
@@ -45,6 +50,15 @@ export interface Addon extends ProgramSyntax {
   /** Returns extra facts about a workload of the add-on, which are merged into the workload's entry in the inventory. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
   readonly detect: (inventory: Inventory) => readonly Installation[];
+}
+
+/** What is known about the webhooks or admission policies of an add-on that see evictions. */
+export interface EvictionAdmission {
+  readonly isOwn: (name: string, inventory: Inventory) => boolean;
+  /** The workloads whose eviction the add-on may refuse in a way that is not simulated. */
+  readonly guarded: (inventory: Inventory) => readonly Workload[];
+  /** Whether a custom resource of the add-on is a policy for evictions. The answer becomes `ClusterObject.isEvictionPolicy`. */
+  readonly isPolicy?: (object: Json) => boolean;
 }
 
 /** A load balancer has pods as its targets, and no readiness gate makes them wait for it. */

@@ -3,7 +3,7 @@ import type { DefectId } from '../../generated/versions.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import type { Gate } from '../../model/plan.js';
 import type { ProgramSyntax } from '../../model/registry.js';
-import type { ResourceRequest } from '../../model/resource.js';
+import type { GroupKind, ResourceRequest, RouteKind } from '../../model/resource.js';
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
 import type { Version } from '../versions.js';
@@ -75,6 +75,9 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   readonly controller?: NodeController;
   /** The API group of the platform's MachineHealthChecks. */
   readonly healthCheckGroup?: string;
+  /** As the fields of an `Addon`. */
+  readonly routes?: readonly RouteKind[];
+  readonly replicaKinds?: readonly GroupKind[];
   /** The provider publishes node images for each version, to which Karpenter moves nodes after an upgrade of the control plane. */
   readonly hasVersionedImages?: true;
   /** How the platform rolls out node pools, by the value of `rollout.platform` in a step. */

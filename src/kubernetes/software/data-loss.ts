@@ -18,7 +18,11 @@ export interface DataLoss extends Fact {
 
 const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
 
-const isTemporary = ({ type }: { readonly type: string }): boolean => type === 'emptyDir' || type === 'ephemeral';
+/** Whether a writable volume is mounted at, above or below a default data directory of a store. */
+export const isAtDataPath = ({ paths = [], readOnly }: Pick<Mount, 'paths' | 'readOnly'>, { row }: Recognized): boolean =>
+  !readOnly && paths.some((path) => row.dataPaths?.some((data) => isWithin(data, path) || isWithin(path, data)));
+
+export const isTemporary = ({ type }: { readonly type: string }): boolean => type === 'emptyDir' || type === 'ephemeral';
 
 function lossOfStore(inventory: Inventory, workload: Workload, store: Recognized): DataLoss {
   const { kind, mounts = [], volumes, pods, replicas = pods?.length ?? 1 } = workload;
@@ -28,10 +32,7 @@ function lossOfStore(inventory: Inventory, workload: Workload, store: Recognized
     evidence: `${describeProgram(store)}, ${clause}`,
     isAtRisk: answer !== 'no',
   });
-  const forData = mounts.filter(
-    ({ paths = [], readOnly }) =>
-      !readOnly && paths.some((path) => store.row.dataPaths?.some((data) => isWithin(data, path) || isWithin(path, data))),
-  );
+  const forData = mounts.filter((mount) => isAtDataPath(mount, store));
   if (forData.some(({ type }) => type === 'persistentVolumeClaim')) return found('no', 'has its data on a persistent volume');
   const lasting = [
     ...mounts.filter(({ readOnly }) => !readOnly),

@@ -4,9 +4,14 @@ import { awsTargetGroups } from '../addons/aws-target-groups/aws-target-groups.j
 import { cloudNativePg } from '../addons/cloudnative-pg/cloudnative-pg.js';
 import { contour } from '../addons/contour/contour.js';
 import { elasticsearch } from '../addons/elasticsearch/elasticsearch.js';
+import { gatekeeper } from '../addons/gatekeeper/gatekeeper.js';
+import { istio } from '../addons/istio/istio.js';
 import { karpenter } from '../addons/karpenter/karpenter.js';
+import { kubeVirt } from '../addons/kubevirt/kubevirt.js';
+import { linkerd } from '../addons/linkerd/linkerd.js';
 import { longhorn } from '../addons/longhorn/longhorn.js';
 import { metalLb } from '../addons/metallb/metallb.js';
+import { openKruise } from '../addons/openkruise/openkruise.js';
 import { rookCeph } from '../addons/rook/rook-ceph.js';
 import { strimzi } from '../addons/strimzi/strimzi.js';
 import { traefik } from '../addons/traefik/traefik.js';
@@ -42,9 +47,14 @@ const addons = [
   cloudNativePg,
   contour,
   elasticsearch,
+  gatekeeper,
+  istio,
   karpenter,
+  kubeVirt,
+  linkerd,
   longhorn,
   metalLb,
+  openKruise,
   rookCeph,
   strimzi,
   traefik,

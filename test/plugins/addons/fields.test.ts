@@ -32,9 +32,9 @@ test('the field declarations of each custom resource match its CRD schema exactl
   }
 });
 
-test('only EC2NodeClass, NodeClaim and Setting are collected without field declarations', () => {
+test('only EC2NodeClass, NodeClaim, PodUnavailableBudget and Setting are collected without field declarations', () => {
   const undeclared = REQUESTS.filter(({ group, fields }) => group.includes('.') && !fields).map(({ kind }) => kind);
-  assert.equal(undeclared.sort(), ['EC2NodeClass', 'NodeClaim', 'Setting']);
+  assert.equal(undeclared.sort(), ['EC2NodeClass', 'NodeClaim', 'PodUnavailableBudget', 'Setting']);
 });
 
 const warnings = (items: Json[], node = 'n1') => inputWarnings(lint([...pooled(), ...items], [drain(node)], false, 1).findings);

@@ -30,6 +30,7 @@ import { type PodRecord, type PodWatch, watchPods } from './watch-pods.js';
 import { missingGatesOf } from '../../../kubernetes/readiness-gates.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
 import { countWork } from '../../../model/work-counters.js';
+import { movedDataOf } from '../../../kubernetes/software/moved-data.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
 const MAX_DRAINED_NODES = 10;
@@ -145,7 +146,7 @@ function describePod(record: PodRecord, isRefused: boolean, ending: Ending): Ste
       kind !== 'Job' &&
       outcome !== 'gone' && { isLastReady: true, ...(ending.unreachable.has(set) && { hasOutage: true }) }),
     ...(stop?.isDeleted && requestsOf(record, ending.world.before)),
-    ...(stop && lossesOf(record, stop.isDeleted || outcome === 'moved', ending)),
+    ...(stop && lossesOf(record, outcome === 'moved', ending)),
   };
 }
 
@@ -202,21 +203,24 @@ function requestsOf(
   };
 }
 
-/** An emptyDir outlasts a reboot, but not its pod. */
+/** An emptyDir outlasts a reboot, but not its pod. A hostPath outlasts its pod, but stays on its node. */
 function lossesOf(
   { set, stop }: PodRecord,
-  isDeleted: boolean,
+  isMoved: boolean,
   { world, failedJobs }: Ending,
 ): Pick<StepPod, 'loses' | 'emptyDirs' | 'hasUnseenVolume'> {
+  const isDeleted = isMoved || stop?.isDeleted;
   const { kind, label, volumes = [] } = set.facts;
   const workload = workloadOfFacts(world.before, set.facts);
   const all = workload?.mounts ?? volumes.map(({ type, name = 'without a name' }) => ({ type, volume: name }));
   const emptyDirs = isDeleted ? all.flatMap(({ type, volume }) => (type === 'emptyDir' ? volume : [])) : [];
   const fact = workload && dataLossOf(world.before, workload);
-  const data = fact?.answer === 'yes' && (fact.emptyDir ? isDeleted : stop) ? fact : undefined;
+  const moved = isMoved && workload ? movedDataOf(world.before, workload) : undefined;
+  const leftBehind = moved?.staysOnNode ? `the data in ${moved.where}, which stays on the old node` : undefined;
+  const data = fact?.answer === 'yes' && (fact.emptyDir ? isDeleted : stop) ? describeLostData(fact) : leftBehind;
   const isCopied = data && !stop?.isLastReady && hasPeers({ inventory: world.before, services: world.population.services }, workload!);
   const ofJob = failedJobs.has(label) ? 'the Job, which is not retried' : 'its progress';
-  const loses = kind === 'Job' ? ofJob : data && !isCopied ? describeLostData(data) : undefined;
+  const loses = kind === 'Job' ? ofJob : isCopied ? undefined : data;
   return {
     ...(loses !== undefined && { loses }),
     ...(emptyDirs.length > 0 && { emptyDirs }),

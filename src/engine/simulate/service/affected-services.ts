@@ -1,12 +1,15 @@
 import { findByLabels, hasLabels } from '../../../kubernetes/selector.js';
 import { append, groupBy } from '../../../model/collections.js';
-import { hostAddresses, type Inventory, type Pod, type Service } from '../../../model/inventory.js';
+import { hostAddresses, type Inventory, type Pod, type Service, type Workload } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { type WorkloadFacts, workloadFacts } from '../workload/facts.js';
 import { type Selection, selectionOf } from './selection.js';
 import type { ServiceFacts } from './service-facts.js';
+import { serviceId, workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { backendsOf } from '../../../kubernetes/dependencies/selected-pods.js';
+import { workloadOfFacts } from '../workload/serving.js';
 
 /** The Services whose selector, or whose endpoints, lead to one of these workloads. */
 export const affectedServices = (inventory: Inventory, workloads: readonly WorkloadFacts[]): readonly ServiceFacts[] =>
@@ -54,6 +57,7 @@ function findServices(inventory: Inventory, workloads: readonly WorkloadFacts[])
           : ownerOf(endpoint, byAddress, hosts);
       if (own) behind.add(own);
     }
+    for (const facts of behind) if (lacksNamedPorts(inventory, service, facts)) behind.delete(facts);
     const ownerless = byKey.get(`endpoints of ${qualifiedName(service)}`)?.[0];
     if (ownerless) behind.add(ownerless);
     if (behind.size === 0 || [...behind].some(({ dns: own }) => own)) return [];
@@ -71,6 +75,20 @@ function findServices(inventory: Inventory, workloads: readonly WorkloadFacts[])
       },
     ];
   });
+}
+
+/**
+ * A pod is no endpoint for a named target port that the pod lacks (kubernetes `staging/src/k8s.io/endpointslice/utils.go`, getEndpointPorts).
+ * If no backend declares the port, an injected container is taken to have it.
+ */
+function lacksNamedPorts(inventory: Inventory, service: Service, facts: WorkloadFacts): boolean {
+  const { objects } = inventory;
+  const workload = typeof service.targetPort === 'string' && workloadOfFacts(inventory, facts);
+  if (!workload) return false;
+  const targets = objects?.get(serviceId(service))?.ports?.map(({ targetPort }) => targetPort) ?? [];
+  if (targets.some((target) => typeof target !== 'string')) return false;
+  const hasPort = (one: Workload): boolean | undefined => objects?.get(workloadId(one))?.ports?.some(({ name }) => targets.includes(name));
+  return hasPort(workload) === false && backendsOf(inventory, service).some((backend) => hasPort(backend.workload));
 }
 
 function selectionsOf(inventory: Inventory, service: Service, behind: ReadonlySet<WorkloadFacts>): ServiceFacts['selections'] {
@@ -100,9 +118,10 @@ function ownerOf(
 function selected({ name: own, namespace, selector, endpoints }: Service, workloads: readonly WorkloadFacts[]): readonly WorkloadFacts[] {
   const hasSelector = Object.keys(selector ?? {}).length > 0;
   const byTemplate = hasSelector ? findByLabels(workloads, namespace, selector) : [];
-  // Looking at every pod is slow, so it is left to the Services that no template matches.
+  // Looking at every pod is slow, so it is left to the Services that no template with a Ready pod matches.
   const hasSelectedPod = ({ pods }: WorkloadFacts): boolean => pods.some(({ labels }) => labels && hasLabels(labels, selector));
-  const matching = hasSelector && byTemplate.length === 0 ? workloads.filter(hasSelectedPod) : byTemplate;
+  const isServed = byTemplate.some(({ pods }) => pods.some(({ ready }) => ready !== false));
+  const matching = hasSelector && !isServed ? [...byTemplate, ...workloads.filter(hasSelectedPod)] : byTemplate;
   const sameName = endpoints === undefined ? unlabelled(workloads).filter(({ name }) => name === own) : [];
   return [...matching, ...sameName];
 }

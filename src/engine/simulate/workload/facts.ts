@@ -17,6 +17,8 @@ import { qualifiedName } from '../../../model/resource.js';
 import { dnsNames, dnsNamespaces, runsOnEveryNode } from '../../../kubernetes/platforms/cluster-dns.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE_PERIOD } from '../engine/timing.js';
+import { runsOnce } from '../../../kubernetes/pod-owners.js';
+import { servicesSelecting } from '../../../kubernetes/dependencies/selected-pods.js';
 
 type CopiedField =
   | 'budget'
@@ -66,6 +68,8 @@ export interface WorkloadFacts extends Copied {
   readonly ignoredByDrain: boolean;
   /** Whether something other than a controller recreates its pods. */
   readonly recreated: boolean;
+  /** Whether its pods run once and serve nothing, so that no replacement is simulated. */
+  readonly isTask: boolean;
   readonly replicas: number;
   /** How long pods without a toleration stay on a NotReady node, milliseconds; 0 if admission added none. */
   readonly defaultToleration: number;
@@ -109,6 +113,7 @@ function factsOf(inventory: Inventory, workload: Workload, pods: readonly Pod[])
     recreated:
       workload.recreated === true ||
       (unmanaged && workload.kind !== 'Pod' && installationsByWorkload(inventory).has(workloadPath(workload))),
+    isTask: runsOnce(inventory, workload) && servicesSelecting(inventory, workload).length === 0,
     replicas: workload.replicas ?? (REPLACES_AT_ONCE.has(workload.kind) ? pods.filter((pod) => !pod.terminating) : pods).length,
     defaultToleration: workload.defaultTolerations === false ? 0 : defaultToleration(inventory),
     selectorIsKnown: someNodeHasLabels(inventory, workload.nodeSelector),

@@ -27,7 +27,7 @@ export const initialAddress = ({ ip, name }: Pod): string => ip ?? unknownPodAdd
 export const hasStableIdentity = (set: PodSet): boolean => set.kind === 'StatefulSet';
 
 /** A pod that nothing replaces. */
-export const isBarePod = ({ facts }: PodSet): boolean => (facts.unmanaged && !facts.recreated) || facts.deleted === true;
+export const isBarePod = ({ facts }: PodSet): boolean => (facts.unmanaged && !facts.recreated) || facts.deleted === true || facts.isTask;
 
 /** Whether a pod was terminating when the plan began. A StatefulSet's new pod shares the entry of the old one. */
 export const wasTerminating = ({ inventoryEntry, alive, readyAt }: RunningPod): boolean =>

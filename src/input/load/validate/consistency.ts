@@ -1,7 +1,7 @@
 import { list } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
 import { refersToWorkload } from '../../../model/workload-ref.js';
-import { unsimulatedConstraints } from './scheduling.js';
+import { podDoubts } from './pod-doubts.js';
 import { hasTrait } from '../../../model/actions.js';
 import { applySet } from '../../../model/configure.js';
 import { refersToDns } from '../../../kubernetes/platforms/cluster-dns.js';
@@ -16,7 +16,6 @@ import { withExpandedPatterns } from '../../runbooks/plan/patterns.js';
 import { ambiguousReferences } from './ambiguous.js';
 import { checkMemberReferences } from './members.js';
 import { checkNodeReferences } from './nodes.js';
-import { addonFieldProblems } from './addon-fields.js';
 import { reportUnsimulatedSteps } from './opaque.js';
 import { checkStepOrder } from './order.js';
 import { versionDataProblems } from './version-data.js';
@@ -81,8 +80,7 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
     ...checkStepOrder(named, inventory),
     ...emptyEvictionProblems(named, inventory),
     ...reportUnsimulatedSteps(plan, inventory),
-    ...unsimulatedConstraints(plan, inventory),
-    ...addonFieldProblems(plan, inventory),
+    ...podDoubts(plan, inventory),
     ...versionDataProblems(plan, inventory, today),
     ...pastWindow(plan, today),
   ];

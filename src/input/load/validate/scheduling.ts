@@ -2,23 +2,17 @@ import type { PodAffinityTermDocument as Term } from '../../../generated/documen
 import { NAMESPACE_NAME, REVISION_LABELS, selectWorkloads } from '../../../kubernetes/scheduler/selection.js';
 import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
 import { type LabelSelector, requirementsOf } from '../../../kubernetes/selector.js';
-import { hasTrait } from '../../../model/actions.js';
 import type { Finding } from '../../../model/finding.js';
 import { type Inventory, isControlPlane, labelOf, type Workload, workloadPath } from '../../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
-import { actionsOf, type Plan } from '../../../model/plan.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { identified } from '../../../model/wording.js';
 import type { ListedPod } from '../../read/fragment.js';
 import { evidence, Remarks } from '../../../model/remarks.js';
 
-/** Warnings about hard scheduling constraints that the simulation cannot apply, if the plan can move pods. */
-export function unsimulatedConstraints(plan: Plan, inventory: Inventory): Finding[] {
-  const movesPods = actionsOf(plan.steps).some(({ action }) =>
-    (['affectsNodePods', 'evictsPods', 'targetsWorkload'] as const).some((trait) => hasTrait(action, trait)),
-  );
-  if (!movesPods) return [];
+/** Warnings about hard scheduling constraints that the simulation cannot apply. */
+export function unsimulatedConstraints(inventory: Inventory): Finding[] {
   const remarks = new Remarks();
   for (const workload of workloadsWithPods(inventory).filter(
     ({ scheduling, hasUnseenVolume, kind }) => (scheduling ?? hasUnseenVolume) && kind !== 'DaemonSet' && kind !== 'Pod',

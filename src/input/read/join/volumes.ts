@@ -21,7 +21,11 @@ export function withBoundVolumes(
     const own = claiming.flatMap(volumesOf).filter(({ type, topology }) => type ?? topology);
     const { pods } = listedWorkload;
     const workload = own.length > 0 && pods ? { ...listedWorkload, pods: pods.map(withTopology) } : listedWorkload;
-    const types = new Set(own.flatMap(({ type }) => type ?? []).filter((type) => !workload.volumes?.some((known) => known.type === type)));
+    const types = new Set(
+      own
+        .flatMap(({ type }) => type ?? [])
+        .filter((type) => !workload.volumes?.some((known) => known.type === type && known.name === undefined)),
+    );
     const isBound = workload.volumes?.some(({ type }) => type === 'local' || type === 'zonal');
     const isUnseen = !isBound && claiming.some((pod) => pod.node !== undefined && volumesOf(pod).length < pod.claims!.length);
     if (types.size === 0) return isUnseen ? { ...workload, hasUnseenVolume: true } : workload;

@@ -1,6 +1,6 @@
 import { append, groupBy, uniqueBy } from '../../../model/collections.js';
 import { cached } from '../../../model/memoize.js';
-import { definedFields, pick } from '../../../model/values.js';
+import { definedFields, isEqual, pick } from '../../../model/values.js';
 import { withNamespaceLabels } from './namespaces.js';
 import { findByLabels, matchesLabelSelector } from '../../../kubernetes/selector.js';
 import { hasNoScale, isRelative } from '../../../kubernetes/disruption-budget.js';
@@ -16,6 +16,7 @@ import { TERMINAL_PHASES, type Budget, type Workload } from '../../../model/inve
 import { withBoundVolumes } from './volumes.js';
 import { amountsOf, resourcesOf } from '../../../kubernetes/quantity.js';
 import { qualifiedName } from '../../../model/resource.js';
+import { reportMiscountedBudgets } from './budget-counts.js';
 
 const keyOf = (namespace: string | undefined, kind: string | undefined, name: string): string => `${namespace ?? ''}/${kind ?? ''}/${name}`;
 
@@ -50,7 +51,8 @@ export function joinWorkloads(cluster: Cluster): Workload[] {
       workloads.push({ ...merged, pods: [] });
       continue;
     }
-    workloads.push(own && !said.some(({ written, value }) => written && value.requests) ? asking(merged, own) : merged);
+    const completed = own ? withFactsOfPods(merged, said, own) : merged;
+    workloads.push(own && !said.some(({ written, value }) => written && value.requests) ? asking(completed, own) : completed);
   }
   for (const own of alone.values()) workloads.push({ ...ofPods(own), ...unlistedDaemonSet(own, cluster) });
   const podsOf: PodsOf = ({ namespace, kind, name }) => pods.get(keyOf(namespace, kind, name)) ?? [];
@@ -77,6 +79,21 @@ function withPods(subject: Subject, sources: readonly InputSource<Workload>[], p
   if (sources.length === 1 && value.pods === undefined) return { ...value, pods, at: withInferred(value.at, 'pods', place) };
   const listing: Workload = { name: value.name, pods, at: withInferred(place, 'pods', place) };
   return mergeSources(subject, [...sources, { value: listing, written: false }], remarks);
+}
+
+/** Adds what only the pods show: all that an inventory entry leaves out, or the node constraints that admission adds to a template. */
+function withFactsOfPods(workload: Workload, sources: readonly InputSource<Workload>[], pods: readonly ListedPod[]): Workload {
+  if (sources.every(({ written }) => written)) return { ...ofPods(pods), ...workload };
+  const pod = pods[0]!;
+  // A second source may be an edit of the template. The pods of a DaemonSet get the affinity for their own node.
+  if (sources.length > 1 || workload.kind === 'DaemonSet' || !(pod.nodeSelector ?? pod.nodeAffinity)) return workload;
+  const admitted = definedFields({
+    nodeSelector: pod.nodeSelector && { ...pod.nodeSelector, ...workload.nodeSelector },
+    nodeAffinity: workload.nodeAffinity ?? pod.nodeAffinity,
+  });
+  const hasThem = (one: Workload | ListedPod): boolean =>
+    isEqual(one.nodeSelector, admitted.nodeSelector) && isEqual(one.nodeAffinity, admitted.nodeAffinity);
+  return !hasThem(workload) && pods.every(hasThem) ? { ...workload, ...admitted, ...pick(pod, ['tolerations']) } : workload;
 }
 
 type PodsOf = (workload: Workload) => readonly ListedPod[];
@@ -119,10 +136,9 @@ const podsByOwner = (cluster: Cluster): ReadonlyMap<string, ListedPod[]> =>
  * What a DaemonSet is that only its pods name. A snapshot lists every DaemonSet. Any other dump may cover only some namespaces, so it must
  * list another DaemonSet of this namespace beside its pods, or the pods must be terminating, as they are once the garbage collector has noticed.
  */
-function unlistedDaemonSet(pods: readonly ListedPod[], { fragments }: Cluster): Pick<Workload, 'apiGroup' | 'deleted'> {
-  const { owner, unmanaged, daemonSetGroup, namespace } = pods[0]!;
-  if (owner?.kind !== 'DaemonSet' || unmanaged) return {};
-  if (daemonSetGroup !== undefined) return { apiGroup: daemonSetGroup };
+function unlistedDaemonSet(pods: readonly ListedPod[], { fragments }: Cluster): Pick<Workload, 'deleted'> {
+  const { owner, unmanaged, ownerGroup, namespace } = pods[0]!;
+  if (owner?.kind !== 'DaemonSet' || unmanaged || ownerGroup !== undefined) return {};
   const isTerminating = pods.every(({ terminating }) => terminating);
   const isDeleted = fragments.some(
     ({ listedKinds, workloads = [], pods: dumped = [] }) =>
@@ -170,6 +186,7 @@ function ofPods(pods: readonly ListedPod[]): Workload {
     namespace: first.namespace,
     kind: first.owner?.kind ?? 'Pod',
     ...(first.owner === undefined && { replicas: 1 }),
+    ...(first.ownerGroup !== undefined && { apiGroup: first.ownerGroup }),
     ...(first.recreated && { recreated: true }),
     pods: [...pods],
     ...(labels && { labels }),
@@ -203,6 +220,7 @@ function withBudgets(workloads: readonly Workload[], podsOf: PodsOf, cluster: Cl
     const budget = others.length > 0 ? { ...budgetOf(fits[0]!, finished), others } : budgetFor(fits[0]!);
     return { ...workload, budget, at: withInferred(workload.at, 'budget', placeOf(fits[0]!)) };
   });
+  reportMiscountedBudgets(selecting, workloads, cluster);
   const idle = all.filter((budget) => budget.selector && !used.has(budget));
   if (workloads.length === 0 || idle.length === 0) return result;
   const guarded = result.map((workload) => {

@@ -3,7 +3,18 @@ import { fieldOf, isRecord } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
 import { evidence } from '../../../model/remarks.js';
-import { child, children, type Cursor, originOf, placeAt, reportInvalidValue, text, word } from '../../../model/cursor.js';
+import {
+  child,
+  children,
+  childrenAt,
+  type Cursor,
+  integer,
+  originOf,
+  placeAt,
+  reportInvalidValue,
+  text,
+  word,
+} from '../../../model/cursor.js';
 import type { Draft } from './draft.js';
 import { NAME_FIELDS, type NamedObject, withName } from './objects.js';
 import { ownerOf } from './owner.js';
@@ -35,6 +46,7 @@ function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: 
     (spec?.value.minAvailable ?? spec?.value.maxUnavailable) != null && (minAvailable ?? maxUnavailable) === undefined;
   if (hasInvalidLimit) return;
   const selector = spec && isRecord(spec.value.selector) ? selectorOf(child(spec, 'selector')!) : undefined;
+  for (const one of childrenAt(spec, 'selector.matchExpressions')) word(one, 'operator', ['In', 'NotIn', 'Exists', 'DoesNotExist']);
   const ineffective = selector && apiVersion === 'policy/v1beta1' && !selector.matchLabels && !selector.matchExpressions;
   const budget = known<ListedBudget>({
     name,
@@ -45,10 +57,18 @@ function readBudget({ cursor, apiVersion, name, metadata }: NamedObject, draft: 
     declared: (metadata.value.uid == null && cursor.value.status == null) || undefined,
     unhealthyPodEvictionPolicy: word(spec, 'unhealthyPodEvictionPolicy', ['IfHealthyBudget', 'AlwaysAllow']),
     syncFailed: hasFailed(cursor) || undefined,
+    exhausted: exhaustedStatusOf(child(cursor, 'status')),
     perNode: isPerNode(name, metadata) || undefined,
     at: originOf(cursor, FIELDS),
   });
   draft.budgets.push(budget);
+}
+
+/** A generated manifest has a status of zeros, which no controller has written. */
+function exhaustedStatusOf(status: Cursor | undefined): ListedBudget['exhausted'] {
+  const expectedPods = integer(status, 'expectedPods');
+  if (integer(status, 'disruptionsAllowed') !== 0 || expectedPods === 0) return undefined;
+  return { expectedPods, desiredHealthy: integer(status, 'desiredHealthy') };
 }
 
 const isPerNode = (name: string, metadata: Cursor): boolean =>

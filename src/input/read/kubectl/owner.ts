@@ -20,6 +20,8 @@ export function ownerOf(metadata: Cursor): Owner | undefined {
  */
 export function podOwnerOf(metadata: Cursor): Owner | undefined {
   const owner = ownerOf(metadata);
+  // The kind Pod stands for a pod without a controller, which a drain refuses to evict.
+  if (owner?.kind === 'Pod' && hasController(metadata)) return { ...owner, kind: 'ControllerPod' };
   const hash = stringOf(fieldOf(metadata.value.labels, 'pod-template-hash'));
   if (owner?.kind !== 'ReplicaSet' || !hash || !owner.name.endsWith(`-${hash}`)) return owner;
   return { kind: 'Deployment', name: owner.name.slice(0, -hash.length - 1) };
@@ -34,10 +36,10 @@ const controllerOf = (metadata: Cursor): unknown => listAt(metadata.value, 'owne
 /** kubectl drain needs --force for a pod without a controller, whatever its other owners (kubernetes/kubectl `pkg/drain/filters.go`). */
 export const hasController = (metadata: Cursor): boolean => controllerOf(metadata) !== undefined;
 
-/** The API group of an object's controller, unless it is one in which Kubernetes has served DaemonSets. */
+/** The API group of an object's controller, unless Kubernetes has served its own workloads in that group. */
 export function customGroupOf(metadata: Cursor): string | undefined {
   const [group, version] = stringOf(fieldOf(controllerOf(metadata), 'apiVersion')).split('/');
-  return version === undefined || group === 'apps' || group === 'extensions' ? undefined : group;
+  return version === undefined || group === 'apps' || group === 'extensions' || group === 'batch' ? undefined : group;
 }
 
 /**
@@ -48,7 +50,11 @@ export function isStaticPod(metadata: Cursor, owner: Owner | undefined): boolean
   const { annotations, name } = metadata.value;
   if (fieldOf(annotations, 'kubernetes.io/config.mirror') != null || fieldOf(annotations, 'kubernetes.io/config.source') === 'file')
     return true;
-  return owner?.kind === 'Node' && (hasController(metadata) || stringOf(name).endsWith(`-${owner.name}`));
+  return (
+    owner?.kind === 'Node' &&
+    customGroupOf(metadata) === undefined &&
+    (hasController(metadata) || stringOf(name).endsWith(`-${owner.name}`))
+  );
 }
 
 export const isOwnedByDeployment = (metadata: unknown): boolean =>

@@ -57,7 +57,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   const facts = spec && draft.readReplica(spec, labels);
   const claims = facts?.volumes?.some(({ type }) => type === 'persistentVolumeClaim') ? claimsOf(spec!) : [];
   const own = isStaticPod(metadata, owner);
-  const daemonSetGroup = owner?.kind === 'DaemonSet' ? customGroupOf(metadata) : undefined;
+  const ownerGroup = owner?.kind === 'Deployment' ? undefined : customGroupOf(metadata);
   const start = ready && !own ? podStartOf(cursor.value) : undefined;
   const pod: ListedPod = {
     name,
@@ -71,7 +71,7 @@ function readPod({ cursor, name, metadata }: NamedObject, draft: Draft): void {
     ...(labels && { labels }),
     ...(owner && { owner }),
     ...(owner && !hasController(metadata) && { unmanaged: true }),
-    ...(daemonSetGroup !== undefined && { daemonSetGroup }),
+    ...(ownerGroup !== undefined && { ownerGroup }),
     ...(own && { static: true as const }),
     ...(owner === undefined && isGuard(metadata, labels) && { recreated: true as const }),
     ...facts,

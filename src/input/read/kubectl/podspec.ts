@@ -2,7 +2,7 @@ import { unsealMethods } from '../../../kubernetes/addons/installations.js';
 import type { Toleration } from '../../../kubernetes/scheduler/filters/taint-toleration.js';
 import { schedulingOf } from './scheduling.js';
 import type { Workload } from '../../../model/inventory.js';
-import { child, childAt, children, type Cursor, integer, list, strings, text } from '../../../model/cursor.js';
+import { child, childAt, children, type Cursor, integer, list, strings, text, word } from '../../../model/cursor.js';
 import { requestsOf } from './requests.js';
 import { hostPortsOf, hasInterPodAffinity, nodeSkewOf, spreadingOf, zoneSpreadingOf } from './spreading.js';
 import { preStopSecondsOf } from './pre-stop.js';
@@ -89,7 +89,7 @@ function priorityOf({ value: { priority, priorityClassName } }: Cursor): number 
 
 type Affinity = NonNullable<Workload['nodeAffinity']>;
 
-const OPERATORS: readonly string[] = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'] satisfies Affinity[number][number]['operator'][];
+const OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt'] satisfies Affinity[number][number]['operator'][];
 /** Those that a node without the label does not satisfy. */
 const ASKS: ReadonlySet<string> = new Set(['Exists', 'In', 'Gt', 'Lt']);
 
@@ -98,10 +98,10 @@ export function nodeSelectorTermsOf(required: Cursor | undefined): Affinity {
   const terms = children(required, 'nodeSelectorTerms').map((term) =>
     [...children(term, 'matchExpressions'), ...children(term, 'matchFields')].flatMap((expression): Affinity[number] => {
       const key = text(expression, 'key');
-      const operator = text(expression, 'operator');
-      if (key === undefined || operator === undefined || !OPERATORS.includes(operator)) return [];
+      const operator = word(expression, 'operator', OPERATORS);
+      if (key === undefined || operator === undefined) return [];
       const values = list(expression, 'values').map(String);
-      return [{ key, operator: operator as Affinity[number][number]['operator'], ...(values.length > 0 && { values }) }];
+      return [{ key, operator, ...(values.length > 0 && { values }) }];
     }),
   );
   return terms.filter((term) => term.length > 0);

@@ -10,6 +10,7 @@ import { IN_TREE_VOLUMES } from '../../../kubernetes/in-tree-volumes.js';
 import { POD_TEMPLATES } from '../../../kubernetes/pod-templates.js';
 import { POD_AUTOSCALERS } from '../../../kubernetes/reconcilers.js';
 import { CILIUM_CONFIG } from '../../../kubernetes/cilium.js';
+import { ADMISSION_POLICIES, POLICY_BINDINGS } from './admission-policies.js';
 
 /** The kinds that premortem itself keeps in `Inventory.resources`. Each needs an entry in the role in docs/reference/snapshots.md. */
 export const requestedKinds = lazy((): readonly ResourceRequest[] => [
@@ -27,4 +28,6 @@ export const requestedKinds = lazy((): readonly ResourceRequest[] => [
   LOAD_BALANCER_SERVICES,
   ...registered('balancerPods').flatMap(({ requests = [] }) => requests),
   POD_AUTOSCALERS,
+  ADMISSION_POLICIES,
+  POLICY_BINDINGS,
 ]);

@@ -7,7 +7,7 @@ import type { Fragment } from '../fragment.js';
 import { evidence } from '../../../model/remarks.js';
 import { API_VERSION } from '../native/kind.js';
 import { child, children, type Cursor, placeAt, texts } from '../../../model/cursor.js';
-import { isRecord, type Json } from '../../../model/values.js';
+import { isRecord, type Json, recordAt } from '../../../model/values.js';
 import type { Draft } from './draft.js';
 import { HELM_SOURCE, readHelmReleases } from './helm-releases.js';
 import { kubeletOf } from './kubelet-config.js';
@@ -54,12 +54,13 @@ export function readSnapshot(snapshot: Cursor, draft: Draft): Partial<Fragment> 
   draft.heard = [draft.heard, String(snapshot.value.collectedAt)].reduce((a, b) => (Date.parse(a) > Date.parse(b) ? a : b));
   readKubelets(snapshot, draft);
   reportIncomplete(sources, draft);
+  const statuses = { ...recordAt(snapshot.value, 'health.sources'), ...sources.value };
   const lists = groupBy(listableKinds(), ({ list }) => list);
   const empty = [...lists].filter(([list, kinds]) => list && kinds.every(({ name }) => sources.value[name] === 'empty'));
   return {
     ...readGraphSources(snapshot, sources, draft),
     ...readHelmReleases(snapshot, draft),
-    emptySources: Object.keys(sources.value).filter((name) => sources.value[name] === 'empty' || sources.value[name] === 'not-served'),
+    emptySources: Object.keys(statuses).filter((name) => statuses[name] === 'empty' || statuses[name] === 'not-served'),
     ...Object.fromEntries(empty.map(([list]) => [list, []])),
     ...(Array.isArray(snapshot.value.requestedApis) && { requestedApis: texts(snapshot, 'requestedApis') }),
   };

@@ -31,11 +31,14 @@ function readWebhooks({ cursor, kind, name }: NamedObject, draft: Draft): void {
   }
 }
 
-function ruleOf(cursor: Cursor): NonNullable<Webhook['rules']>[number] {
+export function ruleOf(cursor: Cursor): NonNullable<Webhook['rules']>[number] {
   const scope = text(cursor, 'scope');
   return {
     operations: texts(cursor, 'operations'),
-    apiGroups: list(cursor, 'apiGroups').filter((group) => typeof group === 'string'),
+    // Some support bundles write "null" for an empty string (rancher/support-bundle-kit `pkg/manager/collectors/common.go`).
+    apiGroups: list(cursor, 'apiGroups')
+      .filter((group) => typeof group === 'string')
+      .map((group) => (group === 'null' ? '' : group)),
     apiVersions: texts(cursor, 'apiVersions'),
     resources: texts(cursor, 'resources'),
     ...(scope !== undefined && { scope }),
@@ -43,7 +46,7 @@ function ruleOf(cursor: Cursor): NonNullable<Webhook['rules']>[number] {
 }
 
 /** Reads a label selector. An absent one matches everything. */
-function selectorIn(webhook: Cursor, key: string): Webhook['objectSelector'] {
+export function selectorIn(webhook: Cursor, key: string): Webhook['objectSelector'] {
   const cursor = child(webhook, key);
   return cursor ? (selectorOf(cursor) as Webhook['objectSelector']) : {};
 }

@@ -20,6 +20,8 @@ export const argoCd: Addon = {
   name: 'Argo CD',
   requests: [],
   apiClient: { image: /(argocd|argo-cd)$/, role: 'operator' },
+  // A Rollout of the same project keeps its pods through ReplicaSets. An inventory names the Rollout.
+  replicaKinds: [{ group: 'argoproj.io', kind: 'Rollout' }],
   conditions: {
     kind: 'Application.argoproj.io',
     isTrueIfPresent: true,

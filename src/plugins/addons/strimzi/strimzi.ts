@@ -51,6 +51,11 @@ export const strimzi: Addon = {
   },
   apiClient: { image: /strimzi.*operator$/, role: 'operator' },
   clients: ['kafka-topics', 'kafka-topics.sh'],
+  evictionAdmission: {
+    // Drain Cleaner acts only on the pods of Strimzi, for which it is simulated.
+    isOwn: (name, inventory) => name.includes('drain-cleaner') && groupWorkloads(inventory, componentOf).length > 0,
+    guarded: () => [],
+  },
   containerSettings: drainCleanerSettings,
   detect: (inventory) => groupWorkloads(inventory, componentOf).map((component) => installation(component, inventory)),
 };

@@ -7,6 +7,9 @@ export const openshift: Platform = {
   // openshift/cluster-dns-operator `assets/dns/daemonset.yaml`; openshift/sdn#254; openshift/ovn-kubernetes `buildPerNodeLBs`
   dns: { namespace: 'openshift-dns', names: ['dns-default'], label: 'dns.operator.openshift.io/daemonset-dns', runsOnEveryNode: true },
   healthCheckGroup: 'machine.openshift.io',
+  // The router uses only ready endpoints (openshift/router `pkg/router/controller/endpointsubset/converter.go`).
+  routes: [{ group: 'route.openshift.io', kind: 'Route', plural: 'routes', backends: ['spec.to', 'spec.alternateBackends'] }],
+  replicaKinds: [{ group: 'apps.openshift.io', kind: 'DeploymentConfig' }],
   controller: { kinds: ['ClusterVersion', 'MachineConfig'] },
   groupWords: ['openshift', 'ocp'],
 };

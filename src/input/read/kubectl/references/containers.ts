@@ -2,12 +2,13 @@
 import { signsOf } from '../../../../kubernetes/software/signs.js';
 import type { ClusterObject, Container, QuotaUse } from '../../../../model/cluster-object.js';
 import { childAt, children, type Cursor, list, text } from '../../../../model/cursor.js';
-import { type Json, recordOf, recordsOf } from '../../../../model/values.js';
+import { type Json, recordOf, recordsOf, stringOf } from '../../../../model/values.js';
 import { preStopSleepOf } from '../pre-stop.js';
 import { requestsOf } from '../requests.js';
 import { portsOf } from './pod-spec.js';
+import { registered } from '../../../../model/registry.js';
 
-type ContainerFacts = Pick<ClusterObject, 'containers' | 'quotaUse' | 'readinessGates'>;
+type ContainerFacts = Pick<ClusterObject, 'containers' | 'quotaUse' | 'readinessGates' | 'mesh'>;
 
 function describeContainer(container: Cursor, spec: Cursor): Container {
   const { readinessProbe, startupProbe } = container.value;
@@ -52,9 +53,16 @@ function quotaUseOf(spec: Cursor): QuotaUse {
   };
 }
 
+function meshOf({ value }: Cursor): Pick<ContainerFacts, 'mesh'> {
+  const words = [...recordsOf(value.containers), ...recordsOf(value.initContainers)].flatMap(({ name, image }) => [name, image]);
+  const addon = registered('addons').find(({ meshContainer }) => meshContainer && words.some((word) => meshContainer.test(stringOf(word))));
+  return addon ? { mesh: addon.name } : {};
+}
+
 export const containerFactsOf = (spec: Cursor): ContainerFacts => ({
   containers: children(spec, 'containers').map((container) => describeContainer(container, spec)),
   quotaUse: quotaUseOf(spec),
+  ...meshOf(spec),
   ...(spec.value.readinessGates != null && {
     readinessGates: children(spec, 'readinessGates').flatMap((gate) => text(gate, 'conditionType') ?? []),
   }),
@@ -75,5 +83,11 @@ export function withAdmitted(object: ClusterObject, pod: ContainerFacts): Cluste
       isProbed: own.isProbed || running.isProbed,
     };
   });
-  return { ...object, containers, quotaUse: pod.quotaUse, ...(pod.readinessGates && { admittedGates: pod.readinessGates }) };
+  return {
+    ...object,
+    containers,
+    quotaUse: pod.quotaUse,
+    ...(pod.mesh && { mesh: pod.mesh }),
+    ...(pod.readinessGates && { admittedGates: pod.readinessGates }),
+  };
 }

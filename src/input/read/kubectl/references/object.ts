@@ -13,6 +13,7 @@ import { child, childAt, type Cursor, quietCursor, strings, text } from '../../.
 import type { Owner } from '../owner.js';
 import { builtInKinds } from '../kinds.js';
 import { advertisedAddressOf } from '../static-pods.js';
+import { customResourceDetails } from './custom-resources.js';
 
 const byKind = lazy(
   () =>
@@ -31,7 +32,7 @@ export const hasDetails = (group: string, kind: string): boolean =>
 export function clusterObjectOf(value: Json, group: string, plainKind: string, at: () => Place): ClusterObject | undefined {
   const kind = entityKind(group, plainKind);
   const declared = byKind().get(kind);
-  const read = declared?.details ?? (isCustomGroup(group) ? nameOnly : undefined);
+  const read = declared?.details ?? (isCustomGroup(group) ? customResourceDetails : undefined);
   const object = quietCursor(value);
   const metadata = read && child(object, 'metadata');
   const name = text(metadata, 'name');
@@ -75,6 +76,7 @@ function complete(object: Cursor, identity: Identity, details: Details, owners: 
     ...(namespace !== undefined && { namespace }),
     name,
     ...details,
+    ...(!details.fromPod && text(child(object, 'metadata'), 'deletionTimestamp') !== undefined && { isBeingDeleted: true }),
     references: details.references ? [...details.references, ...owners] : owners,
     ...(STORED_MENTIONS in object.value && { mentions: storedMentions(object) }),
     ...(declared && { dependsOn: declared.split(/[,\n]/).flatMap((item) => item.trim() || []) }),

@@ -21,7 +21,7 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
   const spec = child(template, 'spec');
   if (!spec) return {};
   const state = workloadState(kind, object, spec);
-  const { hostNetwork, dnsPolicy } = spec.value;
+  const { hostNetwork, dnsPolicy, restartPolicy } = spec.value;
   const usesDns = hostNetwork === true ? dnsPolicy === 'ClusterFirstWithHostNet' : dnsPolicy !== 'Default' && dnsPolicy !== 'None';
   const containers = recordsOf(spec.value.containers);
   const leaderElection = leaderElectionOf(containers);
@@ -34,6 +34,7 @@ export function podDetails(kind: string, object: Cursor | undefined, template: C
     ...containerFactsOf(spec),
     ...(state && { state }),
     ...(hostNetwork === true && { hostNetwork }),
+    ...((restartPolicy === 'Never' || restartPolicy === 'OnFailure') && { restartPolicy }),
     ...(!usesDns && { withoutClusterDns: true }),
     ...(leaderElection && { leaderElection }),
     ...(addressLease && { addressLease }),
