@@ -1,6 +1,7 @@
-import { type Inventory, isControlPlane, type Node } from '../model/inventory.js';
+import { type Inventory, isControlPlane, type Node, findNode } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import { platformOf } from './platforms/detect.js';
+import { nodeAt } from './dependencies/address-index.js';
 
 /** The host at which kubelets reach the API, without its scheme and port: their own endpoint, or else `controlPlane.endpoint`. */
 export const endpointHost = ({ controlPlane, apiClients }: Inventory): string | undefined =>
@@ -15,8 +16,10 @@ export const endpointHost = ({ controlPlane, apiClients }: Inventory): string | 
  */
 export const endpointNode = memoize((inventory: Inventory): Node | undefined => {
   const host = endpointHost(inventory);
-  const { loadBalancers, nodes } = inventory;
+  const { loadBalancers } = inventory;
   if (host === undefined || loadBalancers.some(({ fronts }) => fronts === 'kube-apiserver')) return undefined;
   if (platformOf(inventory)?.balancesOnEachNode) return undefined;
-  return nodes.find((node) => node.count === undefined && isControlPlane(node) && (node.name === host || node.internalIP === host));
+  const name = nodeAt(inventory, host) ?? '';
+  const node = findNode(inventory, name);
+  return node && isControlPlane(node) ? { ...node, name } : undefined;
 });

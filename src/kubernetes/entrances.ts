@@ -36,7 +36,27 @@ export interface Entrance extends NodeBalancer {
   readonly localWorkloads: readonly Workload[];
 }
 
-const isInUse = ({ state = 'enabled', weight }: Member): boolean => state === 'enabled' && weight !== 0;
+const HTTP = 80;
+export const HTTPS = 443;
+/** The default of `--service-node-port-range`. */
+export const NODE_PORTS = [30_000, 32_767] as const;
+
+export const isNodePort = (port = 0): boolean => port >= NODE_PORTS[0] && port <= NODE_PORTS[1];
+
+/** Whether a port of a node is for requests from outside, and not for a component of the control plane. */
+export const isIngressPort = (port: number | undefined): boolean => port === HTTP || isNodePort(port);
+
+/** The Service that a load balancer names, or else the one with a node port among the ports of its members. */
+export const serviceBehind = (
+  { services, objects }: Inventory,
+  { fronts = '' }: LoadBalancer,
+  ports: ReadonlySet<number | undefined>,
+): Service | undefined =>
+  services.find((one) => [qualifiedName(one), one.name].includes(fronts)) ??
+  services.find((one) => objects?.get(serviceId(one))?.ports?.some(({ nodePort }) => ports.has(nodePort)));
+
+/** Whether the configuration lets a member take connections. */
+export const isInUse = ({ state = 'enabled', weight }: Member): boolean => state === 'enabled' && weight !== 0;
 
 /** A member of an inventory may name a group of nodes. */
 function membersOnNodes(inventory: Inventory, { members = [] }: LoadBalancer): Member[] {
@@ -52,13 +72,11 @@ export function nodeBalancerOf(inventory: Inventory, balancer: LoadBalancer): No
 }
 
 function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | undefined {
-  const { services, workloads, objects } = inventory;
+  const { workloads } = inventory;
   const onNodes = nodeBalancerOf(inventory, balancer);
   const [members, nodes] = [onNodes.balancer.members!, new Set<string | undefined>(onNodes.nodes)];
   const ports = new Set<number | undefined>(members.flatMap(({ port }) => port ?? balancer.port ?? []));
-  const service =
-    services.find((one) => [qualifiedName(one), one.name].includes(balancer.fronts ?? '')) ??
-    services.find((one) => objects?.get(serviceId(one))?.ports?.some(({ nodePort }) => ports.has(nodePort)));
+  const service = serviceBehind(inventory, balancer, ports);
   const isLocal = service?.externalTrafficPolicy === 'Local';
   const atHostPort = workloads.filter(
     ({ hostPorts, pods, kind }) =>
@@ -67,7 +85,8 @@ function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | un
   const localWorkloads = isLocal ? backendsOf(inventory, service).map(({ workload }) => workload) : atHostPort;
   const behind = service ?? atHostPort[0];
   // Control-plane nodes also have pools for etcd and for the supervisor of a distribution, whose clients are no users.
-  const isOfControlPlane = !behind && members.every(({ node }) => isControlPlane(findNode(inventory, node!)!));
+  const isOfControlPlane =
+    !behind && ![...ports].some(isIngressPort) && members.every(({ node }) => isControlPlane(findNode(inventory, node!)!));
   if (balancer.members === undefined ? !isLocal : nodes.size === 0 || isOfControlPlane) return undefined;
   const target = behind ? qualifiedName(behind) : `load balancer ${balancer.name}`;
   const unknownMembers = (balancer.members ?? []).filter((member) => isInUse(member) && !findNode(inventory, member.node ?? ''));
@@ -83,8 +102,6 @@ export const entrancesOf = memoize((inventory: Inventory): readonly Entrance[] =
 /** Whether one of the nodes is a member that its configuration keeps out of use, and that no step may therefore enable. */
 export const hasUnusedMember = ({ balancer }: NodeBalancer, nodes: readonly string[]): boolean =>
   balancer.members!.some((member) => !isInUse(member) && nodes.includes(member.node!));
-
-const [HTTP, HTTPS] = [80, 443];
 
 /** The DaemonSets that take requests from outside at a host port, where no load balancer of the input leads to them. */
 export const unbalancedDaemonSets = memoize((inventory: Inventory): readonly Workload[] => {

@@ -34,6 +34,9 @@ export interface Doubt {
 /** Why a part of the input is not used. `irrelevant` is the reason why that part cannot change the result. */
 export type Unused = { readonly irrelevant: string; readonly doubt?: never } | { readonly doubt: Doubt; readonly irrelevant?: never };
 
+/** What a stage made of one part of its input. */
+export type Outcome<T> = { readonly used: T } | Unused;
+
 /** The steps that can interrupt the path to the API. A drain cannot, because it leaves static Pods running. */
 export const API_PATH: Doubt = { controlPlane: true, balancers: true, through: 'stop' };
 

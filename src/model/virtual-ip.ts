@@ -27,6 +27,8 @@ export interface VrrpInstance extends Located {
 /** An address that moves between hosts by VRRP, whether or not a load balancer listens on it. */
 export interface VirtualIp {
   readonly address: string;
+  /** All hosts that share the address, including peers whose configuration is not in the input. */
+  readonly hosts?: readonly string[];
   /** The highest priority first. */
   readonly instances: readonly VrrpInstance[];
 }

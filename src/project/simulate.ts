@@ -19,6 +19,7 @@ import { reportSources } from '../report/masking/sources.js';
 import { loadRuleset } from './rules/ruleset.js';
 import { today } from './system/today.js';
 import { runWork } from './workers/run-work.js';
+import { withUnusedFiles } from './discovery/unused-files.js';
 
 interface SimulateRequest<Description> {
   readonly options: ProjectOptions;
@@ -45,7 +46,9 @@ export async function simulateProject<Description>(
   progress: Progress,
 ): Promise<Simulations<Description>> {
   const config = loadConfiguration(options.config);
-  const { parsed, problems, inventory } = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress), options);
+  const { parsed, problems, inventory } = withUnusedFiles(
+    withRunbookOptions(discoverInputs(paths, options.inventory, config, progress), options),
+  );
   // Findings of rules are not printed, but a step with an error must not look safe.
   const ruleset = await loadRuleset(parsed.flatMap(({ file }) => config.of(file).rules));
   const rules = selectRules(ruleset, options.only);

@@ -44,7 +44,7 @@ test('with --run or --drill, other plans and configured drills are not simulated
     'premortem.yaml': 'drills: [balancer-lost]\n',
   };
   assert.equal(lint(files, '--run', CORDON).simulated, ['command-line@small']);
-  assert.equal(lint(files, 'plan.yaml', '--run', CORDON).simulated, ['command-line@small']);
+  assert.is(run(files, ['lint', 'plan.yaml', '--run', CORDON]).status, 2);
   assert.equal(lint(files, '--drill', 'dns-restarted', '--drill', 'own.yaml').simulated, ['dns-restarted@small', 'own@small']);
 });
 
@@ -52,8 +52,9 @@ test('clusters are selected by path, --inventory or the configuration', () => {
   const files = { 'a/inventory.yaml': INVENTORY, 'b/inventory.yaml': INVENTORY.replace('small', 'other') };
   const other = ['command-line@other'];
   assert.equal(lint(files, '--run', CORDON).simulated, ['command-line@small', ...other]);
-  for (const args of [['b'], ['--inventory', 'b'], ['a', '--inventory', 'b']])
+  for (const args of [['b'], ['--inventory', 'b'], ['.', '--inventory', 'b']])
     assert.equal(lint(files, ...args, '--run', CORDON).simulated, other);
+  assert.equal(lint(files, 'a', '--inventory', 'b', '--run', CORDON).simulated, ['command-line@small', ...other]);
   assert.equal(lint({ ...files, 'premortem.yaml': 'inventory: [b/*.yaml]\n' }, '--run', CORDON).simulated, other);
 });
 

@@ -3,6 +3,7 @@ const SLOW_FOLDERS = ['advice/', 'gitops/bumps/', 'properties/', 'review/'];
 
 const SLOW_FILES = new Set([
   'bench/work-counters.test.ts',
+  'cli/accounting.test.ts',
   'cli/ad-hoc.test.ts',
   'cli/baseline.test.ts',
   'cli/blame.test.ts',

@@ -22,6 +22,7 @@ import { note, outputCapabilities, printRuleProblems, refuseOverwriting, replace
 import { isPath } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
+import { namedClusterPaths } from '../../project/discovery/inventories.js';
 
 type FixValues = ClusterFixValues & { readonly emit?: Language };
 
@@ -39,7 +40,9 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
   const clusterOption = CLUSTER_OPTIONS.find((name) => values[name] !== undefined);
   const isForPlan = hasAdHocPlans(values) || values.emit !== undefined;
   if (clusterOption && isForPlan) throw new CommandError(`--${clusterOption} is for a cluster without a plan`);
-  const [named] = [options.inventory, paths.filter(isPath), configuredInventories(config)].filter((list) => list?.length);
+  const [named] = [namedClusterPaths(paths.filter(isPath), options.inventory), configuredInventories(config)].filter(
+    (list) => list?.length,
+  );
   const onCluster = (inputs = discoverInputs(named ?? [], undefined, config, progress)): Promise<number> =>
     runOnCluster(paths, values, inputs, progress);
   if (clusterOption) return onCluster();

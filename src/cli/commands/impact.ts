@@ -18,13 +18,15 @@ import { CommandError, type Values } from '../command.js';
 import { outputCapabilities, refuseOverwriting, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
+import { namedClusterPaths } from '../../project/discovery/inventories.js';
 
 /** Prints what relies on an object, for each cluster that has it. */
 export async function run([object = '', ...paths]: readonly string[], values: Values): Promise<number> {
   const config = loadConfiguration(values.config);
   const progress = terminalProgress(values.quiet === true);
   const configured = (config.of('.').inventory ?? []).flatMap(({ value }) => (isGlob(value) ? glob(value) : value || '.'));
-  const named = values.inventory ?? (paths.length > 0 ? paths : configured);
+  const given = namedClusterPaths(paths, values.inventory);
+  const named = given.length > 0 ? given : configured;
   const { parsed, problems } = discoverInputs(named, undefined, config, progress);
   const facts = parsed.filter(({ runbook }) => !runbook).map((file) => ({ ...file, factsOnly: true as const }));
   const read = readInputs(facts, {});

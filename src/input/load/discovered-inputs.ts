@@ -8,6 +8,7 @@ import { isSnapshot } from '../read/kubectl/snapshot.js';
 import { readFile } from './documents.js';
 import { identified, type Worded } from '../../model/wording.js';
 import { baseName } from '../../source/paths.js';
+import { memoize } from '../../model/memoize.js';
 
 /** The parsed inputs of a run, and the problems with their files. */
 export interface DiscoveredInputs {
@@ -21,6 +22,8 @@ export interface DiscoveredInputs {
   readonly inventory: readonly string[] | undefined;
   /** The files that the arguments select directly, without those that they refer to. */
   readonly asked: ReadonlySet<string>;
+  /** The files with cluster data of each argument that has no plan. */
+  readonly namedFacts?: readonly (readonly string[])[];
   /** Findings that do not make the input invalid. */
   readonly notes?: readonly Finding[];
 }
@@ -56,3 +59,11 @@ export const isLiveDump = (parsed: Parsed): boolean => parsed.documents.some(isS
 /** The message about a folder that has nothing to read. */
 export const withoutInput = (folder: string): Required<Worded> =>
   identified(`the directory "${folder}" contains no supported plan, inventory or dump`, 'directory-without-input', folder);
+
+/** Whether a file lists nodes. A list of objects is only searched, because a large dump takes long to read. */
+export const hasNodes = memoize((parsed: Parsed): boolean => {
+  const lists = parsed.documents.map((document) => fieldOf(document, 'items'));
+  const kinds = new Set(lists.flat().map((item) => fieldOf(item, 'kind')));
+  if (kinds.has('Node') || (kinds.has('Pod') && !kinds.has(undefined))) return kinds.has('Node');
+  return readFile({ ...parsed, factsOnly: true }).fragments.some(({ nodes }) => nodes?.length);
+});

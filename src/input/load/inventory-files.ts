@@ -27,6 +27,8 @@ const matchesReference = (file: string, reference: string): boolean =>
 /** Whether the plans of a file use another file as inventory, or would if it existed. */
 export function mayUseAsInventory(parsed: Parsed, file: string): boolean {
   if (parsed.factsOnly || !parsed.documents.some(isPlan)) return false;
+  if (parsed.commandLine?.files.includes(file)) return true;
+  if (parsed.commandLine?.replaces) return false;
   const folder = folderOf(parsed.file);
   const implied = usesSiblingFiles(parsed) ? (parsed.inventory ?? [folder]) : [];
   const named = inventoryReferences(parsed).map(({ value }) => resolve(folder, value));

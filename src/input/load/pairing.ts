@@ -8,7 +8,7 @@ import type { Pair, Plan } from '../../model/plan.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { didYouMean } from '../../source/nearest.js';
 import { isPlan } from './documents.js';
-import { problem } from '../read/explain/problem.js';
+import { problem, unusedInput } from '../read/explain/problem.js';
 import type { Parsed, Reading } from '../read/fragment.js';
 import { isInventoryOf } from './inventory-files.js';
 import { joinFragments } from '../read/join/join.js';
@@ -30,6 +30,12 @@ export const isInvalid = ({ invalid, parsed }: FileReading): boolean => invalid 
 const isSelfContained = ({ parsed: { documents } }: FileReading): boolean =>
   documents.some(isPlan) && documents.some((document) => isNative(document, 'ClusterInventory'));
 
+/** The files that the command line or the configuration puts in the place of a plan's own. */
+function replacementFor(plan: Plan, { commandLine, inventory }: Parsed): readonly string[] | undefined {
+  if (commandLine?.replaces) return commandLine.files;
+  return plan.inventory.length === 0 ? inventory : undefined;
+}
+
 /** Pairs each plan with the cluster inventories to check it against. `override` replaces the inventory files that the plans name. */
 export function pairPlans(readings: readonly FileReading[], override: readonly string[] | undefined): Pairing {
   const findings = new Set<Finding>();
@@ -39,7 +45,7 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
     planFile.plans.map((plan) => ({
       plan,
       home: planFile,
-      given: override ?? (plan.inventory.length === 0 ? planFile.parsed.inventory : undefined),
+      given: override ?? replacementFor(plan, planFile.parsed),
     })),
   );
   let isIncomplete = false;
@@ -55,7 +61,8 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   }
 
   const pairs = plans.flatMap(({ plan, home: planFile, given }) => {
-    const files = readings.filter(({ parsed }) => isInventoryOf(parsed.file, plan, given));
+    const added = new Set(planFile.parsed.commandLine?.files);
+    const files = readings.filter(({ parsed }) => added.has(parsed.file) || isInventoryOf(parsed.file, plan, given));
     const standsAlone = given === undefined && plan.inventory.length === 0 && selfContained.has(planFile);
     const inventories = join(standsAlone ? files.filter((file) => file === planFile || !selfContained.has(file)) : files);
     if (inventories.length === 0) isIncomplete = true;
@@ -66,9 +73,10 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   });
   if (plans.length === 0) join(readings);
 
+  const named = new Set(readings.flatMap(({ parsed }) => parsed.commandLine?.files ?? []));
   const unlisted = unlistedInventories(
     plans.flatMap(({ plan, given }) => (given === undefined ? plan : [])),
-    readings,
+    readings.filter(({ parsed }) => !named.has(parsed.file)),
   );
   const factsOnly = [...selfContained].flatMap(({ parsed }) => (parsed.factsOnly ? parsed.file : []));
   const neighbors = plans.flatMap(({ plan, home: planFile }) =>
@@ -96,7 +104,16 @@ function unlistedInventories(plans: readonly Plan[], readings: readonly FileRead
     const message = identified(text, 'unlisted-inventories', plan.name, listed, named);
     const place: Place = { file: plan.at.file, pointer: `${plan.at.pointer}/spec/inventory` };
     const advice = "remove this line to use every file in the plan's directory, or list the files to use";
-    return [{ ...problem('input/ignored', place, message, advice, dumps.length > 0 ? 'warning' : 'info'), plan: plan.name }];
+    const isOtherCluster = dumps.every(({ fragments }) => fragments.some(({ nodes }) => nodes));
+    const reason = isOtherCluster
+      ? { irrelevant: 'the plan names another description of the cluster' }
+      : { doubt: {}, remediation: advice };
+    return [
+      {
+        ...unusedInput('input/ignored', place, message, advice, { severity: dumps.length > 0 ? 'warning' : 'info', ...reason }),
+        plan: plan.name,
+      },
+    ];
   });
 }
 
@@ -108,7 +125,8 @@ function selfContainedNeighbors(plan: Plan, others: readonly string[]): Finding[
   const [verb, subject] = siblings.length === 1 ? ['is', 'it'] : ['are', 'each'];
   const text = `${listFiles(siblings)} next to ${file} ${verb} not used: ${subject} contains its own plan and inventory, as this file does`;
   const message = identified(text, 'self-contained-neighbors', listFiles(siblings), file, siblings.length);
-  return [{ ...problem('input/ignored', { file, pointer }, message, 'to use it, list it under inventory', 'info'), plan: plan.name }];
+  const reason = { severity: 'info', irrelevant: 'each file describes its own cluster' } as const;
+  return [{ ...unusedInput('input/ignored', { file, pointer }, message, 'to use it, list it under inventory', reason), plan: plan.name }];
 }
 
 function missingInventory(plan: Plan, readings: readonly FileReading[], overridden: boolean): Finding {

@@ -7,7 +7,7 @@ import { recordOf, textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import type { Opened } from '../../source/open.js';
 import type { Span, SyntaxProblem } from '../../source/source.js';
-import { offsets, problem, unusedInput } from './explain/problem.js';
+import { offsets, unusedInput } from './explain/problem.js';
 
 const LAST_MARKER = /==== END logs for container (\S+) of pod \S+\/(\S+) ====$/;
 

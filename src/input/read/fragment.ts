@@ -41,6 +41,8 @@ export interface Parsed {
   readonly versionTables?: VersionTables;
   /** What the plans in it are judged by that name no inventory, instead of what lies beside them: paths or globs, as in `file`. */
   readonly inventory?: readonly string[];
+  /** The files on the command line for its plans. They replace the cluster that a plan would use, or else add to that cluster. */
+  readonly commandLine?: { readonly files: readonly string[]; readonly replaces: boolean };
   /** The cluster that a generated plan is for, if its inventory files describe several. */
   readonly cluster?: string;
   /** Applies a repository's manifests to the facts of the cluster that this file describes. */

@@ -2,7 +2,7 @@ import type { Evidence, Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { worded, type Wording } from '../../model/wording.js';
 import { type Assumed, describeDefaults, type InferenceWithDefaults } from './assumed.js';
-import { problem, unusedInput } from './explain/problem.js';
+import { unusedInput } from './explain/problem.js';
 import { some } from '../../model/remarks.js';
 import type { Doubt } from '../../model/doubt.js';
 

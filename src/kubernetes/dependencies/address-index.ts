@@ -1,6 +1,6 @@
 /** The entities that an address or host name leads to. Each look-up takes constant time. */
 import { placeBelow } from '../../model/cluster-object.js';
-import { apiBalancer, type Inventory, type LoadBalancer } from '../../model/inventory.js';
+import { apiBalancer, type Inventory, type LoadBalancer, findNode } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { Edge } from '../../model/edge.js';
@@ -64,6 +64,14 @@ export const VIRTUAL_IP = 'virtual IP';
 const OWN_ADDRESS: Readonly<Record<string, string>> = { Node: 'node address', Service: 'load balancer address' };
 
 export const holdersOf = (inventory: Inventory, host: string): readonly Holder[] => holdersByHost(inventory).get(hostKey(host)) ?? [];
+
+/** The name of the node whose own address or host name this is. A fully qualified name also matches by its first label. */
+export function nodeAt(inventory: Inventory, host: string): string | undefined {
+  const holder = holdersOf(inventory, host).find(({ id, via }) => id.startsWith('Node ') && via !== VIRTUAL_IP);
+  const name = holder?.id.slice('Node '.length) ?? host.toLowerCase().replace(/\..*/, '');
+  const node = findNode(inventory, name);
+  return node && (node.count === undefined || node.name !== name) ? name : undefined;
+}
 
 /** The entity of an address, and the edges from it to what holds it. Some load balancers list node addresses as their own. */
 export function resolveAddress(inventory: Inventory, host: string): { readonly id: EntityId; readonly edges: readonly Edge[] } {

@@ -1,10 +1,10 @@
 /** The address at which each client reaches the API, and what is behind that address. */
-import type { ApiClient, Inventory, LoadBalancer, Node } from '../../model/inventory.js';
+import { type ApiClient, type Inventory, type LoadBalancer, type Node, findNode } from '../../model/inventory.js';
 import type { VirtualIp } from '../../model/virtual-ip.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { platformOf } from '../platforms/detect.js';
-import { holdersOf, splitEndpoint } from './address-index.js';
+import { holdersOf, splitEndpoint, nodeAt } from './address-index.js';
 import type { Edge } from '../../model/edge.js';
 import type { EntityId } from './entity.js';
 import { hostKey, isLoopback } from './ip-range.js';
@@ -53,8 +53,9 @@ export function apiPathOf(inventory: Inventory, host: string): ApiPath {
   if (balancer) return { kind: 'balancer', balancer };
   const virtualIp = inventory.virtualIps?.find(({ address }) => hostKey(address) === hostKey(host));
   if (virtualIp) return { kind: 'virtual-ip', virtualIp };
-  const node = inventory.nodes.find(({ name }) => holder?.id === `Node ${name}`);
-  return node ? { kind: 'node', node } : { kind: 'unknown' };
+  const name = nodeAt(inventory, host) ?? '';
+  const node = findNode(inventory, name);
+  return node ? { kind: 'node', node: node.name === name ? node : { ...node, name } } : { kind: 'unknown' };
 }
 
 /** Workloads that are not listed use the Service `default/kubernetes`. */

@@ -83,7 +83,10 @@ export function affectedInputs(gathered: DiscoveredInputs, configuration: Config
         [...affectedFolders].some((home) => isBelow(place.file, home)),
     ),
     asked: new Set([...gathered.asked].filter((file) => names.has(file) && requested.has(file))),
-    notes: (gathered.notes ?? []).filter(({ evidence: [{ place }] }) => isChanged(place.file)),
+    notes: (gathered.notes ?? []).filter(
+      ({ doubt, evidence: [{ place }] }) =>
+        isChanged(place.file) || (doubt && [...affectedFolders].some((home) => isBelow(place.file, home))),
+    ),
   };
 }
 

@@ -4,12 +4,12 @@ import type { Configuration } from '../../engine/policy/settings.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { DesiredState } from '../gitops/desired-state.js';
 import type { Progress } from '../../model/progress.js';
-import { describesCluster, type DiscoveredInputs } from '../../input/load/discovered-inputs.js';
+import { describesCluster, type DiscoveredInputs, isLiveDump } from '../../input/load/discovered-inputs.js';
 import { inventoriesByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
 import { canonicalPath, normalizePath } from './files.js';
 import { discoverInputs } from './discover.js';
 import type { Finding } from '../../model/finding.js';
-import type { Inventory } from '../../model/inventory.js';
+import { type Inventory, findNode, isControlPlane, namesOfNode } from '../../model/inventory.js';
 import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { API_VERSION, isNative } from '../../input/read/native/kind.js';
@@ -18,6 +18,7 @@ import { hasClusterData } from '../../input/load/documents.js';
 import { parseInput } from '../../input/read/parse.js';
 import { glob, isGlob } from './glob.js';
 import type { AdHocPlans } from '../../model/options.js';
+import { refuseNamedPlans, withUnusedFiles } from './unused-files.js';
 
 /** Replaces the discovered plans by the requested ones, for every cluster. Throws if one of them would be simulated on no cluster. */
 export function withAdHocPlans(discovered: DiscoveredInputs, { run = [], drill = [] }: AdHocPlans): DiscoveredInputs {
@@ -50,9 +51,20 @@ export function withAdHocPlans(discovered: DiscoveredInputs, { run = [], drill =
 /** All files are read together, as for a plan beside them, unless several folders have nodes: then each folder is a cluster. */
 function clustersIn(files: readonly Parsed[]): readonly Inventory[] {
   const byFolder = inventoriesByFolder({ parsed: files, asked: new Set(files.map(({ file }) => file)) });
-  const isFleet = byFolder.filter(({ nodes }) => nodes.length > 0).length > 1;
+  const isFleet = byFolder.filter(({ nodes }) => nodes.length > 0).length > 1 && !isOneCluster(byFolder, files);
   const inventories = isFleet || byFolder.length < 2 ? byFolder : read(files.filter(hasClusterData)).inventories;
   return inventories.filter((inventory) => describesCluster(inventory, files));
+}
+
+/** Whether an inventory in one folder only adds facts to the nodes of the dump in another. */
+function isOneCluster(inventories: readonly Inventory[], files: readonly Parsed[]): boolean {
+  const withNodes = inventories.filter(({ nodes }) => nodes.length > 0);
+  if (withNodes.length !== 2) return false;
+  const isDumped = (inventory: Inventory): boolean => files.some((one) => inventory.files.includes(one.file) && isLiveDump(one));
+  const dumped = withNodes.find(isDumped);
+  const written = withNodes.find((inventory) => !isDumped(inventory));
+  if (!dumped || !written || written.kubernetesVersion !== undefined || written.nodes.some(isControlPlane)) return false;
+  return written.nodes.flatMap(namesOfNode).every((name) => findNode(dumped, name));
 }
 
 /** One step per command. The plan is placed beside the inventory, so that the same configuration applies to both. */
@@ -87,7 +99,7 @@ function drillPlans(name: string, clusters: readonly Inventory[]): { plans: Pars
 }
 
 /**
- * The inputs of a run with `--run` or `--drill`. The cluster comes from `--inventory`, else the paths, else the configuration, else the
+ * The inputs of a run with `--run` or `--drill`. The cluster comes from the command line, else the configuration, else the
  * working directory.
  */
 export function discoverAdHocInputs(
@@ -101,7 +113,13 @@ export function discoverAdHocInputs(
     paths.length > 0
       ? discoverInputs(paths, options.inventory, config, progress, undefined, desired)
       : discoverInputs(options.inventory ?? configuredInventories(config), undefined, config, progress, undefined, desired);
-  return withAdHocPlans(desired?.overlay(discovered) ?? discovered, options);
+  refuseNamedPlans(
+    paths.filter((path) => !options.drill?.includes(path)),
+    discovered.parsed,
+    '--run and --drill replace all plans',
+  );
+  const inputs = withAdHocPlans(desired?.overlay(discovered) ?? discovered, options);
+  return desired || options.inventory || inputs.notes?.some(({ rule }) => rule === 'input/drill') ? inputs : withUnusedFiles(inputs);
 }
 
 /** The paths under `inventory` in the configuration of the working directory. */

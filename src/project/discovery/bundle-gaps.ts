@@ -6,14 +6,16 @@ import { requestedKinds } from '../../input/read/kubectl/requested-kinds.js';
 import { INITIAL_NAMESPACES } from '../../input/read/partial-dumps.js';
 import { REDACTED } from '../../input/read/parse.js';
 import { bundleOf, clusterFolderOf } from './bundles.js';
-import { fileProblem } from './file-problem.js';
+import { unusedInput } from '../../input/read/explain/problem.js';
 
-const warning = (file: string, message: string, doubt: Doubt | undefined): Finding => ({
-  ...fileProblem(file, message),
-  rule: 'input/ignored',
-  severity: 'warning',
-  ...(doubt && { doubt }),
-});
+const warning = (file: string, message: string, doubt: Doubt | undefined): Finding =>
+  unusedInput(
+    'input/ignored',
+    { file, pointer: '' },
+    message,
+    '',
+    doubt ? { doubt } : { irrelevant: 'all that a model reads of the bundle is used' },
+  );
 
 /** A bundle has one file of custom resources for each type and namespace. Only the types that an add-on's model reads can change a result. */
 function doubtOfResources(file: string): Doubt | undefined {

@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import { usesSiblingFiles, inventoryReferences } from '../../input/load/inventory-files.js';
+import { usesSiblingFiles, inventoryReferences, mayUseAsInventory } from '../../input/load/inventory-files.js';
 import { hasClusterData } from '../../input/load/documents.js';
 import { canonicalPath, refuseTwoStdins, STDIN, relativeToCwd } from './files.js';
 import { isDocument } from '../../source/file-names.js';
@@ -11,14 +11,16 @@ import { bundleGaps, isRedactedResource } from './bundle-gaps.js';
 import { bundleOf } from './bundles.js';
 import { glob, isGlob } from './glob.js';
 import { isSymlink, isUnrelated, firstProblemPosition, unreadFileFinding } from './unrecognized.js';
-import { fileProblem } from './file-problem.js';
+import { fileProblem, fileNote, skippedFile } from './file-problem.js';
 import type { Configuration, Settings } from '../../engine/policy/settings.js';
-import { removedInventories, namedFacts } from './inventories.js';
+import { removedInventories } from './inventories.js';
 import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, isTable, TABLE, UNFETCHED } from '../../source/open.js';
 import { createLoader, type Loader, type InputFilter } from './loader.js';
 import { withVersionFiles } from './version-files.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
+import { filesForPlan, hasPlan, namedFilesOf } from './named-files.js';
+import { lazy } from '../../model/memoize.js';
 
 export type { InputFilter };
 
@@ -41,33 +43,48 @@ export function discoverInputs(
   for (const path of paths.length > 0 ? paths : ['.']) configuration.of(path === '-' ? STDIN : path);
   const byArgument = (paths.length > 0 ? paths : ['.']).map((path) => take(path));
   const asked = new Set(byArgument.flat());
-  const named = namedFacts(byArgument, parsed);
-  const override = inventory?.flatMap((path) => take(path));
+  const byName = new Map(parsed.map((one) => [one.file, one]));
+  const named = namedFilesOf(byArgument.map((files) => files.flatMap((file) => byName.get(file) ?? [])));
+  const namedFacts = paths.length > 0 ? named.groups.map((files) => files.map(({ file }) => file)) : [];
+  const selected = inventory?.flatMap((path) => take(path));
+  // The paths of a comparison hold manifests, and `--inventory` may select within a named folder.
+  const added = filter ? [] : namedFacts.filter((files) => !files.some((file) => selected?.includes(file)));
+  const override = selected && [...selected, ...added.flat()];
   if (override === undefined) {
     // `parsed` grows during the loop, because a referenced file may contain plans with further references.
-    for (const [i, document] of parsed.entries()) {
-      for (const { value, place } of inventoryReferences(document)) follow(value, place);
-      const settings = configuration.of(document.file);
-      // The folder of a runbook is often full of unrelated YAML, so a cluster that is named takes its place.
-      if (document.runbook && named.length > 0) parsed[i] = { ...document, inventory: named };
-      else if (document.inventory) for (const { value, place } of settings.inventory ?? []) reach(value, value, place);
-      else if (!document.factsOnly && document.file !== STDIN && usesSiblingFiles(document)) {
-        const beside = new Set(take(dirname(document.file), undefined, true));
-        const left = removedInventories(before?.(document.file), settings);
-        // If the configuration no longer names an inventory and none is beside the plan, it is reported as missing.
-        if (left.length > 0 && parsed.some((one) => one !== document && beside.has(one.file) && hasClusterData(one)))
-          parsed[i] = { ...document, inventory: [relativeToCwd(dirname(document.file)).replace(/^\.$/, ''), ...left] };
-        else if (named.length > 0 && !parsed.some((one) => beside.has(one.file) && hasClusterData(one)))
-          parsed[i] = { ...document, inventory: named };
-      }
-      if (parsed[i]!.inventory)
-        for (const one of removedInventories(before?.(document.file), settings))
-          for (const file of isGlob(one) ? glob(one) : [one]) take(file);
+    for (const [index, document] of parsed.entries()) {
+      const loaded = lazy(() => withOwnFiles(document));
+      const ownFiles = (): Parsed[] => {
+        const plan = loaded();
+        return parsed.filter((one) => !one.runbook && mayUseAsInventory(plan, one.file));
+      };
+      const commandLine = namedFacts.length > 0 && hasPlan(document) ? filesForPlan(document, named, ownFiles) : undefined;
+      // Replaced files are read only to report what they would add. The folder of a runbook is often full of unrelated YAML.
+      const skipsOwnFiles = commandLine?.replaces && (document.runbook || !usesSiblingFiles(document));
+      const plan = skipsOwnFiles ? document : loaded();
+      parsed[index] = commandLine ? { ...plan, commandLine } : plan;
     }
   }
   const { unrecognizedFiles, notes } = reviewSkippedFiles(loader, configuration);
   const scoped = withVersionFiles(loader, configuration, [...paths, ...(inventory ?? [])]);
-  return { parsed: scoped, problems, unrecognizedFiles, ignored: [...loader.gitIgnored], inventory: override, asked, notes };
+  return { parsed: scoped, problems, unrecognizedFiles, ignored: [...loader.gitIgnored], inventory: override, asked, namedFacts, notes };
+
+  /** Loads the files that a plan names, or else those of the configuration, or else those in its folder. */
+  function withOwnFiles(document: Parsed): Parsed {
+    for (const { value, place } of inventoryReferences(document)) follow(value, place);
+    const settings = configuration.of(document.file);
+    const removed = removedInventories(before?.(document.file), settings);
+    let result = document;
+    if (document.inventory) for (const { value, place } of settings.inventory ?? []) reach(value, value, place);
+    else if (!document.factsOnly && document.file !== STDIN && usesSiblingFiles(document)) {
+      const beside = new Set(take(dirname(document.file), undefined, true));
+      // If the configuration no longer names an inventory and none is beside the plan, it is reported as missing.
+      if (removed.length > 0 && parsed.some((one) => one !== document && beside.has(one.file) && hasClusterData(one)))
+        result = { ...document, inventory: [relativeToCwd(dirname(document.file)).replace(/^\.$/, ''), ...removed] };
+    }
+    if (result.inventory) for (const file of removed.flatMap((one) => (isGlob(one) ? glob(one) : one))) take(file);
+    return result;
+  }
 
   function follow(reference: string, place: Place): void {
     reach(place.file === STDIN || isAbsolute(reference) ? reference : join(dirname(place.file), reference), reference, place);
@@ -130,7 +147,7 @@ function reviewSkippedFiles(
     ...unconfigured.values(),
     ...bundleGaps(parsed, rest),
     ...unfetched(rest.filter(isUnfetched)),
-    ...tables.map(({ file }) => ({ ...fileProblem(file, TABLE), severity: 'info' as const })),
+    ...tables.map(({ file }) => fileNote('input/file', { file, pointer: '' }, TABLE, 'the table lacks the fields that are simulated')),
   ];
   return { unrecognizedFiles, notes };
 }
@@ -153,5 +170,6 @@ function unfetched([first, ...more]: readonly Parsed[]): Finding[] {
           UNFETCHED,
           more.length,
         );
-  return [{ ...fileProblem(first.file, message), severity: 'warning' }];
+  const finding = skippedFile(first.file, message, 'git lfs pull');
+  return [more.every(({ file }) => dirname(file) === dirname(first.file)) ? finding : { ...finding, doubt: { through: 'disruption' } }];
 }

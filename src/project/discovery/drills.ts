@@ -19,7 +19,7 @@ import type { Configuration, Settings } from '../../engine/policy/settings.js';
 import { canonicalPath, readTextFile, normalizePath } from './files.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
 import { type DiscoveredInputs, BUILT_IN_DRILL, describesCluster } from '../../input/load/discovered-inputs.js';
-import { fileProblem } from './file-problem.js';
+import { fileProblem, fileNote } from './file-problem.js';
 
 type Drills = Settings['drills'];
 
@@ -91,7 +91,7 @@ function withoutOthers(gathered: DiscoveredInputs, configuration: Configuration,
       return one;
     const place = { file: one.file, pointer: `/${index}/kind` };
     const message = identified('this drill is not run: no configuration lists it under drills', 'unlisted-drill');
-    notes.push({ ...fileProblem(one.file, message, place), rule: 'input/drill', severity: 'info' });
+    notes.push(fileNote('input/drill', place, message, 'the drill was not asked for'));
     return { ...one, factsOnly: true };
   });
   return { ...gathered, parsed, notes: [...(gathered.notes ?? []), ...notes] };
@@ -112,7 +112,7 @@ function noCluster(inventories: readonly Inventory[], place: Place): Finding {
     'drill-without-cluster',
     firstOf(folders, NAMED),
   );
-  return { ...fileProblem(place.file, message, place), rule: 'input/drill', severity: 'info' };
+  return fileNote('input/drill', place, message, 'manifests are no cluster');
 }
 
 const isProblem = ({ severity }: Finding): boolean => severity === 'error';
@@ -147,22 +147,11 @@ function builtIn({ value, place }: Settings['drills'][number], inventory: Invent
     return fileProblem(place.file, message, place);
   }
   const content = drillText(value, inventory);
-  if (content === undefined)
-    return {
-      ...fileProblem(
-        place.file,
-        identified(
-          `${value} is not run on ${inventory.name}: ${DRILLS[value]!.lacks}`,
-          'inapplicable-drill',
-          value,
-          inventory.name,
-          DRILLS[value]!.lacks,
-        ),
-        place,
-      ),
-      rule: 'input/drill',
-      severity: 'info',
-    };
+  if (content === undefined) {
+    const { lacks } = DRILLS[value]!;
+    const message = identified(`${value} is not run on ${inventory.name}: ${lacks}`, 'inapplicable-drill', value, inventory.name, lacks);
+    return fileNote('input/drill', place, message, 'the drill has no target');
+  }
   return { ...parseInput({ file: `${BUILT_IN_DRILL}${value}@${inventory.name}`, text: content }), inventory: [...inventory.files] };
 }
 

@@ -9,6 +9,7 @@ import { discoverAdHocInputs } from './ad-hoc-plans.js';
 import { hasAdHocPlans, type RunOptions } from '../../model/options.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withRunbookHint, withRunbookOptions } from './runbooks.js';
+import { withUnusedFiles } from './unused-files.js';
 
 /** The plans and drills to simulate, with the files that describe their clusters. */
 export function discoverPlans(
@@ -23,5 +24,5 @@ export function discoverPlans(
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
   const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, baseSettings);
   if (desired) return { ...plans, parsed: [...plans.parsed, ...desired.extraPlans(plans, config)] };
-  return since ? plans : withRunbookHint(plans, paths);
+  return since ? plans : withRunbookHint(withUnusedFiles(plans), paths);
 }

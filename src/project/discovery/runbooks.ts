@@ -1,7 +1,6 @@
 /** A file is a runbook only if the command line or `plans:` names it. A folder scan merely suggests likely ones. */
 import { readFileSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, resolve } from 'node:path';
-import type { Finding } from '../../model/finding.js';
 import { findResult } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
 import { lazyRegexWith } from '../../model/regex.js';
@@ -25,7 +24,7 @@ import { relativeToCwd, isSkippedName, normalizePath, readTextFile, STDIN, type 
 import { CommandError } from '../../model/command-error.js';
 import type { ProjectOptions } from '../../model/options.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
-import { fileProblem } from './file-problem.js';
+import { fileNote } from './file-problem.js';
 import { glob, isGlob } from './glob.js';
 import { isWithin, repositoryFiles } from './repository-files.js';
 import { chartRenderer } from './local-charts.js';
@@ -134,6 +133,6 @@ export function withRunbookHint(discovered: DiscoveredInputs, paths: readonly st
   const likely = (paths.length > 0 ? paths : ['.']).flatMap(likelyRunbooks);
   if (likely.length === 0) return discovered;
   const message = `no plan was found, but ${firstOf(likely, 5)} may be ${likely.length === 1 ? 'a runbook: name it' : 'runbooks: name one'} on the command line or under plans: in premortem.yaml`;
-  const note: Finding = { ...fileProblem(likely[0]!, identified(message, 'likely-runbooks')), rule: 'input/ignored', severity: 'info' };
+  const note = fileNote('input/ignored', { file: likely[0]!, pointer: '' }, identified(message, 'likely-runbooks'), 'no plan is judged');
   return { ...discovered, notes: [...(discovered.notes ?? []), note] };
 }

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
-import { problem } from '../../input/read/explain/problem.js';
 import { yamlFlow } from '../../advice/repair/write.js';
 import { readTextFile, normalizePath } from './files.js';
+import { fileNote } from './file-problem.js';
 
 /** Whether a file is named like a rule or a rule's test case, and its folder has a `rule.yaml`. */
 export const isBesideRule = (file: string): boolean =>
@@ -25,5 +25,5 @@ export const rulesConfigEntry = (folder: string, file: string): string =>
 export function unconfiguredRulesFinding(rule: string, configured = 'premortem.yaml'): Finding {
   const folder = folderOfRules(rule);
   const message = `the rules in ${folder} are not applied, and their test cases are skipped: to apply them, add that directory to ${configured} (${rulesConfigEntry(folder, configured)})`;
-  return problem('input/ignored', { file: rule, pointer: '' }, message, '', 'info');
+  return fileNote('input/ignored', { file: rule, pointer: '' }, message, 'the rules were not asked for');
 }

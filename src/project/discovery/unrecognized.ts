@@ -3,13 +3,13 @@ import { basename } from 'node:path';
 import { appliances, balancerServices } from '../../kubernetes/balancers/vendors.js';
 import type { Finding } from '../../model/finding.js';
 import { lazyRegexWith } from '../../model/regex.js';
-import { identified } from '../../model/wording.js';
+import { identified, type Wording } from '../../model/wording.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { looksLikeInput, isRecognized } from '../../input/load/documents.js';
 import { locator } from '../../source/location.js';
 import { mentionsBalancer } from '../../input/read/balancers/detect.js';
 import { INCOMPLETE_OUTPUT } from '../../source/terminal.js';
-import { fileProblem } from './file-problem.js';
+import { fileProblem, skippedFile } from './file-problem.js';
 import { isDocument } from '../../source/file-names.js';
 
 /**
@@ -55,13 +55,14 @@ export function unreadFileFinding({ file, source: { text }, problems }: Parsed):
   if (problems.some(({ message }) => message === INCOMPLETE_OUTPUT))
     return fileProblem(file, identified(`${file}: ${INCOMPLETE_OUTPUT}`, 'incomplete-output', file));
   if (isDocument(file)) return undefined;
-  const severity = isText ? 'warning' : 'error';
+  const report = (message: Wording): Finding =>
+    isText ? skippedFile(file, message, 'save the file again, or remove it') : fileProblem(file, message);
   if (mentionsBalancer(text)) {
     const message = `${file} contains load balancer configuration but does not start with it: remove other text and line numbers`;
-    return { ...fileProblem(file, identified(message, 'unrecognized-balancer', file)), severity };
+    return report(identified(message, 'unrecognized-balancer', file));
   }
   const isExpected = balancerNamePattern().test(name) || (isText && (INPUT_NAME.test(name) || /^hosts?\b/i.test(name)));
   if (!isExpected || (text.trim() !== '' && !FAILED_COMMAND.test(text.slice(0, 1000)))) return undefined;
   const content = text.trim() === '' ? 'is empty' : 'contains only an error message';
-  return { ...fileProblem(file, identified(`${file} ${content}: save it again, or remove it`, 'empty-file', file)), severity };
+  return report(identified(`${file} ${content}: save it again, or remove it`, 'empty-file', file));
 }

@@ -12,6 +12,8 @@ import type { RunOptions } from '../../model/options.js';
 import type { Progress } from '../../model/progress.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import { withToday } from '../system/today.js';
+import { namedClusterPaths } from '../discovery/inventories.js';
+import { refuseNamedPlans } from '../discovery/unused-files.js';
 
 /**
  * With a live `snapshot`, the paths only add what the API does not have. `discovered` are the files of the paths, if they have been read.
@@ -25,8 +27,10 @@ export async function openCluster(
   discovered?: DiscoveredInputs,
 ): Promise<Cluster> {
   const config = loadConfiguration(options.config);
-  const named = options.inventory ?? (paths.length > 0 ? paths : configuredInventories(config));
+  const given = namedClusterPaths(paths, options.inventory);
+  const named = given.length > 0 ? given : configuredInventories(config);
   const found = discovered ?? (snapshot ? discoverFacts(named, [], config, progress) : discoverInputs(named, undefined, config, progress));
+  if (!discovered) refuseNamedPlans(paths, found.parsed, 'this command reads only a cluster');
   const parsed = [
     ...(snapshot ? [{ ...snapshot, versionFiles: found.parsed.filter(holdsVersionTables) }] : []),
     ...found.parsed.filter(({ runbook }) => !runbook),
@@ -43,6 +47,6 @@ export function factsOfMaintenance(
   skipped: readonly string[],
   progress: Progress,
 ): DiscoveredInputs {
-  const facts = discoverFacts(options.inventory ?? paths, skipped, loadConfiguration(options.config), progress);
+  const facts = discoverFacts(namedClusterPaths(paths, options.inventory), skipped, loadConfiguration(options.config), progress);
   return { ...facts, parsed: facts.parsed.map(withLastingFacts) };
 }

@@ -15,6 +15,7 @@ import type { Observation } from '../../maintenance/gate/observation.js';
 import { NO_FACTS } from '../../input/load/discovered-inputs.js';
 import { checkCommands } from '../../maintenance/gate/check-step.js';
 import { threadedRunner } from '../workers/run-work.js';
+import { namedClusterPaths } from '../discovery/inventories.js';
 
 interface GateOptions extends RunOptions, Pick<Question, 'expectsReboots'> {
   readonly node: string | undefined;
@@ -44,7 +45,9 @@ export async function openGate(paths: readonly string[], options: GateOptions, p
     throw new CommandError(`${before.file} was collected after ${current.state.file}`, '--since names the earlier snapshot');
   const snapshots = [before, current?.state].flatMap((state) => state?.file ?? []);
   const config = loadConfiguration(options.config);
-  const facts = hasNextStep({ node, commands }) ? discoverFacts(options.inventory ?? paths, snapshots, config, progress) : NO_FACTS;
+  const facts = hasNextStep({ node, commands })
+    ? discoverFacts(namedClusterPaths(paths, options.inventory), snapshots, config, progress)
+    : NO_FACTS;
   const ruleset = await loadRuleset(
     [current?.state.file ?? '.', ...facts.parsed.map(({ file }) => file)].flatMap((file) => config.of(file).rules),
   );

@@ -5,7 +5,7 @@ import { hanging } from '../text/frame.js';
 import { factsOf } from './facts.js';
 import { type Line, line } from '../text/paint.js';
 import { clock, firstClauses, formatOffset, formatSpanRange, onTheClock, zoneOf } from '../text/phrases.js';
-import { plural } from '../../model/list.js';
+import { plural, firstOf } from '../../model/list.js';
 import { planSummary } from './plan-summary.js';
 import { wrap } from '../text/wrap.js';
 
@@ -13,6 +13,9 @@ import { wrap } from '../text/wrap.js';
 const INFERRED = 10;
 const ROWS = 6;
 const FACTS = 4;
+/** How many files of the cluster the short and the full header name. */
+const FILES = 3;
+const ALL_FILES = 20;
 
 /**
  * The title of a plan, and how the plan and the cluster were interpreted. Facts in `printed` were printed for an earlier plan and are
@@ -38,7 +41,7 @@ export function header(
   const defaults = assumptions.filter(({ byDefault, fact, assumed }) => byDefault && isNew(fact, assumed));
   const unknowns = varied.map(({ what, kind, values }) => ({ fact: what, remark: kind === 'timing' ? '' : ` (${values.length})` }));
   return [
-    ...planTitle(timeline, columns),
+    ...planTitle(timeline, columns, ALL_FILES),
     ...(withRows ? rows(timeline, columns) : []),
     ...inferredFactLines(beliefs, columns),
     ...factLines('defaults: ', factsOf(defaults.map(({ fact, assumed, why }) => ({ fact, remark: ` = ${assumed} (${why})` }))), columns),
@@ -47,11 +50,12 @@ export function header(
   ];
 }
 
-/** The plan, its cluster, and their size and duration. */
-export function planTitle(timeline: Timeline, columns: number): Line[] {
-  const { plan, cluster, nodes } = timeline;
+/** The plan, its cluster, their size and duration, and the files of the cluster. */
+export function planTitle(timeline: Timeline, columns: number, maxFiles: number = FILES): Line[] {
+  const { plan, cluster, nodes, clusterFiles = [] } = timeline;
   const title = `Plan ${plan} on ${cluster}: ${counted(timeline)}, ${plural(nodes, 'node')}, ${length(timeline)}`;
-  return wrap(title, columns).map((text) => line(text, 'bold'));
+  const files = clusterFiles.length > 0 ? hanging('Cluster from ', firstOf(clusterFiles, maxFiles), columns, 2) : [];
+  return [...wrap(title, columns).map((text) => line(text, 'bold')), ...files];
 }
 
 /** How each row of the plan was understood. */

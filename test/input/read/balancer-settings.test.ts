@@ -55,7 +55,7 @@ for (const [setting, relevant, irrelevant] of [
   ['intervall', bigip('intervall 60'), bigip('description api')],
   ['new.attribute', aws('6443', 'true', 'new.attribute'), aws('6443', 'true', 'preserve_client_ip.enabled')],
   ['port', haproxy('port 22'), haproxy('port 6443')],
-  ['agent-check', haproxy('agent-check'), haproxy('', 'listen web\n bind :80\n server a 198.51.100.1:80 agent-check')],
+  ['agent-check', haproxy('agent-check'), haproxy('', 'listen web\n bind :80\n server a 198.51.100.1:9000 agent-check')],
   ['tcp-request reject', haproxy('', 'tcp-request connection reject if { nbsrv lt 2 }'), haproxy('', 'http-request deny')],
   ['bakup', haproxy('bakup'), haproxy('check-ssl verify none')],
   ['inter', haproxy('inter 2sec'), haproxy('inter 2s')],

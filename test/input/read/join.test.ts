@@ -421,7 +421,12 @@ test('handwritten load balancer members with a port or an address are matched to
     return [cluster.loadBalancers[0]!.members!.map(({ node, address }) => node ?? `at ${address}`), found.length];
   };
   assert.equal(members(['m-1:6443', 'm-2', '10.0.0.3:6443'], '10.0.0.3'), [['m-1', 'm-2', 'x'], 0]);
-  assert.equal(members(['10.0.0.1:6443', '10.0.0.2']), [['at 10.0.0.1', 'at 10.0.0.2'], 0], 'nobody says which node has which address');
+  assert.equal(
+    members(['10.0.0.1:6443', '10.0.0.2', '10.0.0.3']),
+    [['at 10.0.0.1', 'at 10.0.0.2', 'at 10.0.0.3'], 0],
+    'one member for each server',
+  );
+  assert.equal(members(['10.0.0.1:6443', '10.0.0.2']), [['at 10.0.0.1', 'at 10.0.0.2'], 1], 'any server may be the one without a member');
   assert.equal(members(['10.0.0.1', 'x'], '10.0.0.3'), [['at 10.0.0.1', 'x'], 1]);
 });
 

@@ -101,7 +101,8 @@ const isSharedAddress = ({ loadBalancers }: Inventory, host: string): boolean =>
 
 function targetOf(inventory: Inventory, { path, host }: ApiEndpoint): EndpointTarget | undefined {
   const shared = endpointNode(inventory);
-  if (path.kind === 'node') return isControlPlane(path.node) && path.node !== shared ? { kind: 'node', node: path.node.name } : undefined;
+  if (path.kind === 'node')
+    return isControlPlane(path.node) && path.node.name !== shared?.name ? { kind: 'node', node: path.node.name } : undefined;
   const virtualIp = directVirtualIpAt(inventory, host);
   if (virtualIp) return { kind: 'virtual-ip', virtualIp };
   // A local proxy or a load balancer does not depend on the node whose address the kubelets use.

@@ -70,6 +70,8 @@ function countNodes(inventory: Inventory, grows: boolean): Census {
       addMachine(name, balancer.at);
     }
 
+  for (const { hosts: own = [], at } of inventory.loadBalancers)
+    for (const name of own) if (!findNode(inventory, name)) addMachine(name, at);
   const alone = !grows && [...hosts.values()].filter((host) => host.controlPlane).length === 1;
   const unnamed = alone ? ONLY_SERVER : endpointNode(inventory) ? ONE_SERVER : UNKNOWN_BALANCER;
   const othersOn = watchersOf(inventory, hosts);

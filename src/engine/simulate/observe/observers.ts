@@ -24,6 +24,7 @@ import { observeRoutes } from './routes.js';
 import { observeServices } from './services.js';
 import { observeStoppedKubelets } from './stopped-kubelets.js';
 import { operatorsOf } from '../addons/operators.js';
+import { observeExposedAddresses } from './exposed-addresses.js';
 
 /** All observers, in the order in which they run. */
 export function observersOf(
@@ -62,6 +63,7 @@ export function observersOf(
     observeStaleConntrack(world),
     ...services.filter(({ facts }) => facts.local).map((service) => observeExternalTraffic(world, service)),
     ...observeEntrances(world),
+    ...observeExposedAddresses(world),
     workloads.dns && observeDns(world, workloads.dns),
   ].filter((observer) => observer !== undefined);
 }

@@ -32,6 +32,7 @@ import {
   when,
 } from './check.js';
 import { labels } from './metadata.js';
+import { NODE_PORTS } from '../../../kubernetes/entrances.js';
 
 /** Names that start with a digit need the feature gate RelaxedServiceNameValidation. */
 const serviceName = (path: string): Check =>
@@ -48,9 +49,6 @@ const distinctPorts =
   };
 
 const ignored = (paths: string, condition: string): Check => each(paths, (field) => field.isZero || field.warn(`is ignored ${condition}`));
-
-/** The default of `--service-node-port-range`. */
-const NODE_PORTS = [30_000, 32_767] as const;
 
 const nodePorts = each('ports.*.nodePort', (field) => {
   const [least, most] = NODE_PORTS;

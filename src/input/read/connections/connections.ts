@@ -1,6 +1,6 @@
 import { identified } from '../../../model/wording.js';
 import { readingOf } from '../balancers/reading.js';
-import { problem, unusedInput } from '../explain/problem.js';
+import { unusedInput } from '../explain/problem.js';
 import type { Adapter, ListedConnection } from '../fragment.js';
 import { tableOf } from './table.js';
 import { API_PATH } from '../../../model/doubt.js';

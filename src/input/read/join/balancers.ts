@@ -1,42 +1,49 @@
 import { registered } from '../../../model/registry.js';
 import type { PodBalancer } from '../balancers/reading.js';
 import { groupBy } from '../../../model/collections.js';
-import { findNode, isControlPlane, type LoadBalancer, type Node } from '../../../model/inventory.js';
+import { findNode, isControlPlane, type LoadBalancer, type Node, namesOfNode } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { mergeSources, type InputSource } from '../merge.js';
 import { canonical, hostPort, isAddress } from './addresses.js';
 import { type Cluster, type Stated, withInferred } from './facts.js';
 import { virtualIpSources } from './virtual-ips.js';
 import { evidence, some } from '../../../model/remarks.js';
-import { appliesTo, warnUnsimulated, type WithUnsimulated } from '../balancers/unsimulated.js';
-import { knownBy, nodeOf, withNodes } from './members.js';
+import { appliesTo, warnUnsimulated, type WithUnsimulated, warnUnsimulatedOfPool } from '../balancers/unsimulated.js';
+import { nodeFinderOf, withNodes, withHostAtAddress } from './members.js';
 import { unusedFields } from './unused-fields.js';
 import { undecidedMonitors } from './undecided-monitors.js';
 import { API_PATH } from '../../../model/doubt.js';
+import { withGroupMembers } from './groups.js';
+import { isIngressPort } from '../../../kubernetes/entrances.js';
 
 /**
- * The balancers of a cluster. Members are matched to nodes by InternalIP or name. The API's balancer is found by the endpoint's address and
+ * The balancers of a cluster. Members are matched to nodes by address or name. The API's balancer is found by the endpoint's address and
  * port, else by having the control plane as members, and is noted as inferred. Several candidates, or none, are reported.
  */
 export function joinBalancers(cluster: Cluster, nodes: readonly Node[], endpoint: Stated<string> | undefined): LoadBalancer[] {
   if (cluster.fragments.every(({ loadBalancers, floating }) => !loadBalancers?.length && !floating?.length)) return [];
-  const known = knownBy(nodes);
-  const control = new Set(nodes.filter(isControlPlane).map((node) => node.name));
+  const nodeOf = nodeFinderOf(nodes, cluster.fragments);
+  const control = new Set(nodes.filter(isControlPlane).flatMap(namesOfNode));
   const isNode = (name: string) => findNode({ nodes }, name) !== undefined;
   const listed = cluster.fragments.flatMap(({ loadBalancers, authority }) =>
     (loadBalancers ?? []).map(
-      (value): InputSource<LoadBalancer> => ({ value: withNodes(value, known, isNode), written: authority === 'written' }),
+      (value): InputSource<LoadBalancer> => ({
+        value: withGroupMembers(withNodes(value, nodeOf, isNode), nodes),
+        written: authority === 'written',
+      }),
     ),
   );
-  const floating = virtualIpSources(listed, cluster, (name) => nodeOf(name, known), endpoint);
+  const floating = virtualIpSources(listed, cluster, nodeOf, endpoint);
   const joined = registered('balancerPods').reduce((all, pods) => withJoinedPods(pods, all, cluster, endpoint, control), listed);
   const sources = grouped([...joined, ...floating], cluster, endpoint, control);
   const merged = [...sources].map(([name, all]) => mergeSources({ kind: 'balancer', name }, all.map(modelOnly), cluster.remarks));
-  const balancers = withApiBalancer(merged, cluster, endpoint, control);
-  for (const balancer of balancers.filter(frontsApi)) {
+  const balancers = withApiBalancer(merged, cluster, endpoint, control).map((balancer) => withHostAtAddress(balancer, nodeOf));
+  for (const balancer of balancers) {
     const settings = sources.get(balancer.name)!.flatMap(({ value }: BalancerSource) => value.unsimulated ?? []);
     const relevant = settings.filter((setting) => appliesTo(setting, nodes.length));
-    warnUnsimulated(balancer.name, [...relevant, ...unusedFields(balancer), ...undecidedMonitors(balancer)], cluster.remarks);
+    if (frontsApi(balancer))
+      warnUnsimulated(balancer.name, [...relevant, ...unusedFields(balancer), ...undecidedMonitors(balancer)], cluster.remarks);
+    else warnUnsimulatedOfPool(balancer, relevant, control, cluster.remarks);
   }
   return balancers;
 }
@@ -74,7 +81,17 @@ function bypasses(endpoint: Stated<string>, { address = '' }: LoadBalancer): boo
   return isAddress(host) && isAddress(address) && !/^(?:127\.|::1$)/.test(host) && canonical(host) !== canonical(address);
 }
 
-const usesApiPort = ({ port, members = [] }: LoadBalancer): boolean => port === 6443 || members.some((member) => member.port === 6443);
+/** Whether a load balancer or one of its members has the default port of the API. */
+export const usesApiPort = ({ port, members = [] }: LoadBalancer): boolean =>
+  port === 6443 || members.some((member) => member.port === 6443);
+
+/** Whether a pool leads to the control plane, at a port that has no other known use. */
+function mayFrontApi({ port, members = [] }: LoadBalancer, control: ReadonlySet<string>): boolean {
+  const memberPort = members[0]?.port ?? port;
+  const servers = members.filter(({ node }) => control.has(node ?? ''));
+  if (memberPort === undefined && members.every(({ node }) => node === undefined)) return true;
+  return servers.length > members.length / 2 && !isIngressPort(memberPort);
+}
 
 /** Marks the balancer that fronts the API, if no inventory does. */
 function withApiBalancer(
@@ -88,7 +105,9 @@ function withApiBalancer(
   const candidates = candidatesOf(unassigned, endpoint, control);
   if (candidates.length !== 1) {
     // A balancer on the API's port is probably the one in front of it, so ignoring its settings could hide an outage.
-    const probable = candidates[0] ?? (control.size > 0 ? unassigned.find(usesApiPort) : undefined);
+    const probable =
+      candidates[0] ??
+      (control.size > 0 ? (unassigned.find(usesApiPort) ?? unassigned.find((one) => mayFrontApi(one, control))) : undefined);
     cluster.remarks.add({
       rule: 'input/unknown',
       severity: probable ? 'warning' : 'info',

@@ -1,12 +1,13 @@
 import { countBy } from '../../../model/collections.js';
-import { type ControlPlane, type Etcd, isControlPlane, type Node } from '../../../model/inventory.js';
+import { type ControlPlane, type Etcd, isControlPlane, type Node, individualNodes, findNode } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { platformOf } from '../../../kubernetes/platforms/detect.js';
 import type { Platform } from '../../../kubernetes/platforms/platform.js';
 import { mergeSources } from '../merge.js';
-import { canonical, isAddress } from './addresses.js';
+import { isAddress } from './addresses.js';
 import { type Cluster, sourcesOf, statements, withInferred } from './facts.js';
 import { some } from '../../../model/remarks.js';
+import { type NodeFinder, nodeFinderOf } from './members.js';
 
 /** etcd's topology and members. Unless they are listed, stacked members follow from the control-plane nodes. */
 export function joinEtcd(cluster: Cluster, nodes: readonly Node[], controlPlane: ControlPlane | undefined): Etcd | undefined {
@@ -24,8 +25,8 @@ export function joinEtcd(cluster: Cluster, nodes: readonly Node[], controlPlane:
       places: etcd.members.slice(0, 20).map((member) => placeOf(member)),
       about: 'etcd',
     });
-  if (etcd.topology !== 'stacked' || etcd.members) return named(etcd, nodes);
-  const hosts = nodes.filter(isControlPlane).filter((node) => node.count === undefined);
+  if (etcd.topology !== 'stacked' || etcd.members) return named(etcd, nodeFinderOf(nodes, cluster.fragments));
+  const hosts = singleNodes(nodes.filter(isControlPlane));
   if (hosts.length === 0 || sources.every((source) => source.written)) return etcd;
   return { ...etcd, members: hosts.map((node) => memberOn(node, 'name')), at: withInferred(etcd.at, 'members') };
 }
@@ -39,7 +40,8 @@ function etcdOfServers(cluster: Cluster, nodes: readonly Node[]): Etcd | undefin
   const servers = nodes.filter(isControlPlane);
   if (!found?.value.every(isAddress) || servers.length === 0 || servers.some(({ internalIP }) => internalIP === undefined))
     return undefined;
-  const owners = found.value.map((address) => nodes.find(({ internalIP }) => internalIP && canonical(internalIP) === canonical(address)));
+  const nodeOf = nodeFinderOf(nodes, cluster.fragments);
+  const owners = found.value.map((address) => findNode({ nodes }, nodeOf(address) ?? ''));
   const isExternal = owners.every((owner) => owner === undefined);
   if (!isExternal && !servers.every((server) => owners.includes(server))) return undefined;
   cluster.beliefs.push({
@@ -63,18 +65,22 @@ function etcdOfServers(cluster: Cluster, nodes: readonly Node[]): Etcd | undefin
  * https://docs.k3s.io/installation/server-roles), which need not be a pod. With dedicated etcd nodes, the topology stays unknown.
  */
 function etcdOfRoles(cluster: Cluster, nodes: readonly Node[]): Etcd | undefined {
-  const hosts = nodes.filter(({ roles, count }) => count === undefined && roles?.includes('etcd') === true);
+  const hosts = singleNodes(nodes.filter(hasEtcdRole));
   const [first] = hosts;
   if (!first) return undefined;
-  const isStacked = hosts.every(isControlPlane) && nodes.filter(isControlPlane).every((node) => hosts.includes(node));
+  const isStacked = hosts.every(isControlPlane) && nodes.filter(isControlPlane).every(hasEtcdRole);
   return etcdOn(cluster, [first, ...hosts.slice(1)], isStacked, 'roles', 'based on the node roles');
 }
 
 function etcdOfPlatform(cluster: Cluster, nodes: readonly Node[], platform: Platform | undefined): Etcd | undefined {
-  const [first, ...others] = nodes.filter((node) => isControlPlane(node) && node.count === undefined);
+  const [first, ...others] = singleNodes(nodes.filter(isControlPlane));
   if (!first || !platform?.hasEtcdInOs) return undefined;
   return etcdOn(cluster, [first, ...others], true, 'osImage', `because ${platform.title} runs it on every control-plane node`);
 }
+
+const hasEtcdRole = ({ roles }: Node): boolean => roles?.includes('etcd') === true;
+
+const singleNodes = (nodes: readonly Node[]): Node[] => individualNodes(nodes).map(({ name, node }) => ({ ...node, name }));
 
 const memberOn = (node: Node, field: string): NonNullable<Etcd['members']>[number] => ({
   name: node.name,
@@ -98,16 +104,13 @@ function etcdOn(cluster: Cluster, hosts: readonly [Node, ...Node[]], isStacked: 
   };
 }
 
-/** Assigns members to nodes by address. External members that share a name (`--name` defaults to `default`) are named by their address. */
-function named(etcd: Etcd, nodes: readonly Node[]): Etcd {
-  if (!etcd.members?.some((member) => member.node === undefined && member.address !== undefined)) return etcd;
-  const byAddress = new Map(
-    nodes.flatMap((node) => (node.internalIP === undefined ? [] : [[canonical(node.internalIP), node.name] as const])),
-  );
+/** Assigns members to nodes by address or name. External members that share a name (`--name` defaults to `default`) are named by their address. */
+function named(etcd: Etcd, nodeOf: NodeFinder): Etcd {
+  if (!etcd.members?.some((member) => member.node === undefined)) return etcd;
   const times = countBy(etcd.members, ({ name }) => name);
   const members = etcd.members.map((member) => {
     const address = (member.address ?? '').replace(/^\w+:\/\//, '').replace(/:\d+$/, '');
-    const node = member.node ?? byAddress.get(canonical(address));
+    const node = member.node ?? nodeOf(address) ?? nodeOf(member.host ?? member.name);
     if (node !== undefined) return member.node === undefined ? { ...member, node, at: withInferred(member.at, 'node') } : member;
     return times.get(member.name)! > 1 && address !== '' ? { host: address, ...member } : member;
   });

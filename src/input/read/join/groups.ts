@@ -1,12 +1,11 @@
-import type { Inventory, Node, Pod } from '../../../model/inventory.js';
+import { type Inventory, type Node, type Pod, findNode, type LoadBalancer } from '../../../model/inventory.js';
 import { namesOfPart } from '../../../model/node-set.js';
 import { type Located, placeOf } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import { evidence, type Remarks } from '../../../model/remarks.js';
 
 /**
- * Resolves references to a whole node group (`count`). A balancer member becomes one member per node, up to a limit. A pod or etcd member
- * is on an unknown node of the group, which is reported.
+ * Resolves references to a whole node group (`count`). A pod or etcd member is on an unknown node of the group, which is reported.
  */
 export function resolveGroupReferences(inventory: Inventory, remarks: Remarks): Inventory {
   const groups = new Map(inventory.nodes.flatMap((node) => ((node.count ?? 1) > 1 ? [[node.name, node] as const] : [])));
@@ -44,18 +43,21 @@ export function resolveGroupReferences(inventory: Inventory, remarks: Remarks): 
   return {
     ...inventory,
     ...(etcd && members && { etcd: { ...etcd, members } }),
-    loadBalancers: inventory.loadBalancers.map((balancer) => {
-      if (!balancer.members?.some(({ node }) => groups.has(node ?? ''))) return balancer;
-      const members = balancer.members.flatMap((member) => {
-        const group = groups.get(member.node ?? '');
-        return group ? namesOfPart({ entry: group.name, first: 1, last: group.count! }).map((node) => ({ ...member, node })) : [member];
-      });
-      return { ...balancer, members };
-    }),
+
     ...(dns && { dns: { ...dns, ...(dns.pods && { pods: placed('DNS pod', dns.pods)! }) } }),
     services: inventory.services.map((service) =>
       service.endpoints ? { ...service, endpoints: placed('pod', service.endpoints)! } : service,
     ),
     workloads: inventory.workloads.map((workload) => (workload.pods ? { ...workload, pods: placed('pod', workload.pods)! } : workload)),
   };
+}
+
+/** A member that names a group becomes one member for each node, up to a limit. */
+export function withGroupMembers(balancer: LoadBalancer, nodes: readonly Node[]): LoadBalancer {
+  const members = balancer.members?.flatMap((member) => {
+    const group = findNode({ nodes }, member.node ?? '');
+    if (group?.count === undefined || group.name !== member.node) return member;
+    return namesOfPart({ entry: group.name, first: 1, last: group.count }).map((node) => ({ ...member, node }));
+  });
+  return members ? { ...balancer, members } : balancer;
 }

@@ -9,6 +9,8 @@ import { contradiction, same } from '../merge.js';
 import type { Cluster } from './facts.js';
 import { evidence } from '../../../model/remarks.js';
 import { doubtOnNodes } from '../../../model/doubt.js';
+import { nodeFinderOf } from './members.js';
+import { isAddress } from './addresses.js';
 
 /** Reports by the name of their node. A node can have several: Ansible prints each twice. */
 export type ReportsByNode = ReadonlyMap<string, readonly HostReport[]>;
@@ -20,7 +22,9 @@ export function matchHostReports({ fragments, remarks }: Cluster, nodes: readonl
   const reports = fragments.flatMap(({ hostReports = [] }) => hostReports);
   if (reports.length === 0) return new Map();
   const byShortName = groupBy(nodes, ({ name }) => shortName(name));
+  const nodeAt = nodeFinderOf(nodes, fragments);
   const nodeOf = (host: string): string | undefined => {
+    if (isAddress(host)) return nodeAt(host);
     const exact = [host, host.toLowerCase(), shortName(host)].find((name) => findNode({ nodes }, name));
     const [only, other] = host.includes('.') ? [] : (byShortName.get(shortName(host)) ?? []);
     return exact ?? (other ? undefined : only?.name);

@@ -26,6 +26,9 @@ export function resolveNodeNames(inventory: Inventory, written: ReadonlySet<stri
   return {
     ...withHosts(inventory, written, resolve),
     clients: inventory.clients.map((one) => (one.nodes && written.has(one.at.file) ? { ...one, nodes: one.nodes.map(correct) } : one)),
+    ...(inventory.apiClients && {
+      apiClients: inventory.apiClients.map((one) => (one.nodes ? { ...one, nodes: one.nodes.map(correct) } : one)),
+    }),
     certificates: inventory.certificates.map((one) =>
       one.node !== undefined && written.has(one.at.file) ? { ...one, node: correct(one.node) } : one,
     ),

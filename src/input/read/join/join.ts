@@ -38,6 +38,8 @@ import { joinClusterObjects, withWorkloadState } from './cluster-objects.js';
 import { withFinishedPods } from './pods.js';
 import { withAddonFacts } from '../../../kubernetes/addons/installations.js';
 import { withControlPlaneHosts } from './doubt-scopes.js';
+import { reportUnmatchedMembers } from './unmatched-members.js';
+import { reportBypassedBalancer, reportUnheldAddresses } from './address-holders.js';
 
 /** One inventory for each cluster that the fragments speak of. Never throws. */
 export function joinFragments(fragments: readonly Fragment[]): { readonly inventories: Inventory[]; readonly findings: Finding[] } {
@@ -150,6 +152,9 @@ function joinOne(
   const meant = behindServices(resolveNodeNames(withAddonFacts(inventory), written));
   referenceProblems(meant, remarks, written);
   reportDeclarations(meant, remarks);
+  reportUnmatchedMembers(meant, remarks);
+  reportUnheldAddresses(meant, remarks);
+  reportBypassedBalancer(meant, remarks);
   const complete = resolveGroupReferences(withSchedulableServers(withoutUnknownNodes(meant, written)), remarks);
   const findings = withoutRepeatedNotes([...onceEach(fragments.flatMap(({ problems }) => problems)), ...remarks.findings()]);
   return { inventories: [complete], findings: findings.map((finding) => withControlPlaneHosts(finding, complete)) };

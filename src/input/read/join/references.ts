@@ -10,6 +10,7 @@ import { evidence, type Remarks } from '../../../model/remarks.js';
 import { API_PATH, type Doubt } from '../../../model/doubt.js';
 
 const API = 'kube-apiserver';
+const BACKEND_FIELDS = ['kubeletBackend', 'kubeProxyBackend'] as const;
 const ANY_DISRUPTION: Doubt = { through: 'disruption' };
 
 const nameOf = ({ namespace, name }: Service | Workload): string => (namespace === undefined ? name : `${namespace}/${name}`);
@@ -52,9 +53,6 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
     }
     for (const member of balancer.members ?? []) {
       checkNode(`a member of balancer ${name}`, member, fronts === API ? API_PATH : { through: 'stop' });
-      if (fronts !== API || member.node !== undefined || member.address === undefined || !nodes.some((node) => node.internalIP)) continue;
-      const text = `member ${member.address} of load balancer ${name} does not match the InternalIP of any node: the plan's effect on it is unknown`;
-      report(identified(text, 'unmatched-member', member.address, name), `members of ${name}`, placeOf(member, 'address'), API_PATH);
     }
   }
   for (const pod of dns?.pods ?? []) checkNode(`DNS pod ${pod.name}`, pod, ANY_DISRUPTION);
@@ -65,7 +63,14 @@ export function referenceProblems(inventory: Inventory, remarks: Remarks, writte
   for (const service of services)
     for (const pod of writtenOf(service.endpoints)) checkNode(`endpoint ${pod.name} of Service ${nameOf(service)}`, pod, ANY_DISRUPTION);
   for (const member of etcd?.members ?? []) checkNode(`etcd member ${member.name ?? member.node}`, member, API_PATH);
+  for (const certificate of inventory.certificates) checkNode(`certificate ${certificate.name}`, certificate, { through: 'stop' });
+  for (const client of [...inventory.clients, ...(inventory.apiClients ?? [])].filter(({ at }) => written.has(at.file)))
+    for (const node of client.nodes ?? []) checkNode(`client ${client.name}`, { node, at: placeOf(client, 'nodes') }, API_PATH);
   for (const node of nodes) {
+    for (const field of BACKEND_FIELDS) {
+      const backend = node[field];
+      if (backend !== undefined) checkNode(`the ${field} of ${node.name}`, { node: backend, at: placeOf(node, field) }, API_PATH);
+    }
     const { loadBalancer } = node;
     if (loadBalancer === undefined || loadBalancers.some(({ name }) => name === loadBalancer)) continue;
     const known = loadBalancers.map(({ name }) => name);

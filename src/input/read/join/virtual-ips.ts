@@ -4,7 +4,7 @@ import type { Inventory, LoadBalancer, Node } from '../../../model/inventory.js'
 import { regexWith } from '../../../model/regex.js';
 import type { VrrpInstance } from '../../../model/virtual-ip.js';
 import { known } from '../draft.js';
-import { knownBy, nodeOf as findMember } from './members.js';
+import { type NodeFinder, nodeFinderOf } from './members.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import type { FloatingAddress } from '../fragment.js';
@@ -14,6 +14,7 @@ import { canonical, hostPort, isAddress } from './addresses.js';
 import type { Cluster, Stated } from './facts.js';
 import { evidence } from '../../../model/remarks.js';
 import { unsimulatedField, type WithUnsimulated } from '../balancers/unsimulated.js';
+import { API_PATH, type Doubt, type Unused } from '../../../model/doubt.js';
 
 /** A virtual IP, and the VRRP instances that share it in order of priority. */
 interface VrrpGroup {
@@ -31,7 +32,7 @@ interface VrrpGroup {
 export function virtualIpSources(
   sources: readonly InputSource<LoadBalancer>[],
   cluster: Cluster,
-  nodeOf: (name: string) => Node | undefined,
+  nodeOf: NodeFinder,
   endpoint: Stated<string> | undefined,
 ): InputSource<LoadBalancer>[] {
   const wanted = endpoint && hostPort(endpoint.value);
@@ -44,7 +45,12 @@ export function virtualIpSources(
       const open = value.address === undefined || !isAddress(value.address);
       if (open ? all : vrrp.addresses.has(canonical(value.address!))) behind.set(value.name, value);
     }
-    reportGroup(vrrp, behind.size > 0 || isEndpoint, cluster);
+    const isBehind = ({ name, address, fronts }: LoadBalancer) =>
+      behind.has(name) || (address === undefined && fronts === 'kube-apiserver');
+    const hasHosts = sources.some(({ value }) => value.hosts && isBehind(value));
+    const members = [...behind.values()].flatMap((balancer) => balancer.members ?? []).flatMap(({ node }) => node ?? []);
+    const doubt: Doubt = members.length > 0 ? { nodes: members, through: 'stop' } : isEndpoint ? API_PATH : { through: 'stop' };
+    reportGroup(vrrp, behind.size > 0 || isEndpoint, hasHosts ? { irrelevant: 'an inventory names the hosts' } : { doubt }, cluster);
     if (behind.size === 0 && !isEndpoint) return [];
     const [unit] = vrrp.units;
     if (behind.size === 0) return [{ value: balancerOf(unit.name, vrrp, true), written: false }];
@@ -55,11 +61,11 @@ export function virtualIpSources(
 /** The virtual IPs with the configuration of each host, for the simulation of their priorities and checks. */
 export function joinVirtualIps(cluster: Cluster, nodes: readonly Node[]): Pick<Inventory, 'virtualIps'> {
   if (!cluster.fragments.some(({ floating }) => floating?.length)) return {};
-  const index = knownBy(nodes);
-  const virtualIps = vrrpGroupsOf(cluster, (name) => findMember(name, index), undefined).flatMap(({ units, hosts }) => {
+  const nodeOf = nodeFinderOf(nodes, cluster.fragments);
+  const virtualIps = vrrpGroupsOf(cluster, nodeOf, undefined).flatMap(({ units, hosts }) => {
     const instances = units.map(({ priority, first, returns, takeover, watched, at }, position): VrrpInstance => {
       const host = hosts?.[units.length > 1 || first === true ? position : hosts.length - 1];
-      const node = host === undefined ? undefined : findMember(host, index)?.name;
+      const node = host === undefined ? undefined : nodeOf(host);
       return {
         ...known<Partial<VrrpInstance>>({ host, node, priority, takeover }),
         preempts: returns,
@@ -67,7 +73,7 @@ export function joinVirtualIps(cluster: Cluster, nodes: readonly Node[]): Pick<I
         at,
       };
     });
-    return units[0].addresses.map(({ value }) => ({ address: value, instances }));
+    return units[0].addresses.map(({ value }) => ({ address: value, ...(hosts && { hosts }), instances }));
   });
   return { virtualIps };
 }
@@ -101,7 +107,7 @@ function balancerOf(name: string, { address, units, hosts }: VrrpGroup, addresse
   };
 }
 
-function vrrpGroupsOf({ fragments }: Cluster, nodeOf: (name: string) => Node | undefined, endpoint: string | undefined): VrrpGroup[] {
+function vrrpGroupsOf({ fragments }: Cluster, nodeOf: NodeFinder, endpoint: string | undefined): VrrpGroup[] {
   const all = fragments.flatMap(({ floating = [] }) => floating);
   const groups = groupBy(all, ({ addresses }) =>
     addresses
@@ -120,11 +126,15 @@ function vrrpGroupsOf({ fragments }: Cluster, nodeOf: (name: string) => Node | u
 }
 
 /** The host names of the instances: from their source addresses or their own configuration, or else from the paths of their files. */
-function hostsOf(units: readonly FloatingAddress[], nodeOf: (name: string) => Node | undefined): readonly string[] | undefined {
-  const nodeName = (name: string | undefined) => (name === undefined ? undefined : (nodeOf(name)?.name ?? name));
-  const own = units.map(({ source, host }) => (source === undefined ? undefined : nodeOf(source)?.name) ?? nodeName(host));
+function hostsOf(units: readonly FloatingAddress[], nodeOf: NodeFinder): readonly string[] | undefined {
+  const nodeName = (name: string | undefined) => (name === undefined ? undefined : (nodeOf(name) ?? name));
+  const own = units.map(({ source, host }) => (source === undefined ? undefined : nodeOf(source)) ?? nodeName(host));
   if (units.length > 1) {
-    const named = new Set(own).size === units.length && !own.includes(undefined) ? own : byFile(units.map(({ at }) => at.file));
+    const ofFiles = byFile(units.map(({ at }) => at.file))?.map(nodeName);
+    // A router_id is often a label such as LVS_1, so a path that names a node takes precedence.
+    const areNodes = (names: readonly (string | undefined)[] | undefined) => names?.every((name) => nodeOf(name ?? '') !== undefined);
+    const areDistinct = new Set(own).size === units.length && !own.includes(undefined);
+    const named = areDistinct && (areNodes(own) || !areNodes(ofFiles)) ? own : ofFiles;
     return named?.every((name): name is string => name !== undefined && name !== '') && new Set(named).size === units.length
       ? named
       : undefined;
@@ -149,7 +159,12 @@ function byFile(files: readonly string[]): string[] | undefined {
 }
 
 /** Reports the inferred facts, and settings that are not simulated or are ineffective. `hasBalancer`: a balancer is behind the address. */
-function reportGroup({ address, units, hosts }: VrrpGroup, hasBalancer: boolean, { beliefs, remarks }: Cluster): void {
+function reportGroup(
+  { address, units, hosts }: VrrpGroup,
+  hasBalancer: boolean,
+  unknownHosts: Unused,
+  { beliefs, remarks }: Cluster,
+): void {
   const [first, next] = units;
   const places: Place[] = units.map((unit) => placeOf(unit));
   const name = `VRRP ${first.name}`;
@@ -167,9 +182,9 @@ function reportGroup({ address, units, hosts }: VrrpGroup, hasBalancer: boolean,
   } else
     remarks.add({
       rule: 'input/unknown',
-      severity: 'info',
-      key: 'floating',
-      irrelevant: 'no step can name the hosts',
+      severity: unknownHosts.doubt ? 'warning' : 'info',
+      key: `floating ${address}`,
+      ...unknownHosts,
       message: identified(
         `${address} moves between unknown hosts (${name}): the effect of stopping them is not simulated`,
         'unknown-vrrp-hosts',

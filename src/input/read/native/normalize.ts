@@ -4,7 +4,7 @@ import { valueAtKeys } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import type { Source } from '../../../source/source.js';
 import { mismatches } from '../explain/mismatch.js';
-import { problem, unusedInput } from '../explain/problem.js';
+import { unusedInput } from '../explain/problem.js';
 import type { Parsed } from '../fragment.js';
 import { validate } from '../schema/validate.js';
 import { canonicalValue, isNodeForNone } from './spellings.js';

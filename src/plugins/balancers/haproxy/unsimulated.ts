@@ -100,7 +100,7 @@ function ofBackend(back: Proxy, servers: readonly Server[]): Unsimulated[] {
     const given = option(back, name);
     if (given?.value) found.push({ setting: `option ${name}`, effect, place: given.place });
   };
-  addOption('persist', 'it can send connections to a member that is down');
+  addOption('persist', EFFECT.usesDownMember);
   addOption('external-check', EFFECT.health);
   if (servers.filter((server) => server.setting('backup')).length > 1) addOption('allbackups', 'only the first backup server is used');
   const balance = settingOf(back, 'balance');

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../../model/finding.js';
 import { isRecord } from '../../../../model/values.js';
 import { below, type Place } from '../../../../model/place.js';
-import { problem, unusedInput } from '../../../../input/read/explain/problem.js';
+import { unusedInput } from '../../../../input/read/explain/problem.js';
 import { fragmentOf } from '../bigip/fragment.js';
 import { Notes } from '../../../../input/read/notes.js';
 import type { F5Objects, Monitor, Pool, Profile, Virtual } from '../bigip/objects.js';

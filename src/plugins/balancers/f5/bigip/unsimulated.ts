@@ -28,7 +28,7 @@ const PROPERTIES = {
     adaptive: EFFECT.health,
     recvdisable: EFFECT.health,
     receivedown: EFFECT.health,
-    manualresume: 'a member stays down until an operator enables it',
+    manualresume: EFFECT.staysDown,
     destination: EFFECT.otherTarget,
     targetaddress: EFFECT.otherTarget,
     targetport: EFFECT.otherTarget,
