@@ -27,7 +27,7 @@ const general: readonly Option[] = [
   { name: 'verbose', help: 'print every row and every detail' },
   quiet,
   config,
-  { ...inventory, help: 'use this inventory or dump instead of PATH' },
+  { ...inventory, help: 'use this inventory or dump, like a PATH' },
   today,
   noIgnores,
   color,
