@@ -71,7 +71,9 @@ test('the volume of a store decides about its data, and the store is never rolle
 test('a volume that may be storage rules out a surge, and the doubt is said', () => {
   const files = filesOf([single(...mounted('/storage', { emptyDir: {} }))]);
   assert.is(outcome(files), 'downtime');
-  assert.match(json(files, 'drainable', 'cluster.json').assumed.at(-1), 'shop/web (emptyDir v may be its storage)');
+  const { result, harms } = drainable(files, 'worker-1', '--tolerate', 'shop/web=any');
+  assert.is(result, 'unknown');
+  assert.match(harms[0].message, 'shop/web may keep data in emptyDir volume v');
 });
 
 test('a rolling restart does not hide the loss, and a reboot erases a container too', () => {

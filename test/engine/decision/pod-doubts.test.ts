@@ -167,7 +167,7 @@ test('the advised entry settles the doubt, and keeps what the pods show', () => 
   const resultOf = (items: Item[]) => {
     const files = filesOf([ownedBy('example.com/v1', 'Fleet', items)]);
     const { remediation } = lintDrain(files, 'worker-1').findings.find(({ rule }) => rule === 'input/ignored');
-    const entry = `apiVersion: premortem.dev/v1alpha1\nkind: ClusterInventory\nmetadata: { name: shop }\nspec: { workloads: [${/\{.*\}/.exec(remediation)}] }`;
+    const entry = `apiVersion: premortem.dev/v1alpha1\nkind: ClusterInventory\nmetadata: { name: shop }\nspec: { workloads: [${/\{.*\}/.exec(remediation)![0]}] }`;
     return drainable({ ...files, 'more.yaml': entry }, 'worker-1', 'more.yaml').result;
   };
   const pinned = served([1], { service: false, spec: { nodeSelector: { disk: 'ssd' } } });

@@ -16,7 +16,7 @@ import {
   unreadFields,
 } from '../../../model/resource.js';
 import { identified } from '../../../model/wording.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 import { selectNodes } from '../../read/pools/groups.js';
 
 const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
