@@ -14,19 +14,24 @@ import type { Linted } from './advice/mitigations/rechecked.js';
 import { recheckAdvice } from './advice/mitigations/recheck.js';
 import { windowProblems } from './input/load/validate/window.js';
 import { type Read, read, type ReadOptions } from './input/load/read.js';
-import { isSingleDrain, podsOfSteps } from './engine/simulate/pods/step-pods.js';
+import { isSingleDrain, simulateWithPods, withoutLongPodList } from './engine/simulate/pods/step-pods.js';
 import { type SimulationOptions, simulationWork } from './advice/mitigations/simulate.js';
-import { runToCompletion, type SimulationTask, withRunOptions } from './engine/simulate/explore/work.js';
+import { runToCompletion, type SimulationTask, withLikelyRun, withRunOptions } from './engine/simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './input/runbooks/plan/unrecognized.js';
 import { resourceRequestsOf } from './engine/judge/rule/requests.js';
 import type { Checked } from './engine/judge/checked.js';
 import { asNoteUnlessReached } from './engine/decision/doubt-scope.js';
 import { gapFindings } from './input/runbooks/plan/gaps.js';
+import { withConditions } from './engine/decision/conditions.js';
+import { harmsBehindBlock } from './advice/hidden-harms/behind-block.js';
+import { assumedGracefulStops } from './advice/hidden-harms/assumed-graceful.js';
 
 export interface Options extends ReadOptions, SimulationOptions {
-  /** Lists the pods of every step, which takes one more run. By default only a plan with a single drain has them. */
+  /** Keeps the list of the pods of every step, which by default only a plan with a single drain has. False does not follow the pods at all. */
   readonly pods?: boolean;
+  /** Does not ask what a declared mode or a blocked drain hides. */
+  readonly skipsHiddenHarms?: true;
   /** False skips the second lint of each advised mitigation, so that none is verified. */
   readonly rechecks?: boolean;
   /** A clock in milliseconds: with one, `costs` says how long each rule took. It changes nothing else. */
@@ -81,34 +86,72 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
   const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
   const result = yield* simulateAndJudge(pair, rules, options);
-  if (options.rechecks === false || !result.timeline.counterfactuals.some(({ helps }) => helps)) return result;
-  const linted = ({ plan, inventory: cluster }: Pair, { timeline, judged }: JudgedPair): Linted => ({
-    timeline,
-    findings: [...consistencyProblems(plan, cluster, options.today), ...judged.findings],
+  const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, result, rules, options);
+  const hasAdvice = options.rechecks !== false && result.timeline.counterfactuals.some(({ helps }) => helps);
+  const timeline = hasAdvice ? yield* verifyAdvice(pair, result, rules, options) : result.timeline;
+  return { ...withMoreFindings(result, hidden), timeline };
+}
+
+export const withMoreFindings = <T extends JudgedPair>(result: T, more: readonly Finding[]): T => ({
+  ...result,
+  judged: { ...result.judged, findings: [...result.judged.findings, ...more] },
+});
+
+const asLinted = ({ timeline, judged }: JudgedPair): Linted => ({ timeline, findings: judged.findings });
+
+/** Judges a variation of a plan or cluster by the rules that can count. */
+const judgeVariation = (pair: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> =>
+  withRunOptions(simulateAndJudge(pair, rules.filter(mayCount), { ...options, changes: false, answers: false }), {
+    purpose: 'verification',
   });
-  function* lint(changed: Pair): SimulationTask<Linted> {
-    return linted(changed, yield* simulateAndJudge(changed, rules.filter(mayCount), { ...options, changes: false, answers: false }));
-  }
-  const recheck = recheckAdvice(pair, linted(pair, result), lint);
-  return { ...result, timeline: yield* withRunOptions(recheck, { purpose: 'verification' }) };
+
+function verifyAdvice(pair: Pair, result: JudgedPair, rules: readonly Rule[], options: Options): SimulationTask<Timeline> {
+  const linted = ({ plan, inventory }: Pair, judged: JudgedPair): Linted =>
+    asLinted(withMoreFindings(judged, consistencyProblems(plan, inventory, options.today)));
+  return recheckAdvice(pair, linted(pair, result), function* (changed) {
+    return linted(changed, yield* judgeVariation(changed, rules, options));
+  });
+}
+
+/** The harms that follow once the blocked drains of a result proceed. */
+export const findingsBehindBlock = (inventory: Inventory, result: JudgedPair, rules: readonly Rule[]): Finding[] =>
+  harmsBehindBlock(
+    { plan: result.plan, inventory },
+    asLinted(result),
+    (plan, timeline) => judge(rules.filter(reportsHarms), { inventory, plan, timeline }).findings,
+  );
+
+/** What the plan as written does not show, because it declares a graceful stop or because a drain is blocked. */
+function* hiddenHarms(pair: Pair, result: JudgedPair, rules: readonly Rule[], options: Options): SimulationTask<Finding[]> {
+  if (!rules.some(reportsHarms)) return [];
+  const assumed = yield* assumedGracefulStops(pair, asLinted(result), function* (changed, runs = options.runs) {
+    return asLinted(yield* judgeVariation(changed, rules, { ...options, runs, pods: false }));
+  });
+  return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules)];
+}
+
+/** Simulates all scenarios, and follows the pods in the likely one. */
+function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Timeline> {
+  const work = simulationWork(inventory, plan, options);
+  const watched =
+    options.pods === false ? undefined : simulateWithPods(inventory, plan, undefined, (steps) => options.pods ?? isSingleDrain(steps));
+  const simulated = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
+  return { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
 }
 
 function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
   const { pods, today, clock } = options;
-  const simulated = yield* simulationWork(inventory, plan, options);
-  const listsPods = pods ?? isSingleDrain(simulated.steps);
-  const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(listsPods && { pods: podsOfSteps(inventory, plan) }) };
+  const timeline = yield* simulateWithCoverage({ plan, inventory }, options);
   const judged = judgeTimeline(rules, { inventory, plan, timeline, ...(today !== undefined && { today }) }, clock);
+  const findings = judged.findings.map((finding) => withConditions(finding, timeline));
   // A plan that is blocked indefinitely has no duration to compare with its window.
   const overruns = timeline.stuck && timeline.stuck.certainty !== 'possible' ? [] : windowProblems(plan, timeline.duration);
   const about = { plan: plan.name, cluster: inventory.name };
+  const ofPlan = [...overruns, ...gapFindings(timeline.steps)].map((finding) => ({ ...finding, ...about }));
   return {
     plan,
-    timeline,
-    judged: {
-      ...judged,
-      findings: [...[...overruns, ...gapFindings(timeline.steps)].map((finding) => ({ ...finding, ...about })), ...judged.findings],
-    },
+    timeline: pods ? timeline : withoutLongPodList(timeline),
+    judged: { ...judged, findings: [...ofPlan, ...findings] },
   };
 }
 

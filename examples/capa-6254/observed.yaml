@@ -3,7 +3,7 @@ apiVersion: premortem.dev/v1alpha1
 kind: Observation
 metadata: { name: capa-6254 }
 spec:
-  rules: [etcd/no-snapshot, outage/api-unavailable, plan/no-proof-between-masters]
+  rules: [etcd/no-snapshot, input/assumed-graceful, outage/api-unavailable, plan/no-proof-between-masters]
   facts:
     - what: some new connections are refused whenever an old machine is terminated, though it had been deregistered before; the others are answered
       source: https://github.com/kubernetes-sigs/cluster-api-provider-aws/issues/6254

@@ -3,7 +3,7 @@ apiVersion: premortem.dev/v1alpha1
 kind: Observation
 metadata: { name: etcd-operator-1663 }
 spec:
-  rules: [outage/api-unavailable, outage/etcd-no-quorum, plan/no-proof-between-masters]
+  rules: [input/assumed-graceful, outage/api-unavailable, outage/etcd-no-quorum, plan/no-proof-between-masters]
   facts:
     - what: about 8 % of the runs that update masters lose the quorum
       source: https://github.com/openshift/cluster-etcd-operator/pull/1663

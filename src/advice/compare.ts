@@ -66,9 +66,12 @@ export function compareByTopic<T extends Extent>(
   return { removed: before.filter((harm) => !left.has(topic(harm))), added: after.filter(createAddedTest(before, topic, precision)) };
 }
 
+/** A harm behind a block has not happened, so it excuses no change that removes the block. */
+const isCompared = (harm: Harm): boolean => counts(harm) && !harm.isBehindBlock;
+
 /** Compares the harms of one question without a change and with it. Notes are neither removed nor added. */
 export const compareHarms = (before: readonly Harm[], after: readonly Harm[]): HarmChanges =>
-  compareByTopic(before.filter(counts), after.filter(counts), topicOf);
+  compareByTopic(before.filter(isCompared), after.filter(isCompared), topicOf);
 
 /** Negative if `a` has fewer harms, or as many with a clearly smaller total. */
 export function compareAmounts(a: readonly Extent[], b: readonly Extent[]): number {

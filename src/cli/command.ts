@@ -41,6 +41,7 @@ export interface Values {
   readonly quiet?: boolean;
   readonly verbose?: boolean;
   readonly 'fail-on'?: 'error' | 'warning' | 'info' | 'never';
+  readonly 'fail-on-doubt'?: boolean;
   readonly 'fail-on-unknown'?: boolean;
   readonly gitops?: boolean;
   readonly 'allow-remote'?: boolean;

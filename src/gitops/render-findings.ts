@@ -20,7 +20,10 @@ export function renderFindings(change: RepositoryChange): Finding[] {
   const { base, head } = change;
   const { gaps: all, renderings } = head.deployments;
   if (base === head)
-    return unique([...all.map((gap) => notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning')), ...refusedValues(renderings, [])]);
+    return unique([
+      ...all.map((gap) => ({ ...notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning'), doubt: {} })),
+      ...refusedValues(renderings, []),
+    ]);
   const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
   const broken = gaps.filter((gap) => isBrokenByChange(change, gap));
   const timedOut = [...all, ...base.deployments.gaps].filter(({ hasTimedOut }) => hasTimedOut);
@@ -70,7 +73,7 @@ function isBrokenByChange({ base, head, changedFiles }: RepositoryChange, { kind
   // A chart that nothing installs may require values that only its users give.
   if (kind === 'failed') return !place.file.endsWith('Chart.yaml') || (hasRendered && !error.startsWith('execution error'));
   const omissions = head.deployments.gaps.filter((gap) => isOwn(gap) && !gap.hasAllObjects && gap.error === undefined);
-  const lacksOnlyCharts = omissions.length > 0 && omissions.every(({ reason }) => reason.startsWith('a remote chart'));
+  const lacksOnlyCharts = omissions.length > 0 && omissions.every(({ isRemoteChart }) => isRemoteChart);
   return hasRendered && lacksOnlyCharts && error.includes('/templates/') && !NEEDS_OMITTED.test(error);
 }
 

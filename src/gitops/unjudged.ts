@@ -15,11 +15,17 @@ import { isDeployer, type OwnedGap } from './deploy.js';
 import { externalChange, isFluxSource } from './external-changes.js';
 import { isTerraformOutput } from './infrastructure-files.js';
 import { isBelow, isKustomization } from './tree.js';
+import { type Finding, UNJUDGED } from '../model/finding.js';
+import { unusedInput } from '../input/read/explain/problem.js';
+import { identified } from '../model/wording.js';
 
 export interface Unjudged {
   readonly file: string;
   readonly reason: string;
 }
+
+/** The reason for a file that no deployment reads and that is no manifest, such as a README. */
+const UNSUPPORTED = 'unsupported format';
 
 /** The gaps of one side whose content the other side does not have. */
 export function differingGaps(own: readonly OwnedGap[], other: readonly OwnedGap[]): OwnedGap[] {
@@ -66,7 +72,7 @@ function whyUnread({ base, head, settings }: RepositoryChange, file: string): st
   if (role === 'template') return 'a template that is not rendered';
   const isDeployable =
     role === 'manifest' || role === 'invalid' || isKustomization(file) || tree.charts.some((chart) => isBelow(file, chart));
-  return isDeployable ? UNDEPLOYED : 'unsupported format';
+  return isDeployable ? UNDEPLOYED : UNSUPPORTED;
 }
 
 function unjudgedObjects(change: RepositoryChange): Unjudged[] {
@@ -101,3 +107,12 @@ export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
     ...(others.length > 0 ? [`${NOT_JUDGED}${others.length} more changes in ${filesOf(others)} (see -f json).`] : []),
   ];
 }
+
+/** The changes that may affect a cluster and were not judged, as doubts. */
+export const unjudgedDoubts = (entries: readonly Unjudged[]): Finding[] =>
+  entries
+    .filter(({ reason }) => reason !== UNSUPPORTED)
+    .map(({ file, reason }) => {
+      const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
+      return unusedInput(UNJUDGED, { file, pointer: '/0' }, message, 'not judged', { severity: 'info', doubt: {} });
+    });

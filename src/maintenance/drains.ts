@@ -30,7 +30,10 @@ const MAX_THOROUGH = 60_000;
 export const canAffordThorough = (inventory: Inventory, drains: number): boolean => drains * countPods(inventory) <= MAX_THOROUGH;
 
 /** The cost of a drain that is not simulated thoroughly hardly grows with the cluster. */
-export const drainDepth = (isThorough: boolean): Depth => (isThorough ? { scenarios: 'all', pods: true } : { scenarios: 'facts' });
+export const drainDepth = (isThorough: boolean): Depth => ({
+  ...(isThorough ? { scenarios: 'all', pods: true } : { scenarios: 'facts' }),
+  looksBehindBlocks: true,
+});
 
 /** A policy does not change the simulation, and `review` asks again after each toleration. */
 const thoroughAnswers = memoize((_: Inventory) => memoize((_rules: ClusterWithPolicy['rules']) => new Map<string, Answer>()));

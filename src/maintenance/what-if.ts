@@ -1,5 +1,5 @@
 /** What happens if some nodes go? `drainable`, `waves`, `fix`, `review` and the gate all ask here, each with a plan for its nodes. */
-import { type JudgedPair, judgePair, judgeTimeline, reportsHarms } from '../check.js';
+import { findingsBehindBlock, type JudgedPair, judgePair, judgeTimeline, reportsHarms, withMoreFindings } from '../check.js';
 import { withBlockedWorkloads } from '../engine/decision/blocked-workloads.js';
 import { decide, type Findings } from '../engine/decision/decide.js';
 import type { Rule } from '../engine/judge/rule/rule.js';
@@ -27,13 +27,13 @@ interface Quick {
 /** Every scenario and every rule, as in `lint`. */
 interface Thorough {
   readonly scenarios: 'all';
-  /** Lists the pods of every step. By default, only a plan with a single drain has that list. */
-  readonly pods?: true;
+  /** See `Options.pods`. */
+  readonly pods?: boolean;
   readonly withAdvice?: boolean;
   readonly after?: EarlierSteps | undefined;
 }
 
-export type Depth = Quick | Thorough;
+export type Depth = (Quick | Thorough) & { readonly looksBehindBlocks?: true };
 
 /** A quick answer has the run of its likely scenario. */
 export type Answer = JudgedPair & { readonly run?: Run };
@@ -42,10 +42,15 @@ const harmRules = memoize((rules: readonly Rule[]) => rules.filter(reportsHarms)
 
 /** Simulates a plan, and applies the rules. */
 export function* whatIf(cluster: ClusterWithRules, plan: Plan, depth: Depth): SimulationTask<Answer> {
+  const answer = yield* asWritten(cluster, plan, depth);
+  return depth.looksBehindBlocks ? withMoreFindings(answer, findingsBehindBlock(cluster.inventory, answer, cluster.rules)) : answer;
+}
+
+function* asWritten(cluster: ClusterWithRules, plan: Plan, depth: Depth): SimulationTask<Answer> {
   const { inventory, rules, today, seed } = cluster;
   if (depth.scenarios === 'all') {
     const { pods, withAdvice = false, after } = depth;
-    const options = { today, seed, changes: withAdvice, ...(pods && { pods }) };
+    const options = { today, seed, changes: withAdvice, skipsHiddenHarms: true as const, ...(pods !== undefined && { pods }) };
     return yield* after ? judgeAfter(after, { plan, inventory }, rules, options) : judgePair({ plan, inventory }, rules, options);
   }
   const watched = simulateWithPods(inventory, plan, depth.population && { ...depth.population, steps: plan.steps });

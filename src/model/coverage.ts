@@ -1,7 +1,8 @@
 import { type Place, samePlace } from './place.js';
 import { GUESS_RULE } from './reading.js';
-import type { Suppressed } from './suppression.js';
+import type { Suppressed, Suppression } from './suppression.js';
 import type { Timeline } from './timeline.js';
+import type { Finding } from './finding.js';
 
 /** Steps as written in the plan: each counts once, however many nodes or batches it has. The next four fields add up to `total`. */
 export interface StepCounts {
@@ -51,9 +52,14 @@ export function countAndNameSteps(timelines: readonly Timeline[], suppressed: re
   return { ...countSteps(timelines, suppressed), names };
 }
 
-/** Disabling the rule hides the finding but gives no reason, so it does not accept the step. */
+/** Whether a finding is the doubt about a step that is not simulated, or that was guessed. */
+export const isAboutStep = ({ rule, doubt }: Finding): boolean => doubt !== undefined && (rule === 'input/plan' || rule === GUESS_RULE);
+
+/** Only a reason accepts such a step. Disabling the rule hides the finding but gives no reason. */
+export const acceptsStep = ({ disabled, reason }: Suppression): boolean => !disabled && reason !== undefined;
+
 function accepts({ finding, suppression }: Suppressed, step: Place, { cluster }: Timeline): boolean {
-  if (suppression.disabled || suppression.reason === undefined) return false;
+  if (!acceptsStep(suppression)) return false;
   if (finding.cluster !== undefined && finding.cluster !== cluster) return false;
   return (finding.alike ?? [finding.evidence[0]]).some(({ place }) => samePlace(place, step));
 }

@@ -35,10 +35,16 @@ export interface Harm {
   readonly isEmptyDir?: true;
   /** What keeps an evicted pod of a blocked or failed drain in the API. */
   readonly heldBy?: string;
+  /** A pod without a controller makes the drain fail. */
+  readonly hasUnmanagedPod?: true;
   /** The rule of the finding that reports the harm. A note may have none. */
   readonly rule?: string;
   /** What a toleration must allow. Absent if no toleration can accept the harm. */
   readonly needs?: Allowance;
+  /** See `Finding.doubtId`. */
+  readonly doubtId?: string;
+  /** The harm occurs only once a blocked drain proceeds. */
+  readonly isBehindBlock?: true;
   /** The rule is `locked`, so nothing can accept the harm. */
   readonly isLocked?: true;
   /** Set if policy has turned the harm into a note. `result` is what the harm would be otherwise. */

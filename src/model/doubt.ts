@@ -49,6 +49,9 @@ const SCOPE_LISTS = ['workloads', 'namespaces', 'nodes'] as const;
 /** Whether only the steps with certain targets reach a doubt. */
 export const hasTargets = (doubt: Doubt): boolean => doubt.balancers === true || SCOPE_LISTS.some((key) => doubt[key]);
 
+/** Whether a doubt holds whatever the plan does. */
+export const isGeneral = (doubt: Doubt): boolean => !hasTargets(doubt) && doubt.through === undefined;
+
 /** One doubt with the scopes of several doubts of the same kind. */
 export function joinDoubts(all: readonly Doubt[]): Doubt {
   const general = all.find((doubt) => !hasTargets(doubt));

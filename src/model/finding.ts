@@ -41,6 +41,18 @@ export const isCountedSeparately = ({ severity, causeOf = [], sameCauseAs }: Fin
 /** The rule of the faults that precede a plan. */
 export const ALREADY_BROKEN = 'cluster/already-broken';
 
+/** The rule of the harms that follow once a blocked drain proceeds. */
+export const BEHIND_BLOCK = 'drain/harm-behind-block';
+
+/** The rule of a graceful stop that a plan declares and relies on, and that no step brings about. */
+export const ASSUMED_GRACEFUL = 'input/assumed-graceful';
+
+/** The rule of a change to a repository that was not judged. */
+export const UNJUDGED = 'input/unjudged';
+
+/** The errors of these rules mean that a file could not be read. */
+export const UNREADABLE_RULES: readonly string[] = ['input/file', 'input/syntax', 'input/schema', 'input/kind'];
+
 export const asUnread = (finding: Finding): Finding => ({ ...finding, isUnread: true });
 
 /** One kind of finding for everything: hazards, predicted outages, unreadable input. */
@@ -89,6 +101,12 @@ export interface Finding {
   readonly harms?: readonly Harm[];
   /** Set if what the finding reports could change a decision, which is then unknown. */
   readonly doubt?: Doubt;
+  /** What must be true for the plan to start, as clauses. The input does not show that they hold. */
+  readonly conditions?: readonly string[];
+  /** Identifies an unsettled doubt or condition in `ignores`. Set with the policy. */
+  readonly doubtId?: string;
+  /** The finding is an error only because of `failOnDoubt`. */
+  readonly isRaised?: true;
   /** The targets whose harm a toleration accepts. If these are all, the severity is `info`. */
   readonly tolerated?: readonly { readonly target: string; readonly acceptance: Acceptance }[];
   /** For each target, the namespace/name under which a toleration applies. Set with the policy. */
@@ -124,3 +142,6 @@ export const NODE_IMAGE = 'input/node-image';
 
 /** The most severe first. */
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
+
+/** Whether the configuration or a toleration has made a note of a finding. */
+export const isLoweredToNote = ({ severity, ruled = severity }: Finding): boolean => severity === 'info' && ruled !== 'info';

@@ -6,6 +6,7 @@ import type { ActionStep } from './plan.js';
 import type { VersionSource } from './readiness.js';
 import type { Timeline } from './timeline.js';
 import type { RemedyKind, WorkCommand } from './work.js';
+import type { Grounds, Verdict } from './verdict.js';
 
 /** A running Job of which a drain evicts a pod. */
 export interface EndedJob {
@@ -156,6 +157,8 @@ export interface Part {
   readonly harms: readonly Harm[];
   /** A command of the work was not simulated. */
   readonly isIncomplete: boolean;
+  /** The doubts, conditions and warnings of the plan. */
+  readonly grounds: Grounds;
 }
 
 /** What precedes the first wave of an upgrade. */
@@ -180,6 +183,9 @@ export interface Waves extends ClusterAnswer, Order {
   readonly upgrade?: { readonly from: string; readonly fromSource: VersionSource } | undefined;
   /** The worst result of the order and of the pools. The nodes that are left out do not count. */
   readonly result: Result;
+  readonly verdict: Verdict;
+  /** The harms that refuse the maintenance: those that fail `lint`, and any data loss that is not accepted. */
+  readonly failures: readonly Harm[];
   /** What could change the order, and was not seen or not simulated. */
   readonly doubts: readonly Harm[];
   /** The globs for the files of the input that raise those doubts, by rule. */

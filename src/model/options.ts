@@ -26,6 +26,8 @@ export interface ProjectOptions extends RenderOptions {
   readonly seed?: number | undefined;
   /** The lowest severity that fails the run. Default: `failOn` of the configuration, else `error`. */
   readonly failOn?: Severity | 'never' | undefined;
+  /** Makes each unsettled doubt an error, as `failOnDoubt` in the configuration does. */
+  readonly failOnDoubt?: boolean | undefined;
   /** Disregard ignore comments, configured ignores and tolerations, annotations and baselines. */
   readonly noIgnores?: boolean | undefined;
   /** Downtime and data loss that do not count, each as for `--tolerate`: `30s`, `dev-*=any` or `shop/cache=data-loss`. */

@@ -148,6 +148,8 @@ export interface ActionStep extends StepBase {
   readonly insists?: true;
   /** `drain`: the plan stops if it fails. Without this or `insists`, both outcomes are explored. */
   readonly abortsOnFailure?: true;
+  /** `drain`: the pods of these workloads, as namespace/name, are deleted without an eviction. */
+  readonly forcedWorkloads?: readonly string[];
   /** `drain`: it is run again until it succeeds. */
   readonly repeats?: boolean;
   readonly pool?: PoolRollout;

@@ -74,3 +74,20 @@ export function concernOf(pod: StepPod): number {
 
 /** Whether more happens to a pod than a replacement while other replicas serve. */
 export const needsAttention = (pod: StepPod): boolean => concernOf(pod) < CONCERNS.length;
+
+/** The workloads whose pods one step stops or waits for, as namespace/name. */
+export interface StoppedWorkloads {
+  readonly step: string;
+  readonly workloads: readonly string[];
+  /** Those of which only a terminating pod serves for a time. */
+  readonly terminating: readonly string[];
+}
+
+const workloadsOf = (pods: readonly StepPod[]): string[] => [...new Set(pods.map(({ workload }) => workload))];
+
+export const stoppedWorkloadsOf = (all: readonly StepPods[]): StoppedWorkloads[] =>
+  all.map(({ step, pods }) => ({
+    step,
+    workloads: workloadsOf(pods),
+    terminating: workloadsOf(pods.filter(({ servesFor }) => servesFor !== undefined)),
+  }));

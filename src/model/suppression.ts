@@ -7,6 +7,8 @@ export interface Suppression {
   readonly by: 'comment' | 'config' | 'baseline';
   /** `area/hazard`, or `area/*` for a whole area. */
   readonly rules: readonly string[];
+  /** For a configuration entry: only the doubt with this id. */
+  readonly doubt?: string;
   /** Without a reason, it suppresses nothing. */
   readonly reason?: string;
   /** The last day on which it applies, such as `2027-01-31`. */

@@ -9,7 +9,7 @@ import type { Place } from './place.js';
 import type { LineStatus } from './reading.js';
 import type { ActionStep } from './plan.js';
 import type { Site } from './site.js';
-import type { StepPods } from './step-pods.js';
+import type { StepPods, StoppedWorkloads } from './step-pods.js';
 import type { Wording } from './wording.js';
 
 export { IMPACT_KINDS, type ImpactKind } from './impacts/kinds.js';
@@ -23,6 +23,8 @@ export interface Cause {
   readonly at: number;
   /** What happened, as a clause: `master-3 stops without a FIN`. */
   readonly event: string;
+  /** What logic may test. The wording of `event` can change. */
+  readonly code?: 'eviction-refused' | 'unschedulable';
   /** The nodes that the event is about. They identify the batch if `place` is a step with several. */
   readonly nodes?: readonly string[];
   /** The pod that stops. Reports merge such causes of one step. */
@@ -90,6 +92,9 @@ export interface Impact {
   /** Of lookups: the share that still fails when the resolver has tried again, 0 to 1; `fraction` is that of first queries. */
   readonly afterRetries?: { readonly least: number; readonly most: number };
 }
+
+/** What the intervals of one outage have in common. */
+export const kindAndTarget = ({ kind, target = '' }: Pick<Impact, 'kind' | 'target'>): string => `${kind} ${target}`;
 
 /** One simulated execution of an action. Each batch of an `each` is one. */
 export interface TimelineStep {
@@ -227,7 +232,14 @@ export interface Pivot {
   readonly assumedClause?: string;
   /** The start of a clause that excludes some values. */
   readonly negation?: string;
-  readonly values: readonly { readonly value: string; readonly clause?: string; readonly worst: number | null; readonly error: boolean }[];
+  readonly values: readonly {
+    readonly value: string;
+    readonly clause?: string;
+    readonly worst: number | null;
+    readonly error: boolean;
+    /** The outages that are errors with this value, by `kindAndTarget`. */
+    readonly errors?: readonly string[];
+  }[];
   /** The command that gets the fact; where none does, a sentence that begins with `look at`. */
   readonly collect?: string;
   /** Only a sample of the combinations was simulated, so a value may have effects that were not seen. */
@@ -330,6 +342,8 @@ export interface Timeline {
   readonly site?: Site;
   /** What steps do to pods: for a single drain, or for every step on request. */
   readonly pods?: readonly StepPods[];
+  /** Stands in for `pods` in other plans. */
+  readonly stoppedWorkloads?: readonly StoppedWorkloads[];
   /** The longest outage of each predicted kind in any scenario of the unchanged plan, in milliseconds; null if it does not end. */
   readonly written?: Readonly<Partial<Record<ImpactKind, number | null>>>;
   readonly pivots: readonly Pivot[];

@@ -32,6 +32,7 @@ export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>>
   today: { expected: 'a date such as 2026-11-24', accepts: (value) => typeof value === 'string' && isDate(value) },
   seed: { expected: 'a whole number from 0 to 4294967295', accepts: (value) => typeof value === 'number' && isSeed(value) },
   failOn: { expected: `one of ${LEVELS.join(', ')}`, accepts: (value) => LEVELS.includes(value) },
+  failOnDoubt: SWITCH,
   noIgnores: SWITCH,
   tolerate: {
     expected: `an array of strings such as ${TOLERATE_FORMS}`,

@@ -64,6 +64,7 @@ export async function simulateProject<Description>(
     today: options.today ?? today(),
     baselines: config.loadBaselines(config.all()),
     locate: sources.locate,
+    line: sources.line,
     folderOfRule: (rule) => ruleset.homes.get(rule),
     // Only lint reports unused suppressions.
     isFullyChecked: () => false,

@@ -95,7 +95,7 @@ test('a rolling restart does not hide the loss, and a reboot erases a container 
 test('no command advises relaxing the budget that protects data', () => {
   const files = filesOf([single({ image: 'redis:7' }, { budget: { minAvailable: 1 } })]);
   const { findings, timelines } = lintDrain(files, 'worker-1');
-  assert.equal([outcome(files), timelines[0].counterfactuals.filter(({ change }) => change.includes('relax'))], ['blocked', []]);
+  assert.equal([outcome(files), timelines[0].counterfactuals.filter(({ change }) => change.includes('relax'))], ['data loss', []]);
   assert.match(findings.find(({ rule }) => rule === 'outage/drain-blocked').remediation, 'Back up the data before');
 });
 

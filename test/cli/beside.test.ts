@@ -187,7 +187,7 @@ beside('-o refuses to overwrite an input, and writes through a symlink', () => {
     }
     assert.is(readFileSync(join(folder, 'plan.yaml'), 'utf8'), PLAN);
     assert.is(premortem(['lint', '-o', 'link', 'plan.yaml'], { cwd: folder }).status, 0);
-    assert.match(readFileSync(join(folder, 'report.txt'), 'utf8'), /NOTHING FOUND/);
+    assert.match(readFileSync(join(folder, 'report.txt'), 'utf8'), /NO IMPACT PREDICTED/);
   });
 });
 

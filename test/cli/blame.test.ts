@@ -44,7 +44,7 @@ test('DNS that is down before the plan is an error of the cluster, even if the p
   assert.is(status, 1);
   assert.match(
     stdout,
-    /\nAlready broken .*\nerror\[.*\n.*\n.*\n {2}- db\/web has no Ready pod\n[^]*THE CLUSTER IS ALREADY BROKEN: 1 error/,
+    /\nAlready broken .*\nerror\[.*\n.*\n.*\n {2}- db\/web has no Ready pod\n[^]*DO NOT START: the cluster is already broken: [^]*1 error/,
   );
   assert.not.match(stdout, 'Predicted impact');
   for (const view of [['lint', '--verbose'], ['lint', '-f', 'markdown'], ['lint', '-f', 'html'], ['simulate']])

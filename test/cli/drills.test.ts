@@ -238,7 +238,7 @@ test('a provenance entry that matches no field, or has an invalid or future date
 test('the summary counts no rule as checked if nothing was simulated', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY });
   const { stdout } = premortem(['lint', '-f', 'concise'], { cwd: folder });
-  assert.match(stdout, /; 0 rules checked, 0 unknown; 0 of 0 plan steps simulated$/m);
+  assert.match(stdout, /; 0 rules checked, 0 unknown; NO VERDICT: 0 of 0 plan steps simulated$/m);
   assert.not.match(premortem(['lint'], { cwd: folder }).stdout, /rules checked/);
   remove();
 });

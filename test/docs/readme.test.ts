@@ -30,7 +30,7 @@ const OUTCOMES = [
   ['waves', 1, 'Left out: worker-5'],
   ['drainable worker-1 --live', 0, /^worker-1\b.*safe/m],
   ['fix snapshot.json', 1, 'No patch was found'],
-  ['waves --prepare --run true --reboot --emit shell', 1, /^#!/],
+  ['waves --prepare --run true --reboot --tolerate shop/redis-cart=data-loss --emit shell', 1, /^#!/],
   ['upgradable', 0, 'NO KNOWN BLOCKER'],
   ['waves --to 1.35', 1, 'upgrade to'],
   ['lint examples/master-reboot', 1, 'DO NOT START'],
@@ -130,9 +130,8 @@ readme('the glossary has the verdicts of every command', () => {
   const glossary = textOf('docs/reference/verdicts.md');
   for (const result of RESULTS) assert.ok(glossary.includes(`\`${result}\``), result);
   for (const file of [
-    'report/sections/verdict',
+    'model/verdict',
     'report/simulation/card-text',
-    'report/maintenance/waves',
     'report/compare/verdict',
     'maintenance/gate/output/text',
     'maintenance/gate/watch/view',

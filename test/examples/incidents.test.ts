@@ -57,7 +57,9 @@ for (const name of names) {
   test(`${name}: is valid and has exactly one plan and one cluster`, () => {
     assert.is(metadata.name, name);
     assert.equal(
-      report.findings.filter(({ rule }) => rule.startsWith('input/') && rule !== 'input/unknown').map(({ message }) => message),
+      report.findings
+        .filter(({ rule }) => rule.startsWith('input/') && !['input/unknown', 'input/assumed-graceful'].includes(rule))
+        .map(({ message }) => message),
       [],
     );
     assert.is(report.timelines.length, 1);

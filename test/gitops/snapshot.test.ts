@@ -91,12 +91,21 @@ test('reports requests and anti-affinity that leave pods Pending in a rollout or
   assert.match(findings.find(({ rule }) => rule === UNSCHEDULABLE)!.message, /^1 of 3 pods .* anti-affinity/);
 });
 
+test('without a budget, the replicas of a new workload meet on one of two workers, and are then evicted together', () => {
+  const { status, rules } = diffOf(repository, { 'apps/api.yaml': deployment(2, {}, 'api') });
+  assert.equal([status, rules], [0, ['workload/no-ready-pod']]);
+});
+
 test('harmless manifest changes cause no finding', () => {
   for (const change of [
     { 'apps/web.yaml': deployment(4) },
     { 'apps/web.yaml': deployment(2, { containers: [{ name: 'web', image: 'example.com/web:2' }] }) },
     { 'apps/web.yaml': undefined, 'a.yaml': deployment(2) },
-    { 'apps/web.yaml': undefined, 'apps/pdb.yaml': undefined, 'apps/api.yaml': deployment(2, {}, 'api') },
+    {
+      'apps/web.yaml': undefined,
+      'apps/pdb.yaml': undefined,
+      'apps/api.yaml': [deployment(2, {}, 'api'), budget({ minAvailable: 1 }, 'api')],
+    },
     { 'apps/api.yaml': [deployment(2, {}, 'api'), budget({ maxUnavailable: 1 }, 'api')] },
     { 'apps/dns.yaml': deployment(3, {}, 'coredns', 'kube-system') },
     { 'apps/agent.yaml': { ...deployment(undefined, {}, 'agent'), kind: 'DaemonSet' } },

@@ -120,7 +120,10 @@ test('a minor of which only pre-releases are covered is unknown, and no topic is
 test('every format of lint has the verdict or the finding, and none mentions a plan', () => {
   for (const format of FORMATS) {
     const { status, stdout } = upgradable(cluster('v1.33.2', { kubelet: 'v1.30.9' }), '-f', format);
-    assert.equal([format, status, stdout.includes('minor versions behind'), /NO PLAN|plan steps/.test(stdout)], [format, 1, true, false]);
+    assert.equal(
+      [format, status, stdout.includes('minor versions behind'), /NO VERDICT|plan steps/.test(stdout)],
+      [format, 1, true, false],
+    );
   }
 });
 

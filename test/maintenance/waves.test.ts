@@ -146,7 +146,7 @@ test('a refusal names its cause, and the toleration that accepts only that', () 
 
 test('work that is not understood is said so, and nothing that fails lint is emitted', () => {
   const work = ['waves', '--run', 'sudo /opt/frobnicate --all'];
-  assert.match(onCluster(WORKERS, ...work).stdout, /work runs an unrecognized command[^]*passes lint, but your work was not simulated/);
+  assert.match(onCluster(WORKERS, ...work).stdout, /INCOMPLETE: work\S* runs an unrecognized command[^]*\nYour work was not simulated/);
   const { status, stdout, stderr } = onCluster(WORKERS, ...work, '--emit', 'plan', '--fail-on', 'info');
   assert.equal([status, stdout, stderr.includes('DO NOT START')], [1, '', true]);
 });
@@ -166,10 +166,7 @@ test('a window splits the waves, and each part is a plan that fits it', () => {
 });
 
 test('a window that is shorter than one wave is named in the verdict', () => {
-  assert.match(
-    onCluster(WORKERS, 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '),
-    'passes lint, but a single wave takes longer than the window',
-  );
+  assert.match(onCluster(WORKERS, 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '), 'A single wave takes longer than the window');
 });
 
 test('a managed pool gets the largest batch that is safe in any order', () => {

@@ -92,7 +92,7 @@ it('zooms, shows the state at a point in time, links bars to findings, and has n
 
 it('is readable without scripts, in dark mode and in print', async (context) => {
   const { page } = await open(context, incident, sources, { javaScriptEnabled: false, colorScheme: 'dark' });
-  for (const text of ['DO NOT START AS WRITTEN', 'stops abruptly: kube-proxy on ~15 nodes is stale', 'WHAT HELPS'])
+  for (const text of ['DO NOT START', 'stops abruptly: kube-proxy on ~15 nodes is stale', 'WHAT HELPS'])
     assert.ok(await page.getByText(text).first().isVisible(), text);
   const bar = (await page.locator('a[aria-label^="~15 nodes via cp-b: some"] rect').boundingBox())!;
   assert.ok(bar.width > 100 && bar.height > 5);

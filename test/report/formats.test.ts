@@ -102,7 +102,7 @@ test('concise: prints location, severity, message, rule and number of similar fi
     reporters.concise(report([one]), sources, plain(100)),
     [
       'a b.yaml:3:7: warning two\\nlines (in 44 places) [a/b]',
-      '0 errors, 1 warning, 0 info, 0 causes, 0 suppressed; 12 rules checked, 1 unknown; 0 of 0 plan steps simulated',
+      '0 errors, 1 warning, 0 info, 0 causes, 0 suppressed; 12 rules checked, 1 unknown; NO VERDICT: 0 of 0 plan steps simulated',
       '',
     ].join('\n'),
   );

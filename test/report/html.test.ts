@@ -38,7 +38,7 @@ test('reads like the text report, also without its style and script', () => {
 
 test('the page shows the verdict, then the chart, the outages with their source lines, and the mitigations', () => {
   const page = document(print(incident));
-  assert.is(textOf(named(page, 'h1')[0]!), 'DO NOT START AS WRITTEN');
+  assert.is(textOf(named(page, 'h1')[0]!), 'DO NOT START');
   assert.equal(
     named(page, 'details')
       .filter((one) => attribute(one, 'id') !== undefined)
@@ -96,14 +96,14 @@ test("the Content Security Policy allows only the page's own style and script, b
 test('renders pages for several clusters, for no findings, and for unreadable input', () => {
   const one = finding('a/b', 'x', [{ place: at('a.yaml', '1:1+1'), label: 'y' }], { plan: 'p', cluster: 'c1' });
   const page = document(print(report([one], [timeline({ plan: 'p', cluster: 'c0' }), timeline({ plan: 'p', cluster: 'c1' })])));
-  assert.is(textOf(named(page, 'h1')[0]!), 'DO NOT START 1 OF 2 PLANS AS WRITTEN');
+  assert.is(textOf(named(page, 'h1')[0]!), 'DO NOT START');
   assert.is(named(page, 'h2').length, 2);
   const [nav] = named(page, 'nav');
-  assert.is(textOf(nav!).trim().replace(/\s+/g, ' '), 'DO NOT START AS WRITTEN p on c1');
+  assert.is(textOf(nav!).trim().replace(/\s+/g, ' '), 'DO NOT START p on c1');
   const link = named(page, 'a').find((element) => textOf(element) === 'p on c1')!;
   const part = named(page, 'section').find((element) => `#${attribute(element, 'id')}` === attribute(link, 'href'))!;
   assert.match(textOf(part), /^\s*Plan p on c1/);
-  assert.match(textOf(named(document(print(report([], [timeline()]))), 'h1')[0]!), /^NOTHING FOUND/);
+  assert.match(textOf(named(document(print(report([], [timeline()]))), 'h1')[0]!), /^NO IMPACT PREDICTED/);
   assert.match(textOf(named(document(print(report([], [], { invalid: true }))), 'h1')[0]!), /^NO VERDICT/);
 });
 

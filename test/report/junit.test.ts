@@ -56,7 +56,7 @@ test('a suite for the plan, and a case for each outage and standalone finding; p
   );
   const [story] = all.filter(({ name }) => name === 'failure');
   assert.match(story!.text, /haproxy\.cfg:4:3: T\+1m06s keeps the client's side open \[balancer\/keeps-dead-connections\]/);
-  assert.match(all.at(-1)!.text, /^patch-control-plane on prod-b: DO NOT START AS WRITTEN: 1 error/);
+  assert.match(all.at(-1)!.text, /^patch-control-plane on prod-b: DO NOT START: DNS lookups fail.* 1 error/);
 });
 
 test('a run without findings is one passing case, and an unreadable document is an error', () => {

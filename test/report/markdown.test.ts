@@ -18,7 +18,7 @@ const print = (one: Report, from = sources) => reporters.markdown(one, from, pla
 test('shows the verdict, then the timeline, the collapsed findings and the mitigations', () => {
   const { elements } = render(print(incident));
   const [heading] = elements;
-  assert.is(textOf(heading!), 'DO NOT START AS WRITTEN');
+  assert.is(textOf(heading!), 'DO NOT START');
   const order = elements.map(({ tagName }) => tagName).filter((tag) => ['h2', 'pre', 'details', 'table'].includes(tag));
   assert.equal(order, [
     'h2',
@@ -134,7 +134,7 @@ test('the output stays below 60,000 characters and says what was cut', () => {
   );
   const whole = print(fleet);
   assert.ok(whole.length < 60_000, `${whole.length}`);
-  assert.match(whole, /^<!-- premortem -->\n## DO NOT START 500 OF 500 PLANS AS WRITTEN/);
+  assert.match(whole, /^<!-- premortem -->\n## DO NOT START\n\n.* 500 of 500 plans have this verdict/);
 });
 
 test('to fit the limit, sections are shortened before they are dropped', () => {

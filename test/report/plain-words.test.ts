@@ -7,6 +7,8 @@ import { mitigationsSection } from '../../src/report/sections/mitigations.js';
 import { verbose } from '../../src/report/formats/verbose.js';
 import { conditions, endOf, nounOf, portion } from '../../src/report/text/phrases.js';
 import { at, change, finding, impact, plain, report, sourcesOf, step, timeline } from './build.js';
+import { withConditions } from '../../src/engine/decision/conditions.js';
+import { kindAndTarget } from '../../src/model/timeline.js';
 
 const test = suite('report: plain words');
 const text = (lines: readonly (readonly { readonly text: string }[])[]) =>
@@ -30,6 +32,15 @@ test('a long list of worst-case conditions is cut to three and a count', () => {
   assert.is(portion(0, 'endpoints'), 'no endpoints');
 });
 
+/** A report with a possible DNS outage, which is an error with some values of the facts. */
+function conditional(facts) {
+  const outage = impact('dns-resolution', 0, 60, { certainty: 'possible' });
+  const withErrors = (value) => ({ ...value, errors: value.error ? [kindAndTarget(outage)] : [] });
+  const simulated = timeline({ impacts: [outage], pivots: facts.map((one) => ({ ...one, values: one.values.map(withErrors) })) });
+  const warning = finding('outage/dns-resolution', 'DNS lookups may fail', [place], { severity: 'warning', impacts: [0] });
+  return report([withConditions(warning, simulated)], [simulated]);
+}
+
 test('a conditional verdict states the required value as a full clause', () => {
   const fact = 'which API server the control-plane kubelets connect to';
   const values = ['the API server that the balancer leads to', 'the API server on their own host alone'].map((value, index) => ({
@@ -48,8 +59,8 @@ test('a conditional verdict states the required value as a full clause', () => {
       collect: 'look at the list of targets',
     },
   ];
-  const verdict = verbose(report([], [timeline({ pivots })]), sources, plain(200));
-  assert.match(verdict, /START ONLY IF the control-plane kubelets connect to the API server that the balancer leads to:/);
+  const verdict = verbose(conditional(pivots), sources, plain(200));
+  assert.match(verdict, /START ONLY IF the control-plane kubelets connect to the API server that the balancer leads to\./);
   assert.match(verdict, /^ +look at the list of targets$/m);
 });
 
@@ -64,8 +75,8 @@ test('only outages caused by a dead connection are described as lasting until a 
 test('a conditional verdict names the few unsafe values instead of the many safe ones', () => {
   const values = ['a worker', 'cp-1', 'cp-2', 'w-2'].map((value) => ({ value, worst: value === 'w-2' ? 59 : 0, error: value === 'w-2' }));
   const pivots = [{ fact: 'where x runs', negation: 'x does not run on', place: place.place, assumed: 'a worker', values }];
-  const printed = verbose(report([], [timeline({ pivots })]), sources, plain(100));
-  assert.match(printed, /START ONLY IF x does not run on w-2:/);
+  const printed = verbose(conditional(pivots), sources, plain(100));
+  assert.match(printed, /START ONLY IF x does not run on w-2\./);
   assert.match(printed, /if a worker, cp-1 or cp-2: no additional outage/);
 });
 
@@ -91,7 +102,7 @@ test('the concise format marks causes and counts them separately from errors', (
   assert.equal(printed.split('\n').slice(0, 3), [
     'plan.yaml:1:1: cause cause (a cause of outage/dns-resolution) [a/b]',
     'plan.yaml:1:1: error story [outage/dns-resolution]',
-    '1 error, 0 warnings, 0 info, 1 cause of these, 0 suppressed; 2 rules checked, 0 unknown; 0 of 0 plan steps simulated',
+    '1 error, 0 warnings, 0 info, 1 cause of these, 0 suppressed; 2 rules checked, 0 unknown; DO NOT START: 0 of 0 plan steps simulated',
   ]);
 });
 

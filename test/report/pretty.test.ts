@@ -43,7 +43,7 @@ test('the example names its three hazards in at most 60 lines', () => {
     assert.match(unwrapped(text), expected);
   for (const output of [text, lint('--verbose')]) {
     assert.equal([headings(output, 'error'), headings(output, 'warning')], [2, 2]);
-    assert.match(output, ': 2 errors, 2 warnings;');
+    assert.match(output, '\n2 errors, 2 warnings;');
   }
 });
 
@@ -53,7 +53,7 @@ test('hundreds of findings fit in 100 lines, and every rule keeps a heading', ()
   assert.ok(lineCount(text) <= 100, text);
   for (const { rule } of many) assert.match(text, `error[${rule}]`);
   const shown = headings(text, 'error');
-  assert.match(text, `: ${shown} errors (+${300 - shown} similar);`);
+  assert.match(text, `\n${shown} errors (+${300 - shown} similar);`);
   assert.is(headings(print(many, {}, true), 'error'), 300);
 });
 
@@ -65,17 +65,19 @@ test('the verdict separates predicted impact from advice', () => {
   const outage = warning('outage/dns-resolution', { impacts: [0] });
   const advice = warning('plan/no-rollback');
   const likely = { impacts: [impact('dns-resolution', 0, 60)] };
-  assert.match(print([advice, outage], likely), /^Predicted impact:\nwarning\[outage[^]*^Advice.*\nwarning\[plan[^]*^IMPACT PREDICTED/m);
-  assert.match(print([outage], { impacts: [impact('dns-resolution', 0, 60, { certainty: 'possible' })] }), /^IMPACT POSSIBLE/m);
-  assert.match(print([warning('workload/data-left-behind')]), /^IMPACT POSSIBLE/m);
+  assert.match(print([advice, outage], likely), /^Predicted impact:\nwarning\[outage[^]*^Advice.*\nwarning\[plan[^]*^REVIEW FIRST/m);
+  assert.match(print([outage], { impacts: [impact('dns-resolution', 0, 60, { certainty: 'possible' })] }), /^REVIEW FIRST/m);
+  assert.match(print([warning('workload/data-left-behind')]), /^REVIEW FIRST/m);
   assert.match(print([advice]), /^NO IMPACT PREDICTED/m);
-  assert.match(print([advice], likely), /^PREDICTED IMPACT IS SUPPRESSED/m);
-  assert.match(print([advice, warning('input/plan')]), /^CHECK THE INPUT WARNINGS/m);
+  assert.match(print([advice], likely), /^REVIEW FIRST: an impact is predicted/m);
+  assert.match(print([advice, warning('input/plan')]), /^REVIEW FIRST/m);
 });
 
 test('an incomplete simulation does not claim that there is no impact', () => {
-  const text = print([warning('plan/no-rollback')], { coverage: { total: 2, simulated: 1, unrecognized: [here.place] } });
-  assert.match(unwrapped(text), 'INCOMPLETE: 0 errors, 1 warning; 1 of 2 plan steps simulated, 1 unrecognized');
+  const text = print([warning('plan/no-rollback'), finding('input/plan', 'x is not simulated', [here], { severity: 'info', doubt: {} })], {
+    coverage: { total: 2, simulated: 1, unrecognized: [here.place] },
+  });
+  assert.match(unwrapped(text), 'INCOMPLETE: x is not simulated. 0 errors, 1 warning; 1 of 2 plan steps simulated, 1 unrecognized');
 });
 
 test('a repeated finding and a continuous outage get one heading', () => {

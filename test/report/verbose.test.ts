@@ -17,12 +17,12 @@ const dns = finding('outage/dns-resolution', 'DNS lookups fail', [here], { plan:
 const steps = [step('reboot', 'reboot', 0, 60)];
 const hit = timeline({ steps, impacts: [impact('dns-resolution', 60, 600)] });
 
-test('a NOTHING FOUND verdict states what was simulated and which facts are missing', () => {
+test('a NO IMPACT PREDICTED verdict states what was simulated and which facts are missing', () => {
   assert.is(
     lastLine(report([], [timeline({ steps })])),
-    'NOTHING FOUND: 1 of 1 plan step simulated; all scenarios; 1 of 13 rules need more data.',
+    'NO IMPACT PREDICTED: 1 of 1 plan step simulated; all scenarios; 1 of 13 rules need more data.',
   );
-  assert.match(lastLine(report([], [timeline()])), 'NOTHING FOUND: 0 of 0 plan steps simulated; no step was simulated;');
+  assert.match(lastLine(report([], [timeline()])), 'NO IMPACT PREDICTED: 0 of 0 plan steps simulated; no step was simulated;');
   const partly = (scope: object) => timeline({ steps, scope: { assignments: 2, timings: 1, exhaustive: false, ...scope } });
   assert.match(lastLine(report([], [partly({ bound: 'pairs of choices only' })])), '; sampled scenarios;');
   assert.match(lastLine(report([], [partly({ runs: 256 })])), '; sampled 256 scenarios;');
@@ -31,11 +31,11 @@ test('a NOTHING FOUND verdict states what was simulated and which facts are miss
     cluster: 'prod-b',
     missing: { fact: 'mode' },
   });
-  assert.match(lastLine(report([unknown], [timeline()])), 'NOTHING FOUND, BUT 1 FACT IS MISSING: ');
+  assert.match(lastLine(report([unknown], [timeline()])), /^NO IMPACT PREDICTED: .*1 of 13 rules need more data/);
 });
 
 test('the verdict mentions predicted impacts whose findings are suppressed or that no rule reports', () => {
-  assert.match(lastLine(report([], [hit])), 'START ONLY IF THE PREDICTED IMPACTS ARE ACCEPTED, no rule reports them: 0 errors');
+  assert.match(lastLine(report([], [hit])), 'REVIEW FIRST: an impact is predicted, but the rule outage/dns-resolution is turned off');
   const apart = (disabled: boolean) => [
     {
       finding: { ...dns, plan: hit.plan, cluster: hit.cluster },
@@ -48,19 +48,28 @@ test('the verdict mentions predicted impacts whose findings are suppressed or th
       },
     },
   ];
-  assert.match(lastLine({ ...report([], [hit]), suppressed: apart(false) }), 'ARE ACCEPTED, their findings are suppressed:');
-  assert.match(lastLine({ ...report([], [hit]), suppressed: apart(true) }), 'ARE ACCEPTED, their rules are disabled:');
+  assert.match(lastLine({ ...report([], [hit]), suppressed: apart(false) }), 'NO IMPACT PREDICTED: none beyond what you have accepted.');
+  assert.match(
+    lastLine({ ...report([], [hit]), suppressed: apart(true) }),
+    'REVIEW FIRST: an impact is predicted, but the rule outage/dns-resolution is turned off',
+  );
   const one = report([], [timeline()]);
-  assert.match(lastLine({ ...one, summary: { ...one.summary, suppressed: 2 } }), 'NOTHING FOUND THAT IS NOT SUPPRESSED: ');
+  assert.match(
+    lastLine({ ...one, suppressed: [{ ...apart(false)[0], finding: finding('a/b', 'advice', [here]) }] }),
+    'NO IMPACT PREDICTED: none beyond what you have accepted.',
+  );
 });
 
 test('the verdict is DO NOT START for an error, and asks for acceptance if there are only warnings', () => {
-  assert.is(lastLine(report([dns], [hit])), 'DO NOT START AS WRITTEN: 1 error; 1 of 1 plan step simulated (all scenarios).');
+  assert.is(
+    lastLine(report([dns], [hit])),
+    'DO NOT START: DNS lookups fail for about 9m. 1 error; 1 of 1 plan step simulated (all scenarios).',
+  );
   assert.match(
     lastLine(report([{ ...dns, severity: 'warning' }], [hit])),
-    'IMPACT PREDICTED, START ONLY IF IT IS ACCEPTABLE: 0 errors, 1 warning; 1 of 1 plan step simulated (',
+    'REVIEW FIRST: DNS lookups fail for about 9m. 0 errors, 1 warning; 1 of 1 plan step simulated (',
   );
-  assert.match(lastLine(report([{ ...dns, severity: 'info' }], [hit])), 'NO ERROR OR WARNING FOUND: ');
+  assert.match(lastLine(report([{ ...dns, severity: 'info' }], [hit])), 'NO IMPACT PREDICTED: ');
 });
 
 test('the share of DNS lookups that fail after retries is shown only if retries help', () => {
@@ -87,33 +96,36 @@ test('a verdict that depends on an unknown fact names the fact and its safe valu
       ],
     },
   ];
-  assert.match(lastLine(report([dns], [{ ...hit, pivots }])), 'DO NOT START AS WRITTEN unless mode of reboot-a is graceful: 1 error;');
   assert.match(
-    lastLine(report([{ ...dns, severity: 'warning' }], [{ ...hit, pivots }])),
-    'START ONLY IF mode of reboot-a is graceful: 0 errors, 1 warning',
+    lastLine(report([dns], [{ ...hit, pivots }])),
+    'DO NOT START: DNS lookups fail for about 9m. No error is predicted if mode of reboot-a is graceful. 1 error;',
+  );
+  assert.match(
+    lastLine(report([{ ...dns, severity: 'warning', conditions: ['mode of reboot-a is graceful'] }], [{ ...hit, pivots }])),
+    'START ONLY IF mode of reboot-a is graceful. Also review: DNS lookups fail for about 9m. 0 errors, 1 warning',
   );
   const ruled = finding('etcd/no-backup', 'no backup', [here], { plan: 'patch', cluster: 'prod-b' });
-  assert.match(
-    lastLine(report([dns, ruled], [{ ...hit, pivots }])),
-    'DO NOT START AS WRITTEN, the predicted outage depends on mode of reboot-a: 2 errors',
-  );
+  assert.match(lastLine(report([dns, ruled], [{ ...hit, pivots }])), 'DO NOT START: DNS lookups fail for about 9m. 2 errors');
 });
 
 test('findings outside the plans do not claim that no plan was simulated', () => {
   const all = report([dns, finding('input/ignored', 'something else', [here], { severity: 'info' })], [hit, timeline({ plan: 'another' })]);
   const verdicts = groupsOf(all).map((group) => sentence(group, all));
-  assert.match(verdicts.join('\n'), /^FINDINGS OUTSIDE THE PLANS: 0 errors/m);
-  assert.not.match(verdicts.join('\n'), /NO PLAN WAS SIMULATED|nothing was simulated/);
+  assert.match(verdicts.join('\n'), /^Outside the plans: NO IMPACT PREDICTED: 0 errors/m);
+  assert.not.match(verdicts.join('\n'), /NO VERDICT/);
 });
 
 test('input that could not be read is never called safe', () => {
   const syntax = finding('input/syntax', 'this is not YAML', [here]);
-  assert.match(lastLine(report([syntax], [], { invalid: true })), 'NO VERDICT: the input is invalid, so nothing was simulated: 1 error');
-  assert.match(lastLine(report([], [timeline()], { invalid: true })), 'NO VERDICT: SOME INPUT COULD NOT BE READ: 0 errors');
-  assert.match(lastLine(report([dns], [hit], { invalid: true })), 'DO NOT START AS WRITTEN, and some input could not be read: 1 error');
+  assert.match(lastLine(report([syntax], [], { invalid: true })), 'NO VERDICT: plan.yaml is invalid. 1 error');
+  assert.match(lastLine(report([], [timeline()], { invalid: true })), 'NO VERDICT: the input is invalid. 0 errors');
+  assert.match(
+    lastLine(report([dns], [hit], { invalid: true })),
+    'DO NOT START: DNS lookups fail for about 9m. Also, the input is invalid. 1 error',
+  );
   assert.match(
     lastLine(report([], [])),
-    'NO PLAN WAS SIMULATED, none was found (try premortem drainable or premortem waves, or use --run or --drill): 0 errors',
+    'NO VERDICT: no plan was found (try premortem drainable or premortem waves, or use --run or --drill). 0 errors',
   );
 });
 
@@ -168,7 +180,7 @@ test('direct and indirect causes are shown only inside their outage', () => {
   assert.match(text, /it is this {2}\[a\/cause\]/);
   assert.match(text, /below it {2}\[a\/deeper\]/);
   assert.not.match(text, 'the cause itself');
-  assert.match(text, ': 1 error;');
+  assert.match(text, '\n1 error;');
 });
 
 test('findings that only cause each other, or a missing outage, are still shown', () => {
@@ -195,11 +207,14 @@ test('a cause of two outages is shown once', () => {
 test('each of several plans gets its own verdict, followed by an overall one', () => {
   const other = timeline({ plan: 'second' });
   const text = shown(report([dns, finding('input/schema', 'belongs to none', [here])], [hit, other]));
-  assert.match(text, 'DO NOT START AS WRITTEN: 1 error; 1 of 1 plan step simulated (');
-  assert.match(text, 'NOTHING FOUND: ');
+  assert.match(text, 'DO NOT START: DNS lookups fail for about 9m.\n1 error; 1 of 1 plan step simulated (');
+  assert.match(text, 'NO IMPACT PREDICTED: ');
   assert.match(text, 'belongs to none');
-  assert.match(text.trimEnd().split('\n\n').at(-1)!, /^DO NOT START 1 OF 2 PLANS AS WRITTEN: 2 errors, 1 of 13 rules need more data/);
-  assert.match(lastLine(report([], [timeline(), other])), /^NOTHING FOUND IN 2 PLANS/);
+  assert.match(
+    text.trimEnd().split('\n\n').at(-1)!,
+    /^DO NOT START: [^]*1 of 2 plans has this verdict.\n2 errors, 1 of 13 rules need more data/,
+  );
+  assert.match(lastLine(report([], [timeline(), other])), /^NO IMPACT PREDICTED: 2 of 2 plans/);
 });
 
 test('lists at most eight mitigations, the most effective first, with the remaining impact and whether they fit the window', () => {
@@ -517,7 +532,7 @@ test('every finding is shown, however many are similar', () => {
   assert.is(stops(30).split('too soon').length - 1, 30);
   const letters = (i: number) => `gate ${String.fromCharCode(65 + i)} is gone`;
   assert.is(stops(6, 'a/b', letters).split('is gone').length - 1, 6, 'each says something else');
-  assert.is(stops(6, 'input/schema').split('too soon').length - 1, 6, 'each has to be mended');
+  assert.is(stops(6, 'input/schema').split('REVIEW FIRST')[0].split('too soon').length - 1, 6, 'each has to be mended');
 });
 
 test('ten thousand findings and a cause chain of a thousand links stay quick and short', () => {

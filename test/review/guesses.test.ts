@@ -42,7 +42,7 @@ test('an unconfirmed guess keeps the exit status, but not a clean verdict', () =
   remove();
   assert.is(status, 0);
   assert.match(stdout, /line +action +nodes +pace\n +3 +drain +worker-1 /);
-  assert.match(stdout, /^UNCONFIRMED[^]*1\sunconfirmed\sguess/m);
+  assert.match(stdout, /^INCOMPLETE[^]*1\sunconfirmed\sguess/m);
 });
 
 test('an outage says that it depends on an unconfirmed guess, also after import', () => {

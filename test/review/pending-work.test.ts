@@ -74,7 +74,7 @@ beside('while what-if changes are simulated, the likely scenario is shown, keys 
   const at = shown(review.session.state());
   assert.match(at, /only the likely scenario so far/);
   assert.match(at, /AS WRITTEN.*WITH/);
-  assert.not.match(at, /GONE|NOTHING FOUND/);
+  assert.not.match(at, /GONE|NO IMPACT PREDICTED/);
   trial.report('7 runs so far');
   assert.match(shown(review.session.state()), /with the changes: 7 runs so far/);
   review.press('1', 'j', 'enter');

@@ -118,11 +118,11 @@ test('the script names a configuration that its working directory would not find
 
 test('there is no script for an incomplete input until its doubt is ignored, or for work that is not Bash', () =>
   reviewOf({ 'cluster.json': snapshotOf([server('shop/web', [1, 2])], { poddisruptionbudgets: 'forbidden' }) }, async ({ after }) => {
-    assert.match(await after('W'), /NO SCRIPT, because/);
+    assert.match(await after('W'), /no script, because/);
     const shown = await after("7 enter enter 'none here' enter W y");
     assert.match(shown, 'written: premortem.yaml, maintain.sh', shown);
     assert.match(read('premortem.yaml'), /^ignores:[^]*cluster\.json[^]*until: .?2026-12-01[^]*none here/);
-    assert.match(await after("8 r 'if true' enter"), /NO SCRIPT, because a command of the work is not valid Bash/);
+    assert.match(await after("8 r 'if true' enter"), /no script, because a command of the work is not valid Bash/);
   }));
 
 test('a harm that only the reboot causes is listed once the waves are simulated', () =>

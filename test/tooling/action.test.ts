@@ -43,7 +43,7 @@ withBash('annotates lines, writes its reports and outputs, and uses the cached b
   assert.is(status, 1, stderr);
   assert.match(stdout, /^::error file=plans\/plan\.yaml,line=14,/m);
   assert.is(JSON.parse(read('premortem.sarif')!).version, '2.1.0');
-  assert.match(read('premortem.md')!, /^<!-- premortem -->\n## DO NOT START AS WRITTEN/);
+  assert.match(read('premortem.md')!, /^<!-- premortem -->\n## DO NOT START/);
   assert.is(read('.runner.summary'), read('premortem.md'));
   assert.is(outputs, 'built=true\nstatus=1\nsarif=premortem.sarif\nmarkdown=premortem.md\n');
 

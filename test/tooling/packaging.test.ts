@@ -133,7 +133,7 @@ requiresPrograms(
     shell(job.script.join('\n'), folder, { ...env, ...variables, ...offline(folder), PATH: process.env['PATH']!, ...more });
   const { status, stdout, stderr } = carriedOut();
   assert.is(status, 1, stderr);
-  assert.match(stdout, /DO NOT START AS WRITTEN/);
+  assert.match(stdout, /DO NOT START/);
   assert.is(job.artifacts.when, 'always');
   for (const name of [...job.artifacts.paths, ...Object.values(job.artifacts.reports)]) assert.ok(existsSync(join(folder, name)), name);
 

@@ -1,4 +1,4 @@
-# ok: outage/api-unavailable
+# ok: outage/api-unavailable, input/assumed-graceful
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: case }

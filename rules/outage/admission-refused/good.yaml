@@ -1,3 +1,4 @@
+# ok: workload/no-ready-pod
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: small }

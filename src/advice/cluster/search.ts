@@ -44,10 +44,11 @@ type Found = Verified<Option, HarmsAfter>;
 const podsOn = ({ pods = [] }: Workload, { nodes }: Drain): number => pods.filter(({ node = '' }) => nodes.includes(node)).length;
 
 /** Why no patch can remove a harm of this kind. */
-function whyUnpatchable({ result, kind, heldBy }: Harm): string | undefined {
+function whyUnpatchable({ result, kind, heldBy, isBehindBlock }: Harm): string | undefined {
   if (result === 'unknown') return 'the input or the simulation is incomplete';
   if (kind === 'protected-pod') return 'only its owner can allow the disruption';
   if (result === 'data loss') return 'replicas and budgets do not keep the data or the progress of a pod';
+  if (isBehindBlock) return 'a patch can be verified only once the drain is unblocked';
   return kind === 'rule' || kind === 'drain-failed' || heldBy !== undefined ? 'replicas and budgets are not the cause' : undefined;
 }
 
@@ -66,8 +67,12 @@ function problemsOf({ inventory, drains, harmsOf, isThorough, mayPatch }: Bench)
   );
 }
 
-const isGone = ({ drain, harm }: Problem, after: HarmsAfter): boolean =>
-  after.has(drain.name) && compareHarms([harm], after.get(drain.name)!).removed.length > 0;
+function isGone({ drain, harm }: Problem, after: HarmsAfter): boolean {
+  const left = after.get(drain.name);
+  if (!left) return false;
+  if (harm.isBehindBlock) return !left.some(({ result, target }) => result === harm.result && target === harm.target);
+  return compareHarms([harm], left).removed.length > 0;
+}
 
 const idsOf = ({ change }: Option): string[] => [change.target, ...change.patches].map(idOf);
 

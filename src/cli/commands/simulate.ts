@@ -14,6 +14,8 @@ import { parseSeed } from '../flags/seed.js';
 import { printToStderr } from '../terminal/streams.js';
 import { runbookOptions } from '../flags/runbook-options.js';
 import { simulateProject } from '../../project/simulate.js';
+import { verdictJson } from '../../report/text/headline.js';
+import { verdictOfPlan } from '../../engine/decision/verdict.js';
 
 /** Prints the predicted timelines of the plans that are named; 0 where every one could be simulated. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
@@ -37,6 +39,7 @@ export async function run(paths: readonly string[], values: Values): Promise<num
             shown,
             report.timelines.map((timeline, i) => ({
               decision: decisionJson(decide(report, timeline)),
+              verdict: verdictJson(verdictOfPlan(report, timeline)),
               ...liveJson(assess(report, timeline), besides[i]!),
             })),
             report.suppressed,

@@ -10,7 +10,7 @@ import { withCurrentVersion } from '../../maintenance/upgrade/current-version.js
 import { versionOfWaves } from '../../maintenance/upgrade/target-version.js';
 import { type PlannedWaves, planWaves } from '../../maintenance/waves/waves.js';
 import { wavesJson } from '../../report/maintenance/waves-json.js';
-import { isComplete, isUsable, wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
+import { wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
 import { readWork, refusalOf } from '../../input/runbooks/work.js';
@@ -22,6 +22,7 @@ import { selectFromArguments, type SelectionValues } from '../selected-nodes.js'
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 import { threadedRunner } from '../../project/workers/run-work.js';
+import { isComplete, isUsable } from '../../engine/decision/order.js';
 
 interface WavesValues extends SelectionValues, NextValues {
   readonly next?: boolean;

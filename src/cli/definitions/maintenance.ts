@@ -74,7 +74,7 @@ ${PATH}
   premortem waves --run 'sudo apt-get -y upgrade' --reboot --emit shell -o patch.sh
   premortem waves --next --since before.json --wait 15m
 
-Exit status: 0 every node has an order; 1 a node is left out, the order does not pass lint, or
+Exit status: 0 every node has an order; 1 a node is left out, the order fails lint or loses data, or
 something is unknown; 2 invalid input or usage.
 With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node may go;
 3 not yet, because the cluster has not recovered.`,

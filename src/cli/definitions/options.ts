@@ -54,6 +54,10 @@ export const failOn: Option = {
   choices: ['error', 'warning', 'info', 'never'],
   help: 'exit with 1 at this severity or higher (default: error)',
 };
+export const failOnDoubt: Option = {
+  name: 'fail-on-doubt',
+  help: 'make each unsettled doubt an error, such as a step that is not simulated',
+};
 export const failOnUnknown: Option = { name: 'fail-on-unknown', help: 'also exit with 1 if a rule lacks the data that it needs' };
 export const rendering = [
   { name: 'allow-remote', help: 'let kustomize and helm download remote bases and charts' },

@@ -6,6 +6,7 @@ import {
   config,
   drill,
   failOn,
+  failOnDoubt,
   failOnUnknown,
   format,
   help,
@@ -51,6 +52,7 @@ Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
     only,
     today,
     failOn,
+    failOnDoubt,
     { name: 'stats', help: 'print the time spent on each rule to standard error' },
     failOnUnknown,
     {

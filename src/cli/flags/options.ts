@@ -17,6 +17,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   today: values.today,
   ...parseSeed(values),
   failOn: values['fail-on'],
+  failOnDoubt: values['fail-on-doubt'],
   noIgnores: values['no-ignores'],
   tolerate: tolerationsOf(values),
   scalable: scalableOf(values),

@@ -9,6 +9,7 @@ export const STARTER_FILES: readonly { readonly file: string; readonly text: str
 # premortem settings for this directory and its subdirectories.
 
 failOn: error             # exit status 1 at this severity or higher: error, warning, info or never
+failOnDoubt: true         # what could change the result and was not checked is an error, until you settle or accept it
 
 drills:                   # run against every inventory in this folder and below, so that a repository without plans is checked too
   - control-plane-reboots # each control-plane node rebooted in turn
@@ -73,8 +74,7 @@ spec:
       each: { role: control-plane, batch: 1 }   # or a step for each node: { action: reboot, node: NAME, ... }
       steps:
         - id: reboot
-          action: reboot
-          mode: graceful      # or abrupt; if omitted, both are simulated
+          action: reboot      # both a graceful and an abrupt stop are simulated
           duration: { least: 2m, likely: 4m, most: 10m }
           gate: [node-ready, etcd-healthy]
           wait: 5m

@@ -1,15 +1,14 @@
 /** The one decision of every command: what remains of a plan's harms once policy has been applied to its findings. */
 import { compareText } from '../../model/compare-text.js';
-import { countSteps } from '../../model/coverage.js';
+import { acceptsStep, isAboutStep } from '../../model/coverage.js';
 import { type Acceptance, counts, type Decision, type Harm, rankOf, worstResult } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
-import { GUESS_RULE } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import { OUTSIDE, type Timeline } from '../../model/timeline.js';
 import { type Allowance, combineAllowances } from '../../model/toleration.js';
-import { ALWAYS, harmsOf, type Period, plainHarm, type RankedHarm } from './harms.js';
+import { ALWAYS, forAbout, harmsOf, type Period, type RankedHarm } from './harms.js';
 import { podNotes } from './pod-notes.js';
 import { approximateDuration } from '../../model/duration.js';
 import { isAbout } from './doubt-scope.js';
@@ -22,8 +21,9 @@ const acceptanceOf = ({ by, reason = '', place }: Suppression): Acceptance => ({
 /** The harms of a finding. Those that `suppression` or a toleration accepts are notes. */
 export function harmsAfterPolicy(finding: Finding, timeline: Timeline, isWithin = ALWAYS, suppression?: Suppression): RankedHarm[] {
   const { rule, severity, ruled = severity, tolerated, subjects, isLocked } = finding;
+  const ignored = suppression && (!isAboutStep(finding) || acceptsStep(suppression)) ? acceptanceOf(suppression) : undefined;
   return harmsOf(finding, tolerated && severity === 'info' ? ruled : severity, timeline, isWithin).map(({ needs, ...harm }) => {
-    const acceptance = tolerated?.find(({ target }) => target === harm.target)?.acceptance ?? (suppression && acceptanceOf(suppression));
+    const acceptance = tolerated?.find(({ target }) => target === harm.target)?.acceptance ?? ignored;
     if (acceptance && counts(harm)) return { ...harm, rule, result: 'safe', accepted: { ...acceptance, result: harm.result } };
     if (!counts(harm) || !needs) return { ...harm, rule };
     const subject = subjects?.find(({ target }) => target === harm.target)?.name;
@@ -44,8 +44,8 @@ const worstFirst = (a: RankedHarm, b: RankedHarm): number =>
   compareText(a.message, b.message);
 
 /** Harms with the same topic describe one thing, such as the downtime of a Service and of its pods. */
-export function topicOf({ kind, target, message, result, accepted }: Harm): string {
-  if (kind === 'rule' || kind === 'unknown' || kind === 'failed-requests') return message;
+export function topicOf({ kind, target, message, result, accepted, isBehindBlock }: Harm): string {
+  if (isBehindBlock || kind === 'rule' || kind === 'unknown' || kind === 'failed-requests') return message;
   if (kind === 'irreversible-loss' || kind === 'pod-data') return `loss ${target}`;
   const isOwnTopic = kind === 'protected-pod' || (accepted?.result ?? result) === 'blocked' || target === '';
   return `${isOwnTopic ? kind : 'down'} ${target.replace(OUTSIDE, '')}`;
@@ -57,7 +57,7 @@ function withNeeds(harm: Harm, needs: Allowance): Harm {
   if (lasts === null || needs.downtime === undefined || (needs.downtime !== 'any' && needs.downtime < lasts + 1000))
     return { ...harm, needs };
   const [stated, most] = [approximateDuration(lasts), needs.downtime === 'any' ? 'without end' : approximateDuration(needs.downtime)];
-  return { ...harm, needs, message: stated === most ? message : message.replace(`for about ${stated}`, `$& (at worst ${most})`) };
+  return { ...harm, needs, message: stated === most ? message : message.replace(forAbout(lasts), `$& (at worst ${most})`) };
 }
 
 /** The worst harm of a topic stands for the others, and needs a toleration that covers them too. */
@@ -71,15 +71,6 @@ function oneForEachTopic(all: readonly RankedHarm[]): Harm[] {
   });
 }
 
-function unsimulatedSteps(timeline: Timeline, { suppressed }: Findings): Harm[] {
-  const { unrecognized, unconfirmed = 0 } = countSteps([timeline], suppressed);
-  const doubtOf = (rule: string, message: string): Harm => ({ ...plainHarm('unknown', 'unknown', rule, message), rule });
-  return [
-    ...(unrecognized > 0 ? [doubtOf('input/plan', 'the plan has a command that is not simulated')] : []),
-    ...(unconfirmed > 0 ? [doubtOf(GUESS_RULE, 'the plan rests on a guess that is not confirmed')] : []),
-  ];
-}
-
 /** Decides a plan, or the harms that begin in a period of it. The result is `safe` only if no harm counts and nothing is in doubt. */
 export function decide(report: Findings, timeline: Timeline, isWithin: Period = ALWAYS): Decision {
   const harms = oneForEachTopic([
@@ -87,7 +78,6 @@ export function decide(report: Findings, timeline: Timeline, isWithin: Period = 
     ...report.suppressed.flatMap(({ finding, suppression }) =>
       isAbout(timeline, finding) ? harmsAfterPolicy(finding, timeline, isWithin, suppression) : [],
     ),
-    ...unsimulatedSteps(timeline, report),
     ...podNotes(timeline).filter(({ from }) => isWithin(from)),
   ]);
   return { result: worstResult(harms), harms };

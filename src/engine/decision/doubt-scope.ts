@@ -1,13 +1,14 @@
 /** Where a simulated plan reaches the scope of a doubt. */
 import { actionsWith, hasTrait } from '../../model/actions.js';
 import { groupBy } from '../../model/collections.js';
-import { type Doubt, hasTargets } from '../../model/doubt.js';
+import { type Doubt, hasTargets, isGeneral } from '../../model/doubt.js';
 import { isOpaque } from '../../model/effects.js';
 import type { Finding } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import type { NodePart } from '../../model/node-set.js';
 import type { ActionStep } from '../../model/plan.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
+import { stoppedWorkloadsOf } from '../../model/step-pods.js';
 import { matchesPath } from '../../source/paths.js';
 
 const hasFileAt = ({ clusterFiles, planFile }: Timeline, path: string): boolean =>
@@ -41,21 +42,25 @@ const STEP_TESTS = {
 
 const isOfKind = ({ through }: Doubt, { step }: TimelineStep): boolean => through === undefined || STEP_TESTS[through](step);
 
-const stoppedPodsOf = memoize(({ steps, pods = [] }: Timeline) => {
+const namespaceOf = (workload: string): string => (workload.includes('/') ? workload.slice(0, workload.indexOf('/')) : 'default');
+
+const stoppedPodsOf = memoize(({ steps, pods = [], stoppedWorkloads = stoppedWorkloadsOf(pods) }: Timeline) => {
   const stepsById = groupBy(steps, ({ id }) => id);
-  const all = pods.flatMap((own) => own.pods.map((pod) => ({ pod, steps: stepsById.get(own.step) ?? [] })));
-  return { workloads: groupBy(all, ({ pod }) => pod.workload), namespaces: groupBy(all, ({ pod }) => pod.namespace) };
+  const all = stoppedWorkloads.flatMap(({ step, workloads, terminating }) =>
+    workloads.map((workload) => ({ workload, isTerminating: terminating.includes(workload), steps: stepsById.get(step) ?? [] })),
+  );
+  return { workloads: groupBy(all, ({ workload }) => workload), namespaces: groupBy(all, ({ workload }) => namespaceOf(workload)) };
 });
 
 /** A timeline without a list of pods cannot rule any step out. */
 function stepsStoppingPods(doubt: Doubt, scope: 'workloads' | 'namespaces', timeline: Timeline): readonly TimelineStep[] {
   const names = doubt[scope] ?? [];
   if (names.length === 0) return [];
-  if (!timeline.pods) return timeline.steps;
+  if (!timeline.pods && !timeline.stoppedWorkloads) return timeline.steps;
   const stopped = stoppedPodsOf(timeline)[scope];
   return names
     .flatMap((name) => stopped.get(name) ?? [])
-    .filter(({ pod }) => doubt.through !== 'terminating-pod' || pod.servesFor !== undefined)
+    .filter(({ isTerminating }) => doubt.through !== 'terminating-pod' || isTerminating)
     .flatMap(({ steps }) => steps);
 }
 
@@ -89,7 +94,7 @@ function stepsReaching(doubt: Doubt, timeline: Timeline): TimelineStep[] {
 
 /** Whether a step reaches a doubt. `isWithin` selects the steps by their start. */
 export function isReached(doubt: Doubt, timeline: Timeline, isWithin: (time: number) => boolean = () => true): boolean {
-  if (!hasTargets(doubt) && doubt.through === undefined) return true;
+  if (isGeneral(doubt)) return true;
   return stepsReaching(doubt, timeline).some(({ from }) => isWithin(from));
 }
 

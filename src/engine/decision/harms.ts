@@ -1,7 +1,7 @@
 /** The harms that a finding reports, one for each target, before policy is applied. */
 import type { Harm, Result } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import type { Finding, Severity } from '../../model/finding.js';
+import { type Finding, isLoweredToNote, type Severity } from '../../model/finding.js';
 import { groupBy, sumOf } from '../../model/collections.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
@@ -13,6 +13,8 @@ import type { Impact, Timeline } from '../../model/timeline.js';
 import type { Allowance } from '../../model/toleration.js';
 import type { Doubt } from '../../model/doubt.js';
 import { isReached } from './doubt-scope.js';
+import { isAboutStep } from '../../model/coverage.js';
+import { describeDoubt } from './conditions.js';
 
 /** Whether a harm that begins at this time is asked for. */
 export type Period = (time: number) => boolean;
@@ -33,9 +35,11 @@ const indexOfPods = memoize(({ pods = [] }: Timeline) => {
   return { byWorkload: groupBy(all, (pod) => pod.workload), unprobedServices: new Set(all.flatMap((pod) => pod.unprobedFor ?? [])) };
 });
 
+export const forAbout = (lasts: number): string => `for about ${approximateDuration(lasts)}`;
+
 /** How long a harm lasts, as the end of its clause. */
 export const describeLength = (lasts: number | null, timeline: Timeline): string =>
-  lasts !== null ? `for about ${approximateDuration(lasts)}` : endsDrained(timeline) ? 'while the node is drained' : 'indefinitely';
+  lasts !== null ? forAbout(lasts) : endsDrained(timeline) ? 'while the node is drained' : 'indefinitely';
 
 /** The toleration for an outage of this length: whole seconds, so that it can be printed. */
 export const allowanceFor = (lasts: number | null): Allowance => ({ downtime: lasts === null ? 'any' : Math.ceil(lasts / 1000) * 1000 });
@@ -75,12 +79,13 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   const possibly = isPossible ? 'possibly, ' : '';
   const during = isAtLeast ? 'until a new pod listens, and no readinessProbe shows when' : describeLength(lasts, timeline);
   // The first cause of a blocked drain is the drain itself.
-  const reason = cause.findLast(({ event }, index) => index > 0 && event.includes('allows no evictions')) ?? cause[1] ?? cause[0];
+  const reason = cause.findLast(({ code }) => code === 'eviction-refused') ?? cause[1] ?? cause[0];
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
     return `${possibly}${reason!.event}`;
   const deleted = ['emptyDir', 'container'].includes(first.class['loss'] ?? '') ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
   const data = deleted?.find((pod) => pod.loses !== undefined)?.loses;
-  if (kind === 'irreversible-loss') return data === undefined ? cause.at(-1)!.event : `${target} may lose ${data}`;
+  if (kind === 'irreversible-loss')
+    return data === undefined ? cause.at(-1)!.event : `${target} ${isPossible ? 'may lose' : 'loses'} ${data}`;
   if (kind === 'drain-blocked') return `the drain ${isPossible ? 'may wait' : 'waits'} ${during} for ${target}`;
   const [is, stay] = isPossible ? ['may be', 'may stay'] : ['is', 'stay'];
   if (kind === 'pods-pending') return `${fraction === 1 ? 'all' : 'some'} pods of ${target} ${stay} Pending ${during}`;
@@ -126,6 +131,7 @@ function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline:
     isAlone: told.every(({ alone }) => alone),
     rank: feltRank(told),
     ...(outage.first.class['held'] !== undefined && { heldBy: outage.first.class['held'] }),
+    ...(first.cause.some(({ missingFlag }) => missingFlag === 'unmanaged') && { hasUnmanagedPod: true }),
     ...neededFor(outage, impacts),
   };
 }
@@ -142,7 +148,9 @@ export const plainHarm = (result: Result, kind: Harm['kind'], target: string, me
   isAlone: false,
 });
 
-function harmsOfDoubt({ rule, message }: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
+function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
+  const { rule } = finding;
+  const message = describeDoubt(finding);
   const { workloads, downtime, dataLoss, through } = doubt;
   const texts = dataLoss ?? downtime;
   const needs: Allowance = dataLoss ? { dataLoss: true } : allowanceFor(null);
@@ -152,11 +160,14 @@ function harmsOfDoubt({ rule, message }: Finding, doubt: Doubt, timeline: Timeli
     .map((workload) => ({ ...plainHarm('unknown', 'unknown', workload, texts.join(` ${workload} `)), needs }));
 }
 
-/** The result of each harm follows the severity, so a finding that is only informational has only notes. */
+/** The result of each harm follows the severity, so an informational finding has only notes, unless it is a doubt. */
 export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): RankedHarm[] {
-  const { rule, message, impacts, harms, doubt, steps } = finding;
+  const { rule, message, impacts, harms, doubt, doubtId, steps } = finding;
   const asNote = (harm: Harm): Harm => (severity === 'info' ? { ...harm, result: 'safe' } : harm);
-  if (doubt) return harmsOfDoubt(finding, doubt, timeline, isWithin).map(asNote);
+  if (doubt) {
+    const unknown = harmsOfDoubt(finding, doubt, timeline, isWithin).map((harm) => ({ ...harm, ...(doubtId && { doubtId }) }));
+    return isLoweredToNote(finding) && !isAboutStep(finding) ? unknown.map(asNote) : unknown;
+  }
   if (harms) return harms.filter(({ from }) => isWithin(from)).map(asNote);
   if (impacts && rule.startsWith('outage/')) {
     const noticed = impacts.map((index) => timeline.impacts[index]!).filter(({ covered, from }) => !covered && isWithin(from));

@@ -15,12 +15,12 @@ import { samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
 import { fingerprints, fingerprintsOf } from '../judge/findings/fingerprint.js';
 import { matchesPath } from '../../source/paths.js';
-import type { Locate } from '../../source/source.js';
 import type { Baselines, Configuration, Settings } from './settings.js';
 import { isAbout } from '../decision/doubt-scope.js';
+import { type MaskedLines, withDoubtPolicy } from './doubts.js';
 
 /** Everything that decides which findings are reported, and with which severity. */
-export interface Policy {
+export interface Policy extends MaskedLines {
   readonly configuration: Configuration;
   /** The ignore comments in the documents. */
   readonly comments: readonly Suppression[];
@@ -28,11 +28,12 @@ export interface Policy {
   readonly ignores: boolean;
   readonly today: string;
   readonly baselines: Baselines | undefined;
-  readonly locate: Locate;
   /** The folder of a custom rule. Undefined for a built-in one. */
   readonly folderOfRule: (rule: string) => string | undefined;
   /** Whether this run checked everything that a suppression could match. */
   readonly isFullyChecked: (suppression: Suppression) => boolean;
+  /** `--fail-on-doubt` was given. */
+  readonly failOnDoubt?: boolean | undefined;
   /** Those of `--tolerate`. */
   readonly tolerations: readonly Toleration[];
 }
@@ -81,11 +82,15 @@ export function applyPolicy(
     const folder = folderOfRule(finding.rule);
     if (folder !== undefined && !settings.rules.includes(folder)) continue;
     const disabled = disabledBy(settings, finding.rule);
-    if (disabled && !isNeverHidden(finding.rule)) disabledFindings.push({ finding, suppression: disabled });
-    else {
-      const severity = configuredSeverity(finding, settings);
-      enabled.push(withTolerations(severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity }, settings));
-    }
+    const severity = configuredSeverity(finding, settings);
+    const graded = withTolerations(severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity }, settings);
+    // The commands that write their own plans go by the result `unknown`.
+    const failsOnDoubt = !simulated.isGenerated && (policy.failOnDoubt === true || settings.failOnDoubt === true);
+    const result = withDoubtPolicy(graded, { timelines: report.timelines, sources: policy, fails: failsOnDoubt });
+    const mustStay = isNeverHidden(finding.rule) || (failsOnDoubt && result.doubt && result.doubtId);
+    if (disabled && !mustStay)
+      disabledFindings.push({ finding: { ...finding, ...(result.doubtId && { doubtId: result.doubtId }) }, suppression: disabled });
+    else enabled.push(result);
   }
   const configured = [...new Set(configuration.all().flatMap(({ ignores }) => ignores))];
   const { kept, suppressed, about } = suppress(enabled, policy.ignores ? [...policy.comments, ...configured] : [], {

@@ -52,8 +52,12 @@ export function failureReason(
   { limitOf, touched }: Thresholds,
   failOnUnknown: boolean,
 ): string | undefined {
-  const counted = touched ? findings.filter((finding) => finding.rule !== 'input/unknown' || touched.finding(finding)) : findings;
+  const counted = touched
+    ? findings.filter((finding) => finding.rule !== 'input/unknown' || finding.isRaised || touched.finding(finding))
+    : findings;
   const failing = counted.filter((finding) => isAtLeast(finding.severity, limitOf(finding)));
+  if (failing.length > 0 && failing.every(({ isRaised }) => isRaised))
+    return `${plural(failing.length, 'unsettled doubt')} (--fail-on-doubt, failOnDoubt)`;
   const [mostSevere] = failing;
   if (mostSevere) {
     const { severity } = mostSevere;

@@ -2,7 +2,7 @@ import type { Checked } from '../judge/checked.js';
 import { parseTolerateOption } from '../../model/toleration.js';
 import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from './settings-problems.js';
 import { isNeverHidden } from './suppress.js';
-import { type Finding, NODE_IMAGE } from '../../model/finding.js';
+import { type Finding, NODE_IMAGE, UNJUDGED } from '../../model/finding.js';
 import { staleFacts } from '../../input/load/validate/stale.js';
 import { matches, type Suppression } from '../../model/suppression.js';
 import { suppressionsOf } from '../../input/read/suppressions.js';
@@ -16,9 +16,10 @@ import { folderOf } from '../../source/paths.js';
 import type { Place } from '../../model/place.js';
 import type { Rule } from '../judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { Locate, Source } from '../../source/source.js';
+import type { Source } from '../../source/source.js';
 import type { Report } from '../../model/report.js';
 import type { Baseline } from './baseline.js';
+import type { MaskedLines } from './doubts.js';
 
 /** What the manifests of a repository add to a report. */
 export interface DesiredManifests {
@@ -66,7 +67,7 @@ export interface ReportUnderPolicy<Sources> {
 }
 
 /** Applies the configuration, ignore comments and baselines. `sourcesWith` gets the files that findings point into beside the inputs. */
-export function applyProjectPolicy<Sources extends { readonly locate: Locate }>(
+export function applyProjectPolicy<Sources extends MaskedLines>(
   checked: Checked,
   project: Project,
   sourcesWith: (others: readonly Parsed[]) => Sources,
@@ -113,9 +114,11 @@ export function applyProjectPolicy<Sources extends { readonly locate: Locate }>(
     configuration: config,
     comments: comments.filter(namesKnownRule),
     ignores: !options.noIgnores,
+    failOnDoubt: options.failOnDoubt,
     today: day,
     baselines,
     locate: sources.locate,
+    line: sources.line,
     folderOfRule: (rule) => ruleset.homes.get(rule),
     // An unknown rule is already reported as such.
     isFullyChecked: (suppression) =>
@@ -140,7 +143,7 @@ export function coversSuppression(
   { only, inventory, config, run, drill, changedSince: since }: RunOptions,
 ): boolean {
   if (hasAdHocPlans({ run, drill }) || only !== undefined || inventory !== undefined) return false;
-  if (suppression.rules.some((rule) => isNeverHidden(rule) || rule === NODE_IMAGE)) return false;
+  if (suppression.rules.some((rule) => isNeverHidden(rule) || rule === NODE_IMAGE || rule === UNJUDGED)) return false;
   if (suppression.by === 'comment') return asked.has(suppression.place.file);
   if (since !== undefined) return false;
   const folder = folderOf(suppression.place.file);

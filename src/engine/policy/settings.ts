@@ -53,6 +53,7 @@ export interface Settings {
   /** Built-in drills, or files relative to `folder`. `home` is the checkout to read them from, if not the working tree. */
   readonly drills: readonly (Entry & { readonly folder: string; readonly home?: string })[];
   readonly failOn: FailOn;
+  readonly failOnDoubt?: boolean;
   /** Runbooks to read as plans. */
   readonly plans?: readonly ConfiguredPlan[];
   /** Inventories for plans that name none. Defaults to the files next to the plan. */

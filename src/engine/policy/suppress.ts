@@ -1,4 +1,4 @@
-import { type Finding, placesOf } from '../../model/finding.js';
+import { type Finding, placesOf, UNREADABLE_RULES } from '../../model/finding.js';
 import { append } from '../../model/collections.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
@@ -7,7 +7,7 @@ import { problem } from '../../input/read/explain/problem.js';
 import type { Locate } from '../../source/source.js';
 
 /** These findings mean that a document was not checked or a suppression does not work, so they cannot be hidden. */
-const NEVER: readonly string[] = ['input/file', 'input/syntax', 'input/schema', 'input/kind', 'suppression/*'];
+const NEVER: readonly string[] = [...UNREADABLE_RULES, 'suppression/*'];
 
 /** Whether a rule's findings are reported regardless of suppressions. */
 export const isNeverHidden = (rule: string): boolean => NEVER.some((pattern) => matches(pattern, rule));
@@ -46,7 +46,7 @@ export function suppress(
   const suppressed: Suppressed[] = [];
   const kept: Finding[] = [];
   for (const finding of findings) {
-    const candidates = isNeverHidden(finding.rule) ? [] : counting.filter(({ rules }) => rules.some((rule) => matches(rule, finding.rule)));
+    const candidates = isNeverHidden(finding.rule) ? [] : counting.filter((one) => selects(one, finding));
     if (candidates.length === 0) {
       kept.push(finding);
       continue;
@@ -75,6 +75,9 @@ export function suppress(
   }
   return { kept, suppressed, about };
 }
+
+const selects = ({ rules, doubt }: Suppression, finding: Finding): boolean =>
+  rules.some((rule) => matches(rule, finding.rule)) && (doubt === undefined || doubt === finding.doubtId);
 
 function covers(one: Suppression, place: Place, { locate, holdsFor }: SuppressionContext): boolean {
   if (one.by === 'comment') return place.file === one.place.file && locate(place).line === one.line;

@@ -24,6 +24,8 @@ export interface Gap {
   readonly error?: string;
   /** No object is missing from the result because of it. */
   readonly hasAllObjects?: true;
+  /** What was left out is a chart that was not downloaded. */
+  readonly isRemoteChart?: true;
   /** The program that would render it is not installed, so a change of it fails the check. */
   readonly lacksProgram?: true;
   /** The build was stopped at a time limit. That says nothing about the repository, so the check fails. */

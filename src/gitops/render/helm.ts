@@ -82,13 +82,8 @@ function deriveFromValues(context: RenderContext, chart: RemoteChart, release: R
   const obstacle = `a remote chart ${isDownloadable(chart) ? need : 'has no known source'}`;
   const unread = changedValues({}, release.values).filter(({ path }) => values.length === 0 || !isUnderstoodValue(path));
   const content = [chart, Object.fromEntries(unread.map(({ path, after }) => [path.join('.'), after]))];
-  skip(
-    context,
-    release.place,
-    values.length > 0 ? `${obstacle}; only replicas, placement and budgets were read` : obstacle,
-    content,
-    release.inputs,
-  );
+  const reason = values.length > 0 ? `${obstacle}; only replicas, placement and budgets were read` : obstacle;
+  context.gaps.push({ place: release.place, reason, content, inputs: release.inputs, kind: 'skipped', isRemoteChart: true });
   return values.map((value) => ({ ...objectOf(value, release), partial: true }));
 }
 

@@ -64,7 +64,12 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
   for (const { name, nodes } of results) {
     const detail = details.get(name);
     if (!detail || !needsMitigations(detail)) continue;
-    const { timeline, findings } = outcomeOf(assessor, planDrain(inventory, nodes), { scenarios: 'all', pods: true, withAdvice: true });
+    const { timeline, findings } = outcomeOf(assessor, planDrain(inventory, nodes), {
+      scenarios: 'all',
+      pods: true,
+      withAdvice: true,
+      looksBehindBlocks: true,
+    });
     details.set(name, { ...detail, timeline, findings: findings.findings });
     yield results.length;
   }

@@ -87,7 +87,7 @@ async function simulateStep(
 
   async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
     const cluster = pair && { inventory: pair.inventory, rules, today: day, seed: options.seed };
-    const depth = { scenarios: 'all', after: restartsAsSteps(past, time) } as const;
+    const depth = { scenarios: 'all', after: restartsAsSteps(past, time), looksBehindBlocks: true } as const;
     const judged = cluster ? [await runner.run(whatIf(cluster, pair.plan, depth))] : [];
     const checked = buildReport(read, judged, rules);
     const { report, sources, hasPolicyErrors } = finalReport(checked, {

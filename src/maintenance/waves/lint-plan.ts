@@ -16,8 +16,10 @@ import { reportOf } from '../linter.js';
 import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import { maskerFor } from '../../report/masking/secrets.js';
 import { type Cluster, withPlan } from '../cluster.js';
+import { needsReview, verdictOfPlan } from '../../engine/decision/verdict.js';
+import { isGeneral } from '../../model/doubt.js';
 
-export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete'> {
+export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete' | 'grounds'> {
   readonly text: string;
   readonly impacts: readonly Impact[];
 }
@@ -34,7 +36,7 @@ export function* lintPlan(
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
-  const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all' });
+  const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all', pods: false });
   const judged = yield* subset ? withRunOptions(linting, { subset }) : known ? withLikelyRun(linting, pair, known.run) : linting;
   const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });
   const timeline = report.timelines[0]!;
@@ -47,8 +49,15 @@ export function* lintPlan(
     const harms = harmsAfterPolicy(finding, timeline).filter(counts);
     return harms.length > 0 ? harms : [{ ...plainHarm('blocked', 'rule', '', finding.message), rule: finding.rule }];
   }
+  const ofPlan = own.filter(({ doubt }) => !doubt || isGeneral(doubt));
+  const { grounds } = verdictOfPlan({ ...report, findings: ofPlan }, timeline);
   return {
     text,
+    grounds: {
+      incomplete: grounds.incomplete ?? [],
+      'start-only-if': grounds['start-only-if'] ?? [],
+      'review-first': ofPlan.filter(needsReview).map(({ message }) => message),
+    },
     impacts: timeline.impacts,
     findings: own.filter((one) => isCountedSeparately(one, report.findings)),
     passes: failing.length === 0,

@@ -37,13 +37,13 @@ export function excludeIfOutOfService(inventory: Inventory, name: string): LeftO
 const ASK_OWNER_ADVICE = 'Ask the owner of the workload';
 
 function suggestRemedy(harm: Harm): string {
-  const { kind, result, message, heldBy } = harm;
+  const { kind, result, hasUnmanagedPod, heldBy } = harm;
   if (heldBy) return HOLD_REMEDIES[heldBy]!;
   const accept = tolerateOptions([harm]).map((option) => ` To accept the loss, add ${option}`);
   if (result === 'data loss')
     return `Wait until the Job has finished, as --prepare does, or move the data, before the node is drained.${accept.join('')}`;
   if (kind === 'drain-blocked') return `${ASK_OWNER_ADVICE} to relax the budget, or to bring up another Ready replica on another node.`;
-  if (message.includes('--force')) return `${ASK_OWNER_ADVICE} to delete the pod, or to put it under a controller.`;
+  if (hasUnmanagedPod) return `${ASK_OWNER_ADVICE} to delete the pod, or to put it under a controller.`;
   return kind === 'drain-failed'
     ? `${ASK_OWNER_ADVICE} to move its pods off the node.`
     : 'Check that the work does not cause this, and that the pods can start on another node.';

@@ -1,5 +1,4 @@
 /** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
-import { topicOf } from '../../engine/decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from './order.js';
 import { canAffordThorough } from '../drains.js';
@@ -13,8 +12,8 @@ import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from './upgrade-o
 import { stoppedNodeNotes } from '../request-notes.js';
 import { buildWaveSteps } from './wave-steps.js';
 import { isControlPlaneNode, workloadPath } from '../../model/inventory.js';
-import { groupBy, sumOf, uniqueBy } from '../../model/collections.js';
-import { counts, type Harm, worstResult } from '../../model/decision.js';
+import { groupBy, sumOf } from '../../model/collections.js';
+import { counts, type Harm } from '../../model/decision.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
 import { type NodeMaintenance, type Prepared, type Work, typedCommands } from '../../model/work.js';
@@ -28,6 +27,7 @@ import { settingsOf } from './settings.js';
 import { balancerPrecautions } from '../../kubernetes/procedure/waves/balancers.js';
 import { baseName } from '../../source/paths.js';
 import type { Runner } from '../../engine/simulate/explore/work.js';
+import { decideOrder } from '../../engine/decision/order.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
@@ -153,23 +153,6 @@ async function precautionsOfControlPlane(
   );
 }
 
-/** The decision about the whole maintenance, from the harms of the likely scenario and from the linted plans. */
-function conclude(likely: readonly Harm[], parts: readonly Part[]): Pick<Waves, 'result' | 'doubts' | 'possible'> {
-  const topics = new Set(likely.filter(counts).map(topicOf));
-  const linted = parts.flatMap(({ harms }) => harms.filter(counts));
-  return {
-    result: worstResult([...likely, ...linted]),
-    doubts: uniqueBy(
-      likely.filter(({ result }) => result === 'unknown'),
-      topicOf,
-    ),
-    possible: uniqueBy(
-      linted.filter((harm) => harm.kind !== 'rule' && !topics.has(topicOf(harm))),
-      topicOf,
-    ),
-  };
-}
-
 /** A suggested entry of `ignores` lasts a week, so that it does not hide the harms of the next maintenance. The project's own choice. */
 const IGNORED_FOR = 7 * 86_400_000;
 
@@ -211,14 +194,15 @@ export async function planWaves(cluster: Cluster, request: WavesRequest, runner:
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
   const hasServers = controlPlane?.nodes.length || order.waves.some((wave) => wave.isControlPlane);
   const [mask, about] = [maskerOfWork(cluster, work), aboutCluster(cluster, selected)];
+  const acceptsAll = context.options.failOn === 'never';
   const planned: Pick<PlannedWaves, 'result' | 'plans'> = {
     result: {
       ...about,
       notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
       ...order,
-      ...conclude(likelyHarms, parts),
+      ...decideOrder({ likely: likelyHarms, parts, leftOut: order.leftOut, pools: settings, acceptsAll }),
       ...ignoreScopeOf(cluster),
-      acceptsDoubts: context.options.failOn === 'never',
+      acceptsDoubts: acceptsAll,
       controlPlane,
       preparation,
       preventable: request.prepares === true ? [] : order.unavoidable.filter((harm) => hasRemedy(inventory, harm)),

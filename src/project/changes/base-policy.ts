@@ -55,7 +55,8 @@ export async function enforceBasePolicy(
       findings.filter((finding) => {
         const limit = thresholdOf({ options, config }, finding);
         return (
-          (!/^(?:input|suppression)\//.test(finding.rule) || finding.rule === 'suppression/grown') && isAtLeast(finding.severity, limit)
+          (!/^(?:input|suppression)\//.test(finding.rule) || finding.rule === 'suppression/grown' || finding.isRaised) &&
+          isAtLeast(finding.severity, limit)
         );
       });
     const failingNow = new Set(failing(result).map(keyOf));

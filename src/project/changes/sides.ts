@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import type { Finding, Severity } from '../../model/finding.js';
+import { type Finding, type Severity, UNREADABLE_RULES } from '../../model/finding.js';
 import { append, countBy } from '../../model/collections.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Acceptance, Difference, Side } from '../../report/compare/difference.js';
@@ -19,19 +19,16 @@ import { disabledBy, isLocked, configuredSeverity } from '../../engine/policy/ap
 /** An analyzed side of a comparison. `settingsOf` also works for files that do not exist there. */
 export type AnalyzedSide = Analysis & Side & { readonly settingsOf: (file: string) => Settings };
 
-/** The rules that mean that a file could not be read. */
-const UNREAD: readonly string[] = ['input/file', 'input/syntax', 'input/schema', 'input/kind'];
-
 /**
  * Unreadable files, and files with a broken reference such as a plan without an inventory, with the message of the latter. An empty folder
  * is not attributed to a file.
  */
 export function unreadableFiles({ report }: Analysis): ReadonlyMap<string, string | undefined> {
   const unread = new Map<string, string | undefined>();
-  for (const { rule, severity, message, evidence } of report.findings) {
+  for (const { rule, severity, message, evidence, isRaised } of report.findings) {
     const { file, pointer } = evidence[0].place;
-    const isUnread = UNREAD.includes(rule) || (rule === 'input/reference' && WITHOUT_INVENTORY.test(pointer));
-    if (severity !== 'error' || !isUnread || file === '.') continue;
+    const isUnread = UNREADABLE_RULES.includes(rule) || (rule === 'input/reference' && WITHOUT_INVENTORY.test(pointer));
+    if (severity !== 'error' || isRaised || !isUnread || file === '.') continue;
     const names = rule === 'input/reference' || (rule === 'input/file' && pointer !== '');
     unread.set(file, names && (unread.get(file) !== undefined || !unread.has(file)) ? message : undefined);
   }
@@ -85,8 +82,8 @@ function countSuppressions({ parsed, configuration }: Analysis): ReadonlyMap<str
 
 const switchOff = (rule: string): string => JSON.stringify(['disable', rule]);
 
-const wordsOf = ({ by, rules, reason, until, owner, ticket, paths, place }: Suppression): string =>
-  JSON.stringify([by, rules, reason, until, owner, ticket, paths, by === 'comment' && place.file]);
+const wordsOf = ({ by, rules, reason, until, owner, ticket, paths, doubt, place }: Suppression): string =>
+  JSON.stringify([by, rules, reason, until, owner, ticket, paths, doubt, by === 'comment' && place.file]);
 
 /** Why a change fails. */
 export interface Regressions {
@@ -113,8 +110,9 @@ export function findRegressions(
     const { rule, severity, ruled = severity, evidence } = finding;
     const [was, is] = [old, now].map((side) => side.settingsOf(evidence[0].place.file)) as [Settings, Settings];
     if (suppression && (known || isAllowed(suppression, was, rule))) return false;
-    if (rule === 'input/unknown' && !isTouched(finding)) return false;
-    const before: Severity = configuredSeverity({ rule, severity: ruled }, was);
+    const failedAsDoubt = was.failOnDoubt === true && finding.doubtId !== undefined;
+    if (rule === 'input/unknown' && !finding.isRaised && !failedAsDoubt && !isTouched(finding)) return false;
+    const before: Severity = failedAsDoubt ? 'error' : configuredSeverity({ rule, severity: ruled }, was);
     const limit = failOn ?? failOnThreshold(is, rule);
     const strict = failOn ?? stricter(failOnThreshold(was, rule), limit);
     if (!suppression && isAtLeast(severity, limit)) return true;

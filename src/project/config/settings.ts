@@ -114,6 +114,7 @@ function merge(layers: readonly Layer[], above: readonly Layer[], file: string):
     drills: entries('drills'),
     plans: [...above, ...layers].flatMap(plansIn),
     failOn: last('failOn')?.value ?? 'error',
+    failOnDoubt: last('failOnDoubt')?.value ?? false,
     ...(inventory && {
       inventory: [inventory.value].flat().map((value, i) => ({
         value: within(inventory.layer.folder, value),

@@ -26,7 +26,7 @@ import { openRepository } from './repository.js';
 import { lendSnapshots } from './shared-snapshot.js';
 import { InstalledTools } from './tools.js';
 import { FolderTree } from './tree.js';
-import { type Unjudged, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
+import { type Unjudged, unjudgedDoubts, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
 import { indexedFiles } from '../changes/stored-files.js';
 import { createViews, type Views } from '../../gitops/disclosure/publication.js';
 import type { Progress } from '../../model/progress.js';
@@ -73,10 +73,20 @@ export function prepareDiff(
   const versions = clusterVersions(change, declared.base);
   const bumped = new Set(derived.sources.map(({ file }) => file));
   const unjudged = [...derived.unjudged, ...unjudgedFiles(change).filter(({ file }) => !bumped.has(file))];
+  const baseState = desiredState(change, 'base', versions);
+  const { state, views } = closing(tools, () => ({
+    state: desiredState(change, 'head', versions, derived),
+    views: createViews(change, derived.bumps),
+  }));
+  // Without the setting, the remarks name these changes.
+  const doubts = unjudgedDoubts(
+    unjudged.filter(({ file }) => options.failOnDoubt || before.failsOnDoubt(file) || after.failsOnDoubt(file)),
+  );
   return {
     change,
-    base: desiredState(change, 'base', versions),
-    ...closing(tools, () => ({ head: desiredState(change, 'head', versions, derived), views: createViews(change, derived.bumps) })),
+    base: baseState,
+    head: { ...state, findings: (rules) => [...state.findings(rules), ...doubts] },
+    views,
     changedSnapshots: new Set(change.clusters.flatMap(({ changed, snapshot }) => (snapshot && changed.length > 0 ? [snapshot.file] : []))),
     unjudged,
     remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
@@ -111,7 +121,8 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
     const { base, head, views } = prepareDiff(
       { ...revision, paths: paths.map((path) => relativeToCwd(path)) },
       here,
-      options,
+      // lint has no remarks, so it always needs the findings about what was not judged.
+      { ...options, failOnDoubt: true },
       'reached',
       progress,
     );
@@ -126,7 +137,9 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
   }
 }
 
-function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): Repository & { readonly settings: GitOpsSettings } {
+type OpenedSide = Repository & { readonly settings: GitOpsSettings; readonly failsOnDoubt: (file: string) => boolean };
+
+function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): OpenedSide {
   const named = options.config === undefined ? undefined : configFrom(options.config, side, process.cwd());
   side.complete?.();
   return inFolder(side.folder, () => {
@@ -135,6 +148,7 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): R
     const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored, side.workingTree);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
+      failsOnDoubt: (file) => inFolder(side.folder, () => config.of(file).failOnDoubt === true),
       ...openRepository(tree, side.paths, options.inventory, config),
     };
   });

@@ -21,7 +21,7 @@ import type { ReviewHost, Files, FixOffer, ProgressListener } from '../../review
 import type { Document, Subject } from '../../review/subject.js';
 import { proposedMitigations } from '../../advice/catalogue/registry.js';
 import { withFault } from '../../engine/simulate/plan/fault.js';
-import { isSingleDrain, podsOfSteps } from '../../engine/simulate/pods/step-pods.js';
+import { podsOfSteps, withoutLongPodList } from '../../engine/simulate/pods/step-pods.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
 import { createReplay } from '../../engine/simulate/engine/state.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
@@ -252,10 +252,7 @@ function clustersOf({ inventories }: Read, { parsed }: DiscoveredInputs): Subjec
 }
 
 /** Without the pods that `lint` would not list, so that exports equal its output. */
-function asLinted(judged: JudgedPair): JudgedPair {
-  const { pods, ...timeline } = judged.timeline;
-  return pods && !isSingleDrain(timeline.steps) ? { ...judged, timeline } : judged;
-}
+const asLinted = (judged: JudgedPair): JudgedPair => ({ ...judged, timeline: withoutLongPodList(judged.timeline) });
 
 const replayOf = memoize((inventory: Inventory) => memoize((plan: Plan) => createReplay(inventory, plan)));
 

@@ -13,7 +13,7 @@ import { clusterIdentityOf } from '../../input/read/cluster-identity.js';
 import type { Change } from '../../advice/repair/change.js';
 import { describeHarms } from '../../report/maintenance/harms.js';
 import { patchScript } from '../../report/maintenance/patches.js';
-import { isUsable } from '../../report/maintenance/waves.js';
+import { isUsable } from '../../engine/decision/order.js';
 import type { Answers } from '../../review/cluster/questions.js';
 import { readWork, refusalOf } from '../../input/runbooks/work.js';
 import { readTextFile } from '../discovery/files.js';
@@ -49,19 +49,19 @@ function withNamedConfiguration(cluster: Cluster): Cluster {
 const MAX_NAMED = 3;
 
 function whyNoScript(waves: Waves): string | undefined {
-  const { commands, pools, parts, doubts } = waves;
+  const { commands, pools, parts, failures, doubts } = waves;
   const invalid = findResult(commands, refusalOf);
   if (invalid) return `a command of the work ${invalid.problem}`;
   if (pools[0]) return `${pools[0].provider} replaces the nodes of its pools itself`;
   if (parts.length === 0) return 'no node can be maintained now';
-  return isUsable(waves) ? undefined : describeHarms([...parts.flatMap(({ failures }) => failures), ...doubts], MAX_NAMED);
+  return isUsable(waves) ? undefined : describeHarms([...failures, ...doubts], MAX_NAMED);
 }
 
 export const stagedWaves = memoize(async (staged: StagedCluster) => {
   const { inventory } = staged.cluster;
   const { result, settings } = await planWaves(withNamedConfiguration(staged.cluster), requestOf(staged), threadedRunner(NO_PROGRESS));
-  const { waves, possible, parts, doubts, pools } = result;
-  const others = [...possible, ...parts.flatMap(({ failures }) => failures), ...doubts, ...pools.flatMap(({ harms }) => harms)];
+  const { waves, possible, failures, doubts, pools } = result;
+  const others = [...possible, ...failures, ...doubts, ...pools.flatMap(({ harms }) => harms)];
   const obstacles = mergeObstacles([
     ...waves.flatMap(({ harms, nodes }) => obstaclesOf(inventory, harms, nodes)),
     ...obstaclesOf(inventory, others, []),

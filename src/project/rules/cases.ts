@@ -27,7 +27,7 @@ const isBad = (file: string): boolean => /(^|\/)bad[^/]*$/.test(file);
 /** The case of a rule over manifests consists of manifests. */
 function checkCase(file: string, text: string, rule: Rule): Checked {
   const parsed = parseInput({ file, text });
-  const checked = check([parsed], [rule]);
+  const checked = check([parsed], [rule], { skipsHiddenHarms: true });
   if (!isManifestRule(rule)) return checked;
   const findings = [...parsed.problems, ...manifestHazards(applyAlone(objectsIn(parsed)), undefined, [rule])];
   return { ...checked, report: { ...checked.report, findings } };

@@ -36,6 +36,7 @@ export function runSignature(
     '--seed': seed?.toString(),
     '--changed-since': base,
     '--fail-on': failOn,
+    '--fail-on-doubt': options.failOnDoubt ? '' : undefined,
     '--fail-on-unknown': options.failOnUnknown ? '' : undefined,
     '--no-ignores': options.noIgnores ? '' : undefined,
     '--scalable': options.scalable?.join(' '),

@@ -12,6 +12,7 @@ export function differenceJson(differences: readonly Difference[], { before, aft
     rule: one.rule,
     severity: one.severity,
     message: one.message,
+    doubt: one.doubtId,
     location: locationJson(one.evidence[0].place, sources),
     impact: sizeOf(impactsOf(one, report.timelines)),
   });

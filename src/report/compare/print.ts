@@ -4,7 +4,7 @@ import type { MergeEffect } from '../../model/merge.js';
 import type { Report } from '../../model/report.js';
 import { fitToLimit, type Piece } from '../text/size-limit.js';
 import { escape, inert } from '../../model/escape.js';
-import { inline } from '../text/markdown.js';
+import { fenced, inline } from '../text/markdown.js';
 import type { Sources } from '../reporter.js';
 import type { Acceptance, Difference } from './difference.js';
 import { MAX_DETAILED_CLUSTERS, mergeLines, type MergeSection, mergeSections } from './merge-summary.js';
@@ -12,6 +12,8 @@ import { hasRenderedDiff, isUnjudgedRemark, renderedDiffMarkdown, renderedDiffSu
 import { describeAcceptance, sentence } from './sentence.js';
 import { acceptedOf, isKnown, verdict } from './verdict.js';
 import { mergeOverview } from './merge-overview.js';
+import { doubtSection } from '../sections/doubts.js';
+import { paint } from '../text/paint.js';
 
 /** The data needed to print one side of a comparison. */
 export interface ShownSide {
@@ -45,6 +47,12 @@ export interface Shown {
 /** Further findings are only counted. */
 const MAX_ROWS = 30;
 
+const MAX_DOUBTS = 20;
+const COLUMNS = 100;
+
+/** The lines that accept the doubts for which a change fails. */
+const doubtText = ({ failing, after }: Shown): string => paint(doubtSection(failing, after.sources, COLUMNS, MAX_DOUBTS), false).trimEnd();
+
 /** A comparison as text: the effect of the merge, a sentence for each plan and cluster, its changed findings, and then the verdict. */
 export function differenceText(differences: readonly Difference[], shown: Shown): string {
   const { listed, summarized } = selectSections(differences, shown);
@@ -54,7 +62,8 @@ export function differenceText(differences: readonly Difference[], shown: Shown)
   const count = hasRenderedDiff(shown) && !shown.showDiff ? [`${renderedDiffSummary(shown)}. Use --show-diff for details.`] : [];
   const ending = [...verdict(differences, shown.showDiff ? shown : withoutUnjudgedRemarks(shown)), ...count];
   const rest = [...summarized.flatMap((one) => ['', one]), '', ...ending].map((one) => inert(escape(one)));
-  return `${[...diff, ...effects, ...lines, ...rest].join('\n').trimStart()}\n`;
+  const doubts = doubtText(shown);
+  return `${[...diff, ...effects, ...lines, ...(doubts ? ['', doubts] : []), ...rest].join('\n').trimStart()}\n`;
 }
 
 /** Beside a rendered diff, what was not judged is only counted. */
@@ -107,7 +116,11 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   const lines = [...pieces, ...sections].flatMap(({ full }) => full.split('\n'));
   const isLong = sections.length > 0 && (lines.length > SCREEN_LINES || sections.length > MAX_DETAILED_CLUSTERS);
   const head = ['<!-- premortem diff -->', `### ${title}`, ...(isLong ? [sectionPiece(mergeOverview(shown.effects!)).full] : [])];
-  const summarized = still.map((one) => inline(one, MAX_SENTENCE_LENGTH));
+  const doubts = doubtText(shown);
+  const summarized = [
+    ...still.map((one) => inline(one, MAX_SENTENCE_LENGTH)),
+    ...(doubts ? [fenced(doubts, MAX_DOUBTS * MAX_ROW_LENGTH)] : []),
+  ];
   const room = (shown.room ?? LIMIT) - [...head, ...remarks, ...summarized].join('\n\n').length - NOTES_LENGTH;
   const findings = fitToLimit(pieces, room - sections.map(({ short }) => short).join('\n\n').length - 3);
   const effects = fitToLimit(sections, room - findings.text.length);

@@ -4,10 +4,13 @@ import type { Finding } from '../../model/finding.js';
 import type { Shown } from './print.js';
 import { isRegression } from './sentence.js';
 import { countAndNameSteps } from '../../model/coverage.js';
-import { coverageText } from '../sections/coverage.js';
+import { stepCountText } from '../sections/coverage.js';
+import { HEADLINES } from '../../model/verdict.js';
+import type { Report } from '../../model/report.js';
+import { verdictOfReport } from '../../engine/decision/verdict.js';
 
 /** Missing facts are only counted here. `lint` lists them. */
-export const isKnown = ({ rule }: Finding): boolean => rule !== 'input/unknown';
+export const isKnown = ({ rule, isRaised }: Finding): boolean => rule !== 'input/unknown' || isRaised === true;
 
 /** The accepted findings, without missing facts. */
 export const acceptedOf = ({ accepted }: Difference): readonly Acceptance[] => accepted.filter(({ after }) => isKnown(after));
@@ -41,10 +44,13 @@ export function verdict(
     counted(differences, unjudged.length > 0 || effects.some(({ unknown }) => unknown), effects.length > 0),
     ...acceptedWords(differences),
     ...remarks,
-    ...(after.report.timelines.length > 0
-      ? [`${coverageText(countAndNameSteps(after.report.timelines, after.report.suppressed))} after the change.`]
-      : []),
+    ...(after.report.timelines.length > 0 ? [coverageAfter(after.report)] : []),
   ];
+}
+
+function coverageAfter(report: Report): string {
+  const mark = verdictOfReport(report).grounds.incomplete ? `${HEADLINES.incomplete}: ` : '';
+  return `${mark}${stepCountText(countAndNameSteps(report.timelines, report.suppressed))} after the change.`;
 }
 
 function unreadWords(before: Shown['after']['unread'], after: Shown['after']['unread']): string[] {

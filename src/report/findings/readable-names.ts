@@ -65,6 +65,7 @@ function rewriteFinding(finding: Finding, rewrite: Rewrite): Finding {
   return {
     ...finding,
     ...(similar && { similar }),
+    ...(finding.conditions && { conditions: finding.conditions.map(rewrite) }),
     message: rewrite(finding.message),
     identity: identityText(finding),
     evidence: [primary!, ...related],

@@ -4,17 +4,15 @@ import { escape, inert } from '../../model/escape.js';
 import type { Reporter } from '../reporter.js';
 import { during, withCount } from '../findings/description.js';
 import { list, plural } from '../../model/list.js';
-import { countAndNameSteps, type NamedStepCounts } from '../../model/coverage.js';
 import { groupsOf } from '../findings/grouping.js';
-import { sentence } from '../sections/verdict.js';
-import { coverageText } from '../sections/coverage.js';
+import { briefVerdict, sentence } from '../sections/verdict.js';
 
 /**
  * One line per finding, `file:line:column: severity message [rule]`, and a summary. A cause that does not count separately shows `cause`
  * instead of a severity.
  */
 export const concise: Reporter = (report, sources) => {
-  const { findings, summary, timelines, suppressed, readiness } = report;
+  const { findings, summary, timelines, readiness } = report;
   const lines = findings
     .filter(({ sameCauseAs }) => sameCauseAs === undefined)
     .map((finding) => {
@@ -24,11 +22,11 @@ export const concise: Reporter = (report, sources) => {
       const of = outages.length === 0 ? '' : ` (a cause of ${list(outages)})`;
       return `${file}:${line}:${column}: ${isCountedSeparately(finding, findings) ? severity : 'cause'} ${withCount(finding)}${of}${during(finding, timelines)} [${rule}]`;
     });
-  const last = readiness ? sentence(groupsOf(report)[0]!, report) : counts(summary, countAndNameSteps(timelines, suppressed));
+  const last = readiness ? sentence(groupsOf(report)[0]!, report) : `${counts(summary)}; ${briefVerdict(report)}`;
   return [...lines, last].map((text) => `${inert(escape(text))}\n`).join('');
 };
 
-function counts({ error, warning, info, causes, suppressed, rules }: Report['summary'], steps: NamedStepCounts): string {
+function counts({ error, warning, info, causes, suppressed, rules }: Report['summary']): string {
   const found = [
     plural(error, 'error'),
     plural(warning, 'warning'),
@@ -36,5 +34,5 @@ function counts({ error, warning, info, causes, suppressed, rules }: Report['sum
     causes === 0 ? '0 causes' : `${plural(causes, 'cause')} of these`,
     `${suppressed} suppressed`,
   ].join(', ');
-  return `${found}; ${plural(rules.decided, 'rule')} checked, ${rules.unknown} unknown; ${coverageText(steps)}`;
+  return `${found}; ${plural(rules.decided, 'rule')} checked, ${rules.unknown} unknown`;
 }

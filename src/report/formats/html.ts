@@ -30,6 +30,8 @@ import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources, type To
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
+import { belowHeadline, headlineText } from '../text/headline.js';
+import { doubtSection } from '../sections/doubts.js';
 
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;
@@ -43,15 +45,17 @@ export const html: FullReporter = (original, given, _look, about) => {
   const sources = cacheLocations(given);
   const groups = groupsOf(report);
   const one = groups.length === 1 ? groups[0] : undefined;
-  const { words, more, grade } = one ? verdictOf(one, report) : overallOf(groups, report);
+  const verdict = one ? verdictOf(one, report) : overallOf(groups, report);
+  const { words, grade } = verdict;
   const names = new Map(fingerprintsOf(report).findings.map((name, i) => [report.findings[i]!, `f-${name}`]));
   const shown: Shown = { marks: new Set() };
   const { suppressed } = report.summary;
   const body = [
-    `<header><h1${grade === 'bold' ? '' : ` class="${grade}"`}>${said(words)}</h1>\n<p>${said(more.replace(/^[:,] /, ''))}</p></header>`,
+    `<header><h1${grade === 'bold' ? '' : ` class="${grade}"`}>${said(words)}</h1>\n<p>${said(belowHeadline(verdict))}</p></header>`,
     ...(one ? [] : contents(groups, report)),
     '<main>',
     ...groups.map((group, i) => section(group, report, one === undefined ? idOf(i) : undefined, names, shown, sources)),
+    ...preformatted('Unsettled doubts', doubtSection(report.findings, sources, PLAIN_DISPLAY.columns)),
     ...preformatted('Missing data', missingFacts(report, PLAIN_DISPLAY.columns)),
     '</main>',
     `<footer>premortem ${said(about.version)}${suppressed > 0 ? `; ${suppressed} suppressed` : ''}</footer>`,
@@ -119,7 +123,7 @@ function section(
   return [
     id === undefined ? '<section>' : `<section id="${id}">`,
     ...(title === undefined ? [] : [`<h2>${said(title)}</h2>`]),
-    ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${said(`${verdict.words}${verdict.more}`)}</p>`] : []),
+    ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${said(headlineText(verdict))}</p>`] : []),
     ...(rest.length === 0 ? [] : [`<p class="dim">${said(rest.at(-1)!)}</p>`]),
     ...(timeline && timeline.steps.length > 0 ? [figure(timeline, (impact: Impact) => tells.get(impact))] : []),
     ...entriesOf(group)

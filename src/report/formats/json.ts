@@ -9,6 +9,8 @@ import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { readinessVerdict } from '../sections/readiness.js';
 import { locationJson, timelineJson } from '../simulation/timeline-json.js';
 import { countSteps } from '../../model/coverage.js';
+import { verdictJson } from '../text/headline.js';
+import { verdictOfPlan, verdictOfReport } from '../../engine/decision/verdict.js';
 
 /** The JSON report, version 1: keys in a fixed order, absent facts omitted, times in seconds from the start of the plan. */
 export const json: Reporter = (report, given) => {
@@ -18,6 +20,7 @@ export const json: Reporter = (report, given) => {
   return printJson({
     version: 1,
     upgrade: report.readiness && { verdict: readinessVerdict(report, report.readiness).words, ...report.readiness },
+    verdict: report.readiness ? undefined : verdictJson(verdictOfReport(report)),
     summary: {
       error: summary.error,
       warning: summary.warning,
@@ -35,6 +38,7 @@ export const json: Reporter = (report, given) => {
     timelines: timelines.map((timeline) => ({
       ...timelineJson(timeline, sources, suppressed),
       decision: decisionJson(decide(report, timeline)),
+      verdict: verdictJson(verdictOfPlan(report, timeline)),
     })),
     believed: believed.map(({ cluster, beliefs }) => ({
       cluster,
@@ -76,6 +80,8 @@ function findingJson(finding: Finding, fingerprint: string, sources: Sources): R
     count: finding.count,
     impacts: finding.impacts,
     tolerated: finding.tolerated?.map(({ target, acceptance: { by, reason } }) => ({ target, by, reason })),
+    doubt: finding.doubtId,
+    conditions: finding.conditions,
     guess: finding.guess,
     missing: missing && { fact: missing.fact, collect: missing.collect, typed: missing.typed, rules: missing.rules },
   };

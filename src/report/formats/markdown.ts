@@ -29,8 +29,10 @@ import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources } from '
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { blockerTexts, omittedPods, podRows, singleDrain } from '../sections/step-pods.js';
 import { unreadSection } from '../sections/unread.js';
-import { overallOf, type Verdict, verdictOf } from '../sections/verdict.js';
+import { overallOf, verdictOf } from '../sections/verdict.js';
 import { plural } from '../../model/list.js';
+import { belowHeadline, type Headline, headlineText } from '../text/headline.js';
+import { doubtSection } from '../sections/doubts.js';
 
 /** GitHub accepts 65,536 characters in a comment. This leaves room for additions by the job that posts it. */
 const LIMIT = 60_000;
@@ -55,6 +57,7 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const pieces: Piece[] = [
     { rank: 0, full: `${MARK}\n${title(one ? verdictOf(one, report) : overallOf(groups, report), one?.timeline)}` },
     ...groups.flatMap((group) => piecesOf(group, report, groups.length > 1, shown, sources)),
+    ...block(doubtSection(report.findings, sources, PLAIN_DISPLAY.columns), 1, 'Unsettled doubts'),
     ...block(missingFacts(report, PLAIN_DISPLAY.columns), 4, 'Missing data'),
   ];
   const { suppressed } = report.summary;
@@ -73,11 +76,11 @@ function cuts(shortened: number, dropped: number): string[] {
   return [`**Cut to fit**: ${what.join(', ')}; \`premortem lint\` prints all.`];
 }
 
-function title({ words, more }: Verdict, timeline: Timeline | undefined): string {
+function title(verdict: Headline, timeline: Timeline | undefined): string {
   const [first, ...rest] = timeline ? text(header(timeline, [], Infinity, false)) : [];
   const about = first === undefined ? [] : [`**${inline(first, HEADLINE)}**`];
   const notes = rest.length === 0 ? [] : [inline(rest.at(-1)!, NOTE)];
-  return [`## ${inline(words, HEADLINE)}`, inline(more.replace(/^[:,] /, ''), NOTE), ...about, ...notes].join('\n\n');
+  return [`## ${inline(verdict.words, HEADLINE)}`, inline(belowHeadline(verdict), NOTE), ...about, ...notes].join('\n\n');
 }
 
 function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, sources: Sources): Piece[] {
@@ -95,7 +98,7 @@ function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, 
   const reading = [unreadSection(group, sources, PLAIN_DISPLAY.columns).lines, guessSection(group, sources, PLAIN_DISPLAY.columns)];
   const heading =
     several && timeline
-      ? [`### ${inline(text(header(timeline, [], Infinity, false))[0]!, HEADLINE)}\n\n${inline(`${verdict.words}${verdict.more}`, NOTE)}`]
+      ? [`### ${inline(text(header(timeline, [], Infinity, false))[0]!, HEADLINE)}\n\n${inline(headlineText(verdict), NOTE)}`]
       : [];
   return [
     ...heading.map((full): Piece => ({ rank: verdict.grade === 'bold' ? 2 : 0, full })),

@@ -18,6 +18,7 @@ import { drainSection } from '../sections/step-pods.js';
 import { unreadSection } from '../sections/unread.js';
 import { overall, verdict } from '../sections/verdict.js';
 import { columnsOf } from '../text/wrap.js';
+import { doubtSection } from '../sections/doubts.js';
 
 /** The full report: inferred facts, every finding with all its locations, the chart, all mitigations, unknown facts and the verdict. */
 export const verbose: Reporter = (report, given, look) => {
@@ -34,7 +35,13 @@ export const verbose: Reporter = (report, given, look) => {
   const { suppressed } = report.summary;
   const last = groups.length > 1 ? overall(groups, report, columns, groups.flatMap(grouped)) : groups.flatMap(verdictOn);
   return paint(
-    joinSections([...sections, suppressed > 0 ? [line(`${suppressed} suppressed`, 'dim')] : [], missingFacts(report, columns), last]),
+    joinSections([
+      ...sections,
+      suppressed > 0 ? [line(`${suppressed} suppressed`, 'dim')] : [],
+      missingFacts(report, columns),
+      doubtSection(report.findings, sources, columns),
+      last,
+    ]),
     look.colour,
   );
 };

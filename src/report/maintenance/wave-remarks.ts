@@ -6,6 +6,7 @@ import { firstOf, list } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { WorkCommand } from '../../model/work.js';
 import { describeHarms } from './harms.js';
+import { ignoreEntry } from '../sections/doubts.js';
 
 const PLACES: Readonly<Record<WorkCommand['place'], string>> = {
   node: 'runs as root on each node',
@@ -43,22 +44,18 @@ function nodesCausing({ waves }: Waves, failures: readonly Harm[]): string[] {
   return causing.length < waves.length && [...topics].every((topic) => found.has(topic)) ? causing.flatMap(({ nodes }) => nodes) : [];
 }
 
-function ignoreEntry({ ignoredPaths, ignoredUntil }: Waves, rule: string): string {
-  const globs = (ignoredPaths[rule] ?? []).map((glob) => JSON.stringify(glob));
-  return `- { rule: ${rule}, ${globs.length > 0 ? `paths: [${globs.join(', ')}], ` : ''}until: ${ignoredUntil}, reason: REASON }`;
-}
-
 /** How to get an order that was refused: first by avoiding the cause, and then by accepting that cause and nothing else. */
 export function waysOn(answer: Waves): WayOn[] {
-  const { parts, doubts, acceptsDoubts, preventable } = answer;
-  const failures = parts.flatMap((part) => part.failures);
+  const { failures, doubts, acceptsDoubts, preventable, ignoredUntil: until } = answer;
   const causes = [...failures, ...(acceptsDoubts ? [] : doubts)];
   const prepared = preventable.filter((harm) => failures.some((one) => topicOf(one) === topicOf(harm)));
   const nodes = nodesCausing(answer, failures);
   const tolerable = failures.filter((harm) => tolerateOptions([harm]).length > 0);
   const rulesOf = (harms: readonly Harm[]): string[] => [...new Set(harms.flatMap(({ rule }) => rule ?? []))];
   const locked = rulesOf(causes.filter(({ isLocked }) => isLocked));
-  const ignored = rulesOf(causes.filter((harm) => !tolerable.includes(harm) && !harm.isLocked));
+  const ignored = causes
+    .filter((harm) => !tolerable.includes(harm) && !harm.isLocked)
+    .flatMap(({ rule, doubtId }) => (rule ? ignoreEntry(rule, doubtId, until) : []));
   const way = (applies: { readonly length: number }, text: string, paste: readonly string[] = []): WayOn[] =>
     applies.length > 0 ? [{ text, paste }] : [];
   return [
@@ -75,7 +72,7 @@ export function waysOn(answer: Waves): WayOn[] {
     ...way(
       ignored,
       `To accept ${tolerable.length > 0 ? 'the rest' : 'that'}, add to ignores in premortem.yaml, in or above the input's folder, with your reason:`,
-      ignored.map((rule) => ignoreEntry(answer, rule)),
+      [...new Set(ignored)],
     ),
     ...way(locked, `The configuration locks ${list(locked)}, so nothing accepts that.`),
   ];

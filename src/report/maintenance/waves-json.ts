@@ -3,7 +3,9 @@ import type { PoolBatch, Waves } from '../../model/maintenance.js';
 import { escapeJson } from '../../model/escape.js';
 import { harmJson } from './harms.js';
 import { preparationJson } from './preparation.js';
-import { isComplete, isUsable, workloadName } from './waves.js';
+import { workloadName } from './waves.js';
+import { isComplete, isUsable } from '../../engine/decision/order.js';
+import { verdictJson } from '../text/headline.js';
 
 export function wavesJson(answer: Waves): string {
   const { cluster, waves, takes, takesOneAtATime, limitedBy, unavoidable, leftOut, parts, pools, alreadyBroken, notChecked } = answer;
@@ -15,6 +17,7 @@ export function wavesJson(answer: Waves): string {
     complete: isComplete(answer),
     mayStart: isUsable(answer) && parts.length > 0,
     result,
+    verdict: verdictJson(answer.verdict),
     seconds: takes / 1000,
     secondsOneAtATime: takesOneAtATime / 1000,
     upgrade: answer.upgrade,
@@ -36,7 +39,7 @@ export function wavesJson(answer: Waves): string {
     work: answer.commands.map(({ text, place, reboot, warnings }) => ({ command: text, place, reboot, warnings })),
     precautions: answer.precautions.map(({ description, avoids }) => ({ description, avoids: avoids.map(harmJson) })),
     precautionNames: answer.precautionNames,
-    failures: parts.flatMap(({ failures }) => failures.map(harmJson)),
+    failures: answer.failures.map(harmJson),
     preparation: answer.preparation && preparationJson(answer.preparation),
     preventable: answer.preventable.map(harmJson),
     unavoidable: unavoidable.map(harmJson),

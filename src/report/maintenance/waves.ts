@@ -13,6 +13,8 @@ import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } fro
 import { avoidedRemarks, obstacleRemarks } from './preparation.js';
 import { precautionRemarks, waysOn, workRemarks } from './wave-remarks.js';
 import { type Table, tableLines } from '../text/table.js';
+import { isUsable } from '../../engine/decision/order.js';
+import { headlineOf, headlineParagraphs } from '../text/headline.js';
 
 /** How much of each list is printed. */
 interface Room {
@@ -171,33 +173,17 @@ const poolRemarks = ({ name, provider, size, surge, unavailable, serial, warning
 
 export const describePool = (pool: PoolSettings): string => poolRemarks(pool, WHOLE).join(' ');
 
-/** Whether every selected node has a safe order or setting. */
-export const isComplete = (answer: Waves): boolean =>
-  answer.leftOut.length === 0 &&
-  isUsable(answer) &&
-  answer.pools.every(({ surge, harms, warnings }) => warnings.length === 0 && (surge.refusal ? !harms.some(counts) : surge.nodes > 0));
-
-/** Whether the order may be printed as a plan or script. */
-export const isUsable = ({ parts, doubts, acceptsDoubts }: Waves): boolean =>
-  parts.every(({ passes }) => passes) && (doubts.length === 0 || acceptsDoubts);
-
 const doubtRemarks = ({ doubts }: Waves, room: Room): string[] =>
   doubts.length > 0 ? [`Unknown: ${describeHarms(doubts, room.clauses)}.`] : [];
 
-function verdictOf({ parts, leftOut, pools, window, result, doubts }: Waves, { clauses }: Room): string[] {
-  if (doubts.length > 0 && parts.every(({ passes }) => passes))
-    return ['UNKNOWN: this answer rests on what was not seen or not simulated.'];
-  if (parts.length === 0)
-    return leftOut.length > 0 ? ['No node can be maintained now.'] : pools.length > 0 ? [] : ['All selected nodes have this version.'];
-  const failures = parts.flatMap((part) => part.failures);
-  if (!parts.every(({ passes }) => passes)) return [`DO NOT START: this order does not pass lint: ${describeHarms(failures, clauses)}.`];
-  const caveats = [
-    ...(result === 'safe' ? [] : ['has the harms named above']),
-    ...(parts.some(({ takes }) => takes > (window ?? Infinity)) ? ['a single wave takes longer than the window'] : []),
-    ...(parts.some(({ isIncomplete }) => isIncomplete) ? ['your work was not simulated, and its duration is a guess'] : []),
-  ];
-  const caveat = caveats.length > 0 ? `, but ${caveats.join('; ')}` : '';
-  return [`This order passes lint${caveat}. Print it with --emit plan, shell or ansible.`];
+function verdictOf(answer: Waves): string[] {
+  const { parts, window, verdict } = answer;
+  const details = [
+    parts.some(({ takes }) => takes > (window ?? Infinity)) && 'A single wave takes longer than the window',
+    parts.some(({ isIncomplete }) => isIncomplete) && 'Your work was not simulated, and its duration is a guess',
+    parts.length > 0 && isUsable(answer) && 'Print this order with --emit plan, shell or ansible',
+  ].filter((detail) => detail !== false);
+  return headlineParagraphs(headlineOf(verdict, details));
 }
 
 /** The workloads without a readiness probe have a note for the whole cluster. */
@@ -211,7 +197,7 @@ function sectionsOf(answer: Waves, room: Room): string[][] {
     ...requestRemarks(answer, room),
     ...clusterRemarks(answer, room.clauses),
     ...doubtRemarks(answer, room),
-    ...verdictOf(answer, room),
+    ...verdictOf(answer),
   ];
   return [orderRemarks(answer, room), ...answer.pools.map((pool) => poolRemarks(pool, room)), ending];
 }

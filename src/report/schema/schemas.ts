@@ -4,7 +4,7 @@ import { Fix, ForGood } from './patches.js';
 import report from './report.json' with { type: 'json' };
 
 const { $schema } = report;
-const { Finding, Suppressed, Location, Result, Harms, StepPods } = report.$defs;
+const { Finding, Suppressed, Location, Result, Verdict, Harms, StepPods } = report.$defs;
 const { guess: _, ...findingFields } = Finding.properties;
 
 // report.json lists only what a suppressed finding has in addition to the fields of a finding.
@@ -19,7 +19,7 @@ const answer = (name: string, title: 'Drainable' | 'Waves', own: object): object
   $id: `https://premortem.dev/schema/${name}/1.json`,
   title,
   ...answers[title],
-  $defs: { Result, Harms, Texts, Preparation, ClusterNotes, ...own },
+  $defs: { Result, Verdict, Harms, Texts, Preparation, ClusterNotes, ...own },
 });
 
 const wholeReport = { ...report, $defs };

@@ -1,5 +1,6 @@
 import type { NamedStepCounts } from '../../model/coverage.js';
 import { firstOf, plural } from '../../model/list.js';
+import { HEADLINES } from '../../model/verdict.js';
 
 const MAX_NAMES = 3;
 
@@ -16,6 +17,6 @@ export function stepCountText({ total, simulated, unrecognized, accepted, notRea
   ].join(', ');
 }
 
-/** The same for formats without a verdict, which need their own INCOMPLETE or UNCONFIRMED. */
+/** The same for outputs without a verdict. */
 export const coverageText = (counts: NamedStepCounts): string =>
-  `${counts.unrecognized > 0 ? 'INCOMPLETE: ' : counts.unconfirmed ? 'UNCONFIRMED: ' : ''}${stepCountText(counts)}`;
+  `${counts.unrecognized > 0 || counts.unconfirmed ? `${HEADLINES.incomplete}: ` : ''}${stepCountText(counts)}`;

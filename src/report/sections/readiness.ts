@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import { list, plural } from '../../model/list.js';
 import type { Readiness, VersionSource } from '../../model/readiness.js';
 import type { Report } from '../../model/report.js';
-import type { Verdict } from './verdict.js';
+import type { Headline } from '../text/headline.js';
 
 export const STANDINGS = ['blocks', 'warning', 'unknown', 'note'] as const;
 export type Standing = (typeof STANDINGS)[number];
@@ -36,10 +36,13 @@ const UNDECIDED_RULES: ReadonlySet<string> = new Set([
   'upgrade/webhook-sees-startup',
 ]);
 
-const isUnknown = ({ rule, severity, message, identity }: Finding): boolean =>
+/** The identity of a finding about an add-on holds the code `addon.status`, and never changes. */
+const hasUnknownSupport = (identity = ''): boolean => identity.split(' ').includes('unknown');
+
+const isUnknown = ({ rule, severity, identity }: Finding): boolean =>
   severity === 'info' &&
   !isReliableSource(identity) &&
-  (rule === 'upgrade/addon-unsupported' ? message.includes(' is unknown (') : UNDECIDED_RULES.has(rule));
+  (rule === 'upgrade/addon-unsupported' ? hasUnknownSupport(identity) : UNDECIDED_RULES.has(rule));
 
 export const standingOf = (finding: Finding): Standing =>
   finding.severity === 'error' ? 'blocks' : finding.severity === 'warning' ? 'warning' : isUnknown(finding) ? 'unknown' : 'note';
@@ -57,7 +60,7 @@ const CAVEATS = {
 } as const;
 
 /** READY is only said if nothing is left to read. */
-export function readinessVerdict({ findings, summary }: Report, { result, unchecked, dataDate, dataProblem }: Readiness): Verdict {
+export function readinessVerdict({ findings, summary }: Report, { result, unchecked, dataDate, dataProblem }: Readiness): Headline {
   const count = (standing: Standing): number => findings.filter((finding) => standingOf(finding) === standing).length;
   const [blockers, warnings, unknown] = [count('blocks'), count('warning'), count('unknown') + unchecked.length];
   const counts = [

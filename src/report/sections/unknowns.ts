@@ -7,6 +7,7 @@ import { factsOf } from './facts.js';
 import { type Line, line } from '../text/paint.js';
 import type { Sources } from '../reporter.js';
 import { firstClauses, outcome } from '../text/phrases.js';
+import { changesVerdict } from '../../engine/decision/conditions.js';
 
 /** The most facts that are described in full. */
 const FULL = 3;
@@ -32,12 +33,6 @@ export function unknownsSection(timeline: Timeline, unknown: readonly Finding[],
   ];
 }
 
-/** How many facts are missing: those on which the outcome depends and those that rules needed, each once. */
-export function factsMissing(timeline: Timeline | undefined, unknown: readonly Finding[]): number {
-  const pivots = (timeline?.pivots ?? []).filter(outcomesDiffer);
-  return pivots.length + missingFacts(unknown, pivots).length;
-}
-
 function missingFacts(unknown: readonly Finding[], pivots: readonly Pivot[]): Finding[] {
   const known = new Set(pivots.map(({ fact }) => fact));
   return unknown.filter(({ missing, message }) => {
@@ -56,10 +51,6 @@ function apart({ values }: Pivot): number {
   const lengths = values.map(({ worst }) => worst ?? Number.MAX_SAFE_INTEGER / 4);
   const spread = values.length === 0 ? 0 : Math.max(...lengths) - Math.min(...lengths);
   return spread + (changesVerdict(values) ? Number.MAX_SAFE_INTEGER / 2 : 0);
-}
-
-export function changesVerdict(values: Pivot['values']): boolean {
-  return values.some(({ error }) => error) && values.some(({ error }) => !error);
 }
 
 /** Merges values with the same outcome. */

@@ -48,7 +48,7 @@ export function unreadSection(group: Group, sources: Sources, columns: number, m
     );
   const body = byMessage.flatMap((entries) => {
     const { severity, message, rule, evidence } = entries[0]!.finding;
-    const advice = most === Infinity || evidence[0].label.includes('--var') ? paragraph(`Fix: ${evidence[0].label}`, 2, columns) : [];
+    const advice = most === Infinity || severity === 'error' ? paragraph(`Fix: ${evidence[0].label}`, 2, columns) : [];
     return [...headline(severity, message, undefined, rule, columns), ...entries.map(({ at }) => quote(at)), ...advice];
   });
   return {

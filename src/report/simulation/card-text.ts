@@ -6,7 +6,7 @@ import { type Row, rowLines } from './rows.js';
 import type { StepCard } from './step-cards.js';
 
 const VERDICTS: Readonly<Record<StepCard['start'], string | undefined>> = {
-  no: 'DO NOT START AS WRITTEN',
+  no: 'DO NOT START',
   'if-accepted': 'DO NOT START UNLESS THE OUTAGE IS ACCEPTED',
   unknown: 'EFFECT UNKNOWN: this step was not simulated in full',
   yes: undefined,

@@ -6,11 +6,11 @@ import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import { impactsOf, withCount } from '../findings/description.js';
 import { collectAdvice } from '../sections/missing-facts.js';
-import { changesVerdict } from '../sections/unknowns.js';
 import { cells, fit } from '../text/escape.js';
 import { escape } from '../../model/escape.js';
 import { type Line, line } from '../text/paint.js';
 import { type Context, labelled } from './finding.js';
+import { changesVerdict } from '../../engine/decision/conditions.js';
 
 const MAX_LISTED = 3;
 

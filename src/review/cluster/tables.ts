@@ -22,6 +22,7 @@ import type { Answers, Failure } from './questions.js';
 import { createShortener } from './short-names.js';
 import { describeChoice } from './staging.js';
 import type { Maintenance, TableName, TableScreen } from './state.js';
+import { headlineOf } from '../../report/text/headline.js';
 
 const ALL = Number.POSITIVE_INFINITY;
 const NEVER = Number.MAX_SAFE_INTEGER;
@@ -192,10 +193,11 @@ function waveRows(state: State, { waves, leftOut, pools }: Answers['waves']): Li
   ];
 }
 
-function wavesVerdict({ refusal, takes, work, obstacles, leftOut }: Answers['waves']): string {
-  if (refusal !== undefined) return `NO SCRIPT, because ${refusal}.`;
+function wavesVerdict({ refusal, takes, work, obstacles, leftOut, verdict }: Answers['waves']): string {
+  const { words } = headlineOf(verdict);
+  if (refusal !== undefined) return `${words}: no script, because ${refusal}.`;
   const left = leftOut.length > 0 ? `, ${plural(leftOut.length, 'node')} left out` : '';
-  return `About ${approximateDuration(takes)} (${work.join(', ')}): ${plural(obstacles.length, 'open harm')}${left}.`;
+  return `${words}: about ${approximateDuration(takes)} (${work.join(', ')}), ${plural(obstacles.length, 'open harm')}${left}.`;
 }
 
 const waveRemarks = (waves: Answers['waves']): string[] => [

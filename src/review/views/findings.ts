@@ -11,8 +11,7 @@ import type { Subject } from '../subject.js';
 import { noTimelineReason } from '../no-timeline.js';
 import { detail } from './detail.js';
 import { chosen, ends, exactly, filled, rule } from './row.js';
-import { countAndNameSteps } from '../../model/coverage.js';
-import { coverageText } from '../../report/sections/coverage.js';
+import { briefVerdict } from '../../report/sections/verdict.js';
 
 const RULE = 36;
 /** Cells for the cursor and the severity. */
@@ -41,8 +40,7 @@ export function view(state: State, screen: FindingsScreen): Line[] {
     ...(screen.least === 'info' ? [] : [screen.least === 'error' ? 'errors only' : 'errors and warnings']),
     ...(screen.query === '' ? [] : [`with "${screen.query}"`]),
   ];
-  const coverage = coverageText(countAndNameSteps(subject.report.timelines, subject.report.suppressed));
-  const title = `${items.length === 0 ? '' : `${row + 1}/`}${count}, ${filters.join(', ')}; ${coverage}`;
+  const title = `${items.length === 0 ? '' : `${row + 1}/`}${count}, ${filters.join(', ')}; ${briefVerdict(subject.report)}`;
   return [
     ...filled(
       items.length === 0

@@ -69,7 +69,7 @@ test('what a kind of dump never has is said once, and makes no node unknown', ()
 test('waves neither passes nor emits an order that contains an unknown, unless that is accepted', () => {
   const files = listOf(itemsOf());
   const { status, stdout } = run(files, 'waves', 'cluster.json');
-  assert.equal([status, stdout.includes('passes lint'), /Unknown: the dump has pods of only[^]*UNKNOWN/.test(stdout)], [1, false, true]);
+  assert.equal([status, stdout.includes('passes lint'), /Unknown: the dump has pods of only[^]*INCOMPLETE/.test(stdout)], [1, false, true]);
   const answer = json(files, 'waves', 'cluster.json');
   assert.equal([answer.result, answer.complete, answer.unknown.length], ['unknown', false, 1]);
   const emitted = [[], ['--fail-on', 'never']].map((args) => run(files, 'waves', 'cluster.json', '--emit', 'plan', ...args));

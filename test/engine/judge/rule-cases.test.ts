@@ -42,7 +42,9 @@ function run(name: string, text: string, applied: readonly Rule[]): Case {
   // Many rules check exactly what the simulation leaves out. A misspelt component is still a mistake.
   const isExpectedGap = (finding) => isGapFinding(finding, whole.timelines) && !finding.message.includes('as if nothing stopped');
   const report = { ...whole, findings: whole.findings.filter((finding) => !isExpectedGap(finding)) };
-  const broken = report.findings.filter(({ rule }) => rule.startsWith('input/') && rule !== 'input/unknown');
+  const broken = report.findings.filter(
+    ({ rule }) => rule.startsWith('input/') && !['input/unknown', 'input/assumed-graceful'].includes(rule),
+  );
   assert.equal(
     broken.map(({ message }) => message),
     [],

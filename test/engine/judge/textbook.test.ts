@@ -15,6 +15,12 @@ const test = suite('textbook maintenance plans');
 const own = fileURLToPath(new URL('./textbook/', import.meta.url));
 const file = (name: string) => parseInput({ file: name, text: readFileSync(join(own, name), 'utf8') });
 
+const SINGLE_REPLICAS = [
+  'workload/no-ready-pod: monitoring/prometheus has no Ready pod for about 17s',
+  'workload/no-ready-pod: monitoring/kube-prometheus-stack-operator has no Ready pod for about 15s',
+  'workload/no-ready-pod: monitoring/kube-prometheus-stack-grafana has no Ready pod for about 15s',
+];
+
 for (const [name, inventory] of [
   ['roll', 'inventory'],
   ['upgrade', 'inventory'],
@@ -22,13 +28,13 @@ for (const [name, inventory] of [
   ['managed-upgrade', 'managed'],
   ['managed-replace', 'managed'],
 ] as const) {
-  test(`the textbook plan ${name}.yaml has no error, warning or unknown fact`, () => {
+  test(`the textbook plan ${name}.yaml has no error or unknown fact, and warns only of single replicas`, () => {
     const { report } = check([file(`${inventory}.yaml`), file(`${name}.yaml`)], rules, { today: '2026-11-24', runs: 64 });
     assert.equal(
       report.findings
         .filter(({ severity, rule }) => severity !== 'info' || rule === 'input/unknown')
         .map(({ rule, message }) => `${rule}: ${message}`),
-      [],
+      inventory === 'managed' ? SINGLE_REPLICAS : [],
     );
     assert.equal(report.summary.rules, { decided: rules.length, unknown: 0 });
     assert.equal(

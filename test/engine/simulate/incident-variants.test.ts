@@ -147,7 +147,7 @@ test('without a stop mode, graceful and abrupt stops are both simulated, and the
   const { status, stdout } = premortem(['lint', folder]);
   remove();
   assert.is(status, 1);
-  assert.match(stdout.trimEnd().split('\n\n').at(-1)!.replaceAll('\n', ' '), / unless [^:]*\bmode\b[^:]* is graceful:/);
+  assert.match(stdout.trimEnd().split('\n\n').at(-1)!.replaceAll('\n', ' '), /No error is predicted if [^:]*\bmode\b[^:]* is graceful\./);
 });
 
 test('if replacement pods are unspecified, every placement and address is simulated, and the worst case stays', () => {

@@ -105,8 +105,9 @@ test('a command without declared effects is not reported as safe', () => {
   assert.is(report.findings.length, 1);
   assert.match(report.findings[0]!.message, /x changes files that the node depends on, which looks disruptive and is not simulated/);
   assert.match(concise(report, sources, look), /INCOMPLETE: 0 of 1 plan step simulated, 1 unrecognized \([\w-]+\)\n$/);
-  assert.match(pretty(report, sources, look), /\nDO NOT START AS WRITTEN \(INCOMPLETE\)/);
-  const silenced = { ...report, findings: [], summary: { ...report.summary, error: 0 } };
+  assert.match(pretty(report, sources, look), /\nINCOMPLETE: x changes files/);
+  const suppressed = [{ finding: report.findings[0], suppression: { by: 'config', disabled: true } }];
+  const silenced = { ...report, findings: [], suppressed, summary: { ...report.summary, error: 0 } };
   assert.match(pretty(silenced, sources, look), /\nINCOMPLETE: /);
   assert.equal(readProblems("    - { id: x, action: run, command: 'true', affects: { nodes: [cp-1] } }").said, []);
   assert.equal(readProblems("    - { id: x, action: run, command: 'true', node: cp-1 }").said, []);

@@ -83,9 +83,9 @@ const verdict = (files: Record<string, string>, today = '2026-12-26') =>
 test('a target beyond the tables is never clean, and collecting is not advised', () => {
   const text = verdict(quiet('v1.99.0'));
   assert.match(text, /warning\[input\/version-data\]: Kubernetes v1\.99\.0 is newer than the version data/);
-  assert.match(text, /THE TARGET IS NEWER THAN THE VERSION DATA: /);
-  assert.not.match(text, /NOTHING FOUND|premortem collect/);
-  assert.match(verdict(quiet('v1.37.3')), /premortem collect.*NOTHING FOUND/);
+  assert.match(text, /INCOMPLETE: Kubernetes v1\.99\.0 is newer/);
+  assert.not.match(text, /NO IMPACT PREDICTED|premortem collect/);
+  assert.match(verdict(quiet('v1.37.3')), /premortem collect.*NO IMPACT PREDICTED/);
 });
 
 test("the user's releases extend the tables, and may say that they are incomplete", () => {
@@ -93,12 +93,12 @@ test("the user's releases extend the tables, and may say that they are incomplet
     ...quiet('v1.99.0'),
     'own.yaml': table('Releases', { program: 'kubernetes', releases: [{ minor: '1.99', patch: 0, patchReleased: '2026-12-26', ...row }] }),
   });
-  assert.match(verdict(releases({})), /NOTHING FOUND/);
-  assert.match(verdict(releases({ notesUpTo: 'rc.0' })), /only up to 1\.99\.0-rc\.0.*THE VERSION DATA OF THE TARGET IS INCOMPLETE: /);
+  assert.match(verdict(releases({})), /NO IMPACT PREDICTED/);
+  assert.match(verdict(releases({ notesUpTo: 'rc.0' })), /only up to 1\.99\.0-rc\.0.*INCOMPLETE: the version data covers/);
 });
 
 test('data that is older than two release cycles is never clean for a plan that upgrades', () => {
-  assert.match(verdict(quiet('v1.37.3'), '2099-01-01'), /more than two release cycles ago.*THE VERSION DATA IS OUT OF DATE: /);
+  assert.match(verdict(quiet('v1.37.3'), '2099-01-01'), /more than two release cycles ago.*REVIEW FIRST: the version data is of/);
   assert.not.match(verdict({ ...project('a'), 'a/plan.yaml': upgrade('1.12.0', 'coredns') }, '2099-01-01'), /version data/i);
 });
 

@@ -30,6 +30,6 @@ fix: Spread CoreDNS over workers, with a topology spread constraint, before the 
     <testcase classname="patch-control-plane on prod-b.input/unknown" name="dns/too-few-replicas needs the number of CoreDNS replicas" file="nodes.json" line="2">
       <skipped message="dns/too-few-replicas needs the number of CoreDNS replicas"/>
     </testcase>
-    <system-out>patch-control-plane on prod-b: DO NOT START AS WRITTEN: 1 error, 2 warnings; 4 of 4 plan steps simulated (all scenarios).</system-out>
+    <system-out>patch-control-plane on prod-b: DO NOT START: DNS lookups fail indefinitely (and 2 more). 1 error, 2 warnings; 4 of 4 plan steps simulated (all scenarios).</system-out>
   </testsuite>
 </testsuites>

@@ -138,7 +138,7 @@ function awaitsNewPool({ kind, from, target }: Impact, { plan, timeline }: World
     ),
   );
   const deletions = earlier.filter(({ action }) => action === 'remove').map(({ id }) => id);
-  const lacksNode = ({ cause }: Impact): boolean => cause.some(({ event }) => event.includes('cannot be scheduled'));
+  const lacksNode = ({ cause }: Impact): boolean => cause.some(({ code }) => code === 'unschedulable');
   return (
     timeline.steps.some(({ step: { pool }, from: start }) => pool && deletions.includes(pool.id) && start <= from) &&
     timeline.impacts.some((other) => other.target === target && lacksNode(other))

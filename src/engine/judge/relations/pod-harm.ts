@@ -27,7 +27,7 @@ const rowsOf = memoize(({ inventory, timeline }: World): Row<typeof fields>[] =>
 
 export const podHarm = relation({
   name: 'podHarm',
-  what: 'A harm to the pods of one workload that no outage shows. Downtime and lost data are known for a plan with one drain, and in waves.',
+  what: 'A harm to the pods of one workload that no outage shows.',
   example: 'podHarm.kind == "no-ready-pod" && podHarm.workload.startsWith("shop/")',
   fields,
   rows: (world) => rowsOf(world.whole ?? world),

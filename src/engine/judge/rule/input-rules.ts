@@ -1,4 +1,4 @@
-import { ALREADY_BROKEN, NODE_IMAGE, VERSION_DATA } from '../../../model/finding.js';
+import { ALREADY_BROKEN, ASSUMED_GRACEFUL, BEHIND_BLOCK, NODE_IMAGE, UNJUDGED, VERSION_DATA } from '../../../model/finding.js';
 import type { Description } from './describe.js';
 import { MANIFEST_RULES } from './manifest-rules.js';
 
@@ -22,6 +22,27 @@ export const INPUT_RULES: readonly Description[] = [
     'Something is broken before the plan starts',
     'The input shows NotReady nodes, workloads that lack Ready pods, a webhook without a backend or pods that are stuck in Terminating. The plan does not cause this. It is an error if DNS, the API or etcd is down.',
     'Repair it first, or note it so that the maintenance is not blamed for it.',
+  ),
+  rule(
+    BEHIND_BLOCK,
+    'warning',
+    'A blocked drain hides a further harm',
+    'A drain fails or never ends, so its other pods and the later steps are not affected yet. The plan is simulated again without the block, and this harm follows.',
+    'Deal with this harm before you force the drain, delete the blocking pod or relax its PodDisruptionBudget.',
+  ),
+  rule(
+    ASSUMED_GRACEFUL,
+    'warning',
+    'A plan relies on a graceful stop that no step brings about',
+    'The step declares mode: graceful, but a plain reboot may stop a host before its connections are closed. The plan is simulated again without that mode, and then has a further outage.',
+    'Add the steps that make the stop graceful, or remove the hazard. Without the mode, the report shows the causes and their verified fixes.',
+  ),
+  rule(
+    UNJUDGED,
+    'info',
+    'A change to a repository was not judged',
+    'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and reports them as findings with failOnDoubt.',
+    'Make the change renderable, for example with --allow-remote. Otherwise review it yourself, and accept the doubt with a reason.',
   ),
   rule(
     'input/syntax',
@@ -97,7 +118,7 @@ export const INPUT_RULES: readonly Description[] = [
     'input/guess',
     'info',
     'The reading of a runbook line is a guess',
-    'An action, its nodes or its pace was inferred from prose, or disruptive text was not taken for a step. A wrong guess changes the prediction, so the verdict is UNCONFIRMED.',
+    'An action, its nodes or its pace was inferred from prose, or disruptive text was not taken for a step. A wrong guess changes the prediction, so the verdict is INCOMPLETE.',
     'Confirm, correct or skip it with `premortem review`, and commit the answers file beside the runbook.',
   ),
   rule(

@@ -5,8 +5,8 @@ import type { SelectedPod } from '../workload/pod-set.js';
 import { operatorsOf } from './operators.js';
 
 /** Whether a drain fails on this pod. The drains of platforms are assumed to try again, as Karpenter and the Jobs of controllers do. */
-export function isDenied({ world, step, flags, reason }: Drain, { set, pod }: SelectedPod): boolean {
-  if (flags.disableEviction === true || step.repeats === true || !operatorsOf(world)?.denialOf(set, pod)) return false;
+export function isDenied({ world, step, reason }: Drain, { set, pod }: SelectedPod): boolean {
+  if (step.repeats === true || !operatorsOf(world)?.denialOf(set, pod)) return false;
   if (!step.unwritten) return true;
   world.assume({
     fact: `whether ${step.id} repeats an eviction that a webhook denies`,

@@ -37,5 +37,5 @@ export function operatorRefusal(world: World, set: PodSet, pod: RunningPod): Cau
     label: 'managed by the operator',
     place: budget ? placeOf(budget) : set.facts.place,
   };
-  return [...set.waits(), { at, event: verdict.text, place: verdict.place }, kept];
+  return [...set.waits(), { at, code: 'eviction-refused', event: verdict.text, place: verdict.place }, kept];
 }

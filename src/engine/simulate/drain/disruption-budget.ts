@@ -109,6 +109,7 @@ export function budgetRefusal(set: PodSet, at: number): Cause {
   const { ready, wanted, blocksAll } = budgetStatus(set);
   const cause = (why: string, label: string): Cause => ({
     at,
+    code: 'eviction-refused',
     event: `the PodDisruptionBudget of ${facts.label} (${formatBudget(budget)}) allows no evictions: ${why}`,
     label,
     place: budget ? placeOf(budget) : facts.place,

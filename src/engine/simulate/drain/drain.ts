@@ -12,7 +12,7 @@ import { reasonFromStep, type SelectedPod } from '../workload/pod-set.js';
 import { reportDenials, reportRefusals, reportSeveralBudgets } from './causes.js';
 import { evictedDaemonPods } from './daemon-pods.js';
 import { bypassesBudgets, removeFinishedPods } from './disruption-budget.js';
-import { EvictionLoop, inApiOrder, isOverdue, skipsAfter } from './eviction-loop.js';
+import { EvictionLoop, inApiOrder, isOverdue, skipsAfter, skipsEviction } from './eviction-loop.js';
 import { hasSeveralBudgets } from './operators/switchover.js';
 import { preflight } from './preflight.js';
 import { assumePoolDefaults, isFullySurged } from './surge.js';
@@ -40,8 +40,8 @@ export function startDrain(world: World, step: ActionStep, batch: Batch, { durat
   const refusals = preflight(drain, selected);
   // The eviction API answers 500 for a pod with several budgets, and kubectl only retries a 429. Other pods are still evicted.
   const isEvictable = ({ set, pod }: SelectedPod): boolean =>
-    flags.disableEviction === true || !hasSeveralBudgets(set, pod) || bypassesBudgets(set, pod);
-  const denied = selected.filter((pod) => isDenied(drain, pod));
+    skipsEviction(drain, set) || !hasSeveralBudgets(set, pod) || bypassesBudgets(set, pod);
+  const denied = selected.filter((pod) => !skipsEviction(drain, pod.set) && isDenied(drain, pod));
   const evictable = new Set(selected.filter((pod) => isEvictable(pod) && !denied.includes(pod)));
   const unevictable = selected.filter((pod) => !isEvictable(pod));
   const loop = new EvictionLoop(drain, evictable.size, evictable.size < selected.length);

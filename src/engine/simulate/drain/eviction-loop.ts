@@ -21,6 +21,13 @@ export const isOverdue = ({ pod }: SelectedPod): boolean => pod.inventoryEntry?.
 export const skipsAfter = ({ flags: { skipWaitForDeleteTimeout: seconds } }: Drain): number =>
   typeof seconds === 'number' ? Math.max(0, seconds) * 1000 : 0;
 
+/** Whether a drain deletes the pods of a workload instead of evicting them. */
+export function skipsEviction({ flags, step }: Drain, { facts: { namespace, name } }: PodSet): boolean {
+  return (
+    flags.disableEviction === true || (step.forcedWorkloads?.includes(namespace === undefined ? name : `${namespace}/${name}`) ?? false)
+  );
+}
+
 /** The API lists pods by namespace and name. */
 export function inApiOrder(pods: readonly SelectedPod[]): readonly SelectedPod[] {
   const byNamespace = groupBy(pods, ({ set }) => set.facts.namespace ?? '');
@@ -125,7 +132,7 @@ export class EvictionLoop {
   }
 
   #isAllowed(set: PodSet, pod: RunningPod): boolean {
-    return this.#drain.flags.disableEviction === true || isEvictionAllowed(this.#drain.world, set, pod);
+    return skipsEviction(this.#drain, set) || isEvictionAllowed(this.#drain.world, set, pod);
   }
 
   /** Each eviction counts against the budget for the next. */

@@ -10,8 +10,8 @@ import { memoize } from '../../../model/memoize.js';
 import { namesOfPart } from '../../../model/node-set.js';
 import type { Plan } from '../../../model/plan.js';
 import { qualifiedName } from '../../../model/resource.js';
-import { concernOf, needsAttention, type PodOutcome, type StepPod, type StepPods } from '../../../model/step-pods.js';
-import type { TimelineStep } from '../../../model/timeline.js';
+import { concernOf, needsAttention, type PodOutcome, type StepPod, type StepPods, stoppedWorkloadsOf } from '../../../model/step-pods.js';
+import type { Timeline, TimelineStep } from '../../../model/timeline.js';
 import { drainOfKey } from '../drain/causes.js';
 import { isOverdue } from '../drain/eviction-loop.js';
 import { LIKELY_SCENARIO } from '../engine/choices.js';
@@ -42,6 +42,12 @@ export function isSingleDrain(steps: readonly TimelineStep[]): boolean {
   return drain !== undefined && others.length === 0 && drain.nodeCount <= MAX_DRAINED_NODES;
 }
 
+/** Unless a plan has a single drain, its timeline keeps only the workloads of its pods. */
+export function withoutLongPodList(timeline: Timeline): Timeline {
+  const { pods, ...rest } = timeline;
+  return pods && !isSingleDrain(timeline.steps) ? { ...rest, stoppedWorkloads: stoppedWorkloadsOf(pods) } : timeline;
+}
+
 /** A run of the likely scenario, the world at its end, and the steps that stop pods or block on them, in their order. */
 export interface WatchedRun {
   readonly run: Run;
@@ -49,14 +55,20 @@ export interface WatchedRun {
   readonly pods: StepPods[];
 }
 
-/** Pure and deterministic. The pods that are not `isRanked` are sorted by name, which saves finding the users of their Services. */
-export function simulateWithPods(inventory: Inventory, plan: Plan, population?: Population, isRanked = needsAttention): WatchedRun {
+/** Pure and deterministic. Unless the list `isShown`, the pods that need no attention are sorted by name, which saves finding the users of their Services. */
+export function simulateWithPods(
+  inventory: Inventory,
+  plan: Plan,
+  population?: Population,
+  isShown?: (steps: readonly TimelineStep[]) => boolean,
+): WatchedRun {
   countWork('runs for pods', 1);
   let watched: { readonly world: World; readonly watch: PodWatch } | undefined;
   const run = simulateRun(inventory, plan, LIKELY_SCENARIO, population, false, (world) => {
     watched = { world, watch: watchPods(world) };
     return watched.watch.update;
   });
+  const isRanked = isShown?.(run.steps) ? () => true : needsAttention;
   return { run, world: watched!.world, pods: describeSteps(run, watched!.world, watched!.watch, isRanked) };
 }
 

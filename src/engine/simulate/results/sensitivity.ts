@@ -2,7 +2,7 @@ import { kindHas } from '../../../model/impacts/kinds.js';
 import { outageSeverity, isBrief, isOnlyOne, isRestored } from '../../../model/impacts/severity.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { affectsOnlyReusedPorts } from '../../../model/impacts/reused-ports.js';
-import type { Impact, ImpactKind, Pivot } from '../../../model/timeline.js';
+import { type Impact, type ImpactKind, kindAndTarget, type Pivot } from '../../../model/timeline.js';
 import { longestOutage, mergeIntervals } from '../../../model/impacts/intervals.js';
 import { aggregateImpacts, type LaneImpacts } from './aggregate.js';
 import { withAudience } from './audiences.js';
@@ -46,15 +46,19 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
       const impacts = aggregateImpacts(sample, total, (lane, kind) => kindHas(kind, 'isUserVisible') && dependsOnFact(lane)).filter(
         (impact) => !withAudience(inventory, impact).covered,
       );
-      const outages = groupBy(impacts, (impact) => `${impact.kind} ${impact.target ?? ''} ${JSON.stringify(impact.class)}`);
+      const outages = groupBy(impacts, (impact) => `${kindAndTarget(impact)} ${JSON.stringify(impact.class)}`);
       const lengths = new Map(
         [...outages].map(([lane, own]) => [
           `${lane} ${Math.max(...own.map(({ worst }) => worst.fraction))}`,
           own.length === 1 ? longestOutage(own) : longestInOne(answered, own),
         ]),
       );
+      const failing = impacts.filter(isError);
+      // In a sample, a run that also differs in another unknown does not show what this value causes.
+      const isIsolated = exploration.exhaustive || unlikely.get(sample.likely)! <= 1;
+      const errors = isIsolated ? [...new Set(failing.map(kindAndTarget))] : [];
       return [
-        { value, clause: describeOption(uncertainty, option), lengths, error: impacts.some(isError) || hasOtherError(dependsOnFact) },
+        { value, clause: describeOption(uncertainty, option), lengths, errors, error: failing.length > 0 || hasOtherError(dependsOnFact) },
       ];
     });
     if (values.length < 2) return [];
@@ -71,11 +75,12 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
         assumed: uncertainty.options[uncertainty.likely]!,
         ...(assumedClause !== undefined && { assumedClause }),
         ...(uncertainty.negation !== undefined && { negation: uncertainty.negation }),
-        values: values.map(({ value, clause, lengths, error }) => ({
+        values: values.map(({ value, clause, lengths, error, errors }) => ({
           value,
           ...(clause !== undefined && { clause }),
           worst: worst(lengths),
           error,
+          ...(errors.length > 0 && { errors }),
         })),
         ...(uncertainty.collect !== undefined && { collect: uncertainty.collect }),
         ...(!exploration.exhaustive && { sampled: true as const }),

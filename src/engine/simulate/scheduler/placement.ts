@@ -135,7 +135,13 @@ export function createPlacement(context: SchedulerContext): Placement {
       }
       const message = filtering.explain(request, shortage && shortageReason(shortage.resource));
       const { event, label } = unschedulableReason(context, request);
-      const why = { at: clock.now, event: `a pod of ${set.facts.label} ${event}`, label, place: set.facts.place };
+      const why = {
+        at: clock.now,
+        code: 'unschedulable' as const,
+        event: `a pod of ${set.facts.label} ${event}`,
+        label,
+        place: set.facts.place,
+      };
       return { why: withSchedulerMessage(why, message), message };
     },
     blockingCordon: (set, replaced, since) => findBlockingCordon(context, filtering, requestOf(set, replaced), since),

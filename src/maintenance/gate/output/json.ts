@@ -61,6 +61,7 @@ export function gateJson(question: Question, verdict: Verdict, look: DisplayOpti
     locate: ({ file }) => ({ file, line: 1, column: 1, endLine: 1, endColumn: 1 }),
     line: () => undefined,
   };
-  const { version, ...report } = JSON.parse(json(step?.report ?? NO_REPORT, sources, look)) as Record<string, unknown>;
+  // The gate has a verdict of its own.
+  const { version, verdict: _, ...report } = JSON.parse(json(step?.report ?? NO_REPORT, sources, look)) as Record<string, unknown>;
   return printJson({ version, gate: verdictFields(question, verdict), ...report });
 }

@@ -19,10 +19,10 @@ function run(files, ...args) {
   }
 }
 
-test('unread text alone gives the verdict COULD NOT READ, lists each line once and exits with 1', () => {
+test('unread text alone gives the verdict INCOMPLETE, lists each line once and exits with 1', () => {
   const { stdout, status } = run({ 'a.md': UNREAD + CYCLE }, 'lint');
   assert.is(status, 1);
-  assert.match(stdout, /^COULD NOT READ: 1 error \(\+2 similar\)/m);
+  assert.match(stdout, /^INCOMPLETE: [^]*^1 error \(\+2 similar\)/m);
   assert.equal(stdout.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3']);
   assert.match(stdout, /Could not read 2 lines:[^]*`premortem review`, or run `premortem import`/);
   assert.not.match(stdout, /DO NOT START|Guessed from/);
@@ -32,14 +32,14 @@ test('unread text follows the risks, which decide the verdict', () => {
   for (const format of [[], ['--verbose'], ['-f', 'markdown'], ['-f', 'html']]) {
     const { stdout } = run({ 'a.md': `${UNREAD}\nThen:${fence('ssh cp-1 reboot\nssh cp-2 reboot')}` }, 'lint', ...format);
     assert.match(stdout, /outage\/[^]*Could not read 2 lines/);
-    assert.match(stdout, 'DO NOT START AS WRITTEN');
+    assert.match(stdout, 'DO NOT START');
     assert.is(stdout.match(/Reboot the storage array/g).length, 1);
   }
 });
 
-test('the verdict is COULD NOT READ for a table, for a runbook without steps and for several runbooks', () => {
+test('the verdict is INCOMPLETE for a table, for a runbook without steps and for several runbooks', () => {
   for (const files of [{ 'a.csv': 'Action,Node\nFlash,cp-1' }, { 'a.md': UNREAD }, { 'a.md': UNREAD + CYCLE, 'b.md': CYCLE }])
-    assert.match(run(files, 'lint').stdout.trim().split('\n\n').at(-1), /^COULD NOT READ/);
+    assert.match(run(files, 'lint').stdout.trim().split('\n\n').at(-1), /^INCOMPLETE/);
 });
 
 test('only the findings of prose count as unread text', () => {

@@ -72,6 +72,7 @@ export function switchoverBlockedReason(set: PodSet, pod: RunningPod, at: number
     : `blocks eviction of ${originalPodName(pod)} until another pod takes over`;
   return {
     at,
+    code: 'eviction-refused',
     event: `PodDisruptionBudget ${budget.name} (${formatBudget(budget)}) of ${set.facts.label} ${what}`,
     label: what,
     place: placeOf(budget),

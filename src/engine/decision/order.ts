@@ -1,0 +1,60 @@
+/** The decision about a whole maintenance, from the harms of its likely scenario and from its linted plans. */
+import { uniqueBy } from '../../model/collections.js';
+import { counts, type Harm, rankOf, worstResult } from '../../model/decision.js';
+import type { Waves } from '../../model/maintenance.js';
+import { topicOf } from './decide.js';
+import { conclude, groundsOfHarms } from './verdict.js';
+
+type Maintenance = Pick<Waves, 'parts' | 'leftOut' | 'pools'> & {
+  readonly likely: readonly Harm[];
+  /** With `--fail-on never`, no harm refuses the maintenance. */
+  readonly acceptsAll: boolean;
+};
+
+const worstFirst = (harms: readonly Harm[]): Harm[] => harms.toSorted((a, b) => rankOf(a) - rankOf(b));
+
+function whatWasChecked({ parts, pools }: Pick<Waves, 'parts' | 'pools'>): string {
+  if (parts.length > 0) return 'this order passes lint';
+  return pools.length > 0 ? 'the pools were simulated with these settings' : 'all selected nodes have this version';
+}
+
+/**
+ * The generated drains delete local data without asking. Data loss is the worst harm, so it needs the user's acceptance even where `lint`
+ * only warns.
+ */
+export function decideOrder({
+  likely,
+  parts,
+  leftOut,
+  pools,
+  acceptsAll,
+}: Maintenance): Pick<Waves, 'result' | 'verdict' | 'failures' | 'doubts' | 'possible'> {
+  const linted = parts.flatMap(({ harms }) => harms.filter(counts));
+  const all = worstFirst([...likely, ...linted]);
+  const distinct = uniqueBy(all, topicOf);
+  const errors = parts.flatMap((part) => part.failures);
+  const failedTopics = new Set(errors.map(topicOf));
+  const losses = acceptsAll ? [] : distinct.filter((harm) => harm.result === 'data loss' && !failedTopics.has(topicOf(harm)));
+  const failures = worstFirst([...errors, ...losses]);
+  const isEmpty = parts.length + pools.length === 0 && leftOut.length > 0;
+  const ofPlans = parts.map(({ grounds }) => (distinct.some(counts) ? { ...grounds, 'review-first': [] } : grounds));
+  const verdict = conclude(groundsOfHarms(distinct), ...ofPlans, {
+    'do-not-start': isEmpty ? ['no node can be maintained now'] : failures.map(({ message }) => message),
+    'no-impact-predicted': [whatWasChecked({ parts, pools })],
+    'review-first': [...leftOut.map(({ node }) => `${node} is left out`), ...pools.flatMap(({ warnings }) => warnings)],
+  });
+  const likelyTopics = new Set(likely.filter(counts).map(topicOf));
+  const possible = linted.filter((harm) => harm.kind !== 'rule' && !likelyTopics.has(topicOf(harm)));
+  const doubts = likely.filter(({ result }) => result === 'unknown');
+  return { result: worstResult(all), verdict, failures, doubts: uniqueBy(doubts, topicOf), possible: uniqueBy(possible, topicOf) };
+}
+
+/** Whether the order may be printed as a plan or script. */
+export const isUsable = ({ failures, doubts, acceptsDoubts }: Waves): boolean =>
+  failures.length === 0 && (doubts.length === 0 || acceptsDoubts);
+
+/** Whether every selected node has a safe order or setting. */
+export const isComplete = (answer: Waves): boolean =>
+  answer.leftOut.length === 0 &&
+  isUsable(answer) &&
+  answer.pools.every(({ surge, harms, warnings }) => warnings.length === 0 && (surge.refusal ? !harms.some(counts) : surge.nodes > 0));

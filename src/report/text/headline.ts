@@ -1,0 +1,62 @@
+/** A verdict in words and in JSON, the same for every command. */
+import { firstOf } from '../../model/list.js';
+import { HEADLINES, type Verdict, type VerdictCode } from '../../model/verdict.js';
+import { shorten } from './escape.js';
+
+/** A verdict in parts: the headline, its severity, and the text that follows the headline. */
+export interface Headline {
+  readonly words: string;
+  readonly grade: 'error' | 'warning' | 'bold';
+  readonly more: string;
+  /** Further sentences, each of which starts a line in a terminal. */
+  readonly details?: readonly string[];
+}
+
+const GRADES: Readonly<Record<VerdictCode, Headline['grade']>> = {
+  'do-not-start': 'error',
+  'no-verdict': 'error',
+  incomplete: 'warning',
+  'start-only-if': 'warning',
+  'review-first': 'warning',
+  'no-impact-predicted': 'bold',
+};
+
+/** The grounds of milder verdicts that a reader must not miss, each with the start of its sentence. */
+const FURTHER_GROUNDS: Readonly<Partial<Record<VerdictCode, Partial<Record<VerdictCode, string>>>>> = {
+  'do-not-start': { 'no-verdict': 'Also,', incomplete: 'Also INCOMPLETE:' },
+  incomplete: { 'start-only-if': 'Also, start only if', 'review-first': 'Also review:' },
+  'start-only-if': { 'review-first': 'Also review:' },
+};
+
+const MAX_CONDITIONS = 5;
+/** In cells. The finding itself has the whole message. */
+const MAX_REASON = 200;
+
+function reasonFor(code: VerdictCode, { grounds }: Verdict): string {
+  const clauses = grounds[code] ?? [];
+  if (code === 'start-only-if') return firstOf(clauses, MAX_CONDITIONS);
+  if (code === 'no-impact-predicted') return clauses.join('; ');
+  return `${shorten(clauses[0] ?? '', MAX_REASON, '...')}${clauses.length > 1 ? ` (and ${clauses.length - 1} more)` : ''}`;
+}
+
+/** The headline, the reason, and then `details`, which are sentences without their full stops. */
+export function headlineOf(verdict: Verdict, details: readonly string[] = []): Headline {
+  const { code, grounds } = verdict;
+  const reason = reasonFor(code, verdict);
+  const further = Object.entries(FURTHER_GROUNDS[code] ?? {}) as [VerdictCode, string][];
+  const others = further.filter(([other]) => grounds[other]).map(([other, start]) => `${start} ${reasonFor(other, verdict)}`);
+  const sentences = [...others, ...details].map((text) => `${text}.`);
+  const grade = GRADES[code];
+  if (code === 'start-only-if') return { words: `${HEADLINES[code]} ${reason}`, grade, more: '.', details: sentences };
+  const [first, ...rest] = reason === '' ? sentences : [`${reason}.`, ...sentences];
+  return { words: HEADLINES[code], grade, more: first === undefined ? '.' : `: ${first}`, details: rest };
+}
+
+export const headlineParagraphs = ({ words, more, details = [] }: Headline): string[] => [`${words}${more}`, ...details];
+
+export const headlineText = (headline: Headline): string => headlineParagraphs(headline).join(' ');
+
+/** The text after the headline, as a paragraph of its own. */
+export const belowHeadline = ({ more, details = [] }: Headline): string => [more, ...details].join(' ').replace(/^[:,.] /, '');
+
+export const verdictJson = ({ code, grounds }: Verdict): Record<string, unknown> => ({ code, reasons: grounds[code] ?? [] });

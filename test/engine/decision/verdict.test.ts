@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { root } from '../../cli/premortem.js';
+import { planText } from '../../properties/verdicts/spellings.js';
+import { app, DATA, drainable, drainCommand, filesOf, json, lintDrain, run } from './cluster.js';
+
+const test = suite('decision: verdicts');
+
+const outcomeOf = ({ status, verdict }) => `${status} ${verdict.code}`;
+const messagesOf = ({ findings }, rule) => findings.filter((one) => one.rule === rule).map(({ message }) => message);
+
+test('lint and waves give the same code and headline', () => {
+  const headlines = {
+    'NO IMPACT PREDICTED': app('shop/web', [1, 2]),
+    'REVIEW FIRST': app('shop/web', [1]),
+    INCOMPLETE: app('shop/web', [1, 2], { spec: { schedulerName: 'volcano' } }),
+    'DO NOT START': app('shop/web', [1, 1]),
+  };
+  for (const [headline, web] of Object.entries(headlines))
+    for (const args of [
+      ['lint', '--run', drainCommand('worker-1')],
+      ['waves', 'worker-1'],
+    ]) {
+      assert.is(json(filesOf([web]), ...args).verdict.code, headline.toLowerCase().replaceAll(' ', '-'));
+      assert.match(run(filesOf([web]), ...args).stdout, `\n${headline}: `);
+    }
+});
+
+test('an invalid plan or configuration gives no verdict', () => {
+  const files = { ...filesOf([]), 'plan.yaml': planText([{ action: 'wait', duration: '1m' }]) };
+  for (const [file, text] of Object.entries({ 'plan.yaml': planText([{ action: 'dance' }]), 'premortem.yaml': 'failOnDoubt: 3' })) {
+    const { status, verdict } = json({ ...files, [file]: text }, 'lint');
+    assert.equal([status, verdict], [2, { code: 'no-verdict', reasons: [`${file} is invalid`] }]);
+  }
+});
+
+test('waves writes no script that loses data, until that loss is tolerated', () => {
+  const files = filesOf([app('shop/db', [1], { spec: DATA })]);
+  const refused = run(files, 'waves', '--emit', 'shell');
+  assert.equal([refused.status, refused.stdout], [1, '']);
+  assert.match(refused.stderr, /DO NOT START: shop\/db may lose[^]*--tolerate shop\/db=data-loss/);
+  assert.is(outcomeOf(json(files, 'waves', '--tolerate', 'shop/db=data-loss')), '0 review-first');
+});
+
+test('a plan with several drains has the harms of each', () => {
+  const files = filesOf([app('shop/db', [1, 3], { kind: 'StatefulSet', spec: DATA })]);
+  assert.is(lintDrain(files, 'worker-1', '--run', drainCommand('worker-2')).timelines[0].decision.result, 'data loss');
+});
+
+test('a blocked drain does not hide the loss on its node', () => {
+  const bare = app('shop/debug', [1], { kind: 'Pod', service: false });
+  for (const apps of [[bare, app('shop/db', [1], { spec: DATA })], [app('shop/db', [1], { spec: DATA, budget: { minAvailable: 1 } })]]) {
+    assert.match(drainable(filesOf(apps), 'worker-1').harms[0].message, 'once the drain is unblocked, shop/db may lose');
+    assert.is(lintDrain(filesOf(apps), 'worker-1').timelines[0].decision.result, 'data loss');
+    assert.is(drainable(filesOf(apps), 'worker-1', '--tolerate', 'shop/db=any,data-loss').result, 'blocked');
+  }
+  assert.equal(messagesOf(lintDrain(filesOf([bare]), 'worker-1'), 'drain/harm-behind-block'), []);
+});
+
+test('a blocked drain does not hide later steps, whose own budgets still apply', () => {
+  const apps = [
+    app('shop/stuck', [1, 3], { budget: { maxUnavailable: 0 } }),
+    app('shop/paced', [2, 2], { budget: { maxUnavailable: 1 } }),
+    app('shop/single', [2]),
+  ];
+  const report = lintDrain(filesOf(apps), 'worker-1', '--run', drainCommand('worker-2'));
+  assert.match(
+    messagesOf(report, 'drain/harm-behind-block').join(),
+    /^once the drain is unblocked, shop\/single is unreachable for about \w+$/,
+  );
+});
+
+const incident = (file) => readFileSync(join(root, 'examples/master-reboot', file), 'utf8');
+const REBOOT = { action: 'reboot', node: 'master-3', mode: 'graceful', duration: '3m', gate: ['node-ready', 'etcd-healthy'] };
+const lintIncident = (plan, inventory = incident('inventory.yaml'), ...args) =>
+  json({ 'plan.yaml': plan, 'inventory.yaml': inventory }, 'lint', ...args);
+
+test('a declared graceful stop is a condition, with its hazards, however it is declared', () => {
+  const { mode, ...undeclared } = REBOOT;
+  const plans = [
+    planText([REBOOT]),
+    planText([undeclared]).replace('"steps"', '"defaults": { "mode": "graceful" }, "steps"'),
+    planText([{ action: 'run', node: 'master-3', command: 'systemctl reboot', mode }]),
+    planText([{ action: 'run', command: './flash.sh', affects: { nodes: ['master-3'] }, duration: '3m', mode }]),
+  ];
+  for (const plan of plans) {
+    const report = lintIncident(plan);
+    assert.is(outcomeOf(report), '0 start-only-if', plan);
+    assert.match(report.verdict.reasons[0], 'kube-apiserver is stopped before each');
+    for (const hazard of ['kubernetes#87615', 'Action On Service Down'])
+      assert.match(messagesOf(report, 'input/assumed-graceful')[0], hazard);
+  }
+  assert.is(outcomeOf(lintIncident(plans[0], undefined, '--fail-on-doubt')), '1 start-only-if');
+});
+
+test('the condition goes away with a step that stops kube-apiserver, or with the hazards', () => {
+  const stop = { action: 'run', node: 'master-3', command: './stop.sh', affects: { components: ['kube-apiserver'] }, mode: 'graceful' };
+  const cured = incident('inventory.yaml')
+    .replaceAll('v1.18.6', 'v1.34.0')
+    .replace(/(serviceDownAction:) \w+/, '$1 reset');
+  for (const report of [lintIncident(planText([stop, REBOOT])), lintIncident(planText([REBOOT]), cured)])
+    assert.equal([report.status, report.findings.filter(({ conditions }) => conditions)], [0, []]);
+});
+
+test.run();
