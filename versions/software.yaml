@@ -168,6 +168,7 @@ spec:
       arguments: [valkey-server]
       variables: [VALKEY_REPLICATION_MODE]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/data, /bitnami/valkey]
       scalable: false
       reason: it holds its own keys, and a second server would hold different ones
@@ -176,6 +177,7 @@ spec:
       images: [keydb]
       arguments: [keydb-server]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/data, /bitnami/keydb]
       scalable: false
       reason: it holds its own keys, and a second server would hold different ones
@@ -188,6 +190,7 @@ spec:
       sharedVariables: [REDIS_PASSWORD]
       probes: [redis-cli]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/data, /bitnami/redis, /var/lib/redis]
       scalable: false
       reason: it holds its own keys, and a second server would hold different ones
@@ -472,6 +475,7 @@ spec:
       only:
         arguments: [dev]
       keepsData: true
+      oftenDisposable: true
       scalable: false
       reason: each server keeps its own secrets in memory only
       sources: [https://developer.hashicorp.com/vault/docs/concepts/dev-server]
@@ -482,6 +486,7 @@ spec:
         variables: [VAULT_DEV_ROOT_TOKEN_ID]
         unlessArguments: [config]
       keepsData: true
+      oftenDisposable: true
       scalable: false
       reason: each server keeps its own secrets in memory only
       sources: [https://developer.hashicorp.com/vault/docs/concepts/dev-server]
@@ -530,6 +535,7 @@ spec:
           - REGISTRY_STORAGE_SWIFT_CONTAINER
           - REGISTRY_PROXY_REMOTEURL
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/var/lib/registry]
       reason: it stores pushed images on disk by default
       sources: [https://github.com/helm/charts/tree/390ee661/stable/docker-registry]
@@ -555,6 +561,7 @@ spec:
       images: [prometheus]
       arguments: [--storage.tsdb.path, --storage.tsdb.retention.time]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/prometheus, /data, /bitnami/prometheus]
       reason: each server stores its own history of samples
       sources:
@@ -564,6 +571,7 @@ spec:
       images: [pushgateway]
       arguments: [--persistence.file]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/data, /pushgateway]
       scalable: false
       reason: each instance holds only the metrics pushed to it, by default in memory
@@ -579,6 +587,7 @@ spec:
     - name: Alertmanager
       images: [alertmanager]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/alertmanager, /data, /bitnami/alertmanager]
       scalable: false
       reason: it stores silences, and shares them only with configured peers
@@ -591,6 +600,7 @@ spec:
         labels:
           app.kubernetes.io/component: [ingester, write, single-binary]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/loki, /var/loki, /data, /tmp/loki, /bitnami/grafana-loki]
       reason: it holds recent logs until they are flushed to storage
       sources:
@@ -601,6 +611,7 @@ spec:
       only:
         unlessArguments: [target]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/loki, /var/loki, /data, /tmp/loki, /bitnami/grafana-loki]
       reason: it holds recent logs, and all logs if it uses the filesystem store
       sources: [https://github.com/grafana/loki/blob/120586f0/docs/sources/operations/storage/filesystem.md]
@@ -610,6 +621,7 @@ spec:
         unlessVariables: [ES_SERVER_URLS, CASSANDRA_SERVERS, GRPC_STORAGE_SERVER]
         unlessArguments: [es.server-urls, cassandra.servers, grpc-storage.server]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/badger]
       scalable: false
       reason: each instance keeps its own traces, by default in memory
@@ -635,6 +647,7 @@ spec:
       only:
         unlessVariables: [GF_DATABASE_HOST, GF_DATABASE_URL, GF_DATABASE_PASSWORD]
       keepsData: true
+      oftenDisposable: true
       dataPaths: [/var/lib/grafana, /opt/bitnami/grafana/data]
       scalable: false
       reason: by default, each server stores users and dashboards in its own SQLite file

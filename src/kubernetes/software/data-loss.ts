@@ -12,6 +12,8 @@ import type { Recognized } from './programs.js';
 export interface DataLoss extends Fact {
   /** The answer is yes, or something suggests data that may not outlast its pod. */
   readonly isAtRisk: boolean;
+  /** With the answer yes: the owner says so, or the image is that of a store whose data is meant to last. */
+  readonly isCertain?: boolean;
   /** With the answer yes: the volume with the data. Without one, the data is in a container, and a reboot erases it too. */
   readonly emptyDir?: Mount | undefined;
 }
@@ -46,13 +48,13 @@ function lossOfStore(inventory: Inventory, workload: Workload, store: Recognized
   // A client, such as a backup loop, often has the image of its server.
   if (!emptyDir && store.sign === 'image' && !object?.ports?.length && servicesSelecting(inventory, workload).length === 0)
     return found('unknown', 'has neither a port nor a Service');
-  return { ...found('yes', 'has no persistent volume'), emptyDir };
+  return { ...found('yes', 'has no persistent volume'), emptyDir, isCertain: store.sign === 'image' && !store.row.oftenDisposable };
 }
 
 export const dataLossOf = memoizePerKey((inventory: Inventory, workload: Workload): DataLoss => {
   const emptyDir = dataEmptyDirOf(workload);
   const declared = declaredFact(inventory, workload, 'losesData');
-  if (declared) return { ...declared, isAtRisk: declared.answer === 'yes', emptyDir };
+  if (declared) return { ...declared, isAtRisk: declared.answer === 'yes', isCertain: true, emptyDir };
   const programs = workload.kind === 'Job' || workload.kind === 'DaemonSet' ? [] : programsOf(inventory, workload);
   const stores = programs.flatMap((one) => (one?.row.keepsData ? lossOfStore(inventory, workload, one) : []));
   const store = stores.find(({ answer }) => answer === 'yes') ?? stores.find(({ isAtRisk }) => isAtRisk) ?? stores[0];

@@ -41,12 +41,14 @@ export function servicesOf(services: readonly RunningService[]): ReadonlyMap<Pod
 }
 
 /**
- * Marks an outage that no plan avoids: the Service's only pod is evicted, or its pods can run on only one node. A pod that goes down with
+ * Marks an outage that no plan avoids: the Service's only pod is evicted, or can run on only one node. A pod that goes down with
  * its host and is still an endpoint could have been moved first.
  */
 export function markSinglePodImpact(service: RunningService, inventory: Inventory): { readonly alone?: true } {
   const { sets, selected } = service;
   const pods = sets.reduce((sum, set) => sum + (selected?.get(set)?.size ?? set.replicas), 0);
+  // Replicas that are bound to one node are away for longer than replicas that only share one, which is an error.
+  if (pods > 1) return {};
   const isEvicted = pods === 1 && sets.every((set) => endpointsAmong(service, set, set.listed()).length === 0);
   return isEvicted || sets.every(({ facts }) => isBoundToOneNode(inventory, facts)) ? { alone: true } : {};
 }

@@ -69,7 +69,7 @@ export function createLosses(context: LossContext): Losses {
   const onNodes = new Map<PodSet, Workload>();
   let seenMachines = machines.version;
 
-  /** The data may be a cache, so the loss is never certain. Peers keep their data as long as one of them runs. */
+  /** Most data may be a cache, so its loss is only possible. Peers keep their data as long as one of them runs. */
   function trackData(set: PodSet, workload: Workload, data: DataLoss): (loss: PodLoss) => void {
     const { emptyDir } = data;
     const { key, label, pods } = set.facts;
@@ -83,12 +83,13 @@ export function createLosses(context: LossContext): Losses {
       const path = emptyDir?.paths?.[0];
       const where =
         emptyDir?.type === 'emptyDir' ? `emptyDir ${emptyDir.volume}${path === undefined ? '' : ` (${path})`}` : describeLostData(data);
-      const event = `${label} may lose its data${wasEmpty ? '' : ' unless its replicas copy it'}: the plan ${isDeleted ? 'deletes' : 'restarts'} ${pods.length === 1 ? 'its only pod' : 'each of its pods'}, and with it ${where}`;
+      const isCertain = wasEmpty && data.isCertain === true;
+      const event = `${label} ${isCertain ? 'loses' : 'may lose'} its data${wasEmpty ? '' : ' unless its replicas copy it'}: the plan ${isDeleted ? 'deletes' : 'restarts'} ${pods.length === 1 ? 'its only pod' : 'each of its pods'}, and with it ${where}`;
       const causes = [
         ...lost.values(),
         { at: cause.at, event, label: 'deleted with its pod', place: placeOf(workload, emptyDir ? 'mounts' : 'images') },
       ];
-      const entry = { class: { loss: emptyDir ? 'emptyDir' : 'container' }, target: label, exposure: true, causes };
+      const entry = { class: { loss: emptyDir ? 'emptyDir' : 'container' }, target: label, exposure: !isCertain, causes };
       awaitingPods.set(set, () => ledger.state('irreversible-loss', `emptyDir ${key}`, entry));
     };
   }
