@@ -37,10 +37,11 @@ export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Invent
     return [...[...sources].map((source) => `  # ${source}`), ...body.map((line, index) => `  ${index === 0 ? '-' : ' '} ${line}`)];
   }
 
-  const unresolved = problems.flatMap(({ at, severity, message }) => [
+  const unresolved = problems.flatMap(({ at, severity, message, isDoubt }) => [
     `  # ${cite(at)}`,
     `  - severity: ${severity}`,
     `    message: ${yamlString(mask(showUnknown(message)))}`,
+    ...(isDoubt ? ['    isDoubt: true'] : []),
   ]);
   const unconfirmed = guesses
     .filter(({ answer }) => !answer)

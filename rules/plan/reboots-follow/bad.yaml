@@ -21,4 +21,4 @@ kind: ChangePlan
 metadata: { name: patch }
 spec:
   steps:
-    - { id: patch, action: run, command: apt-get -y dist-upgrade, nodes: [worker-a, worker-b, worker-c], affects: {}, duration: 5m } # <-
+    - { id: patch, action: run, command: apt-get -y dist-upgrade, affects: { nodes: [worker-a, worker-b, worker-c] }, duration: 5m } # <-

@@ -1,7 +1,7 @@
 /** Reads a runbook for one cluster. Its steps go through the ordinary plan reader, and their places are mapped back to the runbook. */
 import { asUnread, type Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
-import { tokens } from '../../model/place.js';
+import { tokens, samePlace } from '../../model/place.js';
 import type { Pair, Plan, Step } from '../../model/plan.js';
 import type { RunbookReading } from '../../model/reading.js';
 import { showUnknown } from '../../source/shell.js';
@@ -14,7 +14,8 @@ import { planDocument, planName, type Runbook } from './open.js';
 import { placeAt, problemFinding, unresolvedFindings } from './problems.js';
 import { guessFinding } from './readings/guesses.js';
 import { needsInventory } from './run-step.js';
-import { RunbookError, type RunbookStep } from './runbook.js';
+import { RunbookError, type RunbookStep, type RunbookProblem } from './runbook.js';
+import { nodeStatesByCommand } from './plan/command-places.js';
 
 interface Expanded {
   readonly plan?: Plan;
@@ -52,6 +53,14 @@ function relocate(step: Step, written: readonly RunbookStep[]): Step {
     : { ...step, at: origin, steps: step.steps.map((inner) => relocate(inner, written)) };
 }
 
+/** Work during a drain is no doubt if a reboot and a gate follow that drain. */
+function withoutGatedDoubt(problem: RunbookProblem, plan: Plan, inventory: Inventory): RunbookProblem {
+  if (!problem.drains?.length) return problem;
+  const places = problem.drains.map(placeAt);
+  const drains = [...nodeStatesByCommand(plan, inventory)].filter(([step]) => places.some((place) => samePlace(place, step.at)));
+  return { ...problem, isDoubt: drains.length === 0 || drains.some(([, { isGated }]) => !isGated) };
+}
+
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
     const { steps, problems, reading } = runbookSteps(parsed, runbook, inventory);
@@ -61,17 +70,17 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       const step = stepAt(steps, place.pointer);
       return { ...finding, evidence: [{ ...evidence, place: step ? placeAt(step.at) : place }] };
     });
-    const [plan] = native.plans;
+    const [plan] = native.plans.map((read) => ({ ...read, steps: read.steps.map((step) => relocate(step, steps)) }));
     const about = { plan: planName(parsed.file), cluster: inventory.name };
     const unconfirmed = reading.guesses
       .filter(({ answer }) => !answer)
       .map((guess) => guessFinding(guess, guess.place, 'confirm, correct or skip it with premortem review'));
     const { isProse } = runbook.reader;
-    const found = problems.map((one) => problemFinding(one, placeAt(one.at)));
+    const found = problems.map((one) => problemFinding(plan ? withoutGatedDoubt(one, plan, inventory) : one, placeAt(one.at)));
     const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
     return {
       reading,
-      ...(plan && { plan: { ...plan, ...(isProse && { isProse }), steps: plan.steps.map((step) => relocate(step, steps)) } }),
+      ...(plan && { plan: { ...plan, ...(isProse && { isProse }) } }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
     };
   } catch (error) {

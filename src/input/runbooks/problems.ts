@@ -6,7 +6,7 @@ import { offsets, problem, unusedInput } from '../read/explain/problem.js';
 import { guessFinding } from './readings/guesses.js';
 import type { FileSpan, RunbookProblem } from './runbook.js';
 
-type Unresolved = Pick<RunbookProblem, 'severity' | 'message'> & { readonly guess?: Parameters<typeof guessFinding>[0] };
+type Unresolved = Pick<RunbookProblem, 'severity' | 'message' | 'isDoubt'> & { readonly guess?: Parameters<typeof guessFinding>[0] };
 
 export const placeAt = ({ file, start, end }: FileSpan): Place => offsets(file, start, end);
 

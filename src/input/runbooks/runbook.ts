@@ -33,6 +33,8 @@ export interface RunbookProblem {
   readonly advice: string;
   /** An assumption that may hide a harm. Every warning and error is a doubt too. */
   readonly isDoubt?: boolean | undefined;
+  /** The doubt is only about work on nodes that these drains have emptied. A reboot and a gate after each drain settle it. */
+  readonly drains?: readonly FileSpan[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
   readonly missingVariables?: readonly string[];
 }

@@ -52,7 +52,7 @@ for (const [message, steps, correction, cluster = { spec }] of [
   [/without flags.force/, [{ action: 'delete', pods: 'web-a', flags: { force: true } }], { flags: {} }],
   [/without downtime/, [{ ...restart('kubelet', 'worker-1'), downtime: '10m' }], { downtime: undefined }],
   [/does not apply/, [{ action: 'configure', set: { 'workloads/web/replicas': 0 } }], { set: { 'workloads/web/budget/minAvailable': 0 } }],
-])
+] as const)
   test(`${JSON.stringify(steps.at(-1))} is a doubt and is not counted: ${message.source}`, () => {
     const report = lintSteps(steps, cluster);
     const [doubt, ...others] = doubtsOf(report);
@@ -72,7 +72,7 @@ test('an unknown workload is a warning at its name, with a suggestion', () => {
       'workload',
       'shop/Deployment/wep; did you mean "shop/Deployment/web"?',
     ],
-  ]) {
+  ] as const) {
     const found = doubtsOf(lintSteps([step])).map(({ rule, severity, message, evidence }) => [
       rule,
       severity,
@@ -113,7 +113,7 @@ for (const [title, lint] of [
   ['components', (nodes) => lintSteps([run({ nodes, components: ['etcd'] })])],
   ['a manifest', (nodes) => lintSteps([{ action: 'apply', manifest: 'a.yaml', affects: { nodes } }])],
   ['a comment', (nodes) => lintRunbook('a.sh', `./work.sh # premortem: ${JSON.stringify(run({ nodes }))}\n`)],
-])
+] as const)
   test(`affects without a mode stops what it lists: ${title}`, () => {
     assert.ok(losesQuorum(lint(['cp-1', 'cp-2'])));
     assert.not(losesQuorum(lint(['cp-1'])));

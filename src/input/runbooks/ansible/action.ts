@@ -24,9 +24,10 @@ import { isRetried } from './modules/shell.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
-import { type HostState, report, type Scope, type Target } from './state.js';
+import { type HostState, report, type Scope, type Target, type Run } from './state.js';
 import { argumentsOf, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
+import { stopsHost } from '../shell/steps.js';
 
 const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
 
@@ -90,6 +91,15 @@ function markCredentials(call: Call, outcome: Outcome): void {
   if (call.task.module === 'set_fact') markSecret(context, facts);
 }
 
+function recordNodeState({ stopped, drains }: Run, step: RunbookStep): void {
+  const { action } = step.document;
+  for (const name of namedNodes(step.document)) {
+    if (action === 'shutdown') stopped.add(name);
+    if (action === 'drain') drains.set(name, step.at);
+    if (action === 'uncordon' || stopsHost(step)) drains.delete(name);
+  }
+}
+
 function perform(call: Call): Outcome {
   const { task, run, node, at } = call;
   noteTaskRun(run, task);
@@ -102,8 +112,7 @@ function perform(call: Call): Outcome {
   const poll = keywordOf(call, 'poll');
   const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
   const steps = withRetryLimit(call, withoutOtherHosts(call, outcome.steps));
-  for (const { document } of leavesOf(steps))
-    if (document['action'] === 'shutdown') for (const name of namedNodes(document)) run.stopped.add(name);
+  for (const step of leavesOf(steps)) recordNodeState(run, step);
   if (!isDetached) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);
   if (host.jobs?.at !== at) host.jobs = { at, branches: [] };

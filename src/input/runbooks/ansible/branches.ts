@@ -4,9 +4,9 @@ import { findResult, groupBy } from '../../../model/collections.js';
 import { traitsOf } from '../commands/programs.js';
 import { gatesOf, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
-import { isDisruptive } from '../shell/steps.js';
+import { isDisruptive, stopsHost } from '../shell/steps.js';
 import { DECIDE } from './assumptions.js';
-import { type Claim, contradict, keyOf } from './claims.js';
+import { type Claim, contradict, keyOf, implies } from './claims.js';
 import { textOf } from './jinja/values.js';
 import { adviceToSet } from './settings.js';
 import { type AssumedTask, type Batch, report, type TaskSteps } from './state.js';
@@ -85,6 +85,19 @@ function lesserBranches(tasks: readonly AssumedTask[]): Set<AssumedTask> {
   return skipped;
 }
 
+const drains = (task: AssumedTask): boolean => stepsOf([task]).some(({ document }) => document['action'] === 'drain');
+
+/** Whether a task drains under an unknown condition, while its host also stops where that condition does not hold. */
+function mayStopUndrained(drain: AssumedTask, ofHost: readonly AssumedTask[], tasks: readonly TaskSteps[]): boolean {
+  if (!drains(drain)) return false;
+  const excludes = ({ claims }: AssumedTask): boolean => claims.some((own) => drain.claims.some((claim) => contradict(own, claim)));
+  if (ofHost.some((other) => excludes(other) && drains(other))) return false;
+  const follows = ({ claims }: AssumedTask): boolean => drain.claims.every((claim) => claims.some((own) => implies(own, claim)));
+  const guarded = new Set(stepsOf(ofHost.filter(follows)));
+  const all = leavesOf(tasks.flatMap(({ byHost }) => byHost.get(drain.host) ?? []));
+  return all.some((step) => stopsHost(step) && !guarded.has(step));
+}
+
 /** The tasks of a finished batch. Branches that differ in what they risk are all simulated. */
 export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSteps[] {
   const byHost = groupBy(assumed, ({ host }) => host);
@@ -93,6 +106,8 @@ export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSte
     const outcome = skipped.has(task) ? 'is skipped in favor of another branch' : 'runs';
     const message = `assuming that this task ${outcome}, because its condition is unknown: ${task.fresh.join(' and ')}`;
     if (task.choices.length > 0) report(run, 'warning', task.at, message, adviceToSet(task.choices));
+    else if (!skipped.has(task) && mayStopUndrained(task, byHost.get(task.host) ?? [], tasks))
+      report(run, 'info', task.at, message, { advice: DECIDE, isDoubt: true });
     else report(run, 'info', task.at, message, DECIDE);
   }
   if (skipped.size === 0) return tasks;

@@ -58,9 +58,10 @@ function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
   const items = known ?? [unknownFrom(terms)];
   if (items.length > LIMITS.iterations) throw new RunbookError(task.at, `the loop has more than ${LIMITS.iterations} iterations`);
   const { loop_var: itemName = 'item', index_var: indexName = '', extended } = mappingOf(task.fields['loop_control']);
-  const assumptions = selection
-    ? [...target.assumptions, `the item is in ${textOf(task.fields[key]).replaceAll(/^\W+|\s*\|.*|\W+$/gs, '')}`]
-    : target.assumptions;
+  const assumptions =
+    selection || !known
+      ? [...target.assumptions, `the item is in ${textOf(task.fields[key]).replaceAll(/^\W+|\s*\|.*|\W+$/gs, '')}`]
+      : target.assumptions;
   return items.map((item, index) => ({
     ...target,
     assumptions,

@@ -36,7 +36,14 @@ export function lookup(plugin: string, terms: readonly unknown[]): readonly unkn
     case 'flattened':
       return terms.flat(Infinity);
     case 'subelements':
-      return listOf(terms[0]).flatMap((item) => product([[item]], mappingOf(item)[textOf(terms[1])]));
+      return listOf(terms[0]).flatMap((item) =>
+        product(
+          [[item]],
+          textOf(terms[1])
+            .split('.')
+            .reduce((inner, key) => mappingOf(inner)[key], item),
+        ),
+      );
     case 'index_of':
       return terms[1] === 'eq' && terms.length === 3
         ? listOf(terms[0]).flatMap((item, index) => (item === terms[2] ? index : []))
@@ -49,7 +56,9 @@ export function lookup(plugin: string, terms: readonly unknown[]): readonly unkn
     case 'cartesian':
       return terms.reduce<unknown[][]>(product, [[]]);
     case 'together':
-      return listOf(terms[0]).map((_, index) => terms.map((term) => listOf(term)[index] ?? null));
+      return Array.from({ length: Math.max(0, ...terms.map((term) => listOf(term).length)) }, (_, index) =>
+        terms.map((term) => listOf(term)[index] ?? null),
+      );
     case 'sequence':
       return sequence(terms[0]);
     case 'first_found':

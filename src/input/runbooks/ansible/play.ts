@@ -7,7 +7,7 @@ import { requireOperands } from './checks.js';
 import { child, children, type Located, spanOf } from './documents.js';
 import { selectHosts } from './host-selection.js';
 import { render } from './jinja/evaluate.js';
-import { containsUnknown, listOf, type Mapping, mappingOf, textOf, wordSet } from './jinja/values.js';
+import { containsUnknown, listOf, type Mapping, mappingOf, textOf, wordSet, Selection, numberOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
 import { adviceFor } from './modules/call.js';
 import { loadVariables } from './modules/variables.js';
@@ -41,7 +41,10 @@ export const newBatch = (run: Run, folder: string, playHosts: readonly string[],
 
 function ordered(run: Run, hosts: readonly string[], order: string, at: FileSpan): readonly string[] {
   if (!/^(?:reverse_)?(?:inventory|sorted)$/.test(order))
-    report(run, 'info', at, `assuming inventory order for the order ${order}`, 'another order may have other effects');
+    report(run, 'info', at, `assuming inventory order for the order ${order}`, {
+      advice: 'another order may have other effects: write `order: inventory`',
+      isDoubt: true,
+    });
   const sorted = order.endsWith('sorted') ? hosts.toSorted() : hosts;
   return order.startsWith('reverse_') ? sorted.toReversed() : sorted;
 }
@@ -112,6 +115,8 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
   const serial = setting('serial');
   if (containsUnknown(serial))
     report(run, 'warning', placeOf('serial'), 'serial is unknown, so all hosts are assumed to form one batch', adviceFor(serial));
+  if (pattern instanceof Selection && numberOf(serial) !== 1 && serial !== undefined)
+    report(run, 'warning', placeOf('serial'), 'which hosts share a batch is known only at run time', adviceFor(pattern));
   const strategy = shortName(textOf(setting('strategy') ?? run.strategy)).replace('mitogen_', '');
   if (!/^(?:linear|debug|free|host_pinned)$/.test(strategy))
     report(run, 'warning', placeOf('strategy'), `the strategy ${strategy} is simulated as linear`, 'check how it orders hosts');

@@ -67,14 +67,13 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
   if (run.startAt !== undefined) report(run, 'error', at, `no task is named ${run.startAt}`, 'check --start-at-task');
   const [first] = run.unrecognized.values();
   const names = [...run.unrecognized.keys()].sort().join(', ');
+  const drains = [...run.drainsOfUnrecognized];
+  const account = { isDoubt: drains.length > 0, ...(drains.every((drain) => drain !== undefined) && { drains }) };
   if (first)
-    report(
-      run,
-      'info',
-      first,
-      `assuming that these commands and modules disrupt nothing: ${names}`,
-      'if a task does, describe it in a premortem: comment',
-    );
+    report(run, 'info', first, `assuming that these commands and modules disrupt nothing: ${names}`, {
+      advice: 'write `# premortem: skip` above each task that stops nothing, and describe the others in such a comment',
+      ...account,
+    });
 }
 
 export function withRun(
@@ -120,6 +119,8 @@ export function withRun(
     unknownGroups: new Map(),
     unfilledGroups: new Set(),
     unrecognized: new Map(),
+    drainsOfUnrecognized: new Set(),
+    drains: new Map(),
     skippedTasks: new Map(),
     required: new Set(),
     omissions: [],

@@ -29,8 +29,8 @@ export function clusterLookup(
     if (output === undefined || hasUnknown(output)) return undefined;
     return plugin === 'pipe' ? [output] : output.split('\n').filter(Boolean);
   }
-  const { kind, resource_name: name, label_selector: selector, field_selector: fields } = options;
-  if (textOf(kind).toLowerCase() !== 'node' || fields !== undefined) return undefined;
+  const { kind, resource_name: name, label_selector: selector, api_version: version = 'v1' } = options;
+  if (textOf(kind).toLowerCase() !== 'node' || version !== 'v1') return undefined;
   const words = [...listOf(name), ...(selector === undefined ? [] : ['-l', selector])].map(textOf).map(quote);
   const found = jsonOrUndefined(outputOf(run, `kubectl get nodes ${words.join(' ')} -o json`, at) ?? '');
   return found === undefined ? undefined : listOf(mappingOf(found)['items'] ?? found);

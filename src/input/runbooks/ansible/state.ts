@@ -62,6 +62,10 @@ export interface Run extends Project {
   readonly unfilledGroups: Set<string>;
   /** Commands and modules with unknown effects that do not look disruptive, and where each first appears. */
   readonly unrecognized: Map<string, FileSpan>;
+  /** The drains during which those tasks ran. Undefined stands for a task that is not confined to a drained node. */
+  readonly drainsOfUnrecognized: Set<FileSpan | undefined>;
+  /** The drain of each node that has been neither rebooted nor uncordoned since. */
+  readonly drains: Map<string, FileSpan>;
   /** Disruptive tasks, and whether each has run on any host. */
   readonly skippedTasks: Map<string, SkippedTask>;
   /** With `NAME=VALUE` for the variables that would let each pass. */

@@ -23,7 +23,11 @@ export const KEYWORDS =
   collections connection debugger delay delegate_facts delegate_to diff environment failed_when ignore_errors ignore_unreachable listen loop
   loop_control module_defaults name no_log notify poll port register remote_user retries run_once tags throttle timeout until vars when
   sudo sudo_user static always_run`);
-const INHERITED = wordSet('check_mode connection delegate_facts delegate_to ignore_errors module_defaults no_log notify run_once throttle');
+const ONLY_OF_TASKS = wordSet('args async changed_when delay failed_when loop loop_control poll register retries until');
+/** From `Block` in ansible-core's playbook/block.py. */
+export const isBlockKeyword = (key: string): boolean =>
+  /^(?:block|rescue|always)$/.test(key) || (KEYWORDS.has(key) && !ONLY_OF_TASKS.has(key));
+const INHERITED = wordSet('check_mode connection delegate_facts delegate_to ignore_errors no_log notify run_once throttle');
 export const COMMAND_MODULES = wordSet('command shell raw script');
 const COMMAND_OPTIONS = wordSet('chdir creates removes executable warn stdin');
 
@@ -65,7 +69,10 @@ export function argumentsOf({ module, args, fields }: Task, { keywords }: Scope,
   const { pairs, rest } = isMapping(args)
     ? { pairs: args, rest: '' }
     : keyValues(textOf(args), COMMAND_MODULES.has(module) ? COMMAND_OPTIONS : undefined);
-  const defaults = Object.entries(mappingOf(keywords['module_defaults'])).find(([name]) => shortName(name) === module)?.[1];
+  const defaults = listOf(keywords['module_defaults'])
+    .map(mappingOf)
+    .flatMap(Object.entries)
+    .findLast(([name]) => shortName(name) === module)?.[1];
   const raw = render(rest, environment);
   const named = [defaults, fields['args'], pairs].map((layer) => mappingOf(render(layer, environment)));
   const entries = [...named, isMapping(raw) ? raw : { _raw: raw || OMIT }].flatMap(Object.entries).filter(([, value]) => value !== OMIT);
@@ -75,7 +82,13 @@ export function argumentsOf({ module, args, fields }: Task, { keywords }: Scope,
 /** The scope inside a play, role, block or task with these keywords. */
 export const enter = (scope: Scope, fields: Mapping): Scope => ({
   ...scope,
-  keywords: { ...scope.keywords, ...Object.fromEntries(Object.entries(fields).filter(([key]) => INHERITED.has(key))) },
+  keywords: {
+    ...scope.keywords,
+    ...Object.fromEntries(Object.entries(fields).filter(([key]) => INHERITED.has(key))),
+    ...('module_defaults' in fields && {
+      module_defaults: [...listOf(scope.keywords['module_defaults']), ...listOf(fields['module_defaults'])],
+    }),
+  },
   conditions: [...scope.conditions, ...listOf(fields['when'])],
   tags: [...scope.tags, ...listOf(fields['tags'])],
   environments: [...scope.environments, ...listOf(fields['environment'])],

@@ -13,9 +13,10 @@ import { findFiles } from './search.js';
 import { adviceToSet, choicesIn } from './settings.js';
 import { noteEarlyEnd, noteTask, noteTaskRun } from './skipped.js';
 import { type Batch, report, type Scope, type Target } from './state.js';
-import { argumentsOf, enter, parseTask, type Task } from './task.js';
+import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task.js';
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
+import { RunbookError } from '../runbook.js';
 
 const IMPORTS = wordSet('import_tasks import_role');
 const INCLUDES = wordSet('include include_tasks include_role');
@@ -50,6 +51,8 @@ function runNode(node: Located, outer: Scope, candidates: readonly Target[]): vo
 
 function runBlock(node: Located, scope: Scope, targets: readonly Target[]): void {
   const [block, rescue] = [child(node, 'block'), child(node, 'rescue')];
+  const stray = Object.keys(mappingOf(node.value)).find((key) => !isBlockKeyword(key));
+  if (stray !== undefined) throw new RunbookError(spanOf(child(node, stray), true), `${stray} is not a keyword of a block`);
   const before = scope.batch.tasks.length;
   if (rescue.value ?? child(node, 'always').value)
     scope.batch.run.context.trace?.({ at: spanOf(node), obstacle: 'the handling of a failure' });

@@ -17,6 +17,7 @@ import type { Project } from './project.js';
 import { clusterLookup } from './queries.js';
 import { fileLookup, templateLookup } from './search.js';
 import { type Batch, type Scope, type Target, targetOf } from './state.js';
+import { bindArguments, LOOKUP_SIGNATURES } from './jinja/signatures.js';
 
 /** The value of `omit`: an argument that has it is left out. */
 export const OMIT = '\uFDD3';
@@ -193,16 +194,18 @@ export function environmentOf(scope: Scope, { host, loopVariables }: Target, at:
     asList: (value) => asList(run, value),
     attribute: (path, value) => attributeOf(run, path, value),
     lookup(plugin, written, options = {}) {
+      if (!bindArguments(LOOKUP_SIGNATURES, plugin, written, options)?.args.every((term) => term !== undefined)) return undefined;
+      const orDefault = (value: unknown): unknown => (value instanceof Missing && 'default' in options ? options['default'] : value);
       // Ansible renders the terms of a lookup once more.
       const terms = written.map((term) =>
         typeof term === 'string' && plugin !== 'list' && plugin !== 'items' ? render(term, environment) : term,
       );
-      if (plugin === 'env') return terms.map(textOf).map((name) => run.context.variables.get(name) ?? new Missing(name));
+      if (plugin === 'env') return terms.map(textOf).map((name) => run.context.variables.get(name) ?? orDefault(new Missing(name)));
       if (terms.some(isUnknown) && !['list', 'items', 'first_found'].includes(plugin)) return undefined;
       if (plugin === 'file' || plugin === 'fileglob') return fileLookup(plugin, terms.map(textOf), scope, at);
       if (plugin === 'template') return templateLookup(terms.map(textOf), scope, at, environment);
       if (['pipe', 'lines', 'k8s'].includes(plugin)) return clusterLookup(run, plugin, terms, options, at);
-      if (plugin === 'vars') return terms.map(textOf).map(environment.variable);
+      if (plugin === 'vars') return terms.map(textOf).map(environment.variable).map(orDefault);
       return plugin === 'inventory_hostnames' ? matchHosts(run.inventory, terms, at).hosts : lookup(plugin, terms);
     },
   };

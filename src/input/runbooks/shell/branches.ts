@@ -132,8 +132,11 @@ function reportChoice(
   if (isChain && last?.document['action'] === 'run' && last.at.start >= at.start && last.at.end <= at.end) return;
   const isDifferent = (other: State): boolean =>
     allSteps(other).length !== allSteps(taken).length || other.jump?.kind === 'continue' || selectsOtherNodes(taken, other);
-  if (others.some(isDifferent))
-    report(state, 'info', 'this condition is known only at run time: the more disruptive branch is simulated', advice, at);
+  const drains = (branch: State): boolean => allSteps(branch).some(({ document }) => document['action'] === 'drain');
+  // The script may go on to stop a node that only the simulated branch has drained.
+  const isDoubt = drains(taken) && !allSteps(taken).some(stopsHost) && others.some((other) => !other.jump && !drains(other));
+  const message = 'this condition is known only at run time: the more disruptive branch is simulated';
+  if (isDoubt || others.some(isDifferent)) report(state, 'info', message, isDoubt ? { advice, isDoubt } : advice, at);
 }
 
 const changesWhatFollows = (taken: State, other: State): boolean =>

@@ -79,7 +79,7 @@ const uniq: Filter = (args, input) => {
 
 function lineCount(args: readonly string[]): string {
   const count = args.length === 1 && /^[-+]\d+$/.test(args[0]!) ? args[0]!.replace('-', '') : withoutOperands(args, 'n=').value('n');
-  return count ?? '10';
+  return /^[-+]?\d+$/.test(count ?? '10') ? (count ?? '10') : giveUp();
 }
 
 const onLines =
@@ -131,6 +131,7 @@ export const FILTERS: Readonly<Record<string, Filter>> = {
   },
   paste(args, input) {
     const options = withoutOperands(args, 'd= s');
-    return options.has('s') ? `${splitLines(input).join(options.value('d')?.[0] ?? '\t')}\n` : giveUp();
+    const delimiter = unescape(options.value('d') ?? '\t');
+    return options.has('s') && delimiter.length <= 1 ? `${splitLines(input).join(delimiter)}\n` : giveUp();
   },
 };

@@ -220,7 +220,7 @@ function filter(name: string, operand: unknown, nodes: readonly Expression[], en
   const [value, ...args] = [operand, ...written].map((one, index) => (takesList(name, index) ? (environment.asList?.(one) ?? one) : one));
   if (isList(value)) environment.spend(value.length * (OPERATIONS_PER_NODE + (args.find(isList)?.length ?? 0) * OPERATIONS_PER_ITEM));
   const result = applyFilter(name, value, args, options);
-  return result === undefined ? unknownFrom([value, ...args].find(isUnknown)) : result;
+  return result === undefined ? unknownFrom([value, ...args, ...Object.values(options)].find(isUnknown)) : result;
 }
 
 function call({ callee, args: nodes }: NodeOf<'CallExpression'>, environment: Environment): unknown {
@@ -248,8 +248,10 @@ function call({ callee, args: nodes }: NodeOf<'CallExpression'>, environment: En
     return Array.from({ length }, (_, index) => start + index * step);
   }
   if (!['lookup', 'query', 'q'].includes(name)) return undefined;
-  const found = environment.lookup(textOf(args[0]).split('.').at(-1)!, args.slice(1), options);
-  if (!found || name !== 'lookup' || options['wantlist']) return found;
+  const { wantlist, errors: _errors, ...named } = options;
+  if (isUnknown(wantlist)) return wantlist;
+  const found = environment.lookup(textOf(args[0]).split('.').at(-1)!, args.slice(1), named);
+  if (!found || name !== 'lookup' || wantlist) return found;
   return found.length === 1 ? found[0] : found.map(textOf).join(',');
 }
 

@@ -1,5 +1,5 @@
 /** Common Jinja and Ansible filters, and Python methods. Undefined stands for an unknown result. */
-import { uniqueBy } from '../../../../model/collections.js';
+import { groupBy, uniqueBy } from '../../../../model/collections.js';
 import { isList, jsonOrUndefined, lookUp } from '../../../../model/values.js';
 import { parseYaml } from '../../../../source/yaml/parse.js';
 import { negate } from '../../text/evaluation.js';
@@ -30,13 +30,18 @@ import {
   truthOf,
   wordSet,
 } from './values.js';
+import { attributeOf, sortKey, sort, flatten, floatOf, round } from './python.js';
+import { bindArguments, FILTER_SIGNATURES } from './signatures.js';
 
-const attributeOf = (value: unknown, path: unknown): unknown =>
-  path === undefined ? value : textOf(path).split('.').reduce(memberOf, value);
 const unique = (items: readonly unknown[]): unknown[] => uniqueBy(items, (item) => keyOf(item));
 
-function select(items: readonly unknown[], wanted: boolean, [path, test = 'truthy', ...args]: readonly unknown[]): unknown {
-  const results = items.map((item) => applyTest(textOf(test), attributeOf(item, path), args, {}));
+function select(
+  items: readonly unknown[],
+  wanted: boolean,
+  [path, test = 'truthy', ...args]: readonly unknown[],
+  options: Mapping,
+): unknown {
+  const results = items.map((item) => applyTest(textOf(test), attributeOf(item, path), args, options));
   const kept = items.filter((_, index) => results[index] !== !wanted);
   return results.includes(undefined) ? someOf(kept, [args, attributeOf(items[results.indexOf(undefined)], path)]) : kept;
 }
@@ -61,7 +66,10 @@ export function fromYaml(text: string): unknown {
 
 /** These need every item to be known. */
 const ON_KNOWN_ITEMS: Filters<readonly unknown[]> = {
-  unique,
+  unique(items, [caseSensitive, attribute]) {
+    const groups = groupBy(items, (item) => keyOf(sortKey(item, caseSensitive, attribute)));
+    return [...groups.values()].map(([first]) => first);
+  },
   union: (items, [others]) => unique(items.concat(itemsOf(others))),
   intersect: (items, [others]) => filterByMembership(items, others, true),
   difference: (items, [others]) => filterByMembership(items, others, false),
@@ -69,13 +77,12 @@ const ON_KNOWN_ITEMS: Filters<readonly unknown[]> = {
     ...filterByMembership(items, others, false),
     ...filterByMembership(itemsOf(others), items, false),
   ],
-  version_sort: (items) => items.toSorted(compareVersions),
-  min: (items) => items.toSorted(compare)[0],
-  max: (items) => items.toSorted(compare).at(-1),
-  index: (items, [item]) => items.indexOf(item),
-  flatten: (items, [depth], { levels }) => items.flat(numberOf(depth ?? levels ?? Infinity) as 1),
-  sort: (items, [descending], { attribute, reverse }) =>
-    items.toSorted((a, b) => compare(attributeOf(a, attribute), attributeOf(b, attribute)) * (descending || reverse ? -1 : 1)),
+  version_sort: (items, [reverse]) => items.toSorted((a, b) => compareVersions(a, b) * (reverse ? -1 : 1)),
+  min: (items, args) => sort(items, [false, ...args])?.[0],
+  max: (items, args) => sort(items, [true, ...args])?.[0],
+  index: (items, [item]) => (items.includes(item) ? items.indexOf(item) : undefined),
+  flatten: (items, [levels, skipsNulls = true]) => flatten(items, numberOf(levels ?? Infinity), skipsNulls),
+  sort,
 };
 
 const ON_ITEMS: Filters<readonly unknown[]> = {
@@ -91,18 +98,25 @@ const ON_ITEMS: Filters<readonly unknown[]> = {
   subelements: (items, [key]) => lookup('subelements', [items, key]),
   shuffle: (items) => someOf(items, undefined),
   reverse: (items) => items.toReversed(),
-  join: (items, [separator]) => join(items, textOf(separator)),
+  join: (items, [separator, attribute]) =>
+    join(
+      items.map((item) => attributeOf(item, attribute)),
+      textOf(separator),
+    ),
   batch: (items, [size]) => items.flatMap((_, index) => (index % numberOf(size) === 0 ? [items.slice(index, index + numberOf(size))] : [])),
-  select: (items, args) => select(items, true, [undefined, ...args]),
-  reject: (items, args) => select(items, false, [undefined, ...args]),
-  selectattr: (items, args) => select(items, true, args),
-  rejectattr: (items, args) => select(items, false, args),
-  items2dict: (items, _, { key_name: key = 'key', value_name: value = 'value' }) =>
+  select: (items, args, options) => select(items, true, [undefined, ...args], options),
+  reject: (items, args, options) => select(items, false, [undefined, ...args], options),
+  selectattr: (items, args, options) => select(items, true, args, options),
+  rejectattr: (items, args, options) => select(items, false, args, options),
+  items2dict: (items, [key = 'key', value = 'value']) =>
     Object.fromEntries(items.map((item) => [textOf(memberOf(item, key)), memberOf(item, value)])),
   map(items, [filter, ...args], options) {
+    const { attribute, default: fallback, ...others } = options;
+    if (filter === undefined && Object.keys(others).length > 0) return undefined;
+    const orFallback = (found: unknown): unknown => (found instanceof Missing ? (fallback ?? found) : found);
     let size = 0;
     const mapped = items.map((item) => {
-      const result = filter === undefined ? attributeOf(item, options['attribute']) : applyFilter(textOf(filter), item, args, options);
+      const result = filter === undefined ? orFallback(attributeOf(item, attribute)) : applyFilter(textOf(filter), item, args, options);
       if (typeof result === 'string' || isList(result)) checkSize((size += result.length));
       return result;
     });
@@ -112,33 +126,42 @@ const ON_ITEMS: Filters<readonly unknown[]> = {
 
 const ON_KNOWN: Filters<unknown> = {
   bool: isYes,
-  int: (value) => (value === true ? 1 : Math.trunc(numberOf(value)) || 0),
-  float: (value) => numberOf(value) || 0,
+  int(value, [fallback = 0]) {
+    const number = floatOf(value);
+    return number === undefined ? fallback : Math.trunc(number);
+  },
+  float: (value, [fallback = 0]) => floatOf(value) ?? fallback,
   abs: (value) => Math.abs(numberOf(value)),
-  round: (value, [digits, method]) =>
-    digits ? undefined : Math[method === 'ceil' || method === 'floor' ? method : 'round'](numberOf(value)),
+  round: (value, [digits, method = 'common']) => (digits ? undefined : round(numberOf(value), method)),
   items: (value) => Object.entries(mappingOf(value)),
-  dictsort: (value, args) => (args.length > 0 ? undefined : Object.entries(mappingOf(value)).sort(([a], [b]) => compare(a, b))),
+  dictsort: (value) => sort(Object.entries(mappingOf(value)), [false, false, 0]),
   values: (value) => Object.values(mappingOf(value)),
-  dict2items: (mapping, _, { key_name: keyName = 'key', value_name: valueName = 'value' }) =>
+  dict2items: (mapping, [keyName = 'key', valueName = 'value']) =>
     Object.entries(mappingOf(mapping)).map(([key, value]) => ({ [textOf(keyName)]: key, [textOf(valueName)]: value })),
 };
 
 const ON_ANY: Filters<unknown> = {
-  default: (value, [fallback = '', orFalse], { boolean }) =>
-    value instanceof Missing || ((orFalse || boolean) && truthOf(value) === false) ? fallback : value,
+  default(value, [fallback = '', orFalse]) {
+    if (value instanceof Missing) return fallback;
+    if (!orFalse || truthOf(value) !== false) return value;
+    return isUnknown(orFalse) ? undefined : fallback;
+  },
   json_query: (value, [query]) => (isUnknown(query) ? undefined : jsonQuery(value, query)),
   from_yaml: (value) => (isWhollyUnknown(value) ? undefined : fromYaml(textOf(value))),
   from_json: (value) => jsonOrUndefined(textOf(value)),
   mandatory: (value) => value,
   string: textOf,
   quote: (value) => quote(textOf(value)),
-  ternary: (value, [yes, no]) => (isUnknown(value) ? either(yes, no, value) : truthOf(value) ? yes : no),
+  ternary: (value, [yes, no, none]) => {
+    if (isUnknown(value)) return none == null ? either(yes, no, value) : undefined;
+    if (value === null) return none ?? no;
+    return truthOf(value) ? yes : no;
+  },
   extract: (key, [container, path]) => [key, ...listOf(path)].reduce(memberOf, container),
   get: (value, [key, fallback = null]) => applyFilter('default', memberOf(value, key), [fallback], {}),
   combine(value, others, { recursive }) {
     const mappings = [value, ...others].flat();
-    return mappings.every(isMapping) ? combine(mappings, recursive === true) : undefined;
+    return mappings.every(isMapping) && !isUnknown(recursive) ? combine(mappings, Boolean(recursive)) : undefined;
   },
 };
 
@@ -171,16 +194,23 @@ function selected(name: string, value: unknown, args: readonly unknown[], option
   return result && someOf(result, [value instanceof Selection ? value : args]);
 }
 
-export function applyFilter(written: string, value: unknown, args: readonly unknown[], options: Mapping): unknown {
-  if (written.startsWith('is not ')) return negate(applyTest(written.slice(7), value, args, options));
-  if (written.startsWith('is ')) return applyTest(written.slice(3), value, args, options);
+/** None stands for the default. */
+const textArgument = (value: unknown): string | undefined => (value == null ? undefined : textOf(value));
+
+export function applyFilter(written: string, value: unknown, positional: readonly unknown[], named: Mapping): unknown {
+  if (written.startsWith('is not ')) return negate(applyTest(written.slice(7), value, positional, named));
+  if (written.startsWith('is ')) return applyTest(written.slice(3), value, positional, named);
   const name = lookUp(ALIASES, written) ?? written;
+  const bound = bindArguments(FILTER_SIGNATURES, name, positional, named);
+  if (!bound) return undefined;
+  const { args, options } = bound;
   if (lookUp(ON_ANY, name)) return ON_ANY[name]!(value, args, options);
   const selection = selected(name, value, args, options);
   if (selection) return selection;
-  if (isUnknown(value) || args.some(isUnknown)) return undefined;
-  if (lookUp(ON_TEXT, name)) return args.some(isList) ? undefined : ON_TEXT[name]!(textOf(value), args.map(textOf), options);
+  if (isUnknown(value) || [...args, ...Object.values(options)].some(isUnknown)) return undefined;
+  if (lookUp(ON_TEXT, name)) return args.some(isList) ? undefined : ON_TEXT[name]!(textOf(value), args.map(textArgument), options);
   if (lookUp(ON_KNOWN_ITEMS, name))
     return containsUnknown([itemsOf(value), args]) ? undefined : ON_KNOWN_ITEMS[name]!(itemsOf(value), args, options);
+  if (name === 'reverse' && typeof value === 'string') return itemsOf(value).toReversed().join('');
   return lookUp(ON_ITEMS, name)?.(itemsOf(value), args, options) ?? lookUp(ON_KNOWN, name)?.(value, args, options);
 }

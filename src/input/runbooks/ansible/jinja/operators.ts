@@ -2,7 +2,7 @@
 import { isList, lookUp } from '../../../../model/values.js';
 import { negate } from '../../text/evaluation.js';
 import { boundedRegex } from './regex.js';
-import { ON_TEXT } from './text-filters.js';
+import { ON_TEXT, regexFlags } from './text-filters.js';
 import {
   candidatesOf,
   containsUnknown,
@@ -21,6 +21,7 @@ import {
   textOf,
   truthOf,
 } from './values.js';
+import { bindArguments, TEST_SIGNATURES } from './signatures.js';
 
 const ARITHMETIC: Readonly<Record<string, (left: number, right: number) => number>> = {
   '+': (left, right) => left + right,
@@ -47,6 +48,13 @@ const ALIASES: Readonly<Record<string, string>> = {
 
 export function compare(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number') return Math.sign(left - right);
+  if (isList(left) && isList(right))
+    return (
+      left
+        .slice(0, right.length)
+        .map((item, index) => compare(item, right[index]))
+        .find(Boolean) ?? Math.sign(left.length - right.length)
+    );
   return Number(textOf(left) > textOf(right)) - Number(textOf(left) < textOf(right));
 }
 
@@ -89,12 +97,23 @@ export function compareVersions(left: unknown, right: unknown): number {
   return ours.map((part, index) => compare(part, theirs[index])).find(Boolean) ?? Math.sign(ours.length - theirs.length);
 }
 
-export function applyTest(name: string, value: unknown, [first, second]: readonly unknown[], options: Mapping): boolean | undefined {
+/** Only loose versions are compared. The other schemes agree with that order for versions of three numbers. */
+function testVersion(value: unknown, [other, written = '==', strict, scheme]: readonly unknown[]): boolean | undefined {
+  const isLoose = !strict && (scheme ?? 'loose') === 'loose';
+  if (!isLoose && ![value, other].every((version) => /^\d+\.\d+\.\d+$/.test(textOf(version)))) return undefined;
+  const operator = textOf(written);
+  return lookUp(SIGNS, lookUp(ALIASES, operator) ?? operator)?.includes(compareVersions(value, other));
+}
+
+export function applyTest(name: string, value: unknown, positional: readonly unknown[], named: Mapping): boolean | undefined {
+  const args = bindArguments(TEST_SIGNATURES, name, positional, named)?.args;
+  if (!args) return undefined;
+  const [first, second, third] = args;
   if (name === 'undefined') return negate(applyTest('defined', value, [], {}));
   if (name === 'defined') return typeof value === 'string' && isWhollyUnknown(value) ? undefined : !(value instanceof Missing);
   if (/^(?:changed|failed|skipped)$/.test(name)) return truthOf(memberOf(value, name));
   if (/^(?:succeeded|success|successful)$/.test(name)) return negate(truthOf(memberOf(value, 'failed')));
-  if (isUnknown(value) || isUnknown(first)) return undefined;
+  if (isUnknown(value) || args.some(isUnknown)) return undefined;
   switch (name) {
     case 'none':
       return value === null;
@@ -125,20 +144,18 @@ export function applyTest(name: string, value: unknown, [first, second]: readonl
     case 'subset':
       return containsUnknown([value, first]) ? undefined : itemsOf(value).every((item) => contains(first, item));
     case 'superset':
-      return applyTest('subset', first, [value], options);
+      return applyTest('subset', first, [value], {});
     case 'contains':
       return contains(value, first);
     case 'match':
     case 'search':
     case 'regex': {
-      const flags = `${name === 'match' ? 'y' : ''}${options['ignorecase'] ? 'i' : ''}${options['multiline'] ? 'm' : ''}`;
+      const flags = `${name === 'match' ? 'y' : ''}${regexFlags(second, third)}`;
       return boundedRegex(textOf(first), textOf(value), flags)?.test(textOf(value));
     }
     case 'version':
-    case 'version_compare': {
-      const operator = textOf(second ?? options['operator'] ?? '==');
-      return lookUp(SIGNS, lookUp(ALIASES, operator) ?? operator)?.includes(compareVersions(value, first));
-    }
+    case 'version_compare':
+      return testVersion(value, args);
     default:
       return holds(lookUp(ALIASES, name) ?? name, value, first);
   }

@@ -17,7 +17,13 @@ const stripStart = (text: string, characters = ' \t\r\n'): string =>
 const stripEnd = (text: string, characters = ' \t\r\n'): string =>
   text.slice(0, text.split('').findLastIndex((character) => !characters.includes(character)) + 1);
 
-export const ON_TEXT: Filters<string, string> = {
+/** The flags of a regular expression, from switches that may have been converted to text. */
+export function regexFlags(ignorecase: unknown, multiline: unknown): string {
+  const isOn = (value: unknown): boolean => !['', '0', 'False'].includes(textOf(value));
+  return `${isOn(ignorecase) ? 'i' : ''}${isOn(multiline) ? 'm' : ''}`;
+}
+
+export const ON_TEXT: Filters<string, string | undefined> = {
   lower: (text) => text.toLowerCase(),
   upper: (text) => text.toUpperCase(),
   trim: (text, [characters]) => stripEnd(stripStart(text, characters), characters),
@@ -30,7 +36,7 @@ export const ON_TEXT: Filters<string, string> = {
     const result = text.replaceAll(/%[sd]|\{\}/g, () => remaining.shift() ?? '%');
     return remaining.length > 0 || /[%{]/.test(result) ? undefined : result;
   },
-  replace: (text, [from = '', to = '', count]) => (count === undefined ? join(text.split(from), to) : undefined),
+  replace: (text, [from = '', to = '']) => (from ? join(text.split(from), to) : undefined),
   split(text, [separator, count]) {
     if (!separator) return count === undefined ? (text.match(/\S+/g) ?? []) : undefined;
     const parts = text.split(separator);
@@ -40,6 +46,7 @@ export const ON_TEXT: Filters<string, string> = {
   rsplit(text, [separator, count]) {
     const parts = separator ? text.split(separator) : undefined;
     const limit = Number(count ?? -1);
+    if (parts && limit === 0) return [text];
     return parts && limit > 0 && limit < parts.length - 1 ? [parts.slice(0, -limit).join(separator), ...parts.slice(-limit)] : parts;
   },
   partition(text, [separator = '']) {
@@ -61,21 +68,21 @@ export const ON_TEXT: Filters<string, string> = {
 
   ipwrap: (text) => (text.includes(':') ? `[${text}]` : text),
   regex_search(text, [pattern = '', ...groups], { ignorecase, multiline }) {
-    const regex = boundedRegex(pattern, text, `${ignorecase ? 'i' : ''}${multiline ? 'm' : ''}`);
-    const numbers = groups.map((group) => Number(/^\\+(\d)$/.exec(group)?.[1]));
+    const regex = boundedRegex(pattern, text, regexFlags(ignorecase, multiline));
+    const numbers = groups.map((group = '') => Number(/^\\+(\d)$/.exec(group)?.[1]));
     if (!regex || numbers.some(Number.isNaN)) return undefined;
     const match = regex.exec(text);
     return match && (groups.length > 0 ? numbers.map((number) => match[number] ?? null) : match[0]);
   },
-  regex_findall(text, [pattern = ''], { ignorecase, multiline }) {
-    const regex = boundedRegex(pattern, text, `g${ignorecase ? 'i' : ''}${multiline ? 'm' : ''}`);
+  regex_findall(text, [pattern = '', multiline, ignorecase]) {
+    const regex = boundedRegex(pattern, text, `g${regexFlags(ignorecase, multiline)}`);
     return regex && [...text.matchAll(regex)].map(([whole, ...groups]) => (groups.length > 1 ? groups : (groups[0] ?? whole)));
   },
   regex_escape: (text) => text.replaceAll(/\W/g, '\\$&'),
   urlencode: (text) => (/^[\w./+~-]*$/.test(text) ? text.replaceAll('+', '%2B') : undefined),
-  regex_replace(text, [pattern = '', replacement = ''], { ignorecase }) {
+  regex_replace(text, [pattern = '', replacement = '', ignorecase, multiline]) {
     checkSize(text.length * replacement.length);
-    const regex = boundedRegex(pattern, text, ignorecase ? 'gi' : 'g');
+    const regex = boundedRegex(pattern, text, `g${regexFlags(ignorecase, multiline)}`);
     return (
       regex &&
       text.replace(

@@ -57,7 +57,7 @@ function configMapEdit(call: Call, text: string): Outcome | undefined {
   const [read = '', edit = '', write = '', other] = pipelineOf(text);
   if (other || !/kubectl .*get (?:configmap|cm) /.test(read) || !edit.startsWith('sed ') || !/ (?:replace|apply) -f -$/.test(write))
     return undefined;
-  noteUnrecognized(call, 'ConfigMap edit');
+  noteUnrecognized(call, 'ConfigMap edit', 'cluster');
   return NOTHING;
 }
 

@@ -7,6 +7,7 @@ import { report } from '../state.js';
 import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 import { applyManifest, contentOf } from './manifests.js';
 import { commandLine, isRetried, noteUnrecognized, runEquivalent, runShell, withoutNulls } from './shell.js';
+import { reportDroppedArguments } from './arguments.js';
 
 /** The default wait_timeout, from kubernetes.core's plugins/doc_fragments/k8s_wait_options.py. */
 const WAIT_SECONDS = 120;
@@ -38,6 +39,9 @@ function objectOf(args: Mapping): { kind: string; words: string[]; spec: Mapping
   };
 }
 
+const DRAIN_SWITCHES = ['force', 'ignore_daemonsets', 'delete_emptydir_data', 'disable_eviction'];
+const DRAIN_TIMES = ['terminate_grace_period', 'wait_timeout', 'wait_sleep'];
+
 export function drain(call: Call): Outcome {
   const { name, state = 'drain', delete_options: deleteOptions, pod_selectors: selectors } = call.args();
   if (hasUnknown(textOf(state))) return notSimulated(call, state);
@@ -52,7 +56,9 @@ export function drain(call: Call): Outcome {
       'without wait_timeout, k8s_drain returns before the pods have terminated; it is simulated as if it waited',
       'set delete_options.wait_timeout',
     );
-  const switches = ['force', 'ignore_daemonsets', 'delete_emptydir_data', 'disable_eviction'].filter((option) => isYes(options[option]));
+  const isDropped = (name: string): boolean => (DRAIN_SWITCHES.includes(name) ? isUnknown(options[name]) : !DRAIN_TIMES.includes(name));
+  reportDroppedArguments(call, Object.keys(options).filter(isDropped));
+  const switches = DRAIN_SWITCHES.filter((option) => isYes(options[option]));
   const flags = [
     ...switches.map((option) => `--${option.replaceAll('_', '-')}`),
     ...flag('grace-period', options['terminate_grace_period']),
@@ -116,7 +122,7 @@ export function object(call: Call): Outcome {
     return info(call);
   if (Object.keys(spec).join() === 'replicas') return kubectl(call, 'scale', kind, words, flag('replicas', spec['replicas']));
   if (/^(?:|node|deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'apply', '-f', manifest);
-  noteUnrecognized(call, call.task.module);
+  noteUnrecognized(call, call.task.module, 'cluster');
   return NOTHING;
 }
 

@@ -18,6 +18,7 @@ import { stat } from './probes.js';
 import { noteUnrecognized } from './shell.js';
 import { addHost, groupBy, includeVariables, setFact } from './variables.js';
 import { asyncStatus, pause, ping, uri, waitFor, waitForConnection, waitForNewBoot } from './waits.js';
+import { reportDroppedArguments, unaccountedArguments } from './arguments.js';
 
 const aliases = (names: string, module: Module): Record<string, Module> =>
   Object.fromEntries(names.split(' ').map((name) => [name, module]));
@@ -84,5 +85,6 @@ function unknownModule(call: Call): Outcome {
 export function runModule(call: Call): Outcome {
   const { module } = call.task;
   const known = waitForNewBoot(call) ?? (isPassive(module) ? NOTHING : lookUp(MODULES, module)?.(call));
+  if (known?.steps.length) reportDroppedArguments(call, unaccountedArguments(call));
   return known ?? powerMachine(call) ?? unknownModule(call);
 }

@@ -5,7 +5,7 @@ import { jsonOrUndefined } from '../../../../model/values.js';
 import { lazyRegex } from '../../../../model/regex.js';
 import { distributionNames } from '../../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../../source/paths.js';
-import { hasTag } from '../../../../model/effects.js';
+import { hasTag, isReadOnlyCall } from '../../../../model/effects.js';
 import { hasUnknown, parseShell, replaceUnknown, showUnknown, simpleCommands } from '../../../../source/shell.js';
 import { parseCommand } from '../../commands/parse.js';
 import { traitsOf } from '../../commands/programs.js';
@@ -66,7 +66,9 @@ const withoutUnknownColumns = (stdout: string): string =>
 const isCheck = (text: string): boolean =>
   !looksDisruptive(text) && (isReadOnlyCommand(text) || /health|ready|livez|status|check|wait|\b(?:get|ping|ssh|nc)\b/i.test(text));
 
-export function noteUnrecognized({ run, at }: Call, name: string): void {
+/** Adds a task to the one note about all minor tasks that are not simulated. `reach` is what the task can change. */
+export function noteUnrecognized({ run, at, node }: Call, name: string, reach: 'nothing' | 'host' | 'cluster' = 'host'): void {
+  if (reach !== 'nothing') run.drainsOfUnrecognized.add(reach === 'host' ? run.drains.get(node ?? '') : undefined);
   if (!run.unrecognized.has(name)) run.unrecognized.set(name, at);
 }
 
@@ -84,6 +86,12 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }
 
+function reachOf(step: RunbookStep, command: string): 'nothing' | 'host' | 'cluster' {
+  const changes = parseCommand(command).calls.filter((call) => !isReadOnlyCall(call) && !['inert', 'log'].includes(call.effect.kind));
+  if (onlyWaits(step) || changes.length === 0) return 'nothing';
+  return changes.every(({ staysOnHost, host }) => staysOnHost && host === undefined) ? 'host' : 'cluster';
+}
+
 /**
  * Roles have hundreds of housekeeping commands and checks, which are reported together with those on hosts outside the cluster.
  * Elsewhere they are short, so as not to pass for a wait.
@@ -92,7 +100,11 @@ function housekeeping(call: Call, step: RunbookStep): RunbookStep[] {
   if ((call.scope.roles.length === 0 || SCRIPT.test(textOf(step.document['command']))) && !isOutside(call, step))
     return [onlyWaits(step) ? step : { ...step, document: { duration: '1s', ...step.document } }];
   const command = textOf(step.document['command'] ?? mappingOf(step.document['gate'])['command']);
-  noteUnrecognized(call, baseName(simpleCommands(command).find(({ words }) => words[0] !== 'set')?.words[0] ?? command));
+  noteUnrecognized(
+    call,
+    baseName(simpleCommands(command).find(({ words }) => words[0] !== 'set')?.words[0] ?? command),
+    reachOf(step, command),
+  );
   return [];
 }
 

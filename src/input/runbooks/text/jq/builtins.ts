@@ -120,6 +120,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   has: withValues(1, (input, [key], { field }) => known(field(input, string(key))) !== null || hasNull(input, string(key), field)),
   contains: withValues(1, (input, [part]) => contains(input, part)),
   index: withValues(1, (input, [part]) => {
+    if (Array.isArray(part)) giveUp();
     const index = Array.isArray(input) ? input.findIndex((item) => order(item, part) === 0) : string(input).indexOf(string(part));
     return index < 0 ? null : index;
   }),
@@ -155,12 +156,11 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ltrimstr: onStrings((text, part) => (text.startsWith(part) ? text.slice(part.length) : text)),
   rtrimstr: onStrings((text, part) => (text.endsWith(part) ? text.slice(0, text.length - part.length) : text)),
   split: onStrings((text, separator) => text.split(separator)),
-  test(input, [pattern = giveUp(), flags], scope) {
-    const given = flags ? string(flags(input, scope)[0]) : '';
-    return [
-      regexFor(string(pattern(input, scope)[0]), string(input), scope.spend, /^i?$/.test(given) ? given : giveUp()).test(string(input)),
-    ];
-  },
+  test: (input, args, scope) =>
+    withValues(args.length, (text, [pattern, flags = '']) => {
+      const given = /^i?$/.test(string(flags)) ? string(flags) : giveUp();
+      return regexFor(string(pattern), string(text), scope.spend, given).test(string(text));
+    })(input, args, scope),
   sub: substitute(''),
   gsub: substitute('g'),
 };
