@@ -2,7 +2,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { showUnknown } from '../../source/shell.js';
-import { offsets, problem, unusedInput } from '../read/explain/problem.js';
+import { offsets, unusedInput } from '../read/explain/problem.js';
 import { guessFinding } from './readings/guesses.js';
 import type { FileSpan, RunbookProblem } from './runbook.js';
 

@@ -119,10 +119,13 @@ function windowRemarks({ window, parts }: Waves, { rows }: Room): string[] {
   return [`It takes ${plural(parts.length, 'window')} of ${approximateDuration(window)}: ${firstClauses(texts, rows)}.`];
 }
 
-/** The harms and doubts of a plan that passes have remarks of their own. */
+/** The harms and doubts of a plan that passes have remarks of their own, except for the doubts about its steps. */
 function lintRemarks(parts: readonly Part[], { clauses }: Room): string[] {
   const findings = parts.flatMap(({ findings: own, passes }) =>
-    own.filter(({ impacts, harms, doubt, severity }) => !(impacts ?? harms ?? doubt) || (!passes && severity === 'error')),
+    own.filter(
+      ({ rule, impacts, harms, doubt, severity }) =>
+        !(impacts ?? harms ?? doubt) || /^input\/(?:plan|reference|version-data)$/.test(rule) || (!passes && severity === 'error'),
+    ),
   );
   // Each wave has a step for the same command.
   const texts = [

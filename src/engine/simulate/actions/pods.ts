@@ -1,5 +1,4 @@
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
-import { list } from '../../../model/list.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { Batch } from '../plan/batches.js';

@@ -151,7 +151,7 @@ export function createVrrp(
     },
     failOver(to, stop) {
       const next = candidates().find((one) => one !== holder && (to ?? one.host) === one.host);
-      if (next) move(next, orderly(next));
+      if (next) move(next, stop.abrupt ? stop : orderly(next));
       return undefined;
     },
   };

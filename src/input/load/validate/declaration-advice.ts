@@ -6,7 +6,8 @@ import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
 function commandName(step: ActionStep): string {
   const call = callsOf(step).find((one) => !isReadOnlyCall(one));
   const name = [call?.program, call?.subcommand].join(' ').trim();
-  return /^[a-z][\w. -]*$/i.test(name) ? name : 'work';
+  // A step from prose stands for a program that its author never named.
+  return /^[a-z][\w. -]*$/i.test(name) && step.command?.includes(call?.program ?? '') ? name : 'work';
 }
 
 /** The remediation for a command whose effect is unknown. */

@@ -1,7 +1,7 @@
 import { asUnread, type Finding, type Severity } from '../../../model/finding.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
-import { callsOf, isOpaque } from '../../../model/effects.js';
+import { callsOf } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step, REVIEW_AND_ACCEPT } from '../../../model/plan.js';
 import { identified, type Wording } from '../../../model/wording.js';

@@ -5,7 +5,7 @@ import { placeOf } from '../../../model/place.js';
 import { type Action, type ActionStep, type NodeTarget, type Plan, type Step, everyStep } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
 import { identified } from '../../../model/wording.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 
 /** Reports steps that undo something that was never done, or that stop another node than the one that was drained. */
 export function checkStepOrder(plan: Plan, inventory: Inventory): Finding[] {

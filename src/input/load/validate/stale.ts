@@ -3,7 +3,7 @@ import { type Place, token } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import { didYouMean } from '../../../source/nearest.js';
 import type { Parsed } from '../../read/fragment.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 import { isSnapshot } from '../../read/kubectl/snapshot.js';
 import { isNative } from '../../read/native/kind.js';
 

@@ -14,7 +14,7 @@ import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Plan } from '../../../model/plan.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { distributionOn, isAllOfKubernetes } from '../../../kubernetes/platforms/components.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 import type { Unused } from '../../../model/doubt.js';
 import { ONLY_OLD } from './stale.js';
 

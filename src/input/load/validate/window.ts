@@ -3,7 +3,7 @@ import type { Finding } from '../../../model/finding.js';
 import { placeOf } from '../../../model/place.js';
 import type { Plan } from '../../../model/plan.js';
 import { identified } from '../../../model/wording.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 
 /** Reports a plan whose simulated duration, including gates and default durations, exceeds its window. */
 export function windowProblems({ window }: Plan, { least, likely, most }: Range): Finding[] {

@@ -4,7 +4,7 @@ import type { Place } from '../../../model/place.js';
 import { describeGuess, GUESS_RULE, type Guess, type GuessSummary } from '../../../model/reading.js';
 import { releasedAction } from '../../../model/stand-ins.js';
 import { identified } from '../../../model/wording.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { unusedInput } from '../../read/explain/problem.js';
 import { leavesOf } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 

@@ -1,14 +1,10 @@
-import type { Installation } from '../../../../kubernetes/addons/addon.js';
 import { balancersUsingService, isBalancer } from '../../../../kubernetes/balancers/vendors.js';
-import { hasTrait } from '../../../../model/actions.js';
 import { OCI_RUNTIMES, simulatedComponents, wholeClusterAliases, distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { operatorsWithApiTables } from '../../../../kubernetes/versions/removals.js';
 import { versionTablesOf } from '../../../../kubernetes/versions/tables.js';
-import type { Finding } from '../../../../model/finding.js';
 import { type Inventory, isControlPlane } from '../../../../model/inventory.js';
-import { lazy } from '../../../../model/memoize.js';
 import { placeOf } from '../../../../model/place.js';
-import { actionsOf, type ActionStep, type Plan, REVIEW_AND_ACCEPT } from '../../../../model/plan.js';
+import { type ActionStep, REVIEW_AND_ACCEPT } from '../../../../model/plan.js';
 import { identified } from '../../../../model/wording.js';
 import { didYouMean } from '../../../../source/nearest.js';
 import { installationsOf } from '../../../../kubernetes/addons/installations.js';

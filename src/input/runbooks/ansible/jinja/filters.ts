@@ -5,7 +5,7 @@ import { parseYaml } from '../../../../source/yaml/parse.js';
 import { negate } from '../../text/evaluation.js';
 import { lookup } from '../lookups.js';
 import { jsonQuery } from './json-query.js';
-import { applyTest, compare, compareVersions, keyOf } from './operators.js';
+import { applyTest, compareVersions, keyOf } from './operators.js';
 import { type Filters, join, ON_TEXT } from './text-filters.js';
 import {
   candidatesOf,
