@@ -30,7 +30,7 @@ export function describeIntolerable(harms: readonly Harm[]): string | undefined 
   const [first] = harms.filter((harm) => counts(harm) && !hasSuggestion(harm));
   if (!first) return undefined;
   if (first.isLocked) return `cannot be tolerated: ${first.rule} is locked`;
-  if (first.result === 'unknown') return `complete the input, or add ${first.rule} to ignores`;
+  if (first.result === 'unknown') return `settle the doubt, or add ${first.rule} to ignores`;
   if (first.needs) return `to accept: add ${first.rule} to ignores`;
   return first.kind === 'rule' ? `correct that, or add ${first.rule} to ignores` : 'cannot be tolerated';
 }

@@ -53,6 +53,7 @@ export interface StepPod {
   readonly localFor?: readonly { readonly service: string; readonly policy: 'internalTrafficPolicy' | 'externalTrafficPolicy' }[];
   /** What does not come back, as a noun phrase. */
   readonly loses?: string;
+  readonly isJob?: true;
   /** The emptyDir volumes that are deleted with it, including scratch space. */
   readonly emptyDirs?: readonly string[];
   /** The input lacks the PersistentVolume of a claim, which may keep the pod from moving. */

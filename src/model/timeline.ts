@@ -24,7 +24,7 @@ export interface Cause {
   /** What happened, as a clause: `master-3 stops without a FIN`. */
   readonly event: string;
   /** What logic may test. The wording of `event` can change. */
-  readonly code?: 'eviction-refused' | 'unschedulable';
+  readonly code?: 'eviction-refused' | 'unschedulable' | 'only-holders';
   /** The nodes that the event is about. They identify the batch if `place` is a step with several. */
   readonly nodes?: readonly string[];
   /** The pod that stops. Reports merge such causes of one step. */
@@ -276,6 +276,8 @@ export interface Assumption {
   readonly assumed: string;
   readonly why: string;
   readonly place: Place;
+  /** Set if a clean verdict must state the assumption: what is assumed, as a clause. */
+  readonly trusted?: string;
   /** `fact` is a noun, such as the name of a setting, and not a question. */
   readonly isNoun?: boolean;
   /** Whether the other values were explored too. */

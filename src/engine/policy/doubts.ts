@@ -44,7 +44,7 @@ function idOf(finding: Finding, { timelines, sources }: DoubtPolicy): string {
   const [{ place }] = evidence;
   const isInPlan =
     isAboutStep(finding) || (plan !== undefined && isGeneral(doubt) && timelines.some(({ planFile }) => planFile === place.file));
-  const subject = isInPlan ? [plan, textAt(place, sources)] : [cluster, (doubt.downtime ?? doubt.dataLoss) && doubt.workloads];
+  const subject = isInPlan ? [plan, textAt(place, sources)] : [cluster, doubt.downtime && doubt.workloads];
   return fnv1a(JSON.stringify([rule, withoutSecrets(identityText(finding)), subject]));
 }
 

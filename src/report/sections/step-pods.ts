@@ -75,7 +75,7 @@ function podText(pod: StepPod): string {
     ...(waitsFor !== undefined && outcome !== 'pending' ? [`Pending at first${isLastReady ? '' : gap}`] : []),
     ...(blockedBy !== undefined && blockedFor !== undefined ? [`waits ${approximateDuration(blockedFor)} for ${blockedBy}`] : []),
     ...(loses !== undefined
-      ? [`${loses.startsWith('the data') ? 'may lose' : 'loses'} ${loses}`]
+      ? [`${pod.isJob ? 'loses' : 'may lose'} ${loses}`]
       : emptyDirs
         ? [`clears emptyDir ${firstOf(emptyDirs, MAX_NAMED)}`]
         : []),
@@ -134,7 +134,7 @@ export function drainSection(timeline: Timeline | undefined, columns: number, mo
 export const stepPodsJson = ({ step, pods, blockers }: StepPods): Record<string, unknown> => ({
   step,
   blockers,
-  pods: pods.map(({ stoppedAt, readyAt, blockedFor, servesFor, hasOutage: _, ...rest }) => ({
+  pods: pods.map(({ stoppedAt, readyAt, blockedFor, servesFor, hasOutage: _, isJob: _isJob, ...rest }) => ({
     ...rest,
     ...(servesFor !== undefined && { servesFor: servesFor / 1000 }),
     ...(stoppedAt !== undefined && { stoppedAt: stoppedAt / 1000 }),

@@ -45,11 +45,21 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   const steps = stepCountText(countAndNameSteps([timeline], report.suppressed));
   if (decided.code === 'no-impact-predicted') {
     const advice = findings.some(({ severity }) => severity === 'warning') ? [`Review the advice: ${counts.join(', ')}`] : [];
-    return headlineOf(decided, [[steps, scenarioCount(timeline), ...rules(report)].join('; '), ...advice]);
+    return headlineOf(decided, [[steps, scenarioCount(timeline), ...rules(report)].join('; '), ...limitsOf(group), ...advice]);
   }
   const condition = decided.code === 'do-not-start' ? clearingCondition(findings, timeline) : undefined;
   const exception = condition === undefined ? [] : [`No error is predicted if ${condition}`];
   return headlineOf(decided, [...exception, `${counts.join(', ')}; ${steps} (${scenarioCount(timeline)})`]);
+}
+
+/** What a clean verdict could not check, because the input says nothing about it. */
+function limitsOf({ timeline, unknown }: Group): string[] {
+  const trusted = timeline?.assumptions.flatMap((assumption) => assumption.trusted ?? []) ?? [];
+  const lacksWorkloads = unknown.some(({ missing }) => missing?.fact === 'workloads');
+  return [
+    ...(lacksWorkloads ? ['The input has no workloads, so none was checked'] : []),
+    ...(trusted.length > 0 ? [`This assumes that ${trusted.join(', and that ')}`] : []),
+  ];
 }
 
 /** The last line over several plans or clusters. */

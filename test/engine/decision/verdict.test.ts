@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { root } from '../../cli/premortem.js';
-import { planText } from '../../properties/verdicts/spellings.js';
+import { inventoryText, planText } from '../../properties/verdicts/spellings.js';
 import { app, DATA, drainable, drainCommand, filesOf, json, lintDrain, run } from './cluster.js';
 
 const test = suite('decision: verdicts');
@@ -34,6 +34,25 @@ test('an invalid plan or configuration gives no verdict', () => {
     const { status, verdict } = json({ ...files, [file]: text }, 'lint');
     assert.equal([status, verdict], [2, { code: 'no-verdict', reasons: [`${file} is invalid`] }]);
   }
+});
+
+test('a clean verdict states what the input did not have', () => {
+  const nodes = [
+    { name: 'cp', count: 3, roles: ['control-plane'] },
+    { name: 'worker', count: 3 },
+  ];
+  const lint = (spec) => run({ 'cluster.yaml': inventoryText({ nodes, ...spec }) }, 'lint', '--run', drainCommand('worker-1')).stdout;
+  const pods = [1, 2].map((number) => ({ name: `web-${number}`, node: `worker-${number}` }));
+  assert.match(lint({}), /NO IMPACT PREDICTED[^]*The input has no workloads/);
+  assert.match(
+    lint({ workloads: [{ name: 'web', kind: 'Deployment', replicas: 2, pods }] }),
+    /NO IMPACT PREDICTED[^]*has no PodDisruptionBudgets/,
+  );
+});
+
+test('an erased database is an error, and an erased store that may be a cache is a warning', () => {
+  const lint = (image) => lintDrain(filesOf([app('shop/db', [1], { spec: { containers: [{ name: 'main', image }] } })]), 'worker-1');
+  assert.equal(['postgres:16', 'redis:7'].map(lint).map(outcomeOf), ['1 do-not-start', '0 review-first']);
 });
 
 test('waves writes no script that loses data, until that loss is tolerated', () => {

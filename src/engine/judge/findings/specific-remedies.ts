@@ -145,11 +145,15 @@ function awaitsNewPool({ kind, from, target }: Impact, { plan, timeline }: World
   );
 }
 
+const MOVE_ADDRESS =
+  'Keep one host that holds the address in service. If there is only one, first move the address or its clients to another host.';
+
 /** The remedy that fits these impacts of an outage rule, whose own `fix` covers every possible cause. Undefined if there is none. */
 export function specificRemedy(rule: string, impacts: readonly Impact[], world: World): string | undefined {
   const own = impacts.filter(({ kind }) => rule === `outage/${kind}`);
   const need = own[0]?.class['needs'];
   if (need && own.every((impact) => impact.class['needs'] === need)) return NEED_REMEDIES[need];
+  if (own[0] && own.every(({ cause }) => cause.some(({ code }) => code === 'only-holders'))) return MOVE_ADDRESS;
   if (own[0] && isOnlyFailures(world.plan) && FAILURE_REMEDIES[own[0].kind]) return FAILURE_REMEDIES[own[0].kind];
   if (own[0] && awaitsNewPool(own[0], world)) return SECOND_POOL;
   return own[0] && REMEDIES[own[0].kind]?.(own, world);

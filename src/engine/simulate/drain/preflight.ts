@@ -85,6 +85,7 @@ export function preflight(drain: Drain, pods: readonly SelectedPod[]): readonly 
     world.assume({
       fact: 'whether a PodDisruptionBudget blocks the drain',
       assumed: 'none does',
+      trusted: 'the cluster has no PodDisruptionBudgets',
       // A dump of a cluster without budgets looks the same as one that omits them.
       why: 'the input has no PodDisruptionBudgets; list them with kubectl get poddisruptionbudgets -A',
       place: reason.place,

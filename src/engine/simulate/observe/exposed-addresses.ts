@@ -31,7 +31,7 @@ function observeExposure(
   function causesOf({ label, holders, place }: HeldAddress): Cause[] {
     const event = `only ${firstOf(holders, 3)} ${holders.length === 1 ? 'answers' : 'answer'} at ${label}${local ? ', and only with a local pod' : ''}`;
     return [
-      { at: 0, event, label: 'no other host has the address', place },
+      { at: 0, code: 'only-holders', event, label: 'no other host has the address', place },
       ...holders.flatMap((host) => (isUp(host) ? [] : stopCause(machines, host))),
       ...sets.flatMap((set) => set.losses()),
     ];

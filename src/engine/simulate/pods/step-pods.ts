@@ -220,7 +220,7 @@ function lossesOf(
   { set, stop }: PodRecord,
   isMoved: boolean,
   { world, failedJobs }: Ending,
-): Pick<StepPod, 'loses' | 'emptyDirs' | 'hasUnseenVolume'> {
+): Pick<StepPod, 'loses' | 'isJob' | 'emptyDirs' | 'hasUnseenVolume'> {
   const isDeleted = isMoved || stop?.isDeleted;
   const { kind, label, volumes = [] } = set.facts;
   const workload = workloadOfFacts(world.before, set.facts);
@@ -235,6 +235,7 @@ function lossesOf(
   const loses = kind === 'Job' ? ofJob : isCopied ? undefined : data;
   return {
     ...(loses !== undefined && { loses }),
+    ...(kind === 'Job' && { isJob: true }),
     ...(emptyDirs.length > 0 && { emptyDirs }),
     ...(workload?.hasUnseenVolume && { hasUnseenVolume: true }),
   };
