@@ -8,7 +8,7 @@ import type { Finding } from './finding.js';
 export interface StepCounts {
   readonly total: number;
   readonly simulated: number;
-  /** Their effect is unknown, in whole or in part: the verdict is incomplete. */
+  /** Their effect is unknown, in whole or in part. */
   readonly unrecognized: number;
   /** Unrecognized, and suppressed with a reason. */
   readonly accepted: number;
@@ -18,6 +18,9 @@ export interface StepCounts {
   readonly unconfirmed?: number;
 }
 
+/** The rules that report a step which is not simulated. */
+const STEP_RULES: readonly string[] = ['input/plan', 'input/reference'];
+
 /** How many steps of these timelines were simulated. */
 export function countSteps(timelines: readonly Timeline[], suppressed: readonly Suppressed[]): StepCounts {
   const counts = { total: 0, simulated: 0, unrecognized: 0, accepted: 0, notReached: 0 };
@@ -25,9 +28,11 @@ export function countSteps(timelines: readonly Timeline[], suppressed: readonly 
   for (const timeline of timelines) {
     const started = timeline.steps.length;
     const { total, simulated, unrecognized } = timeline.coverage ?? { total: started, simulated: started, unrecognized: [] };
-    const isAccepted = (rule: string) => (place: Place) =>
-      suppressed.some((entry) => entry.finding.rule === rule && accepts(entry, place, timeline));
-    const accepted = unrecognized.filter(isAccepted('input/plan')).length;
+    const isAccepted =
+      (...rules: string[]) =>
+      (place: Place) =>
+        suppressed.some((entry) => rules.includes(entry.finding.rule) && accepts(entry, place, timeline));
+    const accepted = unrecognized.filter(isAccepted(...STEP_RULES)).length;
     const guesses = timeline.coverage?.guesses ?? [];
     unconfirmed += guesses.length - guesses.filter(isAccepted(GUESS_RULE)).length;
     counts.total += total;
@@ -46,7 +51,7 @@ export function countAndNameSteps(timelines: readonly Timeline[], suppressed: re
   const names = timelines.flatMap((timeline) => {
     const { unrecognized = [], unrecognizedIds = [] } = timeline.coverage ?? {};
     const isAccepted = (place: Place): boolean =>
-      suppressed.some((entry) => entry.finding.rule === 'input/plan' && accepts(entry, place, timeline));
+      suppressed.some((entry) => STEP_RULES.includes(entry.finding.rule) && accepts(entry, place, timeline));
     return unrecognizedIds.filter((_, index) => !isAccepted(unrecognized[index]!));
   });
   return { ...countSteps(timelines, suppressed), names };

@@ -3,7 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import type { Inventory } from '../../model/inventory.js';
 import { identified } from '../../model/wording.js';
-import { offsets, problem, syntaxFinding } from '../../input/read/explain/problem.js';
+import { offsets, unusedInput, syntaxFinding } from '../../input/read/explain/problem.js';
 import { documentsOf, withIds } from '../../input/runbooks/documents.js';
 import { RunbookError } from '../../input/runbooks/runbook.js';
 import {
@@ -22,6 +22,7 @@ import type { Unjudged } from '../unjudged.js';
 import type { DeclaredVersion } from './declared.js';
 import { type Bump, snapshotOf } from './find.js';
 import type { SimulatedBump } from './plan.js';
+import { accountOfProblem } from '../../input/runbooks/problems.js';
 
 export interface NodeChanges {
   readonly file: string;
@@ -108,11 +109,20 @@ function nodeChangesOf(file: string, resources: readonly ResourceChange[], chang
   const findings = results
     .filter((result) => !isOnlyBump(result))
     .flatMap((result) =>
-      problemsOf(result).map(({ at, message, advice, severity }): Finding => {
+      problemsOf(result).map(({ at, message, advice, severity, isDoubt }): Finding => {
         const identity = identified(message, 'terraform/resource', result.change.address, severity);
         const label = change.head.snapshots.length === 1 || result.snapshot ? advice : WITHOUT_SNAPSHOT;
         const cluster = result.snapshot?.inventory.name ?? clusterOf(result.change) ?? UNNAMED;
-        return { ...problem('input/plan', offsets(file, at.start, at.end), identity, label, severity), cluster };
+        return {
+          ...unusedInput(
+            'input/plan',
+            offsets(file, at.start, at.end),
+            identity,
+            label,
+            accountOfProblem({ severity, advice: label, isDoubt }),
+          ),
+          cluster,
+        };
       }),
     );
   const unread = describeUnread(results)?.text;

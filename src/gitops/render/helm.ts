@@ -4,7 +4,7 @@ import { type DesiredObject, generatedPlace, keyOf, objectsIn, withDefaultNamesp
 import { changedValues, mergeValues } from '../desired/values.js';
 import { uniqueBy } from '../../model/collections.js';
 import { isEqual, type Json, listAt, recordAt, textAt, valueAt } from '../../model/values.js';
-import { receiveValues, type Release, type RenderContext, skip } from './context.js';
+import { receiveValues, type Release, type RenderContext } from './context.js';
 import { MAX_DEPTH, runHelm, type StagedChart } from './helm-run.js';
 import { readValues, withParameters } from './helm-values.js';
 import { resolveReference } from './kustomize-stage.js';

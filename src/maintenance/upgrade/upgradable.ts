@@ -18,7 +18,7 @@ import type { Readiness } from '../../model/readiness.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identified } from '../../model/wording.js';
 import { platformOf } from '../../kubernetes/platforms/detect.js';
-import { problem } from '../../input/read/explain/problem.js';
+import { problem, unusedInput } from '../../input/read/explain/problem.js';
 import { VERSION_SOURCE, versionSourceText } from '../../report/sections/readiness.js';
 import { plural } from '../../model/list.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
@@ -50,7 +50,14 @@ function oldestTableDate(inventory: Inventory, addons: readonly InstalledAddon[]
 function sourceFindings({ version, source, place }: CurrentVersion): Finding[] {
   const text = versionSourceText(version.text, source);
   const advice = 'Add the output of `kubectl version -o json` to the input.';
-  return text === undefined ? [] : [problem('input/unknown', place, identified(text, VERSION_SOURCE, source), advice, 'info')];
+  return text === undefined
+    ? []
+    : [
+        unusedInput('input/unknown', place, identified(text, VERSION_SOURCE, source), advice, {
+          severity: 'info',
+          irrelevant: 'the verdict states the version and its source',
+        }),
+      ];
 }
 
 /** The findings are statements about the cluster, so they get the plan's name back. A gap in the version data is a doubt like any other. */
@@ -60,7 +67,7 @@ function decideUpgrade(
   timeline: Timeline,
   hasDataGap: boolean,
 ): Decision {
-  const gap = { ...problem(VERSION_DATA, placeOf(inventory), 'the version data does not cover the target', '', 'warning'), doubt: {} };
+  const gap = unusedInput(VERSION_DATA, placeOf(inventory), 'the version data does not cover the target', '', { doubt: {} });
   const simulated = { inventories: [inventory], isGenerated: true };
   const gaps = applyPolicy({ findings: hasDataGap ? [gap] : [], timelines: [timeline] }, [], policy, simulated).findings;
   const findings = [...report.findings, ...gaps].map((finding) => ({ ...finding, plan: timeline.plan }));

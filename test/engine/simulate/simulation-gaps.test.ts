@@ -126,9 +126,12 @@ test('after an abrupt failover, the standby needs time to take over', () => {
   assert.not(hasGap('graceful'));
 });
 
-test('a step with two targets is refused', () => {
-  assert.ok(lintSteps([{ action: 'reboot', node: 'worker-1', role: 'control-plane' }]).invalid);
-  assert.ok(lintSteps([{ each: { nodes: ['worker-1'], role: 'control-plane' }, steps: [{ action: 'reboot' }] }]).invalid);
+test('a step with two targets is a doubt', () => {
+  assert.match(doubtsOf(lintSteps([{ action: 'reboot', node: 'worker-1', role: 'control-plane' }]))[0].message, 'both select the nodes');
+  assert.match(
+    doubtsOf(lintSteps([{ each: { nodes: ['worker-1'], role: 'control-plane' }, steps: [{ action: 'reboot' }] }]))[0].message,
+    'both select the nodes',
+  );
 });
 
 test.run();

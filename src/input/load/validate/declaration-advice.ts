@@ -17,7 +17,7 @@ export function declarationAdvice(step: ActionStep): string {
   if (pointer.startsWith('/#')) {
     // The default duration of a command would pass for a wait.
     const comment = `# premortem: { action: run, command: ${commandName(step)}, duration: 1s, affects: {} }`;
-    return `If the command stops nothing, write \`${comment}\` above the command or task. ${otherwise}`;
+    return `If the command stops nothing, give it a line or task of its own, and write \`${comment}\` above that. ${otherwise}`;
   }
   const isGenerated = file.endsWith('>');
   if (isGenerated) return `If the command stops nothing, end it with \` # premortem: { affects: {} }\` inside its quotes. ${otherwise}`;

@@ -4,13 +4,13 @@ import { worded, type Wording } from '../../../model/wording.js';
 import type { Source, SyntaxProblem } from '../../../source/source.js';
 import type { Unused } from '../../../model/doubt.js';
 
-/** A finding about the inputs themselves. */
-export function problem(
-  rule: string,
+/** A finding about the inputs themselves. A rule of `input/` that is no error needs `unusedInput`, which accounts for the effect on the result. */
+export function problem<Rule extends string>(
+  rule: Rule,
   place: Place,
   message: Wording,
   label: string,
-  severity: Severity = 'error',
+  severity: 'error' | (Rule extends `input/${string}` ? never : Severity) = 'error',
   more: readonly { place: Place; label: string }[] = [],
 ): Finding {
   return { rule, severity, confidence: 'high', ...worded(message), evidence: [{ place, label }, ...more], references: [] };
@@ -24,7 +24,7 @@ export function unusedInput(
   label: string,
   { severity = 'warning', remediation, doubt }: Unused & Partial<Pick<Finding, 'severity' | 'remediation'>>,
 ): Finding {
-  return { ...problem(rule, place, message, label, severity), ...(remediation !== undefined && { remediation }), ...(doubt && { doubt }) };
+  return { ...problem(rule, place, message, label), severity, ...(remediation !== undefined && { remediation }), ...(doubt && { doubt }) };
 }
 
 /** An error for a name that is defined a second time. */

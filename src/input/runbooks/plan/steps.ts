@@ -6,7 +6,7 @@ import type { Origin, Place } from '../../../model/place.js';
 import type { Action, ActionStep, Gate, NodeTarget, Step, TypedCommand, WrittenCommand } from '../../../model/plan.js';
 import { definedFields } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
-import { below, problem } from '../../read/explain/problem.js';
+import { below, problem, unusedInput } from '../../read/explain/problem.js';
 import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
 import { commandCaveats } from '../commands/caveats.js';
 import { parseCommand } from '../commands/parse.js';
@@ -230,8 +230,15 @@ function rivalTargetProblems(document: StepFields, { file, pointer }: Origin): F
   const [first, second] = fields.filter((field) => target[field] !== undefined);
   if (second === undefined || first === 'role') return [];
   const place = { file, pointer: below(target === document ? pointer : below(pointer, 'each'), second) };
-  const message = identified(`"${first}" and "${second}" both select the nodes of this step`, 'step/rival-targets', first, second);
-  return [problem('input/schema', place, message, 'keep one of them')];
+  const message = identified(
+    `"${first}" and "${second}" both select the nodes of this step, and only "${first}" is simulated`,
+    'step/rival-targets',
+    first,
+    second,
+  );
+  return [
+    unusedInput('input/plan', place, message, 'not simulated', { doubt: { paths: [file] }, remediation: 'keep one of the two fields' }),
+  ];
 }
 
 function targetOf(document: StepFields): NodeTarget | undefined {

@@ -6,7 +6,7 @@ import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Plan, type Step } from '../../../model/plan.js';
 import { identified } from '../../../model/wording.js';
 import { matchesPath, resolve, folderOf } from '../../../source/paths.js';
-import { problem } from '../../../input/read/explain/problem.js';
+import { unusedInput } from '../../../input/read/explain/problem.js';
 import type { UpgradePlan } from '../../../input/read/fragment.js';
 import { range } from '../../../model/duration.js';
 import type { UpgradeJobs } from './job-settings.js';
@@ -164,7 +164,7 @@ export function unawaited(written: Plan, applied: Plan): Finding[] {
       next.id,
     );
     const label = 'wait for them first: kubectl -n system-upgrade wait plans --all --for=condition=Complete --timeout=2h';
-    return [{ ...problem('input/plan', place, message, label, 'warning'), plan: written.name }];
+    return [{ ...unusedInput('input/plan', place, message, label, { doubt: {} }), plan: written.name }];
   });
 }
 
