@@ -3,7 +3,7 @@ apiVersion: premortem.dev/v1alpha1
 kind: Observation
 metadata: { name: devops-hof-2019 }
 spec:
-  rules: [drain/harm-behind-block, outage/drain-blocked, outage/service-unreachable, plan/left-cordoned, service/local-endpoints-stopped]
+  rules: [outage/drain-blocked, outage/service-unreachable, plan/left-cordoned, service/local-endpoints-stopped]
   facts:
     - what: nothing is reachable through ingress-nginx any more while the old nodes are drained
       source: https://www.devops-hof.de/kubernetes-load-balancer-konfiguration-beware-when-draining-nodes/

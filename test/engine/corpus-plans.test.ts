@@ -134,7 +134,11 @@ const PAIRED: Readonly<Record<string, ExpectedRules>> = {
   'f5-bigip-conf/acc.service_udp.conf': QUIET,
   'f5-bigip-conf/batfish.f5_bigip_vip_configuration.conf': UNWATCHED,
   // The action is reset, but its virtual server names another pool. The report asks which pool fronts the API, and guesses nothing.
-  'f5-bigip-conf/batfish.ltm.conf': [[], ['outage/node-not-ready', 'outage/service-routing-stale']],
+  // The members have port 80, so requests from outside fail until the monitor notices each reboot.
+  'f5-bigip-conf/batfish.ltm.conf': [
+    ['outage/service-unreachable'],
+    ['outage/node-not-ready', 'outage/service-routing-stale', 'outage/service-unreachable'],
+  ],
   'f5-as3/acc.service_tcp.as3.json': QUIET,
   'f5-as3/acc.service_udp.as3.json': QUIET,
   'f5-as3/appsvcs.calling-resources-from-url-source-full.json': ANY_STATUS,

@@ -30,8 +30,8 @@ test('the text timeline matches its golden file', () => golden('simulate.txt', t
 
 test('the timeline that simulate prints equals the timeline of lint', () => {
   const whole = JSON.parse(reporters.json(incident, sources, plain(100)));
-  const { decision } = whole.timelines[0];
-  assert.equal(JSON.parse(timelinesJson(incident.timelines, sources, [{ decision }])), whole.timelines[0]);
+  const { decision, verdict } = whole.timelines[0];
+  assert.equal(JSON.parse(timelinesJson(incident.timelines, sources, [{ decision, verdict }])), whole.timelines[0]);
   assert.is(JSON.parse(timelinesJson([...incident.timelines, ...incident.timelines], sources)).length, 2);
 });
 
