@@ -21,12 +21,18 @@ import { choicesOf, randomCluster, randomRounds, SERVERS } from './world.js';
 const test = suite('properties: spelling never matters');
 const property = propertyTests(test);
 
+const counts = { pairs: 0, equal: 0, clean: 0 };
+test.after(() => {
+  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+});
+
 function lint(files, ...args) {
   const { status, verdict, timelines, findings } = json(files, 'lint', ...args);
   assert.is(timelines.length, 1, JSON.stringify(findings.map(({ message }) => message)));
   const { result, harms } = timelines[0].decision;
   const doubts = harms.filter((harm) => harm.result === 'unknown').map(({ message }) => message);
-  return { decision: { status, verdict: verdict.code, result }, doubts, reasons: verdict.reasons };
+  const conditions = findings.flatMap((finding) => finding.conditions ?? []);
+  return { conditions, decision: { status, verdict: verdict.code, result }, doubts, reasons: verdict.reasons };
 }
 
 const withPlan = (rounds, files) => lint({ ...files, 'plan.yaml': planText(actionsOf(rounds)) });
@@ -76,6 +82,8 @@ const PAIRS = {
   'actions or --run': (cluster, rounds) => [
     withPlan(rounds, dumped(cluster)),
     lint(dumped(cluster), ...commandsOf(rounds).flatMap((command) => ['--run', command])),
+    // Separate commands do not say whether the operator waits between them.
+    /the plan waits for a host after a reboot/,
   ],
 };
 
@@ -88,7 +96,11 @@ for (const [title, spell] of Object.entries(PAIRS))
       const [rich, poor, lacks] = spell(cluster, rounds);
       const context = JSON.stringify({ cluster, rounds, rich, poor });
       assert.equal(rich.doubts, [], context);
-      if (!poor.doubts.some((message) => lacks?.test(message))) assert.equal(poor.decision, rich.decision, context);
+      if (![...poor.doubts, ...poor.conditions].some((message) => lacks?.test(message)))
+        assert.equal(poor.decision, rich.decision, context);
+      counts.pairs++;
+      counts.equal += Number(JSON.stringify(poor.decision) === JSON.stringify(rich.decision));
+      counts.clean += Number(rich.decision.verdict === 'no-impact-predicted');
       checked();
     }),
   );

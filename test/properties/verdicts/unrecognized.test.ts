@@ -20,6 +20,11 @@ import { choicesOf, randomCluster, randomRounds, SERVERS } from './world.js';
 const test = suite('properties: what is not recognized never passes');
 const property = propertyTests(test);
 
+const counts = { harmful: 0 };
+test.after(() => {
+  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+});
+
 const wordOf = ({ below }) => `zq${below(1000)}x`;
 const dumpOf = (cluster, ...more) => ({ 'dump.json': dumpText([...itemsOf(cluster), ...more]) });
 const script = (commands) => ({ 'run.sh': scriptText(commands) });
@@ -115,6 +120,7 @@ for (const [title, mutate] of Object.entries(MUTATIONS))
       if (known.code === 'no-impact-predicted') return;
       assert.is.not(unknown.code, 'no-impact-predicted', context);
       if (known.status === 1) assert.is.not(unknown.status, 0, context);
+      counts.harmful++;
       checked();
     }),
   );
