@@ -34,6 +34,14 @@ test('work on a drained node passes only with a reboot and a gate', () => {
   assert.is(outcomeOf(withPlan([drain, upgrade, reboot, uncordon])), '1 incomplete');
 });
 
+test('a wait in a script counts as the gate, unless it passes before the node is down', () => {
+  const before = [drainCommand('worker-1'), 'ssh worker-1 apt-get -y upgrade', 'ssh worker-1 reboot'];
+  const after = ['kubectl wait --for=condition=Ready node/worker-1 --timeout=20m', 'kubectl uncordon worker-1'];
+  const lint = (...pause) => run({ ...CLUSTER, 'run.sh': [...before, ...pause, ...after].join('\n') }, 'lint', 'run.sh', '--fail-on-doubt');
+  assert.equal([lint('sleep 60').status, lint().status], [0, 1]);
+  assert.match(lint().stdout, 'new boot ID');
+});
+
 test('each printed line accepts one command, until that command changes', () => {
   const spellings = [
     (commands) => [{ 'plan.yaml': planText(commands.map(work)) }, []],

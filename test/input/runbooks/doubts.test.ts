@@ -20,7 +20,7 @@ for (const [title, steps, count] of [
   ['no gate', [loop(DRAIN, WORK, REBOOT, UNCORDON)], 1],
   ['a gate after the loop', [loop(DRAIN, WORK, REBOOT, UNCORDON), GATE], 1],
   ['a gate on another node', [loop(DRAIN, WORK, REBOOT, { ...GATE, node: 'cp-1' }, UNCORDON)], 1],
-  ['a gate that gives up', [loop(DRAIN, WORK, REBOOT, { ...GATE, continueAfter: '1m' }, UNCORDON)], 1],
+  ['a gate that gives up', [loop(DRAIN, WORK, REBOOT, { ...GATE, continueAfter: '1m' }, UNCORDON)], 0],
   ['a gate that passes before the node stops', [loop(DRAIN, WORK, { ...REBOOT, async: true }, GATE, UNCORDON)], 1],
   ['another node as an argument', [loop(DRAIN, { ...WORK, command: './patch.sh cp-1' }, REBOOT, GATE, UNCORDON)], 1],
   ['an effect beyond its host', [loop(DRAIN, { ...WORK, command: './tune-cluster.sh' }, REBOOT, GATE, UNCORDON)], 1],

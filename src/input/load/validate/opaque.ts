@@ -12,6 +12,9 @@ import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../
 import { accountOfProblem } from '../../runbooks/problems.js';
 import { declarationAdvice } from './declaration-advice.js';
 
+const ADD_GATE =
+  'After the reboot, wait until the node has a new boot ID and is Ready, as with `gate: [node-rebooted, node-ready]`. A node stays Ready for a while after it stops.';
+
 /** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
 export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
   const places = lazy(() => nodeStatesByCommand(plan, inventory));
@@ -99,7 +102,9 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
     const irrelevant = 'its node is drained and then rebooted, and the plan waits until the node is Ready';
     return unusedInput('input/plan', place, wording(`, but ${irrelevant}`), 'runs on a drained node', { severity, irrelevant });
   }
-  const remediation = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
+  const declaration = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
+  const lacksOnlyGate = unrecognized.staysOnHost && where?.precedesReboot && severity !== 'error';
+  const remediation = lacksOnlyGate ? ADD_GATE : declaration;
   return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: {}, remediation });
 }
 

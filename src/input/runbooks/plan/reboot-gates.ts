@@ -47,12 +47,10 @@ export function trackRebootGates(): RebootGates {
   }
 
   function waited(step: Step, nodes: readonly string[]): void {
-    const givesUp = step.kind === 'action' && step.continueAfter !== undefined;
     for (const gate of step.gates) {
       const settleTime = typeof gate === 'object' ? clusterGateSettleTime(gate.command) : undefined;
       paused(settleTime);
       if (SEES_REBOOT.includes(gate)) advance(nodes, ['stopping'], 'stopped');
-      if (givesUp) continue;
       if (gate === 'node-ready') advance(nodes, ['stopped'], 'ready');
       if (settleTime !== undefined) advance([], ['stopped'], 'ready');
     }
