@@ -31,6 +31,8 @@ export interface Harm {
   readonly subject?: string;
   /** Why a note says that requests may fail. */
   readonly cause?: 'terminating-pod' | 'no-readiness-probe' | 'no-readiness-gate' | 'local-policy';
+  /** The lost data is in the container or in an emptyDir of a pod. */
+  readonly isPodData?: true;
   /** The lost data is that of an emptyDir. */
   readonly isEmptyDir?: true;
   /** What keeps an evicted pod of a blocked or failed drain in the API. */

@@ -74,6 +74,8 @@ function resultOf(outage: Outage, severity: Severity, timeline: Timeline): Resul
   return severity !== 'error' && needsFurtherFailure(outage, timeline) ? 'safe' : 'downtime';
 }
 
+const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].includes(impact.class['loss'] ?? '');
+
 function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
   const { kind, target, cause, endedBy } = first;
   const possibly = isPossible ? 'possibly, ' : '';
@@ -82,7 +84,7 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   const reason = cause.findLast(({ code }) => code === 'eviction-refused') ?? cause[1] ?? cause[0];
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
     return `${possibly}${reason!.event}`;
-  const deleted = ['emptyDir', 'container'].includes(first.class['loss'] ?? '') ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
+  const deleted = isPodData(first) ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
   const data = deleted?.find((pod) => pod.loses !== undefined)?.loses;
   if (kind === 'irreversible-loss')
     return data === undefined ? cause.at(-1)!.event : `${target} ${isPossible ? 'may lose' : 'loses'} ${data}`;
@@ -132,6 +134,7 @@ function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline:
     rank: feltRank(told),
     ...(outage.first.class['held'] !== undefined && { heldBy: outage.first.class['held'] }),
     ...(first.cause.some(({ missingFlag }) => missingFlag === 'unmanaged') && { hasUnmanagedPod: true }),
+    ...(isPodData(first) && { isPodData: true }),
     ...neededFor(outage, impacts),
   };
 }

@@ -58,9 +58,13 @@ function groundsOfInput(findings: readonly Finding[], isInvalid: boolean): Groun
 /** What is broken already comes first, then the predicted harms, and then the errors that are known risks. */
 function refusalsOf(findings: readonly Finding[], timeline: Timeline): string[] {
   const errors = findings.filter(isRefusal);
+  if (errors.length === 0) return [];
   const broken = errors.filter(({ rule }) => rule === ALREADY_BROKEN);
   const others = errors.filter(({ rule }) => rule !== ALREADY_BROKEN);
-  const predicted = decide({ findings: others, suppressed: [] }, timeline).harms.filter((harm) => counts(harm) && harm.kind !== 'rule');
+  const hiddenLosses = findings.filter(({ harms }) => harms?.some(({ isBehindBlock, result }) => isBehindBlock && result === 'data loss'));
+  const predicted = decide({ findings: [...others, ...hiddenLosses], suppressed: [] }, timeline).harms.filter(
+    (harm) => counts(harm) && harm.kind !== 'rule',
+  );
   return [
     ...messagesOf(broken).map((message) => `the cluster is already broken: ${message}`),
     ...messagesOf(predicted.length > 0 ? predicted : others),

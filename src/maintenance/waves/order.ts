@@ -51,10 +51,10 @@ function suggestRemedy(harm: Harm): string {
 
 /**
  * Whether an effect of a node's drain keeps the node out of the plan: certain data loss, endless downtime, or a blocked drain, even an
- * ignored one. The loss of an emptyDir, which may be a cache, does not. Nor does a rule's error, which is no fault of one node.
+ * ignored one. The loss of a pod's data refuses the whole order instead, and so does a rule's error, which is no fault of one node.
  */
-function preventsNodeMaintenance({ result, accepted, lasts, isPossible, kind }: Harm): boolean {
-  if (isPossible || kind === 'rule') return false;
+function preventsNodeMaintenance({ result, accepted, lasts, isPossible, isPodData, kind }: Harm): boolean {
+  if (isPossible || isPodData || kind === 'rule') return false;
   const isEndless = result === 'downtime' && lasts === null && kind !== 'protected-pod';
   return isEndless || result === 'data loss' || (accepted?.result ?? result) === 'blocked';
 }

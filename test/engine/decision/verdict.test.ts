@@ -63,6 +63,11 @@ test('waves writes no script that loses data, until that loss is tolerated', () 
   assert.is(outcomeOf(json(files, 'waves', '--tolerate', 'shop/db=data-loss')), '0 review-first');
 });
 
+test('waves refuses the whole order if a database is erased, as it does for a gap of seconds', () => {
+  const database = app('shop/db', [1], { spec: { containers: [{ name: 'main', image: 'postgres:16' }] } });
+  for (const harmed of [database, app('shop/web', [1, 1])]) assert.is(outcomeOf(json(filesOf([harmed]), 'waves')), '1 do-not-start');
+});
+
 test('a plan with several drains has the harms of each', () => {
   const files = filesOf([app('shop/db', [1, 3], { kind: 'StatefulSet', spec: DATA })]);
   assert.is(lintDrain(files, 'worker-1', '--run', drainCommand('worker-2')).timelines[0].decision.result, 'data loss');
@@ -72,7 +77,7 @@ test('a blocked drain does not hide the loss on its node', () => {
   const bare = app('shop/debug', [1], { kind: 'Pod', service: false });
   for (const apps of [[bare, app('shop/db', [1], { spec: DATA })], [app('shop/db', [1], { spec: DATA, budget: { minAvailable: 1 } })]]) {
     assert.match(drainable(filesOf(apps), 'worker-1').harms[0].message, 'once the drain is unblocked, shop/db may lose');
-    assert.is(lintDrain(filesOf(apps), 'worker-1').timelines[0].decision.result, 'data loss');
+    assert.match(lintDrain(filesOf(apps), 'worker-1').verdict.reasons[0], 'once the drain is unblocked, shop/db may lose');
     assert.is(drainable(filesOf(apps), 'worker-1', '--tolerate', 'shop/db=any,data-loss').result, 'blocked');
   }
   assert.equal(messagesOf(lintDrain(filesOf([bare]), 'worker-1'), 'drain/harm-behind-block'), []);
