@@ -1,3 +1,4 @@
+# ok: input/assumed-graceful
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: case }

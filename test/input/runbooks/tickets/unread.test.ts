@@ -23,7 +23,9 @@ test('unread text alone gives the verdict INCOMPLETE, lists each line once and e
   const { stdout, status } = run({ 'a.md': UNREAD + CYCLE }, 'lint');
   assert.is(status, 1);
   assert.match(stdout, /^INCOMPLETE: [^]*^1 error \(\+2 similar\)/m);
-  assert.equal(stdout.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3']);
+  const [findings, doubts] = stdout.split('Unsettled doubts');
+  assert.equal(findings.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3']);
+  assert.equal([...new Set(doubts.match(/a\.md:\d+/g))], ['a.md:1', 'a.md:3']);
   assert.match(stdout, /Could not read 2 lines:[^]*`premortem review`, or run `premortem import`/);
   assert.not.match(stdout, /DO NOT START|Guessed from/);
 });
