@@ -21,6 +21,7 @@ const APPS = [
 const FILES = filesOf(APPS);
 
 const open = (name: string) => `7 / ctrl-u '${name}' enter enter`;
+const ACCEPT_LOSS = `${open('shop/db')} t 'a cache' enter`;
 const read = (file: string) => readFileSync(file, 'utf8');
 
 test('the workload that holds up the most nodes comes first, and F and t lead to the workloads', () =>
@@ -33,13 +34,15 @@ test('the workload that holds up the most nodes comes first, and F and t lead to
 
 test('a toleration settles one harm, updates the nodes and the waves, and can be undone', () =>
   reviewOf(FILES, async ({ after, config }) => {
-    const first = `${open('shop/db')} t 'a cache' enter`;
-    assert.match(await after(first), /settled: shop\/db may lose[^]*\[x\] tolerate the loss of its data \(a cache\)\ndowntime: shop\/db/);
-    assert.match(await after(`${first} 6`), /worker-2 +downtime[^]*WITH 1 STAGED CHOICE/);
-    const both = `${first} G t 'agreed' enter`;
+    assert.match(
+      await after(ACCEPT_LOSS),
+      /settled: shop\/db may lose[^]*\[x\] tolerate the loss of its data \(a cache\)\ndowntime: shop\/db/,
+    );
+    assert.match(await after(`${ACCEPT_LOSS} 6`), /worker-2 +downtime[^]*WITH 1 STAGED CHOICE/);
+    const both = `${ACCEPT_LOSS} G t 'agreed' enter`;
     assert.match(await after(`${both} 6`), /worker-2 +safe .*tolerated[^]*1 of 4 nodes would be safe/);
-    assert.match(await after('8'), /4 open harms, 2 nodes left out/);
-    assert.match(await after(`${both} 8`), /2 open harms, 2 nodes left out/);
+    assert.match(await after('8'), /DO NOT START: no script, because shop\/db may lose its data/);
+    assert.match(await after(`${both} 8`), /REVIEW FIRST: 2 open harms, 2 nodes left out/);
     assert.match(await after(`${both} 6 u`), /worker-2 +downtime/);
     assert.match(await after(`${both} 9 ' ' 6`), /worker-2 +data loss/);
     assert.match(await after(`${both} 9 ' ' u 6`), /worker-2 +safe/);
@@ -64,8 +67,8 @@ test('a replica is offered only after its question is answered, and goes when th
 test('a restart is staged for one workload, and the script restarts no other', () =>
   reviewOf(FILES, async ({ after }) => {
     assert.match(await after(`${open('shop/web')} enter 6`), /worker-1 +downtime .*shop\/api/);
-    assert.match(await after(`${open('shop/web')} enter W`), /Left out: worker-3[^]*STILL OPEN: shop\/api/);
-    await after(`${open('shop/web')} enter W y`);
+    assert.match(await after(`${ACCEPT_LOSS} ${open('shop/web')} enter W`), /Left out: worker-3[^]*STILL OPEN: shop\/api/);
+    await after(`${ACCEPT_LOSS} ${open('shop/web')} enter W y`);
     assert.match(read('maintain.sh'), /^options=\(--prepare-only shop\/web\)$[^]*^precautions=\(surge:shop\/Deployment\/web\)$/m);
   }));
 
@@ -87,7 +90,7 @@ const ALL = [
 test('one diff saves the settings, the patches and the script, and waves agrees once the patches are applied', () =>
   reviewOf({ ...FILES, 'maintain.sh': 'echo mine\n' }, async ({ start, host, folder }) => {
     const staged = await pressed(start, ALL, host);
-    assert.match(screen(staged), /4 safe\n[^]*your work, reboot, uncordon\): 0 open harms\./);
+    assert.match(screen(staged), /4 safe\n[^]*: 0 open harms\. About \d+m: drain, your work, reboot, uncordon\./);
     assert.match(screen(await pressed(staged, 'W n', host)), 'nothing was written');
     assert.equal(readdirSync('.'), ['cluster.json', 'maintain.sh']);
     const saved = await pressed(staged, 'W y', host);
@@ -108,7 +111,7 @@ test('the script names a configuration that its working directory would not find
   reviewOf(
     { 'prod/cluster.json': FILES['cluster.json'] },
     async ({ after }) => {
-      await after(`${open('shop/web')} t 'agreed' enter W y`);
+      await after(`${ACCEPT_LOSS} ${open('shop/web')} t 'agreed' enter W y`);
       assert.match(read('prod/premortem.yaml'), 'shop/web');
       assert.match(read('maintain.sh'), 'options=(--config prod/premortem.yaml)');
     },
@@ -118,7 +121,7 @@ test('the script names a configuration that its working directory would not find
 
 test('there is no script for an incomplete input until its doubt is ignored, or for work that is not Bash', () =>
   reviewOf({ 'cluster.json': snapshotOf([server('shop/web', [1, 2])], { poddisruptionbudgets: 'forbidden' }) }, async ({ after }) => {
-    assert.match(await after('W'), /no script, because/);
+    assert.match(await after('W'), /NO SCRIPT, because the snapshot is missing/);
     const shown = await after("7 enter enter 'none here' enter W y");
     assert.match(shown, 'written: premortem.yaml, maintain.sh', shown);
     assert.match(read('premortem.yaml'), /^ignores:[^]*cluster\.json[^]*until: .?2026-12-01[^]*none here/);

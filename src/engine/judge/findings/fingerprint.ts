@@ -1,5 +1,5 @@
 import { compareText } from '../../../model/compare-text.js';
-import type { Finding } from '../../../model/finding.js';
+import { BEHIND_BLOCK, type Finding } from '../../../model/finding.js';
 import { fnv1a } from '../../../model/fnv1a.js';
 import { groupBy } from '../../../model/collections.js';
 import { tokens } from '../../../model/place.js';
@@ -51,7 +51,7 @@ export function identityIn(finding: Finding, saying: (name: string) => string): 
   if (missing) return JSON.stringify([rule, plan ?? null, cluster ?? null, (identity ?? missing.fact).replace(/ of .*$/, '')]);
   const { pointer, key } = evidence[0].place;
   // Which step of a plan a predicted outage is blamed on first changes with the plan around it.
-  const outage = rule.startsWith('outage/');
+  const outage = rule.startsWith('outage/') || rule === BEHIND_BLOCK;
   const path = outage ? [] : tokens(pointer).filter((name) => !/^\d+$|^#/.test(name));
   return JSON.stringify([
     rule,
