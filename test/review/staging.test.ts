@@ -90,7 +90,7 @@ const ALL = [
 test('one diff saves the settings, the patches and the script, and waves agrees once the patches are applied', () =>
   reviewOf({ ...FILES, 'maintain.sh': 'echo mine\n' }, async ({ start, host, folder }) => {
     const staged = await pressed(start, ALL, host);
-    assert.match(screen(staged), /4 safe\n[^]*: 0 open harms\. About \d+m: drain, your work, reboot, uncordon\./);
+    assert.match(screen(staged), /4 safe\n[^]*: 0 open harms\. ~\d+m: drain, your work, reboot, uncordon\./);
     assert.match(screen(await pressed(staged, 'W n', host)), 'nothing was written');
     assert.equal(readdirSync('.'), ['cluster.json', 'maintain.sh']);
     const saved = await pressed(staged, 'W y', host);

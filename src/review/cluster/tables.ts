@@ -197,7 +197,7 @@ function wavesVerdict({ refusal, takes, work, obstacles, leftOut, verdict }: Ans
   const { words } = headlineOf(verdict);
   if (refusal !== undefined) return `${words}: no script, because ${refusal}.`;
   const left = leftOut.length > 0 ? `, ${plural(leftOut.length, 'node')} left out` : '';
-  return `${words}: ${plural(obstacles.length, 'open harm')}${left}. About ${approximateDuration(takes)}: ${work.join(', ')}.`;
+  return `${words}: ${plural(obstacles.length, 'open harm')}${left}. ~${approximateDuration(takes)}: ${work.join(', ')}.`;
 }
 
 const waveRemarks = (waves: Answers['waves']): string[] => [
