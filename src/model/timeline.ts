@@ -2,6 +2,7 @@ import type { Answers } from './answers.js';
 import type { DrainFlagName } from './drain-flags.js';
 import type { Certainty } from './finding.js';
 import type { Audience } from './impacts/audience.js';
+import type { CauseCode } from './impacts/cause-codes.js';
 import type { ImpactKind } from './impacts/kinds.js';
 import type { InferredFact } from './inventory.js';
 import type { NodePart } from './node-set.js';
@@ -24,7 +25,7 @@ export interface Cause {
   /** What happened, as a clause: `master-3 stops without a FIN`. */
   readonly event: string;
   /** What logic may test. The wording of `event` can change. */
-  readonly code?: 'eviction-refused' | 'unschedulable' | 'only-holders';
+  readonly code?: CauseCode;
   /** The nodes that the event is about. They identify the batch if `place` is a step with several. */
   readonly nodes?: readonly string[];
   /** The pod that stops. Reports merge such causes of one step. */

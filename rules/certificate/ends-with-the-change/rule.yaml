@@ -17,9 +17,13 @@ why: |
   plan restarts it. Losing the API server also prevents renewal through the API. If its serving certificate expires,
   every new connection fails, including those of rebooted workers. For a plan without a start date, this is reported
   from one week before expiry, like the standard Kubernetes alerts.
-fix: |
-  Run `kubeadm certs renew all` first, restart the static pods, and verify with `kubeadm certs check-expiration`.
-  On k3s and RKE2, restart the service instead.
+fix:
+  - when: cluster.installer in ["kubeadm", "kubespray"]
+    say: Run `kubeadm certs renew all` first, restart the static pods, and verify with `kubeadm certs check-expiration`.
+  - when: has(cluster.installer) && cluster.installer in ["k3s", "rke2"]
+    say: On k3s and RKE2, restart the service first, which renews the certificates.
+  - when: has(cluster.installer) && !(cluster.installer in ["kubeadm", "kubespray", "k3s", "rke2"])
+    say: Renew the certificate first, with the procedure of your platform.
 unless: |
   The plan runs kubeadm certs renew, or restarts k3s or RKE2 on that node. The kubelet rotates the certificate, or it
   expires after a plan that touches no control-plane node.

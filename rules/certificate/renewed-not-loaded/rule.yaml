@@ -20,9 +20,10 @@ why: |
   components do not reload all of them. The API server, controller manager or scheduler fails when the old certificates
   expire, although kubeadm certs check-expiration shows the new dates. Restarting the kubelet does not restart these
   static pods.
-fix: |
-  Restart these components and etcd on one control-plane node at a time. Use action: restart, move the manifests out of
-  /etc/kubernetes/manifests for 20s, or reboot the node.
+fix:
+  - 'Restart these components and etcd on one control-plane node at a time. Use action: restart, or reboot the node.'
+  - when: cluster.installer in ["kubeadm", "kubespray"]
+    say: Or move the manifests out of /etc/kubernetes/manifests for 20s.
 unless: |
   A later step restarts all three components (also through manifests, crictl or docker), upgrades the control plane or
   reboots the nodes. Only kubeadm renewals are checked.

@@ -15,9 +15,10 @@ why: |
   restarted first collect most connections, and the last has none. One server then carries much more than the load
   expected after a single failure, and its capacity is unknown. An overloaded server returns 429, which does not make
   clients switch.
-fix: |
-  Set --goaway-chance=0.001 first (1.18 and later, behind a load balancer) to rebalance clients within minutes.
-  Otherwise, continue only while the busiest server is healthy, and restart it separately at the end.
+fix:
+  - when: cluster.version.atLeast("1.18")
+    say: Set --goaway-chance=0.001 first (1.18 and later, behind a load balancer) to rebalance clients within minutes.
+  - Or continue only while the busiest server is healthy, and restart it separately at the end.
 unless: |
   The cluster has fewer than 1,000 nodes, --goaway-chance is set, or the load balancer uses least connections (HAProxy
   leastconn).

@@ -21,9 +21,14 @@ why: |
   members. `kubeadm join` checks every member and fails with "etcd cluster is not healthy". Since 1.33.12, 1.34.8,
   1.35.5 and 1.36.1, kubeadm needs only a healthy majority, but etcd before 3.5.30 and 3.6.11 still rejects the join. If
   it succeeds, quorum becomes three of four. Removing the next node then stops all API writes.
-fix: |
-  Add an etcd-member remove step first, and an etcd-healthy gate before the next node. To remove a member manually, use
-  `kubeadm reset` on the old node while it runs, or `etcdctl member remove` afterwards. On k3s and RKE2, delete the Node.
+fix:
+  - >-
+    Add an etcd-member remove step first, and an etcd-healthy gate before the next node. To remove a member manually,
+    use `etcdctl member remove` after the old node has stopped.
+  - when: cluster.installer in ["kubeadm", "kubespray"]
+    say: Or use `kubeadm reset` on the old node while it runs.
+  - when: has(cluster.installer) && cluster.installer in ["k3s", "rke2"]
+    say: On k3s and RKE2, delete the Node.
 unless: |
   A step removes the member, or a command may do so. Cluster API or a provider manages the control plane. The
   distribution removes the member or restores it from its disk; k3s and RKE2 remove it when the Node is deleted.

@@ -21,9 +21,12 @@ why: |
   etcd is too old for a rolling upgrade to 3.7. Every member must run 3.6.11 or later, because older ones may fail
   alongside upgraded members. With one of three down for the upgrade, another failure loses quorum. kubeadm 1.37
   includes etcd 3.7, so a cluster upgrade also upgrades etcd.
-fix: |
-  Upgrade all members to 3.6.11 or later and verify their health first. With kubeadm, set etcd.local.imageTag or install
-  a later patch of your current minor version. `kubeadm config images list` shows its etcd version.
+fix:
+  - Upgrade all members to 3.6.11 or later and verify their health first.
+  - when: cluster.installer == "kubeadm" && etcd.topology == "stacked"
+    say: >-
+      With kubeadm, set etcd.local.imageTag or install a later patch of your current minor version. `kubeadm config
+      images list` shows its etcd version.
 unless: |
   etcd has one member, is external during a Kubernetes upgrade, is pinned (etcd.local.imageTag, --etcd-upgrade=false),
   or is upgraded to 3.6.11 or later first.

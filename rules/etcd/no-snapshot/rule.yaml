@@ -11,10 +11,17 @@ blame:
 why: |
   The plan makes an irreversible change without an etcd snapshot. Only a snapshot can undo a storage migration, a member
   removal or a restore. It must be taken before the change, stored on another host and tested.
-fix: |
-  Add a backup step (etcdctl snapshot save), copy the file to another host, and verify it with etcdutl snapshot status.
-  On k3s or RKE2, use `k3s etcd-snapshot save` or `rke2 etcd-snapshot save`. For k3s with SQLite, stop the server and
-  copy db and token from /var/lib/rancher/k3s/server.
+fix:
+  - when: '!(has(cluster.installer) && cluster.installer in ["k3s", "rke2"])'
+    say: >-
+      Add a backup step (etcdctl snapshot save), copy the file to another host, and verify it with etcdutl snapshot
+      status.
+  - when: has(cluster.installer) && cluster.installer == "rke2"
+    say: Add a backup step (`rke2 etcd-snapshot save`), and copy the file to another host.
+  - when: has(cluster.installer) && cluster.installer == "k3s"
+    say: >-
+      Add a backup step (`k3s etcd-snapshot save`), and copy the file to another host. For k3s with SQLite, stop the
+      server and copy db and token from /var/lib/rancher/k3s/server.
 unless: |
   A provider manages the control plane, or etcd-manager (kOps) backs it up every 15 minutes. The plan only reboots,
   restarts, drains or defragments, or it already runs a snapshot command. Snapshots inside your own scripts are not

@@ -23,9 +23,12 @@ why: |
   which reads membership from a different store. That store can lack promotions (before 3.5.20), pass that error to
   replacement members (before 3.5.24), and retain removed members (before 3.5.26). kubeadm 1.29 and later joins
   control-plane nodes as learners. --etcd-upgrade=false postpones the problem only until the next upgrade.
-fix: |
-  Upgrade etcd to 3.5.26 or later, let it run, and check `etcdctl member list` before upgrading the cluster. With
-  kubeadm, set etcd.local.imageTag. The latest 1.33 patches of k3s and RKE2 already include etcd 3.6.
+fix:
+  - Upgrade etcd to 3.5.26 or later, let it run, and check `etcdctl member list` before upgrading the cluster.
+  - when: cluster.installer == "kubeadm"
+    say: With kubeadm, set etcd.local.imageTag.
+  - when: has(cluster.installer) && cluster.installer in ["k3s", "rke2"]
+    say: The latest 1.33 patches of k3s and RKE2 already include etcd 3.6.
 unless: |
   etcd is external, has one member, is upgraded to 3.5.26 first, or is pinned (permanently with etcd.local.imageTag, or
   once with --etcd-upgrade=false).

@@ -15,9 +15,13 @@ why: |
   An unavailable admission webhook blocks pod creation. With failurePolicy: Fail, the API server rejects matching pods
   while the webhook has no working backend, so evicted pods are not replaced. If the webhook matches its own namespace,
   its pods cannot restart either. That deadlock lasts until you delete its configuration or set failurePolicy: Ignore.
-fix: |
-  Exclude kube-system and the webhook's namespace with a namespaceSelector, spread its pods across batches, or set
-  failurePolicy: Ignore during the window. Prepare the command that deletes the webhook configuration.
+fix:
+  - >-
+    Exclude kube-system and the webhook's namespace with a namespaceSelector, or set failurePolicy: Ignore during the
+    window.
+  - causes: [host-stopped, pods-evicted, pods-deleted]
+    say: Or spread the webhook's pods across batches.
+  - Prepare the command that deletes the webhook configuration.
 unless: |
   The webhook keeps a working backend, uses failurePolicy: Ignore, or does not match pods.
 sources:

@@ -12,10 +12,13 @@ why: |
   10s. This sustains the overload: one 5,000-node cluster did not recover unaided. Before 1.31, a restarted API server
   also needs tens of seconds, sometimes over a minute, to fill its watch caches. Requests waiting for them delay all
   others.
-fix: |
-  Wait one or two minutes after an API server starts before stopping the next. Add capacity first (CPU, memory,
-  --max-requests-inflight). To recover, stop the kubelets and start them in batches; pods keep running. Upgrade kubelets
-  to 1.24 and API servers to 1.31.
+fix:
+  - causes: [cold-cache]
+    say: Wait one or two minutes after an API server starts before stopping the next, or upgrade API servers to 1.31.
+  - causes: [reconnect-storm]
+    say: Upgrade kubelets to 1.24.
+  - Add capacity first (CPU, memory, --max-requests-inflight).
+  - To recover, stop the kubelets and start them in batches; pods keep running.
 unless: |
   The cluster has fewer than 1,000 nodes, where no case has been reported. API server capacity is unknown, so the
   certainty is at most "possible".

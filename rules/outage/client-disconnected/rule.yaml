@@ -12,9 +12,13 @@ why: |
   holder's priority below that of a host that preempts. A client without the API acts on stale data, loses its leases
   and cannot restart. If it is the CNI agent, new pods get no network. Pods use the Service default/kubernetes, which
   bypasses the load balancer and leads to the addresses that the API servers advertise.
-fix: |
-  Point the client at a load balancer or a local proxy before the change. For a virtual IP, track a script that checks
-  the local API server, and give it no weight, so that its failure releases the address.
+fix:
+  - when: '!("address-kept" in outage.causes)'
+    say: Point the client at a load balancer or a local proxy before the change.
+  - causes: [address-kept]
+    say: >-
+      For a virtual IP, track a script that checks the local API server, and give it no weight, so that its failure
+      releases the address.
 unless: |
   Up to a minute is informational, and an outage that ends is a warning. Kubelets and kube-proxy with their own endpoint
   are reported by outage/node-not-ready and outage/service-routing-stale. If the Service default/kubernetes leads to no

@@ -16,9 +16,18 @@ why: |
   A CNI agent misses new pods and policies, an ingress controller routes to deleted pods, and an operator stops
   reconciling. The result depends on whether the client uses the load balancer or the kubernetes Service. If that is
   unknown, the load balancer is assumed and the certainty is "possible".
-fix: |
-  Upgrade the client to a release with client-go 0.20 or later first. Otherwise, stop API servers gracefully and restart
-  the client after each stop (`kubectl rollout restart`).
+fix:
+  - causes: [no-health-check]
+    say: Upgrade the client to a release with client-go 0.20 or later first.
+  - causes: [health-check-off]
+    say: Unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 for the client first.
+  - causes: [host-stopped]
+    when: '"half-open" in outage.causes && !("no-backend" in outage.causes)'
+    say: Or stop API servers gracefully.
+  - causes: [no-health-check, health-check-off]
+    say: Or restart the client after each step that breaks its connection (`kubectl rollout restart`).
+  - causes: [no-backend]
+    say: Keep the load balancer and one of its members in service.
 unless: |
   Clients with the HTTP/2 health check recover within a minute, which is informational. Clients with an unknown
   client-go version are not checked.

@@ -10,8 +10,10 @@ identity: '{{outage.target}}'
 why: |
   Replicated data has too few copies in sync. A pod of a storage system or database is Ready before it has caught up. If
   the next node stops in that time, or several stop together, some reads or writes fail.
-fix: |
-  Drain one node at a time. Add a gate that checks the recovery of the storage system or database.
+fix:
+  - causes: [host-stopped, pods-evicted]
+    say: Drain one node at a time.
+  - Add a gate that checks the recovery of the storage system or database.
 unless: |
   The affected nodes share no data, or the replicas catch up before the next node stops.
 sources:

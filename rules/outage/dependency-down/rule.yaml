@@ -11,8 +11,11 @@ why: |
   A node, pod or object is gone while something needs it. The need is declared with dependsOn, or a volume, variable or
   argument holds the address. Running pods then fail, and pods that need it to stop stay Terminating, which blocks a
   drain. An address that merely occurs in a value gives at most a warning.
-fix: |
-  Stop or move the workloads that need it first, or give them an address that fails over.
+fix:
+  - when: '!("object-deleted" in outage.causes)'
+    say: Stop the workloads that need it first, or give them an address that fails over.
+  - causes: [object-deleted]
+    say: Keep the object until no workload needs it.
 unless: |
   The workload tolerates the downtime, or does not use the address.
 sources:

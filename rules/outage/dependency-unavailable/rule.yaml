@@ -10,10 +10,19 @@ why: |
   Pods cannot start because something they need is down. An image registry, its DNS, a CNI agent or a CSI controller
   runs in this cluster and has no Ready pod. If its own pods need it too, directly or through another dependency,
   the cluster does not recover without manual intervention.
-fix: |
-  Keep one pod of the dependency Ready: spread its replicas over nodes with a PodDisruptionBudget, or, if it has only
-  one, move it before the pods that need it. Pull the images of the registry, DNS, CNI and CSI driver from outside the
-  cluster, and exempt their namespaces from webhooks.
+fix:
+  - causes: [host-stopped, host-failed, pods-evicted, pods-deleted]
+    say: >-
+      Keep one pod of the dependency Ready: spread its replicas over nodes with a PodDisruptionBudget, or, if it has
+      only one, move it before the pods that need it.
+  - causes: [scaled]
+    say: Keep at least one replica of the dependency.
+  - causes: [object-deleted]
+    say: Keep the object until no pod template refers to it.
+  - causes: [circular-dependency]
+    say: >-
+      Pull the images of the registry, DNS, CNI and CSI driver from outside the cluster, and exempt their namespaces
+      from webhooks.
 unless: |
   The nodes have cached the images and the pull policy is not Always, or the container runtime has another mirror.
 sources:

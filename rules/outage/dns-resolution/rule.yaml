@@ -19,10 +19,30 @@ why: |
   scheduled. A client that reuses its source port, such as c-ares, keeps using the old address even after the rules are
   corrected. Its conntrack entry expires only after it is idle for the UDP timeout: 30s if it never had a reply,
   otherwise 120s, unless the node's sysctls differ.
-fix: |
-  Run at least two DNS replicas. Spread the DNS replicas over nodes. Keep the DNS replicas in different batches. Drain
-  their nodes before stopping them. If Service rules become stale, move the DNS pods before the first API server stops,
-  or restart kube-proxy after each stop.
+fix:
+  - causes: [host-stopped, pods-evicted, pods-deleted, tainted]
+    say: Run at least two DNS replicas. Spread the DNS replicas over nodes.
+  - causes: [host-stopped, process-stopped, pods-evicted, tainted]
+    say: Keep the DNS replicas in different batches.
+  - causes: [pods-evicted, pods-deleted]
+    when: '!("half-open" in outage.causes)'
+    say: 'Wait until one replica has moved before you move the next (gate: pods-ready).'
+  - causes: [host-stopped]
+    say: Drain their nodes before stopping them.
+  - causes: [half-open, no-backend]
+    say: Move the DNS pods before the nodes lose their API connections.
+  - causes: [no-health-check, health-check-off]
+    when: outage.agent == "kube-proxy"
+    say: Or restart kube-proxy after each step that breaks those connections.
+  - causes: [scaled]
+    say: Do not scale DNS below two replicas.
+  - causes: [dns-overloaded]
+    say: Add DNS replicas first.
+  - causes: [pods-evicted]
+    when: outage.endless && !outage.deaf
+    say: Keep a node schedulable for the DNS pods.
+  - causes: [kubelet-stopped, runtime-stopped]
+    say: Drain a node before you stop its kubelet or container runtime.
 unless: |
   Failures of up to 5s are informational, as are possible failures limited to clients that reuse a source port.
 sources:

@@ -18,9 +18,13 @@ why: |
   A PodDisruptionBudget, or a pod that stays Terminating, blocks a drain. While a budget allows no disruptions, kubectl
   retries the eviction every 5s. It then waits until each pod is deleted, which needs a working kubelet and the removal
   of every finalizer. By default there is no timeout, so the node stays cordoned and the plan overruns its window.
-fix: |
-  Relax the PodDisruptionBudget during the maintenance, or add a replica to a workload that already runs several. Set a
-  drain timeout. Plan what to do when the timeout expires.
+fix:
+  - causes: [unschedulable]
+    say: Keep a node schedulable for the evicted pods.
+  - Relax the PodDisruptionBudget during the maintenance.
+  - when: '!("unschedulable" in outage.causes)'
+    say: Or add a replica to a workload that already runs several.
+  - Set a drain timeout. Plan what to do when the timeout expires.
 unless: |
   A drain that resumes within five minutes is normal and is reported as informational. A finalizer, or a node that is
   NotReady while its kubelet reports, is a warning: the input does not show whether the pod will be deleted.

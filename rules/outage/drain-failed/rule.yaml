@@ -21,9 +21,15 @@ why: |
   API always returns 500 for a pod selected by several PodDisruptionBudgets, and kubectl retries only on 429.
   A webhook such as Strimzi Drain Cleaner can deny an eviction in the same way.
   Since 1.31, kubectl rejects --delete-local-data before it cordons the node.
-fix: |
-  Add the required flag if you can afford to lose that data or pod. Set a timeout above the longest termination grace
-  period on the node. Select each pod with only one PodDisruptionBudget. Plan what to do if a drain fails.
+fix:
+  - when: outage.asks != ""
+    say: Add the required flag if you can afford to lose that data or pod.
+  - causes: [long-termination]
+    say: Set a timeout above the longest termination grace period on the node.
+  - when: outage.refused != ""
+    say: Change the PodDisruptionBudgets so that only one selects each pod.
+  - causes: [eviction-denied]
+    say: Repeat the drain until the webhook admits the eviction.
 unless: |
   This is a warning if the pods may exit before their grace period expires.
 sources:

@@ -15,9 +15,18 @@ why: |
   etcd loses quorum and rejects writes. A write needs a majority of members: 2 of 3, or 3 of 5. The plan stops too many
   at once, or continues before a stopped member has rejoined. A Ready node does not prove that its etcd member is
   healthy.
-fix: |
-  Stop one member at a time. Wait until `etcdctl endpoint health --cluster` reports all members healthy (gate:
-  etcd-healthy). With a single member, downtime is unavoidable; take a snapshot first.
+fix:
+  - causes: [host-stopped, process-stopped]
+    when: '!outage.alone && !outage.restored'
+    say: Stop one member at a time.
+  - causes: [host-stopped, process-stopped, etcd-membership]
+    when: '!outage.alone && !outage.restored'
+    say: 'Wait until `etcdctl endpoint health --cluster` reports all members healthy (gate: etcd-healthy).'
+  - causes: [etcd-restored]
+    when: outage.restored
+    say: Announce the downtime of the restore.
+  - when: outage.alone && !outage.restored
+    say: With a single member, downtime is unavoidable; take a snapshot first.
 unless: |
   A leader election of up to 5s is informational. Stopping the only member or restoring a snapshot is a warning. etcd
   hosts outside the plan are not checked.

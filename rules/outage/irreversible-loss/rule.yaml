@@ -12,8 +12,21 @@ why: |
   backoffLimit is not retried. An emptyDir is deleted with its pod, and a local volume with its node. A running pod does
   not notice that a ConfigMap, Secret, ServiceAccount, claim, class or node label in its template is gone, but the next
   pod cannot start.
-fix: |
-  Wait for Jobs, move or back up the data, and restore what pod templates refer to before any pod is stopped.
+fix:
+  - when: outage.loss == "job"
+    say: Wait for the Job before its pod is stopped (kubectl wait --for=condition=complete).
+  - when: outage.loss == "job" && cluster.version.atLeast("1.26")
+    say: Give future Jobs a podFailurePolicy that ignores DisruptionTarget.
+  - when: outage.loss == "emptyDir"
+    say: Back up the data first, and then move it to a PersistentVolumeClaim.
+  - when: outage.loss == "container"
+    say: Back up the data first, and then give the workload a PersistentVolumeClaim.
+  - when: outage.loss in ["emptyDir", "container"]
+    say: Tolerate the loss if the data can be rebuilt.
+  - when: outage.loss == "node"
+    say: Back up the data, or wait until each replica has been copied before the next node is deleted.
+  - when: outage.loss == "start"
+    say: Create or keep what the pod template refers to, or remove the reference, before any of its pods restarts.
 unless: |
   The Job finishes first, or the emptyDir holds only what can be rebuilt. Scratch space is recognized by its name and path,
   and a cache by a setting such as --cache-dir, or by leader election in a Deployment.
@@ -21,3 +34,4 @@ sources:
   - https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/job/pod_failure_policy.go
   - https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-backoff-failure-policy
   - https://kubernetes.io/docs/concepts/storage/volumes/#emptydir
+  - https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/

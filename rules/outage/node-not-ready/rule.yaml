@@ -23,11 +23,32 @@ why: |
   kubelet relies on the HTTP/2 health check, which closes a dead connection 45s after the last heartbeat. With a 40s
   grace period, the node is NotReady for 10s to 20s. Kubernetes 1.32 raised the default for this reason
   (kubernetes#126287).
-fix: |
-  Upgrade kubelets affected by kubernetes#87615 first, or restart those that log "use of closed network connection".
-  Stop API servers gracefully, and fail over a load balancer before stopping it. Before 1.32, set
-  --node-monitor-grace-period=50s on kube-controller-manager. If a kubelet uses only its local API server, restart that
-  server within the grace period.
+fix:
+  - causes: [kubelet-stopped]
+    say: Start the kubelet again before the node monitor grace period expires.
+  - causes: [runtime-stopped]
+    say: Start the container runtime again immediately.
+  - causes: [kubelet-stopped, runtime-stopped]
+    say: Or drain the node first, and uncordon it only after that start.
+  - causes: [connection-pool]
+    say: Upgrade kubelets affected by kubernetes#87615 first, or restart those that log "use of closed network connection".
+  - causes: [host-stopped]
+    when: '"half-open" in outage.causes && !("no-backend" in outage.causes)'
+    say: Stop API servers gracefully.
+  - causes: [half-open]
+    when: >-
+      cluster.version.olderThan("1.32") && !cluster.managed && !("connection-pool" in outage.causes) && !("no-backend"
+      in outage.causes)
+    say: Set --node-monitor-grace-period=50s on kube-controller-manager, the default since 1.32.
+  - causes: [no-backend]
+    say: 'Keep the load balancer and one of its members in service: fail over a load balancer before stopping it.'
+  - causes: [process-stopped]
+    when: '"local-api-server" in outage.causes'
+    say: Start the stopped component again within the node monitor grace period.
+  - causes: [etcd-defragmented]
+    say: Compact etcd first, so that each defragmentation ends within the node monitor grace period.
+  - causes: [local-api-server]
+    say: Or point the kubelets of the control plane at the load balancer.
 unless: |
   Nodes that the plan stops, and drained nodes whose kubelet it stops, are not counted. Periods of up to one minute are
   a warning while other nodes are Ready: pods keep running, and only Services without other endpoints fail.

@@ -11,9 +11,19 @@ why: |
   Pods are evicted from a node that stays NotReady. The node is tainted, and its pods are evicted when their toleration
   expires (300s by default). StatefulSet pods stay Terminating until the node returns. Other pods are all rescheduled at
   once and may not fit on the remaining nodes.
-fix: |
-  Drain the node first. Pods stay if the downtime is below the grace period plus their toleration, so temporarily raise
-  tolerationSeconds on those that must not move.
+fix:
+  - causes: [kubelet-stopped]
+    say: Start the kubelet again before the pods' toleration expires.
+  - causes: [runtime-stopped]
+    say: Start the container runtime again before the pods' toleration expires.
+  - when: '!("half-open" in outage.causes) && !("no-backend" in outage.causes) && !("host-failed" in outage.causes)'
+    say: Drain the node first.
+  - causes: [no-backend]
+    say: Keep the load balancer and one of its members in service.
+  - when: '!outage.endless'
+    say: >-
+      Pods stay if the downtime is below the grace period plus their toleration, so temporarily raise tolerationSeconds
+      on those that must not move.
 unless: |
   DaemonSet pods, static pods, pods that tolerate the whole downtime, and replaced or removed nodes are excluded. If the
   node's pods are unknown, the certainty is "possible".

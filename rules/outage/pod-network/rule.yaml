@@ -13,8 +13,8 @@ why: |
   label. If a step removes that label, all peerings are deleted and each node can reach only its own pods. DNS, Services
   and webhooks fail too, which makes recovery from inside the cluster difficult.
 fix: |
-  Before upgrading, select route reflectors by a label that the upgrade preserves, preferably your own. Prepare a
-  `kubectl label` command to restore the label, and node access that does not depend on pods.
+  Before the step, select route reflectors by a label that the step preserves, preferably your own. Prepare a `kubectl
+  label` command to restore the label, and node access that does not depend on pods.
 unless: |
   The cluster uses a full node-to-node mesh, or the inventory lists no route reflectors.
 sources:

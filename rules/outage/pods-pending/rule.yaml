@@ -15,9 +15,18 @@ why: |
   node stays Pending until a node is uncordoned or another pod exits. The same applies to a pod tied to an unavailable
   node or zone by a volume or node selector. The workload runs with fewer replicas or none, and its PodDisruptionBudget
   can block further drains.
-fix: |
-  Use smaller batches. Uncordon each batch before the next. Add a temporary node, or scale down nonessential workloads.
-  If a pod can run on only one node, agree on the downtime with its owner.
+fix:
+  - causes: [label-changed]
+    say: Before the label is removed, change the nodeSelector or node affinity to a label that remains.
+  - causes: [host-stopped, pods-evicted]
+    when: '!("label-changed" in outage.causes) && !("local-volume" in outage.causes)'
+    say: Use smaller batches. Uncordon each batch before the next.
+  - when: '!("label-changed" in outage.causes) && !("local-volume" in outage.causes)'
+    say: Add a temporary node that the pods can use.
+  - when: '!("label-changed" in outage.causes) && !("local-volume" in outage.causes) && !("unschedulable" in outage.causes)'
+    say: Or scale down nonessential workloads.
+  - causes: [local-volume, unschedulable]
+    say: If a pod can run on only one node, agree on the downtime with its owner.
 unless: |
   Pods are assumed to fit if their requests or the nodes' allocatable resources are unknown.
 sources:

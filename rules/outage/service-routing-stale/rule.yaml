@@ -25,9 +25,24 @@ why: |
   applies to every Service, including DNS, and the finding names those affected. Failures limited to clients that reuse
   a source port have another cause: some kube-proxy versions leave stale conntrack entries. Such a UDP flow recovers
   only after it is idle for 30s (if it never had a reply) or 120s, unless the node's sysctls differ.
-fix: |
-  Do not move pods while the rules are stale, or restart kube-proxy (or its replacement) after each API server stop.
-  Upgrade kube-proxy to at least 1.18.18, 1.19.5 or 1.20.0, whose HTTP/2 health check recovers within 45s.
+fix:
+  - when: '!outage.onlyPinned'
+    say: Do not move pods while the rules are stale.
+  - causes: [no-health-check, health-check-off]
+    when: outage.agent == "kube-proxy"
+    say: Or restart kube-proxy after each step that breaks its API connection.
+  - causes: [no-health-check]
+    when: outage.agent == "kube-proxy"
+    say: Upgrade kube-proxy to at least 1.18.18, 1.19.5 or 1.20.0, whose HTTP/2 health check recovers within 45s.
+  - causes: [no-health-check]
+    when: outage.agent != "kube-proxy"
+    say: Upgrade the network agent to a release with client-go 0.20 or later.
+  - causes: [health-check-off]
+    say: Unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 first.
+  - causes: [no-backend]
+    say: Keep the load balancer and one of its members in service.
+  - causes: [stale-conntrack]
+    say: Upgrade kube-proxy to a release that clears the stale entries.
 unless: |
   This is informational if the rules are stale for less than a minute and no pod moves.
 sources:

@@ -19,10 +19,29 @@ why: |
   reboots. Routes, aggregated APIs, conversion webhooks and workloads that rely on the Service fail with it. Without an
   aggregated API, discovery is incomplete and namespaces cannot be deleted. Without a conversion webhook, custom resources
   cannot be read or written in other versions than the stored one.
-fix: |
-  Drain nodes before stopping them. Keep the replicas of a workload in different batches. If it has only one pod, or a
-  local volume ties a pod to its node, agree on the downtime with its owner. Drains skip DaemonSet pods: set the
-  kubelet's shutdownGracePeriod so that their endpoints are removed at shutdown.
+fix:
+  - causes: [host-stopped]
+    say: Drain nodes before stopping them.
+  - causes: [host-stopped, process-stopped, pods-evicted, pods-deleted, tainted]
+    say: Keep the replicas of a workload in different batches.
+  - causes: [kubelet-stopped, runtime-stopped]
+    say: Drain a node before you stop its kubelet or container runtime.
+  - causes: [scaled]
+    say: Keep at least one replica while the Service has clients.
+  - causes: [rolled-out]
+    say: Roll out with the strategy RollingUpdate and a maxUnavailable below the number of replicas.
+  - causes: [no-readiness-probe]
+    say: Add a readinessProbe.
+  - causes: [pods-evicted]
+    when: outage.endless && !outage.deaf
+    say: Keep a node schedulable for the evicted pods.
+  - causes: [member-in-rotation]
+    say: Disable the node's load balancer member before the step, and enable it afterwards.
+  - when: outage.alone || "local-volume" in outage.causes
+    say: If a workload has only one pod, or a local volume ties a pod to its node, agree on the downtime with its owner.
+  - causes: [host-stopped]
+    when: outage.daemonSet && cluster.version.atLeast("1.21")
+    say: 'Drains skip DaemonSet pods: set the kubelet''s shutdownGracePeriod so that their endpoints are removed at shutdown.'
 unless: |
   Services that already had no working endpoint, failures of up to 5s, and DaemonSets behind cluster-internal Services
   are excluded. Unavoidable downtime is a warning: evicting a single replica, or stopping its only eligible node.
@@ -35,3 +54,4 @@ sources:
   - https://kubernetes.io/docs/concepts/architecture/nodes/#condition
   - https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/
   - https://github.com/kubernetes/kubernetes/issues/75788
+  - https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/

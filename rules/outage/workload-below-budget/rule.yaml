@@ -15,9 +15,17 @@ identity: >-
 why: |
   A workload loses more pods than its PodDisruptionBudget allows. The budget is enforced only for evictions. Rebooting a
   host or deleting a pod bypasses it, so availability can fall below what the owner requires.
-fix: |
-  Drain nodes instead of stopping them or deleting pods. Use smaller batches. For more room in the budget, scale up a
-  workload that already runs several replicas, or spread it across more nodes first.
+fix:
+  - causes: [host-stopped, pods-deleted, tainted]
+    say: Drain nodes instead of stopping them or deleting pods.
+  - causes: [host-stopped, process-stopped, pods-evicted, tainted]
+    say: Use smaller batches.
+  - causes: [scaled]
+    say: Keep as many replicas as the PodDisruptionBudget requires.
+  - when: '!("scaled" in outage.causes)'
+    say: >-
+      For more room in the budget, scale up a workload that already runs several replicas, or spread it across more
+      nodes first.
 unless: |
   The workload has no PodDisruptionBudget, or the pods were already unavailable before the plan.
 sources:

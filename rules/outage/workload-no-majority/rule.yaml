@@ -14,8 +14,13 @@ identity: >-
 why: |
   A replicated workload loses quorum. At least half of its pods are down at once. Quorum-based systems (etcd, ZooKeeper,
   Kafka controllers, MongoDB, Elasticsearch, Consul, Vault) reject writes until a majority is available again.
-fix: |
-  Wait for the pods between nodes (gate: pods-ready). Add a PodDisruptionBudget with maxUnavailable: 1.
+fix:
+  - causes: [host-stopped, process-stopped, pods-evicted, pods-deleted]
+    say: 'Wait for the pods between nodes (gate: pods-ready).'
+  - causes: [pods-evicted]
+    say: 'Add a PodDisruptionBudget with maxUnavailable: 1.'
+  - when: '!("scaled" in outage.causes)'
+    say: Keep a majority of the replicas out of each step.
 unless: |
   The application needs no quorum. If a PodDisruptionBudget protects the majority, outage/workload-below-budget applies
   instead.

@@ -11,9 +11,20 @@ blame:
 why: |
   A gate can never pass. No earlier step makes its condition true, so the plan stalls and the operator may be tempted to
   skip the gate. Later steps are not simulated. The absence of findings for them does not mean that they are safe.
-fix: |
-  Add the missing step before the gate (start the host, enable the member, restart kube-proxy or uncordon an eligible
-  node), or change the condition. If new pods need the capacity of old ones, use maxSurge: 0 and maxUnavailable: 1.
+fix:
+  - when: gate.gate == "lb-member-up"
+    say: Enable the member before the gate.
+  - when: gate.gate in ["node-not-ready", "host-down", "node-rebooted"]
+    say: Reboot the host before the gate.
+  - when: '!(gate.gate in ["node-not-ready", "host-down"])'
+    say: If a host is down, start it before the gate.
+  - when: gate.gate == "endpoints-on-nodes"
+    say: If Service rules are stale, restart kube-proxy before the gate.
+  - when: gate.opaque || gate.gate in ["pods-ready", "endpoints-in-api", "endpoints-on-nodes"]
+    say: >-
+      If pods are Pending, uncordon an eligible node before the gate. If new pods need the capacity of old ones, use
+      maxSurge: 0 and maxUnavailable: 1.
+  - Or change the condition.
 unless: |
   The gate is a command, whose result cannot be simulated.
 sources:

@@ -12,8 +12,10 @@ why: |
   A plan step cannot complete. etcd needs quorum to change membership and rejects changes that would lose it. Nodes
   cannot join while the API is unavailable. Later steps are not simulated. The absence of findings for them does not
   mean that they are safe.
-fix: |
-  Restore the unavailable component before this step. For etcd, remove the dead member first, then add the new one.
+fix:
+  - Restore the unavailable component before this step.
+  - when: halt.action in ["etcd-member", "add", "replace"]
+    say: For etcd, remove the dead member first, then add the new one.
 unless: |
   With --strict-reconfig-check=false, etcd removes the member and loses quorum instead.
 sources:

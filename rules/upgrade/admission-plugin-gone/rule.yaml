@@ -19,9 +19,12 @@ why: |
   The API server is configured with a removed admission plugin. Each upgraded server exits if a flag enables or disables
   an unknown plugin. PodSecurityPolicy was removed in 1.25, SecurityContextDeny in 1.30, and PersistentVolumeLabel in
   1.31.
-fix: |
-  Before upgrading, deploy the plugin's replacement and remove the plugin from --enable-admission-plugins and
-  --disable-admission-plugins (kubeadm: apiServer.extraArgs in the kubeadm-config ConfigMap).
+fix:
+  - >-
+    Before upgrading, deploy the plugin's replacement and remove the plugin from --enable-admission-plugins and
+    --disable-admission-plugins.
+  - when: cluster.installer == "kubeadm"
+    say: With kubeadm, these flags are apiServer.extraArgs in the kubeadm-config ConfigMap.
 unless: |
   Neither flag names the plugin. Default plugins need no action.
 sources:

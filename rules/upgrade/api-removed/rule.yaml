@@ -23,10 +23,14 @@ why: |
   uses it cannot be upgraded, even to a corrected chart. A kind with no other version (PodSecurityPolicy in 1.25)
   disappears, along with its enforcement. Request metrics and manifests prove current use. Last-applied annotations and
   managedFields show only past use, and a Helm release keeps running, so they produce warnings.
-fix: |
-  Migrate manifests and clients first. Find them with `premortem collect --helm-releases` or
-  `kubectl get --raw /metrics | grep apiserver_requested_deprecated_apis`. Upgrade Helm releases before the cluster, or
-  repair them afterwards with helm mapkubeapis. Replace PodSecurityPolicy with Pod Security admission.
+fix:
+  - >-
+    Migrate manifests and clients first. Find them with `premortem collect --helm-releases` or `kubectl get --raw
+    /metrics | grep apiserver_requested_deprecated_apis`.
+  - when: use.how == "helm"
+    say: Upgrade Helm releases before the cluster, or repair them afterwards with helm mapkubeapis.
+  - when: use.api.contains("podsecuritypolicies")
+    say: Replace PodSecurityPolicy with Pod Security admission.
 unless: |
   No client has requested the version since the API server started. The apiVersion in kubectl get output is not evidence
   of use, because the server converts objects to the requested version.

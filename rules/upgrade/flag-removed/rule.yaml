@@ -15,8 +15,12 @@ why: |
   A component uses a flag that the new version removed. It prints its usage and exits at every start. The kubelet, API
   server, controller manager or scheduler stays down after the upgrade. If kube-proxy is affected, Service rules become
   stale.
-fix: |
-  First remove the flag from /var/lib/kubelet/kubeadm-flags.env, the kubelet's systemd unit or the static pod manifest.
+fix:
+  - First remove the flag from the component's configuration.
+  - when: component.component == "kubelet" && cluster.installer in ["kubeadm", "kubespray"]
+    say: With kubeadm, the kubelet's flags are in /var/lib/kubelet/kubeadm-flags.env and its systemd unit.
+  - when: '!(component.component in ["kubelet", "kube-proxy"]) && cluster.installer in ["kubeadm", "kubespray"]'
+    say: With kubeadm, the flags of the control plane are in the static pod manifests and the kubeadm-config ConfigMap.
 unless: |
   Only command-line flags are checked, not their equivalents in configuration files.
 sources:

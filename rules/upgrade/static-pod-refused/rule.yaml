@@ -18,9 +18,10 @@ why: |
   The new kubelet rejects static pods that reference API objects. Since 1.34, this includes ServiceAccounts, Secrets,
   ConfigMaps and PersistentVolumeClaims. Earlier versions run the pod without a mirror pod, so kubectl does not list it.
   On control-plane nodes, such pods often provide the API's virtual IP or proxy.
-fix: |
-  Replace the references with hostPath files. Up to 1.36, you can instead disable the PreventStaticPodAPIReferences
-  feature gate.
+fix:
+  - Replace the references with hostPath files.
+  - when: upgrade.to.olderThan("1.37")
+    say: Up to 1.36, you can instead disable the PreventStaticPodAPIReferences feature gate.
 unless: |
   The manifests reference no API objects, or the feature gate is disabled (up to 1.36).
 since: "1.34.0"

@@ -17,9 +17,12 @@ why: |
   A volume stays attached to a node that stops without a drain. A StatefulSet pod is replaced only after its kubelet
   confirms termination, which a stopped node cannot do. The pod stays Terminating, and its volume cannot attach
   elsewhere until you confirm that the host is off.
-fix: |
-  Drain the node first. If it is already confirmed to be off, set NODE to its name and run
-  `kubectl taint nodes "$NODE" node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` (1.24 and later).
+fix:
+  - Drain the node first.
+  - when: cluster.version.atLeast("1.24")
+    say: >-
+      If it is already confirmed to be off, set NODE to its name and run `kubectl taint nodes "$NODE"
+      node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` (1.24 and later).
 unless: |
   The node is drained, shuts down gracefully with a shutdownGracePeriod, or returns within about six minutes.
   Multi-attach volumes are excluded, as are local volumes, whose pods always wait for the node.

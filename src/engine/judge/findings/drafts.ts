@@ -12,7 +12,9 @@ import { identityTemplate } from '../identity.js';
 import type { Match } from '../join.js';
 import { placeIn, type Row, type World } from '../relation.js';
 import type { Rule } from '../rule/rule.js';
-import { isUnknown, print, evaluationError, type Unknown } from '../cel/value.js';
+import { isUnknown, print, evaluationError } from '../cel/value.js';
+import type { FixItem } from '../rule/fix-items.js';
+import { adviceOf, fittingItems, type RecordUnknown } from './fitting-advice.js';
 import { withoutFollowedAdvice } from './followed-advice.js';
 import { operatorRemedies, specificRemedy } from './specific-remedies.js';
 import { alsoAffected } from './outages.js';
@@ -76,6 +78,7 @@ function merge(group: readonly Draft[], all: readonly Impact[]): Draft {
     identity: withSimilar(group[0]!, others.length).identity,
     steps: new Set(group.flatMap(({ steps }) => [...steps])),
     impacts: new Set(group.flatMap(({ impacts }) => [...impacts])),
+    fixItems: new Set(group.flatMap(({ fixItems }) => [...fixItems])),
     leadImpacts: [...worst.impacts],
   };
 }
@@ -97,11 +100,11 @@ export interface Draft {
   readonly leadImpacts?: readonly number[];
   readonly standsAlone: boolean;
   readonly remedy: string | undefined;
+  /** The items of the rule's fix that fit any of its matches. */
+  readonly fixItems: Set<FixItem>;
   /** The primary locations, with the number of inventory entries that each represents. */
   readonly primaries: Map<string, { readonly place: Place; readonly count: number }>;
 }
-
-type RecordUnknown = (unknown: Unknown, pointer: string) => void;
 
 /** Adds a match to the draft with the same identity, or starts a new draft. */
 export function collectInto(
@@ -131,6 +134,7 @@ export function collectInto(
     harms: new Set(),
     standsAlone: bound.some(({ standsAlone }) => standsAlone),
     remedy: bound[0]!.remedies?.[rule.id],
+    fixItems: new Set(),
     primaries: new Map(),
   };
   drafts.set(common, draft);
@@ -151,6 +155,7 @@ export function collectInto(
     for (const impact of row.impacts ?? []) draft.impacts.add(impact);
     for (const harm of row.harms ?? []) draft.harms.add(harm);
   }
+  for (const item of fittingItems(rule, rows, budget, recordUnknown)) draft.fixItems.add(item);
   const primary = rows[rule.blame[0]!.name]!.row;
   draft.primaries.set(addressOf(evidence[0].place), { place: evidence[0].place, count: primary.entries ?? 1 });
 }
@@ -191,7 +196,9 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
   const { timeline, inventory } = world;
   const { message, identity, severity, confidence, evidence, steps, impacts, harms, leadImpacts, primaries } = draft;
   const outages = rule.id.startsWith('outage/') ? [...impacts].map((index) => timeline.impacts[index]!) : [];
-  const advice = operatorRemedies(outages, inventory) ?? specificRemedy(rule.id, outages, world) ?? draft.remedy ?? rule.fix;
+  const advice =
+    operatorRemedies(outages, inventory) ?? specificRemedy(rule.id, outages, world) ?? draft.remedy ?? adviceOf(rule, draft.fixItems);
+  const remediation = outages.length > 0 ? withoutFollowedAdvice(advice, world, outages) : advice;
   const count = [...primaries.values()].reduce((sum, one) => sum + one.count, 0);
   const order = stepOrder(timeline);
   const all = (impacts.size > 0 ? evidence : evidence.slice(0, MAX_EVIDENCE)) as unknown as [Evidence, ...Evidence[]];
@@ -206,7 +213,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
     evidence: all,
     ...(steps.size > 0 && { steps: [...steps].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)) }),
     references: rule.sources,
-    remediation: outages.length > 0 ? withoutFollowedAdvice(advice, world, outages) : advice,
+    ...(remediation !== '' && { remediation }),
     ...(count > 1 && { count }),
     ...(primaries.size > 1 && { alike: [...primaries.values()] }),
     ...(rule.explains && { explains: rule.explains }),

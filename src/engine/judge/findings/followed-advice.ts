@@ -4,6 +4,7 @@ import { memoize } from '../../../model/memoize.js';
 import { everyStep, type Gate } from '../../../model/plan.js';
 import type { Impact, TimelineStep } from '../../../model/timeline.js';
 import type { World } from '../relation.js';
+import { withoutLeadingOr } from './fitting-advice.js';
 import { isPresent } from './present-settings.js';
 
 const stops = ({ action }: TimelineStep): boolean => hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess');
@@ -48,10 +49,12 @@ function hasGate({ plan, timeline: { steps } }: World, gate: Gate): boolean {
   return betweenAll(steps, steps.some(stops) ? stops : drains, ({ step }) => step.gates.includes(gate));
 }
 
-const NOTHING_TO_ADD = 'The usual precautions are in place. Remove one of the causes, or announce the downtime.';
+const FOR_ANY_CAUSE = 'Remove one of the causes, or announce the downtime.';
+const NOTHING_TO_ADD = `The usual precautions are in place. ${FOR_ANY_CAUSE}`;
 
 /** A practice is recognized in a sentence of its own, and a wait by the `(gate: NAME, ...)` at the end of its sentence. */
 export function withoutFollowedAdvice(advice: string, phase: World, impacts: readonly Impact[]): string {
+  if (advice === '') return FOR_ANY_CAUSE;
   const world = phase.whole ?? phase;
   function isFollowed(written: string): boolean {
     const sentence = written.replaceAll(/\s+/g, ' ').trim();
@@ -64,5 +67,5 @@ export function withoutFollowedAdvice(advice: string, phase: World, impacts: rea
     .filter((sentence) => !isFollowed(sentence))
     .join('')
     .replace(/ $/, '');
-  return rest === '' ? NOTHING_TO_ADD : rest;
+  return rest === '' ? NOTHING_TO_ADD : withoutLeadingOr(rest);
 }

@@ -1,7 +1,5 @@
 /** Recognizes the sentences of general advice that ask for what the cluster or a drain has already. */
 import { workloadsNamed } from '../../../kubernetes/dependencies/selected-pods.js';
-import { defectStatus } from '../../../kubernetes/versions.js';
-import { FIXES } from '../../../kubernetes/versions/defects.js';
 import { milliseconds } from '../../../model/duration.js';
 import type { Inventory, LoadBalancer, Node, Workload } from '../../../model/inventory.js';
 import type { Impact } from '../../../model/timeline.js';
@@ -28,8 +26,6 @@ const apiBalancers = ({ loadBalancers }: Inventory): LoadBalancer[] => loadBalan
 
 const hasBudget = ({ budget }: Workload): boolean => budget !== undefined;
 
-const hasHealthCheck = ({ kubeProxyVersion }: Node): boolean => defectStatus(FIXES.http2HealthCheck, kubeProxyVersion) === 'fixed';
-
 const harmedWorkloads = (inventory: Inventory, impacts: readonly Impact[]): Workload[] =>
   impacts.flatMap(({ target = '' }) => workloadsNamed(inventory, target));
 
@@ -41,7 +37,6 @@ const SETTINGS: readonly (readonly [RegExp, Test])[] = [
   [/^Add a PodDisruptionBudget\b/, ({ inventory }, impacts) => all(harmedWorkloads(inventory, impacts), hasBudget)],
   [/^Set a drain timeout\.$/, hasTimeouts],
   [/\bset the kubelet's shutdownGracePeriod\b/, ({ inventory }) => all(inventory.nodes, shutsDownGracefully)],
-  [/^Upgrade kube-proxy to at least 1\.18\.18\b/, ({ inventory }) => all(inventory.nodes, hasHealthCheck)],
   [/^Use a health check on \/readyz\.$/, ({ inventory }) => all(apiBalancers(inventory), checksReadyz)],
 ];
 

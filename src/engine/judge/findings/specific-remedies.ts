@@ -5,7 +5,6 @@ import { missingFlags } from '../../../model/drain-flags.js';
 import { findResult, sumOf } from '../../../model/collections.js';
 import { HOLD_REMEDIES } from '../../../model/impacts/holds.js';
 import { isOfOnePod } from '../../../model/impacts/intervals.js';
-import { isOnlyOne } from '../../../model/impacts/severity.js';
 import { countOf, isControlPlane, type Inventory, type Workload } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
@@ -25,7 +24,8 @@ const SINGLE_NODE = 'The cluster has a single node, so no other node can take ov
 const SINGLE_NODE_DRAIN =
   'The cluster has a single node, so no evicted pod can become Ready again. Add a node first, or announce the downtime and skip the drain.';
 
-const harmedWorkloads = (impacts: readonly Impact[], { inventory }: World): Workload[] => [
+/** The workloads behind the targets of these impacts. */
+export const harmedWorkloads = (impacts: readonly Impact[], { inventory }: World): Workload[] => [
   ...new Set(impacts.flatMap(({ kind, target = '' }) => subjectOf(inventory, { kind, target })?.workloads ?? [])),
 ];
 
@@ -37,17 +37,9 @@ const forGuardedData: Remedy = (impacts, world) =>
   });
 
 const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
-  'api-unavailable': (impacts, world) =>
-    impacts.every((impact) => impact.to !== null && isOnlyOne(impact, world.inventory, world.timeline.steps))
-      ? 'With one API server, this downtime is unavoidable. Announce it, and do not move pods during it.'
-      : forTwoMembers(world),
+  'api-unavailable': (_, world) => forTwoMembers(world),
   'etcd-no-quorum': (_, world) => forTwoMembers(world),
-  'dns-resolution': (impacts, world) => {
-    if (world.timeline.impacts.some(({ kind, covered }) => kind === 'service-routing-stale' && !covered)) return undefined;
-    if (stopsOnlyNode(world)) return SINGLE_NODE;
-    if (impacts.some(({ to }) => to === null)) return undefined;
-    return 'Run at least two DNS replicas. Spread the DNS replicas over nodes. Wait until one replica has moved before you move the next (gate: pods-ready). Drain their nodes before stopping them.';
-  },
+  'dns-resolution': (_, world) => (stopsOnlyNode(world) ? SINGLE_NODE : undefined),
   'service-unreachable': (impacts, world) => {
     if (stopsOnlyNode(world)) return SINGLE_NODE;
     if (impacts.every((impact) => impact.class['selection']))
@@ -55,16 +47,10 @@ const REMEDIES: Readonly<Partial<Record<ImpactKind, Remedy>>> = {
     if (!impacts.every(isOfOnePod)) return undefined;
     return adviceOnOnlyPods(world.inventory, harmedWorkloads(impacts, world));
   },
-  'pods-pending': (impacts) =>
-    impacts.every(({ cause }) => cause.some(({ hazard }) => hazard === 'upgrade/removed-label'))
-      ? 'Before the upgrade, change the nodeSelector or node affinity to a label that remains.'
-      : undefined,
-  'irreversible-loss': ([first]) => LOSS_REMEDIES[first!.class['loss'] ?? ''],
   'drain-blocked': (impacts, world) =>
     HOLD_REMEDIES[impacts[0]!.class['held'] ?? ''] ?? (stopsOnlyNode(world) ? SINGLE_NODE_DRAIN : forGuardedData(impacts, world)),
   'drain-failed': (impacts) => {
     if (impacts.every((impact) => impact.class['held'])) return HOLD_REMEDIES[impacts[0]!.class['held']!];
-    if (impacts.every(({ refused }) => refused !== undefined)) return 'Change the PodDisruptionBudgets so that only one selects each pod.';
     const advice = missingFlags(impacts).map((flag) => flag.advice);
     return impacts.some(({ asks }) => asks === undefined) ? undefined : advice.join(' ');
   },
@@ -96,14 +82,6 @@ const NEED_REMEDIES: Readonly<Record<string, string>> = {
   'readiness-gate':
     'Before the change, label the namespace so that new pods get a readiness gate. Otherwise wait until each new target is healthy before the next pod stops.',
   'api-watch': 'Before the change, mount an emptyDir at /tmp in the CoreDNS pods, or upgrade CoreDNS.',
-};
-
-const LOSS_REMEDIES: Readonly<Record<string, string>> = {
-  job: 'Wait for the Job before its pod is stopped (kubectl wait --for=condition=complete). Give future Jobs a podFailurePolicy that ignores DisruptionTarget.',
-  emptyDir: 'Back up the data first, and then move it to a PersistentVolumeClaim. Tolerate the loss if the data can be rebuilt.',
-  container: 'Back up the data first, and then give the workload a PersistentVolumeClaim. Tolerate the loss if the data can be rebuilt.',
-  node: 'Back up the data, or wait until each replica has been copied before the next node is deleted.',
-  start: 'Create or keep what the pod template refers to, or remove the reference, before any of its pods restarts.',
 };
 
 /** The majority of two members is two (https://etcd.io/docs/v3.5/faq/). */
@@ -148,7 +126,7 @@ function awaitsNewPool({ kind, from, target }: Impact, { plan, timeline }: World
 const MOVE_ADDRESS =
   'Keep one host that holds the address in service. If there is only one, first move the address or its clients to another host.';
 
-/** The remedy that fits these impacts of an outage rule, whose own `fix` covers every possible cause. Undefined if there is none. */
+/** The remedy that replaces an outage rule's `fix`, because it is computed or several rules share it. Undefined if there is none. */
 export function specificRemedy(rule: string, impacts: readonly Impact[], world: World): string | undefined {
   const own = impacts.filter(({ kind }) => rule === `outage/${kind}`);
   const need = own[0]?.class['needs'];

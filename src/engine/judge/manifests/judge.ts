@@ -4,6 +4,7 @@ import { memoize } from '../../../model/memoize.js';
 import { MAX_STEPS } from '../cel/evaluate.js';
 import type { Unknown } from '../cel/value.js';
 import { collectInto, type Draft } from '../findings/drafts.js';
+import { adviceOf } from '../findings/fitting-advice.js';
 import { ruleErrorFindings, type RuleFailure } from '../findings/unknown.js';
 import { join } from '../join.js';
 import type { DeclaredCluster } from './cluster.js';
@@ -28,12 +29,12 @@ export function judgeManifests(rules: readonly Rule[], cluster: DeclaredCluster)
     );
     if (budget.left < 0) fail({ errors: [`more than ${MAX_STEPS} steps`] }, '/0/when');
     return [...drafts.values()].map(
-      ({ severity, confidence, message, identity, evidence: [first, ...others] }): Finding => ({
+      ({ severity, confidence, message, identity, fixItems, evidence: [first, ...others] }): Finding => ({
         rule: rule.id,
         ...{ severity, confidence, message, identity },
         evidence: [first!, ...others],
         references: rule.sources,
-        remediation: rule.fix,
+        ...(adviceOf(rule, fixItems) !== '' && { remediation: adviceOf(rule, fixItems) }),
       }),
     );
   });

@@ -1,56 +1,59 @@
-import { nodesIn } from '../../../model/inventory.js';
+import { type Inventory, nodesIn } from '../../../model/inventory.js';
 import { installerOf } from '../../../kubernetes/platforms/detect.js';
 import { placeOf } from '../../../model/place.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
-import { relation } from '../relation.js';
+import { relation, type Row } from '../relation.js';
 import { controlPlaneSize } from '../facts/control-plane.js';
+
+const fields = {
+  name: { type: 'string', what: 'its name' },
+  version: { type: 'string', what: 'kubernetesVersion', fact: 'kubernetesVersion' },
+  cni: { type: 'string', what: 'its network plugin, such as calico or cilium', fact: 'networking/cni' },
+  nodes: { type: 'int', what: 'how many nodes it has' },
+  controlPlaneNodes: { type: 'int', what: 'how many of them are control-plane nodes, by role, label or taint' },
+  installer: { type: 'string', what: 'the installer: kubeadm, k3s, rke2, ...', fact: 'controlPlane/installer' },
+  managed: { type: 'bool', what: 'whether a provider manages the control plane; defaults to false' },
+  keeper: {
+    type: 'string',
+    what: 'the controller that replaces control-plane machines, such as KubeadmControlPlane; empty if unset',
+  },
+  healthChecked: { type: 'bool', what: 'whether its MachineHealthChecks are given' },
+  etcdTopology: {
+    type: 'string',
+    what: 'whether etcd runs on the control-plane nodes',
+    fact: 'etcd/topology',
+    words: ['stacked', 'external'],
+  },
+} as const;
 
 export const cluster = relation({
   name: 'cluster',
   what: 'The cluster that the plan is for: one row.',
   example: 'cluster.controlPlaneNodes < 3',
-  fields: {
-    name: { type: 'string', what: 'its name' },
-    version: { type: 'string', what: 'kubernetesVersion', fact: 'kubernetesVersion' },
-    cni: { type: 'string', what: 'its network plugin, such as calico or cilium', fact: 'networking/cni' },
-    nodes: { type: 'int', what: 'how many nodes it has' },
-    controlPlaneNodes: { type: 'int', what: 'how many of them are control-plane nodes, by role, label or taint' },
-    installer: { type: 'string', what: 'the installer: kubeadm, k3s, rke2, ...', fact: 'controlPlane/installer' },
-    managed: { type: 'bool', what: 'whether a provider manages the control plane; defaults to false' },
-    keeper: {
-      type: 'string',
-      what: 'the controller that replaces control-plane machines, such as KubeadmControlPlane; empty if unset',
-    },
-    healthChecked: { type: 'bool', what: 'whether its MachineHealthChecks are given' },
-    etcdTopology: {
-      type: 'string',
-      what: 'whether etcd runs on the control-plane nodes',
-      fact: 'etcd/topology',
-      words: ['stacked', 'external'],
-    },
+  fields,
+  rows: ({ inventory }) => [clusterRowOf(inventory)],
+});
+
+/** The only row of the relation, which needs no plan. */
+export const clusterRowOf = (inventory: Inventory): Row<typeof fields> => ({
+  values: {
+    name: inventory.name,
+    version: inventory.kubernetesVersion,
+    cni: inventory.networking?.cni,
+    nodes: nodesIn(inventory),
+    controlPlaneNodes: controlPlaneSize(inventory),
+    installer: installerOf(inventory),
+    managed: inventory.controlPlane?.managed ?? false,
+    keeper: inventory.controlPlane?.keeper ?? '',
+    healthChecked: inventory.healthChecks !== undefined,
+    etcdTopology: inventory.etcd?.topology,
   },
-  rows: ({ inventory }) => [
-    {
-      values: {
-        name: inventory.name,
-        version: inventory.kubernetesVersion,
-        cni: inventory.networking?.cni,
-        nodes: nodesIn(inventory),
-        controlPlaneNodes: controlPlaneSize(inventory),
-        installer: installerOf(inventory),
-        managed: inventory.controlPlane?.managed ?? false,
-        keeper: inventory.controlPlane?.keeper ?? '',
-        healthChecked: inventory.healthChecks !== undefined,
-        etcdTopology: inventory.etcd?.topology,
-      },
-      place: placeOf(inventory),
-      least: { version: oldestBySkew(inventory)?.apiServer },
-      places: {
-        version: placeOf(inventory, 'spec/kubernetesVersion'),
-        cni: inventory.networking ? placeOf(inventory.networking, 'cni') : placeOf(inventory, 'spec/networking'),
-        ...(inventory.etcd && { etcdTopology: placeOf(inventory.etcd, 'topology') }),
-      },
-      of: inventory.name,
-    },
-  ],
+  place: placeOf(inventory),
+  least: { version: oldestBySkew(inventory)?.apiServer },
+  places: {
+    version: placeOf(inventory, 'spec/kubernetesVersion'),
+    cni: inventory.networking ? placeOf(inventory.networking, 'cni') : placeOf(inventory, 'spec/networking'),
+    ...(inventory.etcd && { etcdTopology: placeOf(inventory.etcd, 'topology') }),
+  },
+  of: inventory.name,
 });

@@ -1,6 +1,7 @@
 import { SEVERITIES } from '../../../model/finding.js';
 import { mergeRanges, sumOf } from '../../../model/collections.js';
 import { backgroundUses, feltRank, isBackground } from '../../../model/impacts/audience.js';
+import { CAUSE_CODES } from '../../../model/impacts/cause-codes.js';
 import { holdOf } from '../../../model/impacts/holds.js';
 import { headlineLength } from '../../../model/impacts/intervals.js';
 import { contains } from '../../../model/memoize.js';
@@ -10,7 +11,9 @@ import { CERTAINTIES, mostCertain } from '../../../model/impacts/certainty.js';
 import { IMPACT_KINDS, type Impact } from '../../../model/timeline.js';
 import { blockingBudgetsOf, drainedNodesOf } from '../findings/blocked-drains.js';
 import { chainOf, stepsBy } from '../findings/cause-chain.js';
+import { causeCodesOf } from '../findings/cause-codes.js';
 import { dependentsOfOutage } from '../findings/dependents.js';
+import { harmedWorkloads } from '../findings/specific-remedies.js';
 import { relation, type Row, type World } from '../relation.js';
 import { serviceOf, groupImpactsByOutage, targetOf } from '../findings/outages.js';
 
@@ -20,6 +23,8 @@ const fields = {
     type: 'string',
     what: 'the affected workload or Service; for many, a count and the worst affected',
   },
+  causes: { type: 'list<string>', what: `the codes in its cause chain: ${CAUSE_CODES.join(', ')}` },
+  daemonSet: { type: 'bool', what: 'whether a DaemonSet is among the affected workloads' },
   many: { type: 'bool', what: 'whether target covers several objects' },
   severity: {
     type: 'string',
@@ -157,6 +162,8 @@ function rowOf(indices: readonly number[], world: World, stepAt: (place: Place) 
         brief: isBrief(hits, timeline.nodes),
       }),
       target,
+      causes: causeCodesOf(shown, timeline, stepAt),
+      daemonSet: harmedWorkloads(shown, world).some(({ kind }) => kind === 'DaemonSet'),
       many: named.some((impact) => serviceOf(impact) !== serviceOf(named[0]!)),
       background,
       certainty: certainty!,

@@ -3,6 +3,7 @@ import type { ImpactKind } from '../../../model/timeline.js';
 import { fieldsIn, type Part } from '../cel/condition.js';
 import { compile, compileLazily } from '../cel/evaluate.js';
 import { defectsIn } from './defects.js';
+import { describeFix, fixItemsOf, type WrittenFix } from './fix-items.js';
 import type { Language } from '../cel/expression.js';
 import { RELATIONS } from '../relations.js';
 import type { Binding } from '../join.js';
@@ -48,7 +49,7 @@ export interface RuleTexts {
   readonly why: string;
   readonly unless?: string | null;
   readonly inferred?: string | null;
-  readonly fix: string;
+  readonly fix: WrittenFix;
   readonly sources: readonly string[];
   readonly since?: string | null;
   readonly until?: string | null;
@@ -86,6 +87,7 @@ class LazyRule implements Rule {
   #say: Template | undefined;
   #identity: Template | undefined;
   #blame: Rule['blame'] | undefined;
+  #fixItems: Rule['fixItems'];
   #words: RuleTexts | undefined;
 
   constructor(prepared: PreparedRule, bindings: readonly Binding[], lines: readonly string[]) {
@@ -161,7 +163,11 @@ class LazyRule implements Rule {
   }
 
   get fix(): string {
-    return this.texts.fix;
+    return describeFix(this.texts.fix);
+  }
+
+  get fixItems(): Rule['fixItems'] {
+    return (this.#fixItems ??= fixItemsOf(this.texts.fix, (condition) => compile(this.#syntaxOf(condition))));
   }
 
   get sources(): readonly string[] {

@@ -18,6 +18,8 @@ import { type Template, template } from '../cel/template.js';
 import { type ResourceBinding, resourceRelation } from './resource-relation.js';
 import { resourceBindingErrors } from './resource-binding.js';
 import { fieldReaders, reporter, type ReportProblem } from './fields.js';
+import { describeFix, type FixItem, fixItemsOf, readFixList } from './fix-items.js';
+import { cluster } from '../relations/cluster.js';
 
 const CONFIDENCES: readonly Confidence[] = ['high', 'medium', 'low'];
 
@@ -50,7 +52,10 @@ export interface Rule {
   readonly unless?: string | undefined;
   /** The part of the rule that no source confirms. Requires low confidence. */
   readonly inferred?: string | undefined;
+  /** All of its advice. */
   readonly fix: string;
+  /** Set if the fix is a list. A finding then gets only the items that fit. */
+  readonly fixItems?: readonly FixItem[] | undefined;
   readonly sources: readonly string[];
   /** The first affected and first fixed version, in prose, for a hazard that is not in the defect table. */
   readonly since?: string | undefined;
@@ -116,7 +121,10 @@ function readRule(
   };
 
   const confidence = enumAt('confidence', CONFIDENCES);
-  const [why, fix, sources] = [stringAt('why'), stringAt('fix'), stringsAt('sources')];
+  const why = stringAt('why');
+  const bindsOutage = isRecord(document.for) && Object.values(document.for).includes('outage');
+  const fix = Array.isArray(document.fix) ? readFixList(document.fix, bindsOutage, report) : stringAt('fix');
+  const sources = stringsAt('sources');
   const [unless, inferred, since, until] = [stringAt('unless'), stringAt('inferred'), stringAt('since'), stringAt('until')];
   if (inferred !== undefined && confidence !== undefined && confidence !== 'low')
     report('a rule with "inferred" must have confidence low', '/0/confidence');
@@ -154,7 +162,8 @@ function readRule(
     ...(identity && { identity }),
     blame,
     why,
-    fix,
+    fix: describeFix(fix),
+    fixItems: fixItemsOf(fix, (text, index) => checked(text, `/0/fix/${index}/when`, ['bool'], compile, { cluster, ...scope })),
     sources,
     ...(explains && { explains }),
     ...(document.fixFirst === true && { fixFirst: true as const }),
@@ -174,8 +183,8 @@ function readRule(
     return checked(value, '/0/severity', ['string'], compile);
   }
 
-  function checked<T>(value: string, pointer: string, types: readonly string[], use: (syntax: Syntax) => T): T | undefined {
-    const result = language.check(value, scope, types);
+  function checked<T>(value: string, pointer: string, types: readonly string[], use: (syntax: Syntax) => T, bound = scope): T | undefined {
+    const result = language.check(value, bound, types);
     return 'problem' in result ? reportAt(pointer, value, result.problem) : use(result.syntax);
   }
 

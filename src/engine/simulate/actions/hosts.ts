@@ -60,6 +60,7 @@ function stop(world: World, host: string, step: ActionStep, id: string, downtime
   world.rotation.instanceStopped(host, stopped);
   world.etcd?.memberStopped(host, {
     at: stopped.at,
+    code: 'etcd-stopped',
     event: `${describeStopped(host, stopped)} stops, which stops its etcd member`,
     nodes: [host],
     label: `etcd loses ${host}`,

@@ -170,10 +170,10 @@ function restartDistribution(
   const startKubelets = stopKubelets(world, step, { ...targeted, ...nodes }, Math.max(1, batch.rounds), execution);
   const members = etcdHostsIn(world, { ...selection, hosts: new Set(servers) });
   for (const host of members)
-    world.etcd?.memberStopped(
-      host,
-      hostCause(world, step, host, `${step.component} on ${host} stops, which stops its etcd member`, `etcd stops on ${host}`),
-    );
+    world.etcd?.memberStopped(host, {
+      ...hostCause(world, step, host, `${step.component} on ${host} stops, which stops its etcd member`, `etcd stops on ${host}`),
+      code: 'etcd-stopped',
+    });
   for (const host of servers) stopApiserver(world, host, step, execution.id, execution.duration);
   if (servers.length > 0) world.leaders.lost(placeOf(step, 'component'));
   return startPerNode(nodes, (some) => {
@@ -210,7 +210,10 @@ export function scheduleProcessStart(world: World, host: string): void {
 
 /** With stacked etcd, the local API server hangs while its member is down. */
 export function stopEtcdMember(world: World, host: string, step: ActionStep): void {
-  world.etcd?.memberStopped(host, hostCause(world, step, host, `etcd on ${host} stops`, `etcd stops on ${host}`));
+  world.etcd?.memberStopped(host, {
+    ...hostCause(world, step, host, `etcd on ${host} stops`, `etcd stops on ${host}`),
+    code: 'etcd-stopped',
+  });
   if (world.etcd?.stacked) hangApiserver(world, host, step, 'stops');
 }
 

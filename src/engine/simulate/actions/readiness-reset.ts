@@ -45,6 +45,7 @@ export function resetPodReadiness(world: World, step: ActionStep, batch: Batch):
     if (delay === 0) continue;
     const cause = {
       at: clock.now,
+      code: 'readiness-reset' as const,
       event: `${step.id} restarts the kubelet${restarted.size === 1 ? '' : 's'} of every pod of ${set.facts.label}: the pods are not Ready until their next readiness probe`,
       label: 'pods are not Ready until their next readiness probe',
       place: placeOf(step, 'component'),

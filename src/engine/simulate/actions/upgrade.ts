@@ -112,7 +112,10 @@ function upgradesEtcd({ etcd, before }: World, { component, to }: ActionStep): b
 }
 
 function stopMemberUntil(world: World, host: string, step: ActionStep, until: number): void {
-  world.etcd?.memberStopped(host, hostCause(world, step, host, `${step.id} replaces etcd on ${host}`, `also replaces etcd on ${host}`));
+  world.etcd?.memberStopped(host, {
+    ...hostCause(world, step, host, `${step.id} replaces etcd on ${host}`, `also replaces etcd on ${host}`),
+    code: 'etcd-stopped',
+  });
   world.clock.schedule(until, EVENT_RANK.world, () => {
     world.etcd?.hostReady(host);
     scheduleRejoinCheck(world);

@@ -26,7 +26,7 @@ export function denyEvictions({ world, at, reason }: Drain, pods: readonly Selec
       if (current?.alive && !current.terminating) world.pods.evict({ set, pod: current }, reason, undefined);
     });
     const { text, place } = operators.denialOf(set, pod)!;
-    return { at, event: `the eviction of ${pod.name} is not retried: ${text}`, label: text, place };
+    return { at, code: 'eviction-denied' as const, event: `the eviction of ${pod.name} is not retried: ${text}`, label: text, place };
   });
   return { addon: operators.denialOf(pods[0]!.set, pods[0]!.pod)!.addon, causes };
 }

@@ -171,6 +171,7 @@ function instanceDownCause(name: string, hosts: readonly string[], host: string,
   const what = `${part} the load balancer ${name}`;
   return {
     at,
+    code: 'balancer-stopped',
     event: `${process === undefined ? `${host} stops` : `${process} stops${here}`}, ${what}`,
     nodes: [host],
     label: `${process === undefined ? host : `${process}${here}`}, ${what}, goes down${stays ? ', and no health check moves its virtual IP' : ''}`,

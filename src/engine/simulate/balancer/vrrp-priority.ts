@@ -34,7 +34,7 @@ export function misplacedCause(
   const what = isBooting
     ? `keepalived on ${holder.node} takes the virtual IP ${address} before its API server runs`
     : `keepalived keeps the virtual IP ${address} on ${holder.node} while its API server is down`;
-  return { event: `${what}: ${why}`, label: why, place: failing[0]?.place ?? placeOf(holder, 'priority') };
+  return { code: 'address-kept', event: `${what}: ${why}`, label: why, place: failing[0]?.place ?? placeOf(holder, 'priority') };
 }
 
 function reasonOf(holder: VrrpInstance, backup: VrrpInstance | undefined, failing: readonly TrackedCheck[]): string {

@@ -36,6 +36,7 @@ export function beginEpisode(
       : `${stop.returns} reclaims the virtual IP of ${backend}`;
   const cause: Cause = {
     at: now.at,
+    code: 'half-open',
     event: `${what}; ${expected} ${connections} ${single ? 'is' : 'are'} left half-open`,
     nodes: [stop.returns ?? backend],
     label:
@@ -92,6 +93,7 @@ export function noBackendCause(at: number, balancer: Balancer, client: ClientTra
   if (isSeparate(balancer.own)) return endpointCause(balancer.own, at, ', so it cannot reconnect');
   return {
     at,
+    code: 'no-backend',
     event: `${balancer.name} is down or has no available member, so ${client.name} cannot reconnect`,
     label: 'is unavailable: clients cannot reconnect',
     place: balancer.placeOf('members'),

@@ -77,7 +77,7 @@ export function resolvePendingApiserverStarts(world: World, stopping: string, st
 export function hangApiserver(world: World, host: string, step: ActionStep, why: string): void {
   const event = `etcd on ${host} ${why}, so kube-apiserver on that node stops responding`;
   const label = `etcd ${why}: the local kube-apiserver stops responding`;
-  world.machines.serve(host, hostCause(world, step, host, event, label), { hangs: true });
+  world.machines.serve(host, { ...hostCause(world, step, host, event, label), code: 'api-server-hangs' }, { hangs: true });
   world.rotation.memberHung(host);
 }
 

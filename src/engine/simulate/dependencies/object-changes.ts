@@ -157,7 +157,13 @@ export function createObjectChanges(inventory: Inventory, choices: ScenarioChoic
       for (const id of call.objects || deletes(call) ? namedBy(inventory)(call) : []) {
         finished.add(id);
         if (!deletes(call)) continue;
-        const cause = { at: from, event: `${step.id} deletes ${id}`, label: `deletes ${id}`, place: placeOf(step, 'command') };
+        const cause = {
+          at: from,
+          code: 'object-deleted' as const,
+          event: `${step.id} deletes ${id}`,
+          label: `deletes ${id}`,
+          place: placeOf(step, 'command'),
+        };
         deletions.set(id, { cause, since: creations.length });
       }
     }

@@ -115,7 +115,7 @@ export function reportTimeout(drain: Drain, timeout: number, { isBlocked, slow, 
   if (isBlocked) return world.ledger.state('drain-blocked', id, null, expiry);
   const graces = slow.map(({ facts }) => {
     const period = `a termination grace period of ${describeDuration(reason.grace ?? facts.grace)}`;
-    return { at, event: `pods of ${facts.label} have ${period}`, label: `has ${period}`, place: facts.place };
+    return { at, code: 'long-termination', event: `pods of ${facts.label} have ${period}`, label: `has ${period}`, place: facts.place };
   });
   const exposure = slow.length === 0 && holds.every(({ isPossible }) => isPossible);
   const targets = [...new Set([...labelsOf(slow), ...targetsOf(holds)])];

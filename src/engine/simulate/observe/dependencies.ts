@@ -28,7 +28,13 @@ export function observeDependencies(blocked: Blocked, now: () => number, ledger:
     const loop = period.hasLoop || webhook ? undefined : findLoop(dependency, dependency, blocked, new Set());
     if (loop) {
       period.hasLoop = true;
-      period.causes.add({ at: now(), event: `circular dependency: ${loop.join(', and ')}`, label: 'needed for its own recovery', place });
+      period.causes.add({
+        at: now(),
+        code: 'circular-dependency',
+        event: `circular dependency: ${loop.join(', and ')}`,
+        label: 'needed for its own recovery',
+        place,
+      });
     }
     if (period.causes.size === before) return;
     const target = targetOf(dependency);

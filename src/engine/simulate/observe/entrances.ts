@@ -65,7 +65,10 @@ function observeBalancer(world: World, rotation: EntranceRotation): Observer {
       fraction: weight / (weight + serving),
       // From 1.26 on, a node's terminating pods get its traffic if no other is left (ProxyTerminatingEndpoints, KEP-1669), and may serve it.
       exposure: retries || (local !== undefined && areUp && isSince(inventory.kubernetesVersion, '1.26')),
-      causes: [...causesOf(dead), { at: clock.now, event, label, nodes: dead, place: balancer.placeOf(traits.detectionField) }],
+      causes: [
+        ...causesOf(dead),
+        { at: clock.now, code: 'member-in-rotation', event, label, nodes: dead, place: balancer.placeOf(traits.detectionField) },
+      ],
     };
   }
 

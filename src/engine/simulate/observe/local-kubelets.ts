@@ -92,6 +92,7 @@ const placeOfSetting = (kubeconfig: ApiClient | undefined, node: Node): Place =>
 
 const localOnlyCause = (inventory: Inventory, { host: { name, node } }: Machine, at: number): Cause => ({
   at,
+  code: 'local-api-server',
   event: `the kubelet on ${name} uses only its local API server, which is down`,
   label: 'its kubelet uses only the local API server',
   place: placeOfSetting(kubeconfigOfKubelet(inventory, node), node),

@@ -94,6 +94,7 @@ export function watchReconnectStorms(
         ...(stops.get(from) ?? []),
         {
           at: clock.now,
+          code: 'reconnect-storm',
           event: `~${Math.round(closing)} kubelets that were connected to ${from} reconnect and relist at once, and again whenever a heartbeat takes 10s; ${members.length === 1 ? '1 API server is' : `${members.length} API servers are`} left to handle the load, with unknown capacity`,
           label: `~${Math.round(closing)} kubelets reconnect at once, and again after each slow response`,
           place: closer.place,
@@ -145,6 +146,7 @@ function blocksOnColdCache({ controlPlane, kubernetesVersion }: Inventory): bool
 
 const coldCache = (inventory: Inventory, at: number, cold: readonly string[], nodes: number): Cause => ({
   at,
+  code: 'cold-cache',
   event: `~${Math.round(nodes)} kubelets connect to ${cold.join(' and ')}, which started less than a minute ago and may not respond until its watch caches are initialized`,
   label: `API servers before 1.31 may be overloaded by ~${Math.round(nodes)} kubelets that connect right after startup`,
   place: placeOf(

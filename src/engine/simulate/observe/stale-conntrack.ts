@@ -112,7 +112,7 @@ export function observeStaleConntrack({ workloads: { dns }, services, inventory,
           fraction: 0,
           pinned: true,
           ...(service.target !== undefined && { target: service.target }),
-          causes: [...why, { at: clock.now, event, label, place }],
+          causes: [...why, { at: clock.now, code: 'stale-conntrack', event, label, place }],
         }),
       );
       if (left.expiresAfter !== undefined)

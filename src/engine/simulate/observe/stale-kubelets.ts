@@ -88,6 +88,7 @@ export function watchStaleKubelets(
             ...episode.causes,
             {
               at: episode.at,
+              code: 'connection-pool',
               event: `kubelet ${client.version ?? 'of unknown version'} may keep the broken connection in its pool until it is restarted (kubernetes#87615)`,
               label: 'may keep using the closed connection',
               place: client.place,

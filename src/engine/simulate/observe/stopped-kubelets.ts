@@ -180,6 +180,7 @@ const reasonOf = ({ step, place }: StoppedKubelets): DisruptionReason => ({ id: 
 const stopCauses = ({ step, concurrent, at, place, runtime }: StoppedKubelets): readonly Cause[] => [
   {
     at,
+    code: runtime ? 'runtime-stopped' : 'kubelet-stopped',
     event: runtime
       ? `${step} stops ${runtime} on ${concurrent === 1 ? 'a node' : `${concurrent} nodes`}: containers keep running, but none can start or stop, and exec probes fail`
       : `${step} stops the kubelet${concurrent === 1 ? ' of a node' : `s of ${concurrent} nodes`}; containers keep running`,

@@ -131,13 +131,16 @@ export function createPlacement(context: SchedulerContext): Placement {
       const change = context.labels.deselected(set.facts).size > 0 && !shortage && context.labels.lastChange(selectedLabelKeys(set.facts));
       if (change) {
         const event = `a pod of ${set.facts.label} selects no available node after ${change.event}`;
-        return { why: { ...change, at: clock.now, event, label: 'selects the old label', place: set.facts.place }, message: undefined };
+        return {
+          why: { ...change, at: clock.now, code: 'label-changed', event, label: 'selects the old label', place: set.facts.place },
+          message: undefined,
+        };
       }
       const message = filtering.explain(request, shortage && shortageReason(shortage.resource));
-      const { event, label } = unschedulableReason(context, request);
+      const { code, event, label } = unschedulableReason(context, request);
       const why = {
         at: clock.now,
-        code: 'unschedulable' as const,
+        code,
         event: `a pod of ${set.facts.label} ${event}`,
         label,
         place: set.facts.place,

@@ -14,8 +14,8 @@ import type { SchedulerContext, SchedulingRequest } from './types.js';
 import { volumeHostOf, volumeZoneOf } from './volumes.js';
 
 /** `event` follows "a pod of WORKLOAD". */
-type Reason = { readonly event: string; readonly label: string };
-const reason = (event: string, label: string): Reason => ({ event, label });
+type Reason = Required<Pick<Cause, 'code' | 'event' | 'label'>>;
+const reason = (event: string, label: string): Reason => ({ code: 'unschedulable', event, label });
 
 const commonTaints = memoize((_inventory: Inventory) => new Map<string, Taint | undefined>());
 
@@ -49,10 +49,11 @@ export function unschedulableReason(context: SchedulerContext, request: Scheduli
   const { facts } = request.set;
   const host = volumeHostOf(request);
   if (host !== undefined)
-    return reason(
-      `has a local volume on ${host} and stays Pending until that node is available`,
-      `its volume is on ${host}: it waits for that node`,
-    );
+    return {
+      code: 'local-volume',
+      event: `has a local volume on ${host} and stays Pending until that node is available`,
+      label: `its volume is on ${host}: it waits for that node`,
+    };
   if (areConstraintsSimulated(population, facts)) return reason('cannot be scheduled', 'no node passes its scheduling constraints');
   const zone = volumeZoneOf(inventory, request);
   if (zone !== undefined)

@@ -59,6 +59,7 @@ function overload(set: PodSet, dead: number, { dns }: Inventory): { fraction: nu
       ...set.losses(),
       {
         at: 0,
+        code: 'dns-overloaded',
         event: `${living} of ${first} DNS pods remain and can serve ${living * each} of ${peak} queries per second`,
         label: `${living} pods remain and can serve ${living * each} of these queries`,
         place: placeOf(dns, 'peakQueriesPerSecond'),

@@ -36,6 +36,7 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
 
   const causeOf = ({ facts }: PodSet, pod: RunningPod): Cause => ({
     at: clock.now,
+    code: 'no-readiness-probe',
     event: `${describePod(pod)} is Ready before it listens, because ${facts.label} has no readinessProbe`,
     label: 'has no readinessProbe',
     place: facts.place,

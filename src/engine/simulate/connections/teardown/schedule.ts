@@ -55,6 +55,7 @@ export function scheduleTeardown(
       episode.component === 'kube-proxy' ? 'misses endpoint updates and keeps routing to old pod IPs' : 'cannot detect the dead connection';
     episode.causes.push({
       at: clock.now,
+      code: client.checkOff ? 'health-check-off' : 'no-health-check',
       event:
         client.healthCheck === undefined
           ? `${name} (version unknown) is assumed to have no HTTP/2 health check, so it ${consequence}`
