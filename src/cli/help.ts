@@ -1,18 +1,20 @@
 import { wrap } from '../report/text/wrap.js';
 import type { Command, Option } from './command.js';
-import { COMMANDS } from './commands.js';
+import { COMMANDS, COMMANDS_BY_USE } from './commands.js';
 import { tableText } from '../report/text/table.js';
 
 /** The help of the whole program. */
 export function overview(): string {
-  const rows = COMMANDS.map((command): [string, string] => [command.usage, command.summary]);
+  const width = Math.max(...COMMANDS.map(({ usage }) => usage.length));
+  const rowOf = ({ usage, summary }: Command): [string, string] => [usage.padEnd(width), summary];
+  const groups = Object.entries(COMMANDS_BY_USE).map(([use, commands]) => `${use}\n${table(commands.map(rowOf))}`);
   return `premortem: simulates a Kubernetes maintenance plan and reports what will break
 
 usage: premortem [COMMAND] [OPTION ...] [PATH ...]
 
-commands (default: lint)
-${table(rows)}
+${groups.join('\n\n')}
 
+The default command is lint. To begin, run premortem init in an empty folder.
 Run premortem COMMAND --help for details, or premortem --version for the version.
 `;
 }

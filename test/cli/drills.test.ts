@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -7,8 +8,8 @@ import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js'
 
 const test = suite('cli/drills');
 
-/** The drills that `init` configures. */
-const STANDARD = Object.keys(DRILLS).filter((name) => !DRILLS[name].isOptional);
+/** The drills that `init` suggests. */
+const STANDARD = Object.keys(DRILLS).filter((name) => !['node-lost', 'zone-lost'].includes(name));
 const ALL = `drills: [${STANDARD.join(', ')}]\n`;
 /** The least to which every built-in drill applies. Drills set no durations, so each node and DNS pod multiplies their runs. */
 const TINY = INVENTORY.replace(/^.*(name: cp-[23]|coredns-b).*\n/gm, '')
@@ -163,23 +164,17 @@ test('line-oriented formats name the drill of a finding if several drills ran', 
   assert.not.match(alone, /\(during/, 'with one plan there is nothing to tell apart');
 });
 
-test('init enables the built-in drills, also in an existing configuration without a drills key', () => {
-  const drilled = (given: Record<string, string>, first: readonly string[] = []) => {
-    const { folder, remove } = folderWith(given);
-    if (first.length > 0) premortem(first, { cwd: folder });
-    premortem(['init'], { cwd: folder });
-    premortem(['init'], { cwd: folder });
-    put(folder, { 'c/inventory.yaml': TINY });
-    const { report } = lint(folder, 'c');
-    remove();
-    return report.timelines.map(({ plan }) => plan).sort();
-  };
-  const all = STANDARD.toSorted();
-  assert.equal(drilled({}), all);
-  assert.equal(drilled({}, ['init', 'rule', 'net/too-wide']), all);
-  assert.equal(drilled({ 'premortem.yaml': '# ours\nfailOn: never\n' }), all);
-  assert.equal(drilled({ 'premortem.yaml': 'drills: []\n' }), []);
-  assert.equal(drilled({ 'premortem.yaml': 'drills: [balancer-lost]\n' }), ['balancer-lost']);
+test('after init, lint simulates one plan, and the drills once their lines are uncommented', () => {
+  const { folder, remove } = folderWith({ 'inventory.yaml': TINY });
+  const plans = () => lint(folder, '.').report.timelines.map(({ plan }) => plan);
+  premortem(['init'], { cwd: folder });
+  const atFirst = plans();
+  const config = readFileSync(join(folder, 'premortem.yaml'), 'utf8');
+  put(folder, { 'premortem.yaml': config.replaceAll(/^# (?=drills:| {2}- [a-z-]+ )/gm, '') });
+  const withDrills = plans();
+  remove();
+  assert.equal(atFirst, ['patch-control-plane']);
+  assert.equal(withDrills.toSorted(), [...STANDARD, ...atFirst].toSorted());
 });
 
 test('a drill that no configuration lists gets a note, and runs only if it is given as an argument', () => {

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import '../../plugins/registry/all.js';
 import { quoted } from '../arguments.js';
 import { type Values, CommandError } from '../command.js';
-import { addDrillsEntry, addRulesEntry } from '../../project/config/add-entries.js';
+import { addRulesEntry } from '../../project/config/add-entries.js';
 import { settings } from '../../project/config/settings.js';
 import { COLLECT, STARTER_FILES } from '../init/starter-files.js';
 import { normalizePath } from '../../project/discovery/files.js';
@@ -17,8 +17,6 @@ import { schemaText, WRITTEN } from '../schemas.js';
 export async function run([what, id]: readonly string[], values: Values): Promise<number> {
   if (what !== undefined) return rule(what, id, values);
   const lines = STARTER_FILES.map(({ file, text }) => (create(file, text) ? `wrote ${file}` : `kept  ${file} (it exists)`));
-  const drills = addDrillsEntry(values.config);
-  if (drills !== undefined) lines.push(drills);
   // Editors complete and check the three files with these.
   for (const kind of WRITTEN) create(`.premortem/${kind}.json`, schemaText(kind));
   writeOutput(values.quiet ? '' : `${lines.join('\n')}\n\n${COLLECT}`, undefined);

@@ -11,12 +11,12 @@ export const STARTER_FILES: readonly { readonly file: string; readonly text: str
 failOn: error             # exit status 1 at this severity or higher: error, warning, info or never
 failOnDoubt: true         # what could change the result and was not checked is an error, until you settle or accept it
 
-drills:                   # run against every inventory in this folder and below, so that a repository without plans is checked too
-  - control-plane-reboots # each control-plane node rebooted in turn
-  - patch-in-batches      # every worker drained and rebooted, 10% at a time
-  - balancer-lost         # each active load balancer fails
-  - dns-restarted         # the DNS pods replaced one at a time
-# - drills/our-own.yaml   # kind: Drill, steps as in a plan
+# drills:                   # standard plans that every lint simulates beside your own; try one with --drill NAME
+#   - control-plane-reboots # each control-plane node rebooted in turn
+#   - patch-in-batches      # every worker drained and rebooted, 10% at a time
+#   - balancer-lost         # each active load balancer fails
+#   - dns-restarted         # the DNS pods replaced one at a time
+#   - drills/our-own.yaml   # kind: Drill, steps as in a plan
 
 # severity:               # override the severity of individual rules
 #   dns/replicas-on-control-plane: warning
@@ -67,8 +67,7 @@ metadata:
   name: patch-control-plane
 spec:
   # inventory: inventory.yaml   # without this line, every file in this directory is used
-  window:
-    duration: 1h
+  window: 1h
   steps:
     - id: control-plane
       each: { role: control-plane, batch: 1 }   # or a step for each node: { action: reboot, node: NAME, ... }
@@ -96,5 +95,5 @@ Add the configuration of the load balancer in front of the API servers:
   aws elbv2 describe-load-balancers --names NLB > nlb.json            # AWS; also save each of these to its own file:
                 # describe-listeners, describe-target-groups, describe-target-group-attributes, describe-target-health
 
-Then: premortem lint      # needs a snapshot, a dump or nodes in inventory.yaml
+Then write your steps into plan.yaml, and run: premortem lint
 `;

@@ -8,8 +8,6 @@ export interface BuiltInDrill {
   readonly steps: (inventory: Inventory) => readonly string[] | undefined;
   /** The reason to report if `steps` is undefined. */
   readonly lacks: string;
-  /** It is a failure that most clusters do not survive unharmed, so `init` does not configure it. */
-  readonly isOptional?: true;
 }
 
 /** Long enough for the pods to be evicted and to start elsewhere: the default toleration of a NotReady node is 5 minutes. */
@@ -77,7 +75,6 @@ export const DRILLS: Readonly<Record<string, BuiltInDrill>> = {
   'node-lost': {
     what: 'each node fails for 15 minutes, one after the other',
     lacks: 'no node is known',
-    isOptional: true,
     steps: ({ nodes }) =>
       nodes.length > 0
         ? ['- id: nodes', '  each: { nodes: { labels: {} }, batch: 1 }', '  steps:', `    - { id: lose, ${LOSS} }`]
@@ -86,7 +83,6 @@ export const DRILLS: Readonly<Record<string, BuiltInDrill>> = {
   'zone-lost': {
     what: 'all nodes of a zone fail for 15 minutes, one zone after the other',
     lacks: 'no node has a zone',
-    isOptional: true,
     steps: ({ nodes }) => {
       const zones = [...new Set(nodes.flatMap((node) => labelOf(node, ZONE) ?? []))].sort();
       const idOf = (zone: string): string => `lose-${zone.replaceAll(/[^\w-]/g, '-')}`;
