@@ -4,7 +4,7 @@ import { registered } from '../../../../model/registry.js';
 import { callsOf, isReadOnlyCall } from '../../../../model/effects.js';
 import { lazy } from '../../../../model/memoize.js';
 import { qualifiedName } from '../../../../model/resource.js';
-import type { Inventory } from '../../../../model/inventory.js';
+import { findNode, type Inventory } from '../../../../model/inventory.js';
 import { everyStep, type Plan, type Step } from '../../../../model/plan.js';
 import { withEdits } from '../../edits/resolve.js';
 import type { PlanRewrite } from '../../subject-parts.js';
@@ -75,6 +75,15 @@ function withRecoveryGates(plan: Plan, inventory: Inventory): Plan {
   });
 }
 
+/** A command that runs wholly on one node through ssh is a step on that node, as it is in a script. */
+const withRemoteNodes = (plan: Plan, inventory: Inventory): Plan =>
+  rewriteActions(plan, (step, batch) => {
+    if (step.action !== 'run' || (step.nodes ?? batch ?? step.affects)) return undefined;
+    const [host, ...others] = new Set(significantCalls(callsOf(step)).map((call) => call.host));
+    if (host === undefined || others.length > 0 || !findNode(inventory, host)) return undefined;
+    return [{ ...step, ...simulatedAs(step, { nodes: { names: [host] } }) }];
+  });
+
 const planRewrites = lazy((): readonly PlanRewrite[] => [
   ...registered('platformSteps'),
   withPowerCommands,
@@ -97,6 +106,7 @@ const planRewrites = lazy((): readonly PlanRewrite[] => [
   withRollouts,
   withEdits,
   withUnknownUpgrades,
+  withRemoteNodes,
 ]);
 
 /** Replaces the commands whose effect depends on the cluster or on other steps. */
