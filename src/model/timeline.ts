@@ -130,6 +130,8 @@ export interface SimulationGap {
   readonly remediation: string;
   /** The step found nothing to act on. That is no gap if it finds something in another batch. */
   readonly isIdle?: true;
+  /** The step has a mistyped name, which is an error and no doubt. */
+  readonly isTypo?: true;
 }
 
 /** How much of a plan was simulated, in steps as they are written. */

@@ -12,13 +12,16 @@ export function planEdits(document: Editable, before: Plan, after: Plan): Outcom
   return stepsEdits(document, `${before.at.pointer}/spec/steps`, before.steps, after.steps);
 }
 
-/** The file with those edits made, unless they would lose a comment. */
+const countTitles = (text: string): number => text.match(/\b(?:name|description)["']?:/g)?.length ?? 0;
+
+/** The file with those edits made, unless they would lose a comment, a name or a description. */
 export function planChange(document: Editable, before: Plan, after: Plan): Change | EditFailure {
   const { file, text } = document.source;
   const outcome = planEdits(document, before, after);
   if ('trouble' in outcome) return outcome;
   const edited = applyEdits(text, outcome.edits);
   if (edited === undefined) return editFailure('two edits overlap');
+  if (countTitles(edited) < countTitles(text)) return editFailure('the name or description of a step would be lost');
   const comments = text.match(/(?<=^|\s)#.*/g) ?? [];
   return comments.every((comment) => edited.includes(comment))
     ? { file, before: text, after: edited }

@@ -39,16 +39,18 @@ function reasonFor(code: VerdictCode, { grounds }: Verdict): string {
   return `${shorten(clauses[0] ?? '', MAX_REASON, '...')}${clauses.length > 1 ? ` (and ${clauses.length - 1} more)` : ''}`;
 }
 
+const asSentence = (text: string): string => (text.endsWith('?') ? text : `${text}.`);
+
 /** The headline, the reason, and then `details`, which are sentences without their full stops. */
 export function headlineOf(verdict: Verdict, details: readonly string[] = []): Headline {
   const { code, grounds } = verdict;
   const reason = reasonFor(code, verdict);
   const further = Object.entries(FURTHER_GROUNDS[code] ?? {}) as [VerdictCode, string][];
   const others = further.filter(([other]) => grounds[other]).map(([other, start]) => `${start} ${reasonFor(other, verdict)}`);
-  const sentences = [...others, ...details].map((text) => `${text}.`);
+  const sentences = [...others, ...details].map(asSentence);
   const grade = GRADES[code];
   if (code === 'start-only-if') return { words: `${HEADLINES[code]} ${reason}`, grade, more: '.', details: sentences };
-  const [first, ...rest] = reason === '' ? sentences : [`${reason}.`, ...sentences];
+  const [first, ...rest] = reason === '' ? sentences : [asSentence(reason), ...sentences];
   return { words: HEADLINES[code], grade, more: first === undefined ? '.' : `: ${first}`, details: rest };
 }
 

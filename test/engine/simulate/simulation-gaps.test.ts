@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { verdictOfReport } from '../../../src/engine/decision/verdict.js';
 import { CLUSTER, doubtsOf, lintRunbook, lintSteps } from '../../input/runbooks/helpers.js';
 
 const test = suite('gaps of steps');
@@ -33,7 +34,7 @@ for (const [message, steps, correction, cluster = { spec }] of [
   [/only its known risks/, [{ action: 'drain', node: 'worker-1' }, restart('firewalld', 'worker-2')], { node: 'worker-1' }],
   [/worker-1 is shut down/, [off('worker-1'), { action: 'reboot', node: 'worker-1' }], { action: 'start' }],
   [/cp-1 is shut down/, [off('cp-1'), restart('etcd', 'cp-1')], { node: 'cp-2' }],
-  [/not a known component/, [run({ components: ['kublet'] })], run({ components: ['kubelet'] })],
+  [/not a known component/, [run({ components: ['our-agent'] })], run({ components: ['kubelet'] })],
   [/is named wbe/, [run({ workloads: ['wbe'] })], run({ workloads: ['web'] })],
   [/is named webb/, [{ action: 'apply', manifest: 'a.yaml', workload: 'webb' }], { workload: 'brand-new' }],
   [/no workloads/, [{ action: 'rollout', workload: 'web' }], {}, BARE],
@@ -63,6 +64,21 @@ for (const [message, steps, correction, cluster = { spec }] of [
     assert.equal(doubtsOf(twin), []);
     assert.is(twin.timelines[0].coverage.simulated, steps.length);
   });
+
+test('a mistyped component is an error, as a mistyped node is, and other software is a doubt', () => {
+  const outcome = (step) => {
+    const report = lintSteps([step]);
+    return [report.summary.error, verdictOfReport(report).code];
+  };
+  const asNode = outcome(restart('kubelet', 'wroker-1'));
+  assert.equal(asNode, [1, 'do-not-start']);
+  for (const name of ['kublet', 'etdc', 'apiserver', 'Kube-Proxi']) {
+    assert.equal(outcome(restart(name, 'cp-1')), asNode, name);
+    assert.equal(outcome(run({ components: [name] })), asNode, name);
+  }
+  for (const name of ['cloud-controller-manager', 'sshd', 'kube-router'])
+    assert.equal(outcome(restart(name, 'cp-1')), [0, 'incomplete'], name);
+});
 
 test('an unknown workload is a warning at its name, with a suggestion', () => {
   for (const [step, field, text] of [

@@ -5,7 +5,7 @@ import { groupBy } from '../../../model/collections.js';
 import { uniqueBy } from '../../../model/collections.js';
 import { worded } from '../../../model/wording.js';
 import type { Finding } from '../../../model/finding.js';
-import { unusedInput } from '../../read/explain/problem.js';
+import { problem, unusedInput } from '../../read/explain/problem.js';
 
 /** The same for all steps that were expanded from one written step. */
 export const writtenStepKey = ({ at }: Step): string => `${at.file}#${at.pointer}`;
@@ -26,11 +26,11 @@ export function gapsByWrittenStep(started: readonly TimelineStep[]): Map<string,
   return found;
 }
 
-/** One doubt for each gap. */
-export const gapFindings = (started: readonly TimelineStep[]): Finding[] =>
-  [...gapsByWrittenStep(started).values()]
-    .flat()
-    .map(({ rule, place, message, label, remediation }) => unusedInput(rule, place, message, label, { doubt: {}, remediation }));
+const gapFinding = ({ rule, place, message, label, remediation, isTypo }: SimulationGap): Finding =>
+  isTypo ? { ...problem(rule, place, message, label), remediation } : unusedInput(rule, place, message, label, { doubt: {}, remediation });
+
+/** One finding for each gap. */
+export const gapFindings = (started: readonly TimelineStep[]): Finding[] => [...gapsByWrittenStep(started).values()].flat().map(gapFinding);
 
 /** Whether a finding says only that the simulation left something out. A rule can still be evaluated on such a plan. */
 export const isGapFinding = ({ rule, message }: Finding, timelines: readonly Timeline[]): boolean =>

@@ -8,8 +8,10 @@ import { readDocument } from '../../read/native/normalize.js';
 import { duplicateProblem, problem, unusedInput } from '../../read/explain/problem.js';
 import type { Adapter, Parsed, Reading } from '../../read/fragment.js';
 import { isNative } from '../../read/native/kind.js';
+import { withIdsFromNames } from './named-steps.js';
 import { stepsOf } from './steps.js';
 import type { Inventory } from '../../../model/inventory.js';
+import type { StepDocument } from '../runbook.js';
 import { withDeclaredFields } from '../directive.js';
 
 export const changePlan: Adapter = {
@@ -22,13 +24,19 @@ export const drill: Adapter = {
   read: (document, index, parsed) => readPlan('Drill', document, index, parsed),
 };
 
+interface Window {
+  readonly start?: string;
+  readonly duration?: string;
+  readonly zone?: string;
+}
+
 interface PlanDocument {
   readonly metadata: { readonly name: string };
   readonly spec: {
     readonly inventory?: string | readonly string[];
-    readonly window?: { readonly start?: string; readonly duration?: string; readonly zone?: string };
+    readonly window?: string | Window;
     readonly defaults?: Readonly<Record<string, unknown>>;
-    readonly steps: readonly unknown[];
+    readonly steps: readonly StepDocument[];
   };
 }
 
@@ -39,12 +47,19 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
   if (findings.length > 0) return { fragments: [], plans: [], problems: findings, invalid: true };
   const { metadata, spec } = document as PlanDocument;
   const origin = (pointer: string): Origin => ({ file: parsed.file, pointer: `/${index}${pointer}` });
-  const { inventory, window } = spec;
-  const { steps, problems, commands, typed } = stepsOf(spec.steps, spec.defaults ?? {}, origin('/spec/steps'), origin('/spec/defaults'), {
-    inventory: cluster,
-    file: parsed.file,
-    files: parsed.repository,
-  });
+  const { inventory } = spec;
+  const window = typeof spec.window === 'string' ? { duration: spec.window } : spec.window;
+  const { steps, problems, commands, typed } = stepsOf(
+    withIdsFromNames(spec.steps),
+    spec.defaults ?? {},
+    origin('/spec/steps'),
+    origin('/spec/defaults'),
+    {
+      inventory: cluster,
+      file: parsed.file,
+      files: parsed.repository,
+    },
+  );
   const timeProblems = startTimeProblems(window, origin('/spec/window'));
   const plan: Plan = {
     kind,
@@ -82,7 +97,7 @@ export function readPlan(kind: Plan['kind'], written: unknown, index: number, pa
 }
 
 /** Reports a start time that a daylight saving change skips or repeats. */
-function startTimeProblems({ start, zone }: NonNullable<PlanDocument['spec']['window']> = {}, at: Origin): Finding[] {
+function startTimeProblems({ start, zone }: Window = {}, at: Origin): Finding[] {
   const local = start === undefined ? undefined : localTime(start);
   if (!local?.dated || local.offset !== undefined || zone === undefined) return [];
   const ambiguity = timeAmbiguity(local, zone);

@@ -6,7 +6,7 @@ import { type Inventory, isControlPlane } from '../../../../model/inventory.js';
 import { placeOf } from '../../../../model/place.js';
 import { type ActionStep, REVIEW_AND_ACCEPT } from '../../../../model/plan.js';
 import { identified } from '../../../../model/wording.js';
-import { didYouMean } from '../../../../source/nearest.js';
+import { didYouMean, distance, nearest } from '../../../../source/nearest.js';
 import { installationsOf } from '../../../../kubernetes/addons/installations.js';
 import { type Account, gapAt, asIdle } from './gap.js';
 import type { World } from '../../engine/world.js';
@@ -51,13 +51,25 @@ function unmatchedComponent(step: ActionStep, why: string, label: string, hint =
   return { rule: 'input/plan', place: placeOf(step, 'component'), message, label, remediation: ADD_OR_CORRECT };
 }
 
+/** The project's own limit. With more edits, real components would count, such as cloud-controller-manager. */
+const MAX_TYPOS = 2;
+
+/** Whether a name is a slip or a shortening of a known one, and not the name of other software. */
+function isMistyped(component: string, known: readonly string[]): boolean {
+  const meant = nearest(component, known);
+  const written = component.toLowerCase();
+  return meant !== undefined && (meant.includes(written) || distance(written, meant, MAX_TYPOS) <= MAX_TYPOS);
+}
+
 /** A restarted or upgraded component that is unknown, is only checked by rules, or does not run where the step acts. */
 export const componentGaps: Account = (world, step, batch) => {
   const { action, component } = step;
   if (component === undefined) return [];
   const { simulated, known } = componentsFor(step, world.before);
-  if (!known.includes(component))
-    return [unmatchedComponent(step, 'which is not a known component', 'unknown component', didYouMean(component, known))];
+  if (!known.includes(component)) {
+    const gap = unmatchedComponent(step, 'which is not a known component', 'unknown component', didYouMean(component, known));
+    return [isMistyped(component, known) ? { ...gap, isTypo: true } : gap];
+  }
   if (!simulated.includes(component)) {
     if (step.operation === 'start' || (action === 'restart' && isOnDrainedWorkers(world, batch))) return [];
     const predicate = `${action}s ${component}, which is not simulated: only its known risks are checked`;
