@@ -4,7 +4,8 @@ for: { step: step, dns: dns }
 when: >-
   step.action in ["drain", "evict", "delete", "rollout", "restart"] && (step.component == "" || step.component ==
   "coredns") && (step.workload == "" || step.workload.contains("dns")) && dns.nodes.exists(node, node in
-  step.allNodes) && dns.provider == "coredns" && !("ready" in dns.plugins)
+  step.allNodes) && dns.provider == "coredns" && !("ready" in dns.plugins) &&
+  !(has(dns.version) && dns.version.olderThan("1.5.0"))
 say: >-
   CoreDNS has no ready plugin: after step {{step.id}}, the new pod receives queries before it can answer them
 identity: '{{step.id}}'
@@ -19,7 +20,8 @@ why: |
 fix: |
   Add ready to the Corefile, and a readinessProbe on :8181/ready.
 unless: |
-  Plans that do not move a CoreDNS pod.
+  Plans that do not move a CoreDNS pod, and CoreDNS before 1.5.0, which does not have that plugin.
 sources:
   - https://coredns.io/plugins/ready/
   - https://coredns.io/plugins/kubernetes/#startup
+  - https://github.com/coredns/coredns/blob/master/notes/coredns-1.5.0.md

@@ -2,7 +2,7 @@ severity: warning
 confidence: low
 for: { step: step, cluster: cluster }
 when: >-
-  step.networkPlugin != "" && step.networkPlugin != "cni" && !(cluster.cni in ["", "amazon-vpc-cni", "azure-cni", step.networkPlugin])
+  step.networkPlugin != "" && step.networkPlugin != "cni" && !(cluster.cni in ["", "amazon-vpc-cni", "aws-vpc-cni", "azure-cni", step.networkPlugin])
 say: >-
   the plan replaces {{cluster.cni}} with {{step.networkPlugin}}: old and new pods cannot communicate without routes
   between both networks

@@ -1,12 +1,15 @@
-severity: error
+severity: 'cluster.cni == "cilium" && has(cluster.cniVersion) && cluster.cniVersion.atLeast("1.14") ? "warning" : "error"'
 confidence: high
 for: { step: step, node: reachedNode, cluster: cluster }
 when: >-
   node.step == step.planStep && node.reached && !(step.drained && "host" in node.thenRestarted) && (step.action in ["restart", "upgrade"] && step.component in ["systemd", "systemd-networkd"] ||
   "restarts-networkd" in step.effects || step.upgradesPackages) && cluster.cni in ["cilium",
-  "aws-vpc-cni", "amazon-vpc-cni"] && node.manageForeignRoutingPolicyRules
+  "aws-vpc-cni", "amazon-vpc-cni"] && !(cluster.cni == "cilium" && has(cluster.cniVersion) &&
+  (cluster.cniVersion.atLeast("1.16") || cluster.cniVersion.atLeast("1.14") && cluster.cniVersion.olderThan("1.15"))) &&
+  node.manageForeignRoutingPolicyRules
 say: >-
-  step {{step.id}} restarts systemd-networkd: pods on {{plural(node.count, "node")}} lose connectivity until
+  step {{step.id}} restarts systemd-networkd: pods on {{plural(node.count, "node")}} {{cluster.cni == "cilium" &&
+  has(cluster.cniVersion) && cluster.cniVersion.atLeast("1.14") ? "may lose proxied connections" : "lose connectivity"}} until
   {{cluster.cni}} is restarted
 identity: '{{step.id}} systemd-networkd {{cluster.cni}} {{plural(node.count, "node")}}:'
 blame:
@@ -22,6 +25,11 @@ fix: |
   or drain a node, upgrade and reboot it.
 unless: |
   Plugins that need no routing rules of their own, hosts without networkd, reboots, and drained nodes that a later step reboots.
+  Since 1.14, Cilium installs its rules with the kernel's protocol, which networkd keeps. Cilium 1.15 is a warning, because
+  it was released without that protocol on the rules for its proxy. An unknown version counts as affected.
 sources:
   - https://www.datadoghq.com/blog/engineering/2023-03-08-deep-dive-into-platform-level-impact/
   - https://www.freedesktop.org/software/systemd/man/latest/networkd.conf.html
+  - https://github.com/systemd/systemd/pull/19287
+  - https://github.com/cilium/cilium/pull/24288
+  - https://github.com/cilium/cilium/pull/31716

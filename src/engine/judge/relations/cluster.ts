@@ -4,11 +4,15 @@ import { placeOf } from '../../../model/place.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { relation, type Row } from '../relation.js';
 import { controlPlaneSize } from '../facts/control-plane.js';
+import { versionOfPlugin } from '../facts/network-plugin.js';
 
 const fields = {
   name: { type: 'string', what: 'its name' },
   version: { type: 'string', what: 'kubernetesVersion', fact: 'kubernetesVersion' },
   cni: { type: 'string', what: 'its network plugin, such as calico or cilium', fact: 'networking/cni' },
+  cniVersion: { type: 'string', what: "the image tag of that plugin's agent", fact: 'workloads' },
+  daemonSets: { type: 'list<string>', what: 'the names of its known DaemonSets, without their namespaces' },
+  kubeProxyModes: { type: 'list<string>', what: 'the distinct kube-proxy modes of its nodes; an unknown mode is an empty string' },
   nodes: { type: 'int', what: 'how many nodes it has' },
   controlPlaneNodes: { type: 'int', what: 'how many of them are control-plane nodes, by role, label or taint' },
   installer: { type: 'string', what: 'the installer: kubeadm, k3s, rke2, ...', fact: 'controlPlane/installer' },
@@ -40,6 +44,9 @@ export const clusterRowOf = (inventory: Inventory): Row<typeof fields> => ({
     name: inventory.name,
     version: inventory.kubernetesVersion,
     cni: inventory.networking?.cni,
+    cniVersion: versionOfPlugin(inventory.networking?.cni ?? '', inventory),
+    daemonSets: inventory.workloads.flatMap(({ kind, name }) => (kind === 'DaemonSet' ? name : [])),
+    kubeProxyModes: [...new Set(inventory.nodes.map(({ kubeProxyMode }) => kubeProxyMode ?? ''))],
     nodes: nodesIn(inventory),
     controlPlaneNodes: controlPlaneSize(inventory),
     installer: installerOf(inventory),
