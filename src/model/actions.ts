@@ -1,8 +1,8 @@
-import { type Action, ACTIONS } from './plan.js';
+import { type Action, ACTIONS, type ActionStep } from './plan.js';
 
 /** A property that several plan actions share. Test for a trait instead of listing action names. */
 export type ActionTrait =
-  /** Takes a host down, temporarily or permanently. */
+  /** Takes a host down or off the network, temporarily or permanently. */
   | 'stopsHost'
   /** Stops a host and ends with that host, or its replacement, running. */
   | 'hostReturns'
@@ -63,6 +63,7 @@ const TRAITS: Readonly<Record<Action, readonly ActionTrait[]>> = {
   replace: ['stopsHost', 'hostReturns', 'discardsHost', 'mayBreakNode', 'clearsCordon', 'affectsNodePods', 'requiresNodes', 'irreversible'],
   add: ['restoresCapacity', 'requiresNodes', 'mayBlock'],
   remove: ['stopsHost', 'discardsHost', 'clearsCordon', 'affectsNodePods', 'requiresNodes', 'irreversible'],
+  disconnect: ['stopsHost', 'affectsNodePods', 'requiresNodes'],
   cordon: ['cordons', 'keepsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
   uncordon: ['restoresCapacity', 'clearsCordon', 'keepsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'needsNoDuration'],
   drain: ['cordons', 'evictsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
@@ -93,3 +94,6 @@ export const hasTrait = (action: Action, trait: ActionTrait): boolean => TRAITS[
 
 export const actionsWith = (...traits: readonly ActionTrait[]): ReadonlySet<Action> =>
   new Set(ACTIONS.filter((action) => traits.some((trait) => hasTrait(action, trait))));
+
+/** How the peers of a host see it go. A network cut closes no connection. */
+export const modeOf = ({ action, mode }: ActionStep): ActionStep['mode'] => (action === 'disconnect' ? 'abrupt' : mode);

@@ -192,6 +192,14 @@ export function labelOf(node: Node, key: string): string | undefined {
   return key.startsWith(ROLE_LABEL) && node.roles?.includes(key.slice(ROLE_LABEL.length)) ? '' : undefined;
 }
 
+/** The keys that `labelOf` can derive for a node. */
+export const derivedLabelKeys = ({ roles = [] }: Node): string[] => [
+  'topology.kubernetes.io/zone',
+  'kubernetes.io/arch',
+  'kubernetes.io/hostname',
+  ...roles.map((role) => ROLE_LABEL + role),
+];
+
 /** Whether some node is known to have these labels. If so, nodes without listed labels are taken to lack them. */
 export const someNodeHasLabels = ({ nodes }: Inventory, selector: Readonly<Record<string, string>> = {}): boolean =>
   nodes.some((node) => Object.entries(selector).every(([key, value]) => labelOf(node, key) === value));

@@ -12,6 +12,7 @@ export const ACTIONS = [
   'replace',
   'add',
   'remove',
+  'disconnect',
   'cordon',
   'uncordon',
   'drain',

@@ -10,9 +10,9 @@ export interface StepPods {
 
 /**
  * `moved`: a replacement becomes Ready. `restarted`: a pod becomes Ready on the same node. `pending`: the replacement never becomes Ready.
- * `gone`: there is no replacement. `stays`: the drain never evicts the pod.
+ * `gone`: there is no replacement. `stays`: the drain never evicts the pod. `reconnected`: the pod outlasts a network cut.
  */
-export type PodOutcome = 'moved' | 'restarted' | 'pending' | 'gone' | 'stays';
+export type PodOutcome = 'moved' | 'restarted' | 'reconnected' | 'pending' | 'gone' | 'stays';
 
 export interface StepPod {
   /** Its name in the input. */

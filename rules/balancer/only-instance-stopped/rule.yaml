@@ -2,7 +2,7 @@ severity: error
 confidence: medium
 for: { balancer: balancer, step: step }
 when: >-
-  step.action in ["reboot", "shutdown", "replace", "remove"] && has(balancer.hosts) && size(balancer.hosts) > 0 &&
+  step.action in ["reboot", "shutdown", "disconnect", "replace", "remove"] && has(balancer.hosts) && size(balancer.hosts) > 0 &&
   balancer.hosts.all(host, host in step.nodes)
 say: >-
   step {{step.id}} stops every host of load balancer {{balancer.name}}, making the API unreachable

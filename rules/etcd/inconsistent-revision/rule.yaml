@@ -2,6 +2,7 @@ severity: warning
 confidence: high
 for: { etcd: etcd, stop: stop }
 when: >-
+  stop.action != "disconnect" &&
   affected("etcdInconsistentRevision", etcd.version) && etcd.topology == "stacked" && stop.mayBeAbrupt
 say: >-
   step {{stop.step}} {{has(stop.mode) ? "stops" : "may stop"}} {{stop.node}} abruptly, which can leave etcd

@@ -2,6 +2,7 @@ severity: warning
 confidence: high
 for: { etcd: etcd, stop: stop }
 when: >-
+  stop.action != "disconnect" &&
   affected("etcdLearnerReplay", etcd.version) && etcd.topology == "stacked" && etcd.members > 1
 say: >-
   etcd {{etcd.version}} on {{stop.node}} may fail to restart after step {{stop.step}}: promoted members can revert to

@@ -2,6 +2,7 @@ severity: warning
 confidence: high
 for: { host: host, workload: workload }
 when: >-
+  host.action != "disconnect" &&
   affected("betaLabelsStuck", host.kubeletVersion) && ("beta.kubernetes.io/os" in workload.selects ||
   "beta.kubernetes.io/arch" in workload.selects)
 say: >-

@@ -2,6 +2,7 @@ severity: warning
 confidence: high
 for: { host: host, certificate: certificate }
 when: >-
+  host.action != "disconnect" &&
   certificate.days < 30.0 && certificate.name.contains("kubelet") && !certificate.name.startsWith("apiserver") &&
   certificate.node in host.nodes && !certificate.renewed && !host.rotateCertificates
 say: >-

@@ -2,14 +2,15 @@ severity: 'size(workload.nodes) == 1 && step.action == "drain" ? "info" : "warni
 confidence: low
 for: { step: step, workload: workload }
 when: >-
-  step.action in ["drain", "reboot", "shutdown", "replace"] && !(step.action != "drain" && step.drained) &&
+  step.action in ["drain", "reboot", "shutdown", "disconnect", "replace"] && !(step.action != "drain" && step.drained) &&
   workload.kind != "DaemonSet" && (has(workload.images) ? workload.images.exists(image, image.contains("/alertmanager:") ||
   image.contains("/alertmanager@") || image.contains("/prometheus:") || image.contains("/prometheus@")) :
   (workload.name.contains("alertmanager") || workload.name.contains("prometheus")) && !["operator", "exporter", "adapter",
   "grafana", "pushgateway", "state-metrics"].exists(word, workload.name.contains(word))) &&
   size(workload.nodes) > 0 && (workload.nodes.all(node, node in step.nodes) || workload.path in step.takes)
 say: >-
-  step {{step.id}} stops every pod of {{workload.name}}: no alerts are sent until one is running again
+  step {{step.id}} {{step.action == "disconnect" ? "cuts off" : "stops"}}
+  every pod of {{workload.name}}: no alerts are sent until one is running again
 identity: '{{step.id}} {{workload.name}}'
 blame:
   workload: 'stops all its pods'

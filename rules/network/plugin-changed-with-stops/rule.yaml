@@ -2,6 +2,7 @@ severity: warning
 confidence: low
 for: { step: step, host: host }
 when: >-
+  host.action != "disconnect" &&
   step.networkPlugin != "" && !(step.action in ["restart", "delete"] && step.drained)
 say: >-
   the plan changes the network plugin and stops hosts in one window: nodes boot with an untested plugin

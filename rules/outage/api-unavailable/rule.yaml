@@ -23,6 +23,9 @@ why: |
   fail. A proxy without health checks (open-source nginx) skips an unresponsive backend after proxy_connect_timeout; 1s
   or 2s is enough.
 fix:
+  - causes: [network-cut]
+    when: 'outage.fraction == 1.0 && !outage.alone'
+    say: Keep a majority of the control-plane hosts and one load balancer host connected.
   - when: outage.alone && !outage.endless
     say: With one API server, this downtime is unavoidable. Announce it, and do not move pods during it.
   - causes: [etcd-restored]
@@ -42,7 +45,7 @@ fix:
   - causes: [etcd-defragmented]
     when: outage.fraction == 1.0 && !outage.alone
     say: Defragment one etcd member at a time.
-  - causes: [host-stopped, process-stopped, api-server-hangs]
+  - causes: [host-stopped, process-stopped, api-server-hangs, network-cut]
     when: outage.fraction < 1.0 && !("member-disabled" in outage.causes)
     say: Disable the load balancer member before the step, and enable it afterwards. Use a health check on /readyz.
   - causes: [balancer-stopped]

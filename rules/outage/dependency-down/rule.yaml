@@ -8,7 +8,7 @@ say: >-
   {{outage.many ? "for one of them, " : ""}}{{outage.reason}}{{outage.dependents == "" ? "" : "; " + outage.dependents}}
 identity: '{{outage.target}} {{outage.hangs ? "when/stop" : "when/run"}}'
 why: |
-  A node, pod or object is gone while something needs it. The need is declared with dependsOn, or a volume, variable or
+  A node, server, pod or object is gone while something needs it. The need is declared with dependsOn, or a volume, variable or
   argument holds the address. Running pods then fail, and pods that need it to stop stay Terminating, which blocks a
   drain. An address that merely occurs in a value gives at most a warning.
 fix:

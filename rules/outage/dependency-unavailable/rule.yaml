@@ -11,7 +11,7 @@ why: |
   runs in this cluster and has no Ready pod. If its own pods need it too, directly or through another dependency,
   the cluster does not recover without manual intervention.
 fix:
-  - causes: [host-stopped, host-failed, pods-evicted, pods-deleted]
+  - causes: [host-stopped, host-failed, network-cut, pods-evicted, pods-deleted]
     say: >-
       Keep one pod of the dependency Ready: spread its replicas over nodes with a PodDisruptionBudget, or, if it has
       only one, move it before the pods that need it.

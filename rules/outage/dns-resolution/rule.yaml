@@ -20,6 +20,8 @@ why: |
   corrected. Its conntrack entry expires only after it is idle for the UDP timeout: 30s if it never had a reply,
   otherwise 120s, unless the node's sysctls differ.
 fix:
+  - causes: [network-cut]
+    say: Drain the nodes of the DNS replicas before the network cut.
   - causes: [host-stopped, pods-evicted, pods-deleted, tainted]
     say: Run at least two DNS replicas. Spread the DNS replicas over nodes.
   - causes: [host-stopped, process-stopped, pods-evicted, tainted]

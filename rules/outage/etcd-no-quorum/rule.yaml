@@ -16,6 +16,9 @@ why: |
   at once, or continues before a stopped member has rejoined. A Ready node does not prove that its etcd member is
   healthy.
 fix:
+  - causes: [network-cut]
+    when: '!outage.alone'
+    say: Keep a majority of the etcd members connected.
   - causes: [host-stopped, process-stopped]
     when: '!outage.alone && !outage.restored'
     say: Stop one member at a time.

@@ -24,6 +24,9 @@ why: |
   grace period, the node is NotReady for 10s to 20s. Kubernetes 1.32 raised the default for this reason
   (kubernetes#126287).
 fix:
+  - causes: [network-cut]
+    when: '!("half-open" in outage.causes) && !("no-backend" in outage.causes)'
+    say: Drain the nodes before the network cut.
   - causes: [kubelet-stopped]
     say: Start the kubelet again before the node monitor grace period expires.
   - causes: [runtime-stopped]
@@ -51,7 +54,8 @@ fix:
     say: Or point the kubelets of the control plane at the load balancer.
 unless: |
   Nodes that the plan stops, and drained nodes whose kubelet it stops, are not counted. Periods of up to one minute are
-  a warning while other nodes are Ready: pods keep running, and only Services without other endpoints fail.
+  a warning while other nodes are Ready: pods keep running, and only Services without other endpoints fail. Undrained nodes
+  that a step cuts off the network are a warning.
 sources:
   - https://github.com/kubernetes/kubernetes/issues/87615
   - https://github.com/kubernetes/kubernetes/issues/121793

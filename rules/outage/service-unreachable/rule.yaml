@@ -20,6 +20,8 @@ why: |
   aggregated API, discovery is incomplete and namespaces cannot be deleted. Without a conversion webhook, custom resources
   cannot be read or written in other versions than the stored one.
 fix:
+  - causes: [network-cut]
+    say: Drain the nodes before the network cut.
   - causes: [host-stopped]
     say: Drain nodes before stopping them.
   - causes: [host-stopped, process-stopped, pods-evicted, pods-deleted, tainted]

@@ -16,6 +16,8 @@ why: |
   A workload loses more pods than its PodDisruptionBudget allows. The budget is enforced only for evictions. Rebooting a
   host or deleting a pod bypasses it, so availability can fall below what the owner requires.
 fix:
+  - causes: [network-cut]
+    say: Drain the nodes before the network cut.
   - causes: [host-stopped, pods-deleted, tainted]
     say: Drain nodes instead of stopping them or deleting pods.
   - causes: [host-stopped, process-stopped, pods-evicted, tainted]

@@ -2,7 +2,7 @@ severity: info
 confidence: low
 for: { host: host, workload: workload, cluster: cluster }
 when: >-
-  !cluster.healthChecked && host.outage > 300.0 && host.action in ["reboot", "shutdown"] &&
+  !cluster.healthChecked && host.outage > 300.0 && host.action in ["reboot", "shutdown", "disconnect"] &&
   (workload.name.contains("capi-controller-manager") || workload.name.contains("machine-api-controllers") ||
   has(workload.images) && workload.images.exists(image, image.contains("cluster-api-controller"))) &&
   !(workload.idleFrom <= host.at && host.at < workload.idleTo) &&

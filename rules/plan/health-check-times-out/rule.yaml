@@ -2,7 +2,7 @@ severity: warning
 confidence: high
 for: { host: host, check: healthCheck }
 when: >-
-  (host.action == "reboot" && host.outage > check.timeout || host.action == "shutdown" && !host.boots ||
+  (host.action in ["reboot", "disconnect"] && host.outage > check.timeout || host.action == "shutdown" && !host.boots ||
   host.action == "replace" && check.startupTimeout > 0.0 && host.outage > check.startupTimeout) &&
   !("pauses-remediation" in host.effectsBefore)
 say: >-

@@ -2,9 +2,10 @@ severity: warning
 confidence: high
 for: { stop: stop }
 when: >-
-  !stop.proved && stop.action in ["reboot", "shutdown", "replace", "remove"]
+  !stop.proved && stop.action in ["reboot", "shutdown", "disconnect", "replace", "remove"]
 say: >-
-  step {{stop.step}} stops {{stop.node}} without checking that the control plane has recovered
+  step {{stop.step}} {{stop.action == "disconnect" ? "cuts off" : "stops"}}
+  {{stop.node}} without checking that the control plane has recovered
 identity: '{{stop.step}} {{stop.node}}'
 blame:
   stop: 'no health check since the previous stop'

@@ -2,6 +2,7 @@ severity: warning
 confidence: high
 for: { host: host }
 when: >-
+  host.action != "disconnect" &&
   host.unattendedUpgrades && !("stops-automatic-upgrades" in host.effectsBefore)
 say: >-
   unattended upgrades may change or reboot {{host.count == 1 ? host.node : plural(host.count, "node")}} during step

@@ -2,7 +2,7 @@ severity: warning
 confidence: high
 for: { step: step, service: service }
 when: >-
-  step.action in ["drain", "reboot", "shutdown", "replace"] && !(step.action != "drain" && step.drained) && service.externalTrafficPolicy == "Local" &&
+  step.action in ["drain", "reboot", "shutdown", "disconnect", "replace"] && !(step.action != "drain" && step.drained) && service.externalTrafficPolicy == "Local" &&
   service.type in ["LoadBalancer", "NodePort"] && size(service.nodes) > 0 && (service.nodes.all(node, node in
   step.nodes) || service.name in step.takes)
 say: >-

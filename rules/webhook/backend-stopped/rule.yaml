@@ -2,10 +2,11 @@ severity: 'has(webhook.refusesOwnPods) && webhook.refusesOwnPods ? "error" : "wa
 confidence: high
 for: { step: step, webhook: webhook }
 when: >-
-  step.action in ["drain", "reboot", "shutdown", "replace", "remove"] && webhook.failurePolicy == "Fail" &&
+  step.action in ["drain", "reboot", "shutdown", "disconnect", "replace", "remove"] && webhook.failurePolicy == "Fail" &&
   !(step.action != "drain" && step.drained) && size(webhook.nodes) > 0 && (webhook.nodes.all(node, node in step.nodes) || webhook.service in step.takes)
 say: >-
-  step {{step.id}} stops every pod of webhook {{webhook.name}}: matching requests are
+  step {{step.id}} {{step.action == "disconnect" ? "cuts off" : "stops"}}
+  every pod of webhook {{webhook.name}}: matching requests are
   rejected{{has(webhook.refusesOwnPods) && webhook.refusesOwnPods ? ", including those for its own pods" : " until one
   returns"}}
 identity: '{{step.id}} {{webhook.name}} created{{has(webhook.refusesOwnPods) && webhook.refusesOwnPods ? ", its own" : ""}}'

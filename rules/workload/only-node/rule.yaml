@@ -1,9 +1,10 @@
 severity: warning
 confidence: high
 for: { step: step }
-when: step.action in ["reboot", "shutdown", "replace", "remove"] && !step.drained && size(step.alone) > 0
+when: step.action in ["reboot", "shutdown", "disconnect", "replace", "remove"] && !step.drained && size(step.alone) > 0
 say: >-
-  step {{step.id}} stops {{step.nodeCount == 1 ? step.nodes[0] : "nodes"}} without moving the only pods of
+  step {{step.id}} {{step.action == "disconnect" ? "cuts off" : "stops"}}
+  {{step.nodeCount == 1 ? step.nodes[0] : "nodes"}} without moving the only pods of
   {{size(step.stranded) > 4 ? step.stranded[0] + ", " + step.stranded[1] + ", " + step.stranded[2] + " and " +
   plural(size(step.stranded) - 3, "more workload") : step.stranded.join(", ")}}
 identity: >-

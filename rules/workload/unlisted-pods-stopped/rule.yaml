@@ -3,7 +3,8 @@ confidence: high
 for: { host: host }
 when: '!host.drained && !host.controlPlane && !has(host.busy)'
 say: >-
-  step {{host.step}} stops {{host.count == 1 ? host.node : plural(host.count, "worker")}} without a drain, and the
+  step {{host.step}} {{host.action == "disconnect" ? "cuts off" : "stops"}}
+  {{host.count == 1 ? host.node : plural(host.count, "worker")}} without a drain, and the
   affected workloads are unknown
 identity: '{{host.step}} {{host.count == 1 ? host.node : plural(host.count, "worker")}} {{host.count == 1 ? "it" : "them"}}'
 blame:

@@ -7,7 +7,8 @@ when: >-
   host.outage > 340.0) && workload.kind == "StatefulSet" && workload.nodes.exists(node, node in host.nodes) &&
   "persistentVolumeClaim" in workload.volumes && !("local" in workload.volumes)
 say: >-
-  step {{host.step}} stops {{workload.nodes.filter(node, node in host.nodes)[0]}} with a volume of {{workload.name}}
+  step {{host.step}} {{host.action == "disconnect" ? "cuts off" : "stops"}}
+  {{workload.nodes.filter(node, node in host.nodes)[0]}} with a volume of {{workload.name}}
   attached: the pod is not replaced until the node returns
 identity: '{{host.step}} {{host.node}} {{workload.name}}:'
 blame:
@@ -19,7 +20,7 @@ why: |
   elsewhere until you confirm that the host is off.
 fix:
   - Drain the node first.
-  - when: cluster.version.atLeast("1.24")
+  - when: cluster.version.atLeast("1.24") && host.action != "disconnect"
     say: >-
       If it is already confirmed to be off, set NODE to its name and run `kubectl taint nodes "$NODE"
       node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` (1.24 and later).

@@ -105,6 +105,8 @@ export interface Relation<F extends Fields = Fields> {
   /** Set if a rule declared the relation over Kubernetes objects. */
   readonly request?: ResourceRequest;
   readonly rows: (world: World) => readonly Row<F>[];
+  /** The rows for a custom rule that reads `field`, by which `rows` does not tell objects apart. */
+  readonly finer?: { readonly field: string; readonly rows: (world: World) => readonly Row<F>[] };
   /** Set if the relation is over manifests. It then has no rows for a plan. */
   readonly declaredRows?: (cluster: DeclaredCluster) => readonly Row<F>[];
 }

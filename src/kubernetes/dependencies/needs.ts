@@ -9,8 +9,9 @@ import { type EntityId, nameOfEntity, workloadId } from './entity.js';
 import { edgesOf } from './graph.js';
 import { servicesById, workloadsById } from './objects.js';
 import { backendsOf } from './selected-pods.js';
+import { externalServersOf } from './servers.js';
 
-/** A node, or the pods of a workload: all of them, or those with these names. */
+/** A node or another host, or the pods of a workload: all of them, or those with these names. */
 export type Provider = { readonly node: string } | { readonly workload: Workload; readonly pods: readonly string[] | undefined };
 
 export interface ResolvedNeed {
@@ -77,3 +78,11 @@ export const needsOf = memoize((inventory: Inventory): readonly ResolvedNeed[] =
   const edges = [...edgesOf(inventory, 'declared'), ...edgesOf(inventory, 'addresses')].filter(isSimulated);
   return [...groupBy(edges, alternativesKey).values()].flatMap((group) => resolve(inventory, group));
 });
+
+/** The needs of one server outside the cluster. A volume that no workload mounts needs nothing. */
+export const needsOfServer = (inventory: Inventory, server: string): ResolvedNeed[] =>
+  (externalServersOf(inventory).get(server) ?? []).flatMap((edge) => {
+    const users = usersOf(inventory, edge.from);
+    const isUnused = users.length === 0 && edge.from.startsWith('PersistentVolume') && edge.type !== 'declared';
+    return isUnused ? [] : { target: edge.to, edge, providers: [{ node: server }], users };
+  });

@@ -46,7 +46,7 @@ function checks(gate: Gate, step: ActionStep, site: Site, node: string): Command
     const text = gate.expect === undefined ? gate.command : `{ ${gate.command}; } | grep -F -- ${shellWord(gate.expect)}`;
     return [{ title: 'Wait until the check of the plan passes', text: userCommand(text, node) }];
   }
-  const isGone = hasTrait(step.action, 'stopsHost') ? !hasTrait(step.action, 'hostReturns') : step.action === 'etcd-member';
+  const isGone = ['shutdown', 'remove', 'etcd-member'].includes(step.action);
   const isServer = site.servers.includes(node) && !isGone;
   const allNodes = { title: 'Wait until all nodes are Ready', text: 'kubectl wait --for=condition=Ready node --all --timeout=0s' };
   switch (gate) {
@@ -58,7 +58,7 @@ function checks(gate: Gate, step: ActionStep, site: Site, node: string): Command
     case 'node-not-ready':
     case 'host-down':
       // A reboot is awaited by its boot ID, and its node may be back by now.
-      return node === '' || step.action === 'reboot' ? [] : [nodeReady(step, 'Ready=Unknown')];
+      return node === '' || step.action === 'reboot' || step.action === 'disconnect' ? [] : [nodeReady(step, 'Ready=Unknown')];
     case 'apiserver-ready':
       return (isServer ? [NODE] : node === '' && site.servers.length > 0 ? site.servers : [undefined]).map((host) => ({
         title: `Wait until the API server ${host === undefined ? '' : `on ${host} `}is ready`,

@@ -60,7 +60,7 @@ echo "$pods" | awk -F, 'NF == 2 && !($1 in allowed) { allowed[$1] = $2 }
 
 const WORK: Command = { title: `YOUR WORK on ${NODE} goes here, such as patching`, text: ':', helper: 'work', isPlaceholder: true };
 /** A plan with one of these says what the work is. */
-const OWN_WORK: ReadonlySet<Action> = new Set(['run', 'upgrade', 'replace', 'remove', 'configure', 'restart']);
+const OWN_WORK: ReadonlySet<Action> = new Set(['run', 'upgrade', 'replace', 'remove', 'configure', 'restart', 'disconnect']);
 /** The gate would stop for what these change on purpose. */
 const CHANGES_CLUSTER: ReadonlySet<Action> = new Set([
   'shutdown',

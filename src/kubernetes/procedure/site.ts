@@ -20,6 +20,7 @@ import { targetMatchesNode } from '../../model/targets.js';
 import { platformCommandsFor } from './platform.js';
 import { restartFlagsOf } from '../reconcilers.js';
 import { rolloutTimeoutMinutes } from '../rolling-update.js';
+import { serversNamedBy } from '../dependencies/servers.js';
 
 /** The names of the nodes and hosts of a target, in the order in which a plan takes them. */
 export function nodeNames(inventory: Inventory, target: NodeTarget): string[] {
@@ -153,6 +154,7 @@ export function siteOf(inventory: Inventory, { steps, commands }: Pick<Plan, 'st
   const first = firstUpgraded(inventory, steps, { names: [], role: 'control-plane' });
   return {
     ...clusterFacts(inventory),
+    otherHosts: [...new Set([...clusterFacts(inventory).otherHosts, ...serversNamedBy(inventory, steps)])],
     ...(first !== undefined && { firstUpgraded: first }),
     localSteps: [...(commands ?? [])].flatMap(([id, { isLocal }]) => (isLocal ? id : [])),
     workloads: [...references].flatMap((reference) => workloadOf(inventory, reference)),

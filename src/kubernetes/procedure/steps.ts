@@ -43,6 +43,7 @@ const RENDERERS: Readonly<Record<Action, Renderer>> = {
   replace,
   add,
   remove,
+  disconnect: (step) => [manualStep(step, `Do the work that cuts ${NODE} off the network, and wait until the link is up`)],
   cordon,
   uncordon,
   drain,

@@ -3,6 +3,7 @@ export const CAUSE_CODES = [
   // What a step of the cause chain does.
   'host-stopped',
   'host-failed',
+  'network-cut',
   'process-stopped',
   'pods-evicted',
   'pods-deleted',
@@ -23,6 +24,7 @@ export const CAUSE_CODES = [
   'api-server-hangs',
   'balancer-stopped',
   'etcd-stopped',
+  'external-server',
   'member-in-rotation',
   'no-backend',
   'half-open',

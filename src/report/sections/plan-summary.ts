@@ -70,6 +70,8 @@ export function describeAction(step: ActionStep, nodeCount: number): string {
         : mode === 'graceful'
           ? 'host stops gracefully'
           : 'host stops gracefully or abruptly (mode is not set)';
+    case 'disconnect':
+      return 'host is cut off the network and keeps running';
     case 'evict':
     case 'delete': {
       const gone = `${list(pods ?? ['every pod'])} ${action === 'evict' ? 'moves' : 'is deleted and moves'}`;

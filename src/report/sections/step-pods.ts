@@ -21,6 +21,7 @@ export interface PodRow {
 const COUNTED: Readonly<Record<PodOutcome, readonly [one: string, many: string]>> = {
   moved: ['moves', 'move'],
   restarted: ['restarts in place', 'restart in place'],
+  reconnected: ['keeps running', 'keep running'],
   pending: ['does not become Ready again', 'do not become Ready again'],
   gone: ['is not replaced', 'are not replaced'],
   stays: ['is not evicted', 'are not evicted'],
@@ -45,6 +46,7 @@ function outcomeText(pod: StepPod): string {
   const { outcome, to, toOneOf, blockedBy, waitsFor } = pod;
   if (outcome === 'stays') return blockedBy === undefined ? 'not evicted' : `blocked by ${blockedBy}`;
   if (outcome === 'gone') return 'not replaced';
+  if (outcome === 'reconnected') return 'keeps running without a network';
   if (outcome === 'restarted') return waitsFor === undefined ? 'restarts in place' : `back to ${to ?? 'its node'}`;
   if (outcome === 'moved') return `to ${destinationText(pod)}`;
   return `${(to ?? toOneOf) === undefined ? 'stays Pending' : `to ${destinationText(pod)}, never Ready`}${waitsFor === undefined ? '' : `: ${waitsFor}`}`;

@@ -65,6 +65,7 @@ const BACK: Readonly<Partial<Record<Action, (step: ActionStep) => string>>> = {
   taint: () => 'remove the taint',
   label: () => 'set the previous label again (record it first)',
   apply: () => 'apply the previous manifest (save a copy first)',
+  disconnect: () => 'restore the network, and wait until the nodes are Ready',
   shutdown: () => 'start the host again',
   upgrade: ({ component }) =>
     upgradesEtcdData(component)

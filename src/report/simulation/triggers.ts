@@ -64,6 +64,8 @@ function act(played: TimelineStep): string {
   switch (step.action) {
     case 'reboot':
       return `${STOPS[step.mode ?? 'unknown'](`reboot ${whom}`, whom)}${back}`;
+    case 'disconnect':
+      return `cut ${whom} off the network for ${approximateDuration(step.duration?.likely ?? 0)}`;
     case 'replace':
       return `replace ${whom} with another machine${back}`;
     case 'shutdown':

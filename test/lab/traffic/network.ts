@@ -47,3 +47,6 @@ export const disconnect = (node: string) => void ip([`link del ${node}`, `netns 
 
 /** The prefix of a command that runs in the network namespace of a node. */
 export const onNode = (node: string) => ['nsenter', `--net=/run/netns/${node}`];
+
+/** Sets the bridge's ports, as a switch does: the nodes lose the carrier, and keep their addresses and routes. */
+export const setLinks = (nodes: readonly string[], state: 'up' | 'down') => void ip(nodes.map((node) => `link set ${node} ${state}`));

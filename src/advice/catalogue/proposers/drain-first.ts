@@ -87,7 +87,7 @@ function nodesOf(step: ActionStep): NodeTarget | undefined | typeof NO_NODES {
 
 /** Drains before the step, batch by batch, and uncordons afterwards if the nodes return. */
 function drained(context: MitigationContext, step: ActionStep): Step[] {
-  const back = step.action === 'reboot' || step.action === 'run';
+  const back = step.action === 'reboot' || step.action === 'disconnect' || step.action === 'run';
   const around = (own: ActionStep): Step[] => {
     const target = nodesOf(own);
     const nodes = target !== undefined && target !== NO_NODES && { nodes: target };

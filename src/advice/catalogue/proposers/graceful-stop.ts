@@ -45,7 +45,8 @@ function stoppedFirst(situation: MitigationContext, step: ActionStep): Step[] {
 /** A gracefully stopped API server closes its connections with a FIN, so no client is left on a dead one. */
 export const gracefulStop: Proposer = (situation) => {
   const { inventory } = situation;
-  const steps = stepsCausingStaleWatches(situation).filter((step) => stoppable(situation, step).length > 0);
+  // After a network cut, no boot would start the API server again.
+  const steps = stepsCausingStaleWatches(situation).filter((step) => step.action !== 'disconnect' && stoppable(situation, step).length > 0);
   if (steps.length === 0 || apiServerStop(inventory) === undefined) return [];
   const plan = replaceSteps(situation.plan, steps, (step) => stoppedFirst(situation, step));
   return propose(situation, {

@@ -10,7 +10,7 @@ import { formatStepIds, insertedStep, perMember, propose, type Proposer, replace
 import { withRecoveryGates } from '../recovery.js';
 
 /** After a shutdown, a later step starts the node, and a replacement is another member. So neither has a place for the return. */
-const STOPS: ReadonlySet<Action> = new Set<Action>(['reboot', 'remove', 'drain']);
+const STOPS: ReadonlySet<Action> = new Set<Action>(['reboot', 'disconnect', 'remove', 'drain']);
 const MAX_NAMED = 3;
 
 export const leaveBalancers: Proposer = (situation) => {

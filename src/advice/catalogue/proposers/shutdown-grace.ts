@@ -1,5 +1,6 @@
 import type { Inventory, Node } from '../../../model/inventory.js';
 import { stepsCausing, formatStepIds, type Proposer, HOST_STOPPING_ACTIONS, propose } from '../mitigation.js';
+import { modeOf } from '../../../model/actions.js';
 
 /**
  * Enough for the default grace period of 30 s
@@ -9,7 +10,7 @@ const GRACE = { shutdownGracePeriod: '60s', shutdownGracePeriodCriticalPods: '20
 
 /** Graceful node shutdown is the only way to terminate DaemonSet pods before their host stops, because drains skip them. */
 export const shutdownGrace: Proposer = (situation) => {
-  const steps = stepsCausing(situation, ['service-unreachable'], HOST_STOPPING_ACTIONS).filter(({ mode }) => mode !== 'abrupt');
+  const steps = stepsCausing(situation, ['service-unreachable'], HOST_STOPPING_ACTIONS).filter((step) => modeOf(step) !== 'abrupt');
   if (steps.length === 0 || !situation.inventory.workloads.some(({ kind }) => kind === 'DaemonSet')) return [];
   return propose(situation, {
     change: `set shutdownGracePeriod ${GRACE.shutdownGracePeriod} for the kubelets of ${formatStepIds(steps.map(({ id }) => id))}`,

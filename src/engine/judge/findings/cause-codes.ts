@@ -26,6 +26,7 @@ const ACTION_CODES: Readonly<Partial<Record<Action, CauseCode>>> = {
 };
 
 function codeOfStep(step: ActionStep): CauseCode | undefined {
+  if (step.action === 'disconnect') return 'network-cut';
   if (hasTrait(step.action, 'stopsHost')) return step.fault ? 'host-failed' : 'host-stopped';
   if (hasTrait(step.action, 'restartsProcess')) return 'process-stopped';
   if (declaresStop(step)) return step.affects?.components?.length ? 'process-stopped' : 'host-stopped';

@@ -1,4 +1,4 @@
-import { hasTrait } from '../../../model/actions.js';
+import { hasTrait, modeOf } from '../../../model/actions.js';
 import { milliseconds } from '../../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
 import { platformOf, platformOfOs } from '../../../kubernetes/platforms/detect.js';
@@ -51,7 +51,7 @@ const fields = {
 export const host = relation({
   name: 'host',
   momentary: true,
-  what: 'Nodes that a step stops (reboot, shutdown, replace, remove). Nodes with equal fields share one row across batches.',
+  what: 'Nodes that a step stops (reboot, shutdown, replace, remove) or cuts off (disconnect). Nodes with equal fields share one row across batches.',
   example: 'host.swapAtBoot && host.failSwapOn',
   fields,
   rows(world) {
@@ -152,7 +152,7 @@ function rowOf(
       outage: outageOf(execution),
       at: from / 1000,
       ...earlier,
-      mode: step.mode,
+      mode: modeOf(step),
       kubeletVersion: node.kubeletVersion,
       kubeletGates: kubeletGates(node),
       shutdownGracePeriod: kubelet && graceOf(kubelet),

@@ -1,11 +1,11 @@
-import { type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
+import { type Inventory, isControlPlane, type Node, derivedLabelKeys, individualNodes, labelOf } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { memoize } from '../../../model/memoize.js';
 import { type EquivalentNodes, groupEquivalentNodes, mergeByKey } from '../facts/node-classes.js';
 import { type Counted, entriesOf } from '../facts/reach.js';
 import { kubeletGates } from './component.js';
-import { placesOf, relation, type Row } from '../relation.js';
+import { placesOf, relation, type Row, type World } from '../relation.js';
 
 const FACTS = [
   'kubeletVersion',
@@ -58,15 +58,35 @@ export const NODE_FIELDS = {
   unschedulable: { type: 'bool', what: 'whether they are cordoned' },
 } as const;
 
+const fields = {
+  ...NODE_FIELDS,
+  labels: { type: 'list<string>', what: 'the labels, as key=value; flag(node.labels, "rack") gives the value of one' },
+} as const;
+
+function labelledRows({ inventory }: World): Row<typeof fields>[] {
+  const least = leastOnNodes(inventory);
+  return individualNodes(inventory.nodes).flatMap(({ name, node: entry }) => {
+    const keys = new Set([...Object.keys(entry.labels ?? {}), ...derivedLabelKeys(entry)]);
+    const labels = entry.labels && [...keys].flatMap((key) => (labelOf(entry, key) === undefined ? [] : `${key}=${labelOf(entry, key)}`));
+    return nodeRows([{ node: entry, count: 1 }]).map((row) => ({
+      ...row,
+      least,
+      values: { ...row.values, name, labels },
+      places: { ...row.places, labels: placeOf(entry, 'labels') },
+    }));
+  });
+}
+
 export const node = relation({
   name: 'node',
-  what: 'Nodes with equal fields share one row, located at the first node.',
+  what: 'Nodes with equal fields share one row, located at the first node. A rule that reads labels gets one row for each node.',
   example: 'node.kubeProxyMode == "userspace"',
-  fields: NODE_FIELDS,
+  fields,
   rows: ({ inventory }) => {
     const least = leastOnNodes(inventory);
-    return nodeRows(entriesOf(inventory.nodes)).map((row) => ({ ...row, least }));
+    return nodeRows(entriesOf(inventory.nodes)).map((row) => ({ ...row, least, values: { ...row.values, labels: undefined } }));
   },
+  finer: { field: 'labels', rows: labelledRows },
 });
 
 /** Lower bounds for the kubelet and kube-proxy versions. */

@@ -1,5 +1,5 @@
 import { workloadRank } from '../../../kubernetes/dependencies/audience.js';
-import { actionsWith, hasTrait } from '../../../model/actions.js';
+import { actionsWith, hasTrait, modeOf } from '../../../model/actions.js';
 import { append } from '../../../model/collections.js';
 import { isDns, type Inventory, isPinnedToNode, type Workload, workloadAliases } from '../../../model/inventory.js';
 import { NodeSet } from '../../../model/node-set.js';
@@ -155,7 +155,7 @@ export const step = relation({
           planNodes: counts.get(given.id)!,
           goneNodes,
           atOnce,
-          mode: given.mode ?? (hasTrait(given.action, 'stopsHost') || declaresStop(given) ? undefined : ''),
+          mode: modeOf(given) ?? (hasTrait(given.action, 'stopsHost') || declaresStop(given) ? undefined : ''),
           component: given.component ?? (given.action === 'restart' ? undefined : ''),
           workload: given.workload ?? (hasTrait(given.action, 'targetsWorkload') ? undefined : ''),
           networkPlugin: networkPluginOf(given, inventory.networking?.cni),

@@ -1,4 +1,4 @@
-import { hasTrait } from '../../../model/actions.js';
+import { hasTrait, modeOf } from '../../../model/actions.js';
 import { hasUnknownMembers } from '../../../model/unknown-members.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep, Gate } from '../../../model/plan.js';
@@ -65,6 +65,7 @@ export const stop = relation({
     return steps.flatMap((execution, index): Row<typeof fields>[] => {
       const { step, id, from } = execution;
       const stopKind = stopKindOf(step);
+      const downtime = step.action === 'disconnect' ? step.duration : step.downtime;
       const names = stopKind ? serversOf(execution, inventory) : [];
       const stopsOther = (execution: TimelineStep, name: string): boolean =>
         stopKindOf(execution.step) !== undefined && serversOf(execution, inventory).some((one) => one !== name);
@@ -89,13 +90,13 @@ export const stop = relation({
             action: step.action,
             node: name,
             balancer: members.get(name)?.name ?? (undescribed || memberless !== undefined ? undefined : ''),
-            mode: orderly ? 'graceful' : step.mode,
+            mode: orderly ? 'graceful' : modeOf(step),
             mayBeAbrupt: stopKind === 'host' && !orderly && step.mode !== 'graceful',
             at: from / 1000,
             proved: wasVerified,
             takenOut: namesOf(name, inventory, members.get(name)).some((alias) => out.has(alias)),
             thenRestarted: restartedAfter(steps.slice(index + 1), all, (execution) => stopsOther(execution, name)),
-            downtime: step.downtime === undefined ? undefined : step.downtime.least / 1000,
+            downtime: downtime && downtime.least / 1000,
           },
           place: placeOf(step, stopKind === 'host' && step.mode !== undefined ? 'mode' : 'action'),
           places: { node: placeOf(step, 'nodes'), balancer: missing.place },

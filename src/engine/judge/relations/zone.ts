@@ -16,7 +16,7 @@ const fields = {
   action: {
     type: 'string',
     what: 'what that step does',
-    words: ['drain', 'reboot', 'shutdown', 'replace', 'remove'],
+    words: ['drain', 'reboot', 'shutdown', 'replace', 'remove', 'disconnect'],
   },
   away: {
     type: 'int',

@@ -154,7 +154,7 @@ function readRule(
     severity,
     severityText,
     confidence,
-    for: bindings,
+    for: bindings.map((binding) => withFinerRows(binding, document)),
     when: when.conjuncts,
     defects: when.defects,
     reads: when.reads,
@@ -242,3 +242,10 @@ function misnamed(id: string): string {
 const RESERVED = new Set(
   'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(' '),
 );
+
+/** Any expression of a rule may read the field, also one in a message. */
+function withFinerRows({ name, relation }: Binding, document: unknown): Binding {
+  const { finer } = relation;
+  const isRead = finer && JSON.stringify(document).includes(`${name}.${finer.field}`);
+  return { name, relation: isRead ? { ...relation, rows: finer.rows } : relation };
+}

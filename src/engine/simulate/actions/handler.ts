@@ -20,6 +20,8 @@ export interface OngoingAction {
 export interface ActionExecution {
   readonly duration: number;
   readonly id: string;
+  /** Of merged batches: the duration of one, without the wait after it. */
+  readonly once?: number;
 }
 
 /** Simulates an action. `begin` returns a function to call at its end, or an action that is still in progress. */

@@ -18,6 +18,8 @@ import { taintGaps, settingGaps } from './gaps/fields.js';
 import { workloadGaps, rolloutGaps, affectedGaps } from './gaps/workloads.js';
 import { componentGaps } from './gaps/components.js';
 import { poolMemberGaps, failoverGaps, etcdGaps } from './gaps/members.js';
+import { disconnect } from './disconnect.js';
+import { cutGaps } from './gaps/network-cuts.js';
 
 /** For actions that only take time. */
 const nothing: ActionHandler = { begin: () => undefined };
@@ -29,6 +31,7 @@ export const ACTION_HANDLERS: Readonly<Record<Action, ActionHandler>> = {
   remove,
   start,
   add,
+  disconnect,
   cordon,
   uncordon,
   drain,
@@ -69,6 +72,7 @@ export const ACTION_ACCOUNTS: Readonly<Record<Action, Account>> = {
   label: fullyApplied,
   backup: fullyApplied,
   wait: fullyApplied,
+  disconnect: cutGaps,
   taint: taintGaps,
   evict: workloadGaps,
   delete: workloadGaps,

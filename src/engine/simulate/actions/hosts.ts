@@ -75,7 +75,7 @@ function stop(world: World, host: string, step: ActionStep, id: string, downtime
 const hasUnknownApiPath = memoize(({ classes }: Population) => classes.some(({ balancer }) => isUnknownApiPath(balancer)));
 
 /** Reports the assumption that an undescribed endpoint balances over all API servers. In fact, nodes may know only the one that stops. */
-function assumeBalancedEndpoint(world: World, { place }: HostStop): void {
+export function assumeBalancedEndpoint(world: World, { place }: HostStop): void {
   // If the plan adds API servers, both cases are explored instead.
   if (!hasUnknownApiPath(world.population) || world.machines.all.some(({ host }) => host.joins)) return;
   world.assume({

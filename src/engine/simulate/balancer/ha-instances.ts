@@ -4,7 +4,7 @@ import type { Cause } from '../../../model/timeline.js';
 import { vendorsDeployedAs, balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import { type Clock, EVENT_RANK } from '../engine/clock.js';
-import type { Machines, HostStop } from '../nodes/machines.js';
+import { type Machines, type HostStop, describeStop } from '../nodes/machines.js';
 import type { Peer } from '../connections/teardown/dead-connection.js';
 import { peerOf } from '../connections/teardown/peer.js';
 import { initialHolder, isStoppingHolder, keepsAddress, needsVrrpCheck, nextHolder, reclaimsAddress, takeoverTime } from './virtual-ip.js';
@@ -165,14 +165,15 @@ export function createHaInstances(
   };
 }
 
-function instanceDownCause(name: string, hosts: readonly string[], host: string, { at, place, process }: HostStop, stays: boolean): Cause {
+function instanceDownCause(name: string, hosts: readonly string[], host: string, stop: HostStop, stays: boolean): Cause {
+  const { at, place, process } = stop;
   const here = hosts.length === 0 ? '' : ` on ${host}`;
   const part = hosts.length === 0 ? 'which is' : `${hosts.length === 1 ? 'the only machine' : 'a machine'} of`;
   const what = `${part} the load balancer ${name}`;
   return {
     at,
     code: 'balancer-stopped',
-    event: `${process === undefined ? `${host} stops` : `${process} stops${here}`}, ${what}`,
+    event: `${process === undefined ? describeStop(host, stop) : `${process} stops${here}`}, ${what}`,
     nodes: [host],
     label: `${process === undefined ? host : `${process}${here}`}, ${what}, goes down${stays ? ', and no health check moves its virtual IP' : ''}`,
     place,
@@ -180,10 +181,10 @@ function instanceDownCause(name: string, hosts: readonly string[], host: string,
   };
 }
 
-const takeoverCause = (name: string, from: string, to: string, { at, place, process }: HostStop): Cause => ({
-  at,
-  event: `${process === undefined ? from : `${process} on ${from}`} stops, and ${to} takes over the virtual IP of ${name}`,
+const takeoverCause = (name: string, from: string, to: string, stop: HostStop): Cause => ({
+  at: stop.at,
+  event: `${describeStop(from, stop)}, and ${to} takes over the virtual IP of ${name}`,
   nodes: [from],
   label: `${to} takes over from ${from}`,
-  place,
+  place: stop.place,
 });

@@ -22,11 +22,8 @@ export function beginEpisode(
   const single = whole === 1;
   /** A graceful failover: the new holder of the virtual IP does not know the connections. */
   const moves = stop.returns === undefined && !stop.abrupt && backend === balancer.name;
-  const how = moves
-    ? 'moves the virtual IP'
-    : stop.returns === undefined
-      ? 'stops without closing its connections'
-      : `${stop.returns} reclaims the virtual IP`;
+  const silence = stop.cutUntil === undefined ? 'stops without closing its connections' : 'is cut off the network';
+  const how = moves ? 'moves the virtual IP' : stop.returns === undefined ? silence : `${stop.returns} reclaims the virtual IP`;
   const held = single ? 'connection' : 'connections';
   const connections = client.name.startsWith('the ') ? `${held} of ${client.name}` : `${client.name} ${held}`;
   const what = moves
@@ -54,6 +51,7 @@ export function beginEpisode(
     backend,
     at: now.at,
     step: stop.step,
+    ...(stop.returns === undefined && { cutUntil: stop.cutUntil }),
     view: now.view,
     weight,
     exact,

@@ -11,6 +11,8 @@ export interface StaleEpisode {
   readonly client: ClientTraits;
   readonly at: number;
   readonly step: string;
+  /** Set if the peer is only cut off the network: when its link is up again. */
+  readonly cutUntil?: number | undefined;
   /** The endpoints that they last received. */
   readonly view: EndpointsView;
   /** The expected number of nodes still affected. */

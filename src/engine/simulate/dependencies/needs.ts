@@ -1,6 +1,6 @@
 /** Declared dependencies and addresses during one run. A need blocks a start, breaks running pods, or makes a stop hang. */
 import { describeBasis } from '../../../model/edge.js';
-import { needsOf, type Provider, type ResolvedNeed } from '../../../kubernetes/dependencies/needs.js';
+import { needsOf, type Provider, type ResolvedNeed, needsOfServer } from '../../../kubernetes/dependencies/needs.js';
 import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import { groupBy } from '../../../model/collections.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
@@ -32,9 +32,11 @@ const nameOf = (provider: Provider, inventory: Inventory): string =>
 
 export function createNeeds(context: ProviderContext, now: () => number, ledger: ImpactLedger): Needs {
   const { inventory, workloads, machines } = context;
-  if (needsOf(inventory).length === 0) return NO_NEEDS;
+  const servers = machines.all.filter(({ host }) => host.isServer);
+  const needs = [...needsOf(inventory), ...servers.flatMap(({ host }) => needsOfServer(inventory, host.name))];
+  if (needs.length === 0) return NO_NEEDS;
   const sets = new Map(workloads.sets.map((set) => [set.facts.key, set]));
-  const watched = needsOf(inventory).flatMap((need): Watched[] => {
+  const watched = needs.flatMap((need): Watched[] => {
     const state = watchProviders(context, sets, need);
     return state ? [{ ...state, need, userKeys: need.users.map((user) => workloadKey(inventory, user)) }] : [];
   });

@@ -1,12 +1,12 @@
 /** Whether the nodes or pods behind a need are down. */
 import type { When } from '../../../model/edge.js';
-import { nodeId } from '../../../kubernetes/dependencies/entity.js';
+import { nodeId, nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import type { Provider, ResolvedNeed } from '../../../kubernetes/dependencies/needs.js';
 import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import type { Cause } from '../../../model/timeline.js';
-import type { Machine, Machines } from '../nodes/machines.js';
+import { type Machine, type Machines, describeStop } from '../nodes/machines.js';
 import type { ServiceFacts } from '../service/services.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet, Workloads } from '../workload/pod-set.js';
@@ -35,10 +35,19 @@ interface One extends Pick<ProviderState, 'isDown' | 'causes'> {
 
 /** What running pods need of a retired node is reported as a stale reference instead. */
 function ofMachine(machine: Machine, when: When): One {
-  const { name } = machine.host;
+  const { name, isServer } = machine.host;
   return {
-    isDown: () => !machine.up && !!machine.stop && machine.stop.process === undefined && !(when === 'run' && machine.stop.gone),
-    causes: () => [{ at: machine.stop!.at, event: `${name} stops`, nodes: [name], place: machine.stop!.place }],
+    isDown: () =>
+      !machine.up && !!machine.stop && machine.stop.process === undefined && !(when === 'run' && machine.stop.gone && !isServer),
+    causes: () => [
+      {
+        at: machine.stop!.at,
+        ...(isServer && { code: 'external-server' as const }),
+        event: describeStop(name, machine.stop!),
+        nodes: [name],
+        place: machine.stop!.place,
+      },
+    ],
     copies: () => 1,
   };
 }
@@ -62,6 +71,7 @@ function hasOwnService({ inventory, services }: ProviderContext, provider: Provi
 
 function nameOf({ target, providers }: ResolvedNeed): string {
   const nodes = providers.flatMap((one) => ('node' in one ? one.node : []));
+  if (target.startsWith('Address ')) return nameOfEntity(target).name;
   if (nodes.length > 0) return nodeId(firstOf(nodes, 3));
   const pods = providers.flatMap((one) => ('pods' in one ? (one.pods ?? []) : []));
   return pods.length > 0 ? `${firstOf(pods, 3)} of ${target}` : target;

@@ -155,6 +155,7 @@ export function createWorld(inventory: Inventory, population: Population, choice
     exposures: () => [...clients.kubelets.exposures, ...exposed],
     expose,
     kubeletsRestarted: clients.kubelets.restarted,
+    kubeletsCutOff: (who, cause, duration) => clients.kubelets.cutOff(who, cause, duration, (one) => versions.clientOf(one, 'kubelet')),
     grace,
     apiWorks: api.takesWrites,
     busiestApiServer: reconnects.busiest,

@@ -138,6 +138,21 @@ export const IPVS_UDP_TIMEOUT = 300 * s;
  */
 export const READINESS_REPROBE: Range = { least: 0, likely: 5 * s, most: 10 * s };
 
+/** From the end of a network cut until a NotReady node and its pods are Ready: one period of the kubelet's status updates. */
+export const HEARTBEAT_AFTER_CUT = NODE_STATUS_UPDATE_PERIOD;
+
+/**
+ * How much shorter than the controller's longest delay a cut can be, and still be noticed. The last heartbeat precedes the cut, the next
+ * one follows its end, and the controller may look at once.
+ */
+export const CUT_SILENCE_MARGIN = NODE_STATUS_UPDATE_PERIOD + HEARTBEAT_AFTER_CUT + NODE_MONITOR_PERIOD;
+
+/**
+ * How soon the kubelet may kill an API server that has no etcd: at the eighth failure of a probe with a period of 10 s (kubernetes
+ * `cmd/kubeadm/app/util/staticpod`, LivenessProbe).
+ */
+export const APISERVER_LIVENESS_TIME = 70 * s;
+
 /** How long a person takes to run a command that returns at once (`kubectl get nodes`) and read its output. An estimate. */
 export const QUICK_COMMAND_DURATION: Range = { least: 1 * s, likely: 5 * s, most: 5 * min };
 
@@ -145,6 +160,8 @@ export const QUICK_COMMAND_DURATION: Range = { least: 1 * s, likely: 5 * s, most
 export const DEFAULT_ACTION_DURATIONS: Readonly<Record<Action, Range>> = {
   reboot: { least: 2 * min, likely: 5 * min, most: 15 * min },
   shutdown: { least: 10 * s, likely: 30 * s, most: 2 * min },
+  // A plan must give the duration of a network cut.
+  disconnect: { least: 0, likely: 0, most: 0 },
   start: { least: 1 * min, likely: 3 * min, most: 10 * min },
   replace: { least: 5 * min, likely: 15 * min, most: 40 * min },
   add: { least: 3 * min, likely: 10 * min, most: 30 * min },

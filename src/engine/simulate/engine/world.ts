@@ -57,6 +57,8 @@ export interface World {
   readonly expose: PossibleImpacts['expose'];
   /** Tells the simulation that kubelets have restarted, and so have dropped any broken connection to the API server. */
   readonly kubeletsRestarted: (who: ClientSelection, cause: Cause) => void;
+  /** Tells the simulation that kubelets have no network for a number of milliseconds. */
+  readonly kubeletsCutOff: (who: ClientSelection, cause: Cause, duration: number) => void;
   /** How long a node may be silent before it is marked NotReady. */
   readonly grace: number;
   /** The etcd snapshots that the plan has taken, with their start times. */

@@ -27,11 +27,21 @@ import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';
 import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equivalence-classes.js';
 import { type Census, type Host, type NodeClass, type Population, ONE_SERVER, ONLY_SERVER, UNKNOWN_BALANCER } from './population.js';
 import { sliceOf } from './slice.js';
+import { serversNamedBy } from '../../../kubernetes/dependencies/servers.js';
 
 /** Splits the inventory into hosts and classes. The cost is linear in the inventory's entries and independent of their `count`. */
 const census = memoize((inventory: Inventory) => countNodes(inventory, false));
 /** The same for a plan that adds API servers, where a single initial server is not "the only" one. */
 const censusWithJoins = memoize((inventory: Inventory) => countNodes(inventory, true));
+
+const applianceOf = (name: string, at: Located['at']): Host => ({
+  name,
+  node: { name, at },
+  controlPlane: false,
+  hasOwnClass: true,
+  nodeClass: '',
+  appliance: true,
+});
 
 function countNodes(inventory: Inventory, grows: boolean): Census {
   const hosts = new Map<string, Host>();
@@ -56,8 +66,7 @@ function countNodes(inventory: Inventory, grows: boolean): Census {
   for (const { nodes = [] } of ownEndpointsOf(inventory)) for (const name of nodes) addHost(name);
   for (const pod of dnsFacts(inventory)?.pods ?? []) addHost(pod.node);
   const addMachine = (name: string, at: Located['at']) => {
-    if (!hosts.has(name))
-      hosts.set(name, { name, node: { name, at }, controlPlane: false, hasOwnClass: true, nodeClass: '', appliance: true });
+    if (!hosts.has(name)) hosts.set(name, applianceOf(name, at));
   };
   for (const member of inventory.etcd?.members ?? []) {
     addHost(member.node);
@@ -167,6 +176,8 @@ export function wholePopulation(inventory: Inventory, plan: Plan): Population {
   for (const node of joining)
     if (!hosts.has(node.name))
       hosts.set(node.name, { name: node.name, node, controlPlane: true, hasOwnClass: true, nodeClass: '', joins: true });
+  for (const name of serversNamedBy(inventory, plan.steps))
+    hosts.set(name, { ...(hosts.get(name) ?? applianceOf(name, inventory.at)), isServer: true });
   const affected = affectedPodNodes(inventory, plan);
   for (const [name, node] of affected.size > MOST_POD_HOSTS ? affectedPodNodes(inventory, plan, true) : affected)
     if (!addHost(name, node)) overflowHosts++;

@@ -23,6 +23,8 @@ export interface DownBatch {
   readonly place: Place;
   /** The process that stops, if the nodes themselves stay up. */
   readonly process?: string;
+  /** They keep running without a network. */
+  readonly isCut: boolean;
   /** They are drained and cordoned, so no pod is left to evict. */
   readonly isDrained: boolean;
 }
@@ -66,6 +68,7 @@ export function createDownNodes(): DownNodes {
           concurrent: Math.ceil(count / rounds),
           downtime: lasts === undefined ? undefined : lasts / rounds,
           isDrained,
+          isCut: step.action === 'disconnect',
           ...(hasTrait(step.action, 'restartsProcess') && { process: step.component! }),
           place: placeOf(step, step.mode === undefined ? 'action' : 'mode'),
         });

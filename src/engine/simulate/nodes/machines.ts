@@ -18,6 +18,8 @@ export interface HostStop {
   readonly process?: string;
   /** Set if nothing stops: this load balancer host has returned and takes its address back from the standby. */
   readonly returns?: string;
+  /** Set if the host keeps running without a network: when its link is up again. */
+  readonly cutUntil?: number;
 }
 
 /** The state of one host. After a stop, its kernel responds before its node is Ready. The exact time is only chosen if it matters. */
@@ -125,9 +127,9 @@ export function stopCause(machines: Machines, host: string): readonly Cause[] {
         causes: [
           {
             at: stop.at,
-            event: `${describeStopped(host, stop)} stops`,
+            event: describeStop(host, stop),
             nodes: [host],
-            label: `${describeStopped(host, stop)} goes down`,
+            label: stop.cutUntil === undefined ? `${describeStopped(host, stop)} goes down` : `${host} is cut off`,
             place: stop.place,
           },
         ],
@@ -138,6 +140,10 @@ export function stopCause(machines: Machines, host: string): readonly Cause[] {
 
 /** Names what stops: the host, or `docker on worker-1`. */
 export const describeStopped = (host: string, { process }: HostStop): string => (process === undefined ? host : `${process} on ${host}`);
+
+/** The stop as a clause. */
+export const describeStop = (host: string, stop: HostStop): string =>
+  `${describeStopped(host, stop)} ${stop.cutUntil === undefined ? 'stops' : 'is cut off the network'}`;
 
 /** Caches the cause of each host's last stop, which observers ask for after every step of the clock. */
 const stopCauses = new WeakMap<Machine, { readonly stop: HostStop; readonly causes: readonly Cause[] }>();
@@ -198,8 +204,10 @@ function startMachine(host: Host, choices: ScenarioChoices) {
       kernel = range && { least: next.at + range.least, likely: next.at + range.likely, most: next.at + range.most };
     },
     comeUp() {
-      machine.up = machine.serving = true;
-      machine.halted = undefined;
+      // The end of a network cut starts no process.
+      if (machine.up || machine.stop?.cutUntil === undefined) machine.halted = undefined;
+      machine.up = true;
+      machine.serving = machine.halted === undefined;
       kernel = undefined;
       const due = waiting;
       waiting = [];

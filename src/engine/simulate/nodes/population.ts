@@ -17,8 +17,10 @@ export interface Host {
   readonly hasOwnClass: boolean;
   /** The class that its kubelet and kube-proxy are counted in. */
   readonly nodeClass: string;
-  /** A load balancer or etcd machine that is not a node of the cluster. */
+  /** A machine that is not a node of the cluster, such as a load balancer or an etcd host. */
   readonly appliance?: true;
+  /** Such a machine that the plan names, and whose address something in the cluster relies on. */
+  readonly isServer?: true;
   /** The plan adds it to the control plane. It does not exist before that, and its own API clients are not simulated. */
   readonly joins?: true;
 }

@@ -125,10 +125,11 @@ const isWorker = (population: Population, host: string | undefined): boolean => 
   return found === undefined || (!found.controlPlane && !found.appliance);
 };
 
-function downCause({ at, step, nodes, concurrent, place, process }: DownBatch): Cause {
+function downCause({ at, step, nodes, concurrent, place, process, isCut }: DownBatch): Cause {
   const many = nodes === 1 ? 'a node' : `${nodes} nodes`;
   const turns = concurrent < nodes ? ' in turn' : '';
   const what = process === undefined ? many : `${process} on ${many}`;
   const are = nodes === 1 || process !== undefined ? 'is' : 'are';
-  return { at, event: `${step} takes ${what} down${turns}`, label: `${what} ${are} down${turns} from this step`, place };
+  const state = isCut ? 'off the network' : 'down';
+  return { at, event: `${step} takes ${what} ${state}${turns}`, label: `${what} ${are} ${state}${turns} from this step`, place };
 }

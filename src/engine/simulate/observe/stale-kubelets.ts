@@ -10,6 +10,10 @@ import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { StaleWatchClass } from './stale-watch-class.js';
 import type { Observer } from './observer.js';
 import { possibleImpact } from '../engine/exposures.js';
+import { resumptionDelay } from '../connections/teardown/resumption.js';
+import type { ClientTraits } from '../connections/clients/traits.js';
+import { sumOf } from '../../../model/collections.js';
+import { nextRetransmissionAt } from '../../../model/tcp-timers.js';
 
 /** The impacts of kubelets on a dead connection. */
 export interface StaleKubelets {
@@ -18,9 +22,24 @@ export interface StaleKubelets {
   readonly recovered: (episode: StaleEpisode, why: Cause) => void;
   /** Nodes that may be NotReady, though the simulation cannot confirm it. */
   readonly exposures: readonly ImpactInterval[];
+  /** Reports kubelets whose own link is down for a number of milliseconds. */
+  readonly cutOff: (selection: ClientSelection, cause: Cause, duration: number, kubeletOf: (nodeClass: NodeClass) => ClientTraits) => void;
   /** Reports restarted kubelets. An exposure to a broken connection ends once all kubelets have restarted since it began. */
   readonly restarted: (selection: ClientSelection, cause: Cause) => void;
 }
+
+const poolCause = (client: ClientTraits, at: number): Cause => ({
+  at,
+  code: 'connection-pool',
+  event: `kubelet ${client.version ?? 'of unknown version'} may keep the broken connection in its pool until it is restarted (kubernetes#87615)`,
+  label: 'may keep using the closed connection',
+  place: client.place,
+  hazard: 'kubelet/dead-connection-pool',
+});
+
+/** The defect needs a connection that is silent until the kubelet closes it. */
+const mayKeepConnection = ({ poolDefect, closeAll }: ClientTraits, silence: number): boolean =>
+  (poolDefect === 'affected' || poolDefect === 'unknown') && silence >= (closeAll?.least ?? 0);
 
 const NO_EPISODES: readonly StaleEpisode[] = [];
 
@@ -75,7 +94,7 @@ export function watchStaleKubelets(
       const { client } = episode;
       // A connection that was closed cleanly does not stay in the pool.
       if (episode.disconnected) return;
-      if (client.poolDefect !== 'affected' && client.poolDefect !== 'unknown') return;
+      if (!mayKeepConnection(client, resumptionDelay(episode) ?? Infinity)) return;
       open.push({ index: exposures.length, haveAllRestarted: restarts.checkpoint() });
       exposures.push(
         possibleImpact({
@@ -84,18 +103,20 @@ export function watchStaleKubelets(
           ...nodesOf(episode),
           from: episode.at + grace,
           fraction: 1 / Math.max(1, episode.weight),
-          causes: [
-            ...episode.causes,
-            {
-              at: episode.at,
-              code: 'connection-pool',
-              event: `kubelet ${client.version ?? 'of unknown version'} may keep the broken connection in its pool until it is restarted (kubernetes#87615)`,
-              label: 'may keep using the closed connection',
-              place: client.place,
-              hazard: 'kubelet/dead-connection-pool',
-            },
-          ],
+          causes: [...episode.causes, poolCause(client, episode.at)],
         }),
+      );
+    },
+    cutOff(selection, cause, duration, kubeletOf) {
+      const countOf = ({ id, host }: NodeClass): number =>
+        host === undefined ? (selection.classes.get(id) ?? 0) : Number(selection.hosts.has(host));
+      const exposed = classes.filter((one) => countOf(one) > 0 && mayKeepConnection(kubeletOf(one), nextRetransmissionAt(duration)));
+      if (!exposed[0]) return;
+      const nodes = sumOf(exposed, countOf);
+      const causes = [cause, poolCause(kubeletOf(exposed[0]), cause.at)];
+      open.push({ index: exposures.length, haveAllRestarted: restarts.checkpoint(selection) });
+      exposures.push(
+        possibleImpact({ kind: 'node-not-ready', key: `pool cut ${cause.at}`, nodes, from: cause.at + grace, fraction: 1 / nodes, causes }),
       );
     },
     recovered(episode, why) {
@@ -129,7 +150,7 @@ export function watchStaleKubelets(
   };
 }
 
-/** Counts kubelet restarts. `checkpoint` returns a test for whether every kubelet has restarted since that call. */
+/** Counts kubelet restarts. `checkpoint` returns a test for whether every kubelet, or every selected one, has restarted since that call. */
 function trackRestarts(classes: readonly NodeClass[]) {
   let sequence = 0;
   const lastRestart = new Map<string, number>(classes.flatMap(({ host }) => (host === undefined ? [] : [[host, 0] as const])));
@@ -141,11 +162,13 @@ function trackRestarts(classes: readonly NodeClass[]) {
       for (const host of selection.hosts) if (lastRestart.has(host)) lastRestart.set(host, sequence);
       for (const [id, count] of selection.classes) counts.set(id, (counts.get(id) ?? 0) + count);
     },
-    checkpoint(): () => boolean {
+    checkpoint(only?: ClientSelection): () => boolean {
       const [start, before] = [sequence, new Map(counts)];
       return () => {
-        for (const last of lastRestart.values()) if (last <= start) return false;
-        return groups.every(({ id, count }) => (counts.get(id) ?? 0) - (before.get(id) ?? 0) >= count);
+        for (const [host, last] of lastRestart) if (last <= start && (only?.hosts.has(host) ?? true)) return false;
+        return groups.every(
+          ({ id, count }) => (counts.get(id) ?? 0) - (before.get(id) ?? 0) >= (only ? (only.classes.get(id) ?? 0) : count),
+        );
       };
     },
   };

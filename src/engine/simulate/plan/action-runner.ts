@@ -12,6 +12,8 @@ import { waitTime, type Blockers } from './blockers.js';
 import { durationQuestion } from '../engine/questions.js';
 import { trackStoppedHosts } from '../actions/gaps/stopped-hosts.js';
 import { fieldGaps } from '../actions/gaps/fields.js';
+import { overlapGaps } from '../actions/gaps/network-cuts.js';
+import { serverGaps } from '../actions/gaps/servers.js';
 
 /** Runs actions on batches of nodes, and records when each began and ended. */
 export interface ActionRunner {
@@ -70,6 +72,8 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
   const gapsOf = (step: ActionStep, batch: Batch): SimulationGap[] => [
     ...ACTION_ACCOUNTS[step.action](world, step, batch),
     ...stoppedHostGaps(world, step, batch),
+    ...[...running].flatMap((index) => overlapGaps(step, batch, steps[index]!)),
+    ...serverGaps(world, step, batch),
     ...fieldGaps(step),
   ];
 
@@ -91,7 +95,7 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     const gaps = step.fault || step.observed ? [] : gapsOf(step, batch);
     const index = steps.push({ id, action: step.action, from, to: from + duration, ...nodes, ...(gaps.length > 0 && { gaps }), step }) - 1;
     running.add(index);
-    const begun = handler.begin(world, step, batch, { duration, id });
+    const begun = handler.begin(world, step, batch, { duration, id, once });
     if (typeof begun === 'object') ongoing.add(begun);
     const proceed = () => blockers.afterStep(step, batch, id, 1, done);
     const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);

@@ -51,10 +51,10 @@ function stoppedHosts(world: World, batch: Batch, hosts: readonly string[]): Sto
   });
   const grouped = world.downNodes.all
     .filter((down) => checksAnyOf(batch, down))
-    .map(({ step, at, downtime }) => ({
+    .map(({ step, at, downtime, isCut }) => ({
       name: `a node that ${step} stops`,
       since: at,
-      answersFrom: () => (downtime === undefined ? undefined : at + estimateRebootDowntime(downtime).likely),
+      answersFrom: () => (downtime === undefined ? undefined : at + (isCut ? downtime : estimateRebootDowntime(downtime).likely)),
     }));
   return [...named, ...grouped];
 }

@@ -123,11 +123,12 @@ interface Ending {
   readonly failedJobs: ReadonlySet<string | undefined>;
 }
 
-function outcomeOf({ set, pod, stop, successor, readyAt }: PodRecord, { pending }: Ending): PodOutcome {
+function outcomeOf({ step, set, pod, stop, successor, readyAt }: PodRecord, { pending }: Ending): PodOutcome {
   if (!stop) return 'stays';
   if (readyAt === undefined && pending.has(set)) return 'pending';
   if (!successor) return 'gone';
   const isSamePod = !stop.isDeleted && successor.name === pod.name;
+  if (isSamePod && step.action === 'disconnect') return 'reconnected';
   return successor.host === pod.host && (pod.host !== undefined || isSamePod) ? 'restarted' : 'moved';
 }
 
@@ -158,7 +159,7 @@ function describePod(record: PodRecord, isRefused: boolean, ending: Ending): Ste
       kind !== 'Job' &&
       outcome !== 'gone' && { isLastReady: true, ...(ending.unreachable.has(set) && { hasOutage: true }) }),
     ...(stop?.isDeleted && requestsOf(record, ending.world.before)),
-    ...(stop && lossesOf(record, outcome === 'moved', ending)),
+    ...(stop && outcome !== 'reconnected' && lossesOf(record, outcome === 'moved', ending)),
   };
 }
 

@@ -7,20 +7,23 @@ import { mainZoneOf, zoneOf } from '../nodes/zones.js';
 import type { Batch } from '../plan/batches.js';
 import type { PodCreation } from './pod-creation.js';
 import { describePod, newPodAddress, replacementPodName } from './pod-names.js';
-import type { PodSet, SelectedPod } from './pod-set.js';
+import type { PodSet, SelectedPod, RunningPod } from './pod-set.js';
 import type { PodStarts } from './pod-startup.js';
 import { type PodTerminations, reportsPodShutdown } from './pod-termination.js';
 import { hasStableIdentity, isBarePod, isExploredPerPod, startTimeOf } from './pods.js';
 import type { RunContext } from './run-context.js';
-import { afterLeading, type NodeOutage, scheduleTaintEviction } from './taint-eviction.js';
+import { afterLeading, type NodeOutage, scheduleTaintEviction, whenNoticed } from './taint-eviction.js';
 import { hasRunningPodOn, notReadyTolerationTime } from './tolerations.js';
 import { FORCE_DETACH_TIMEOUT } from './volume-attachment.js';
+import { HEARTBEAT_AFTER_CUT } from '../engine/timing.js';
 
 /** Pods go down with their node. They restart on it, or elsewhere if it stays down for longer than they tolerate. */
 export class NodeOutages {
   /** See `PodQueries` for both. */
   readonly stranded = new Map<string, SelectedPod[]>();
   readonly setsAtStop = new Map<string, readonly PodSet[]>();
+  /** The pods that were deleted in the API while their node was unreachable, and that wait for its kubelet. */
+  readonly #unconfirmed = new Set<RunningPod>();
   readonly #run: RunContext;
   readonly #starts: PodStarts;
   readonly #create: PodCreation;
@@ -67,8 +70,8 @@ export class NodeOutages {
   }
 
   hostReady(host: string): void {
-    const place = this.#run.machines.get(host)?.stop?.place;
-    for (const selected of this.#starts.awaitingHost.get(host) ?? []) this.#restart(selected, host, place ?? selected.pod.place);
+    const stop = this.#run.machines.get(host)?.stop;
+    for (const selected of this.#starts.awaitingHost.get(host) ?? []) this.#recover(selected, host, stop);
     this.#starts.awaitingHost.delete(host);
     this.stranded.delete(host);
   }
@@ -93,7 +96,7 @@ export class NodeOutages {
         isDown = false;
         act();
       };
-      const restart = recover(() => this.#restart(selected, node, stop.place));
+      const restart = recover(() => this.#recover(selected, node, stop));
       const evict = recover(() => this.#replace(selected, node, stop, replacementPodName(selected.pod.name)));
       const example = population.classes.find(({ id }) => id === selected.pod.nodeClass)?.example;
       this.#kill(selected, node, outage, reportsPodShutdown(stop, example));
@@ -112,6 +115,7 @@ export class NodeOutages {
 
   /** Without a graceful shutdown, the pod stays an endpoint until its node is NotReady. A leader change delays only original pods. */
   #kill({ set, pod }: SelectedPod, node: string, { stop, grace, isDown }: NodeOutage, isGraceful: boolean): void {
+    if (stop.cutUntil !== undefined) return this.#cutOff({ set, pod }, node, stop, grace);
     const label = `${describePod(pod)} goes down`;
     set.kill(pod.name, this.#terminations.causes({ set, pod }, `${label} with ${describeStopped(node, stop)}`, stop.place, label));
     if (isGraceful || stop.gone) this.#lose({ set, pod }, node, stop.place, true);
@@ -120,6 +124,32 @@ export class NodeOutages {
     this.#run.clock.schedule(stop.at + grace, EVENT_RANK.network, () =>
       pod.inventoryEntry && isDown() ? afterLeading(this.#run, stop.at, grace, unlist) : unlist(),
     );
+  }
+
+  #cutOff({ set, pod }: SelectedPod, node: string, cut: HostStop, grace: number): void {
+    const label = `${describePod(pod)} is cut off`;
+    set.kill(pod.name, this.#terminations.causes({ set, pod }, `${label} the network with ${node}`, cut.place, label));
+    whenNoticed(this.#run, cut, grace, () => this.#terminations.unlist(set, pod.address, 0));
+  }
+
+  /** After a network cut, a pod still runs at its address, unless it was evicted meanwhile. */
+  #recover({ set, pod }: SelectedPod, node: string, stop: HostStop | undefined): void {
+    if (stop?.cutUntil === undefined) return this.#restart({ set, pod }, node, stop?.place ?? pod.place);
+    const { clock, writes } = this.#run;
+    if (pod.readyAt === undefined) set.add(pod);
+    else this.#starts.start({ set, pod }, Math.max(pod.readyAt, clock.now), { hasMoved: false });
+    const resume = (): void => {
+      if (set.named(pod.name)?.terminating !== false) return;
+      if (this.#unconfirmed.delete(pod)) this.#confirmEviction({ set, pod }, node, stop);
+      else if (set.isHealthyAt(pod.address)) set.list(pod.address);
+    };
+    clock.schedule(clock.now + HEARTBEAT_AFTER_CUT, EVENT_RANK.network, () => writes.when(resume));
+  }
+
+  #confirmEviction({ set, pod }: SelectedPod, node: string, cut: HostStop): void {
+    const name = hasStableIdentity(set) ? pod.name : replacementPodName(pod.name);
+    const replace = (): void => this.#replace({ set, pod }, node, cut, name);
+    this.#terminations.terminate({ set, pod }, { id: `eviction from ${node}`, place: cut.place }, isBarePod(set) ? undefined : replace);
   }
 
   /** A pod that is not deleted restarts on its node. */
@@ -135,7 +165,9 @@ export class NodeOutages {
     const { population, clock } = this.#run;
     const awaiting = this.#starts.awaitingHost.get(host) ?? [];
     const evicted = awaiting.filter((selected) => selected.set === set);
-    if (!this.#isDown(host, stop) || evicted.length === 0 || (hasStableIdentity(set) && !isForced) || isBarePod(set)) return;
+    if (!this.#isDown(host, stop) || evicted.length === 0) return;
+    for (const { pod } of evicted) this.#unconfirmed.add(pod);
+    if ((hasStableIdentity(set) && !isForced) || isBarePod(set)) return;
     if (set.facts.attachedVolume && !isForced && !reportsPodShutdown(stop, population.hosts.get(host)?.node))
       return clock.schedule(clock.now + FORCE_DETACH_TIMEOUT, EVENT_RANK.control, () => this.#evictFrom(host, set, stop, true));
     this.#starts.awaitingHost.set(

@@ -51,3 +51,17 @@ export function scheduleTaintEviction(run: RunContext, outage: NodeOutage, zone:
     afterObserving(run, stop.at + grace, grace, () => isDown() && lifecycle.whenTainting(enqueue, zone)),
   );
 }
+
+/** Acts when the controller marks the nodes of a network cut NotReady. That never happens if their links are up before. */
+export function whenNoticed(run: Pick<RunContext, 'clock' | 'lifecycle'>, cut: HostStop, grace: number, act: () => void): void {
+  const { clock, lifecycle } = run;
+  const { at, cutUntil = at } = cut;
+  function check(): void {
+    if (clock.now >= cutUntil) return;
+    if (lifecycle.from() === undefined) return lifecycle.whenLooking(check);
+    const due = lifecycle.since(at) + grace;
+    if (due > clock.now) clock.schedule(due, EVENT_RANK.control, check);
+    else act();
+  }
+  if (at + grace < cutUntil) clock.schedule(at + grace, EVENT_RANK.control, check);
+}

@@ -11,6 +11,7 @@ import { inventoryWith } from '../validate/settings.js';
 import { normalize } from '../../read/native/normalize.js';
 import { canonicalComponent } from '../../read/native/spellings.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
+import { externalServersOf } from '../../../kubernetes/dependencies/servers.js';
 
 /** The actions that kubectl performs. It refuses a node name in the wrong case, so names in such commands are not corrected. */
 const KUBECTL_ACTIONS: ReadonlySet<string> = new Set(['cordon', 'uncordon', 'drain', 'label', 'taint']);
@@ -70,7 +71,9 @@ function nameResolver(plan: Plan, inventory: Inventory): (name: string) => strin
     if (isPattern(name)) return [name, lower].find((pattern) => namesMatching(pattern, inventory).length > 0) ?? name;
     const number = /-\d+$/.exec(name)?.[0] ?? '';
     const nodes = inventory.nodes.flatMap((node) => [node.name, `${node.name}${number}`]).filter((known) => findNode(inventory, known));
-    const matches = [...new Set([...nodes, ...otherHosts])].filter((known) => known.toLowerCase() === lower);
+    const matches = [...new Set([...nodes, ...otherHosts, ...externalServersOf(inventory).keys()])].filter(
+      (known) => known.toLowerCase() === lower,
+    );
     return matches.length === 1 ? matches[0]! : name;
   };
 }

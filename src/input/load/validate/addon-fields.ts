@@ -19,7 +19,15 @@ import { identified } from '../../../model/wording.js';
 import { unusedInput } from '../../read/explain/problem.js';
 import { selectNodes } from '../../read/pools/groups.js';
 
-const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>(['drain', 'reboot', 'shutdown', 'replace', 'remove', 'upgrade']);
+const DISRUPTIVE_ACTIONS: ReadonlySet<Action> = new Set<Action>([
+  'drain',
+  'reboot',
+  'shutdown',
+  'replace',
+  'remove',
+  'disconnect',
+  'upgrade',
+]);
 
 function disruptedNodes({ steps }: Plan, inventory: Inventory): ReadonlySet<string> {
   const targets = everyStep(steps).flatMap((step) =>

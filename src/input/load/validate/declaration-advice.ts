@@ -12,7 +12,8 @@ function commandName(step: ActionStep): string {
 
 /** The remediation for a command whose effect is unknown. */
 export function declarationAdvice(step: ActionStep): string {
-  const otherwise = 'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`.';
+  const otherwise =
+    'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`, or describe a network cut with `action: disconnect`.';
   const { file, pointer } = step.at;
   if (pointer.startsWith('/#')) {
     // The default duration of a command would pass for a wait.

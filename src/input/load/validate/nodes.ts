@@ -17,6 +17,7 @@ import { problem, unusedInput } from '../../read/explain/problem.js';
 import { addsItsNodes } from '../plan/new-nodes.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
 import { removedTargetError, missingTargetError } from './references.js';
+import { externalServersOf, isExternalServer } from '../../../kubernetes/dependencies/servers.js';
 
 /** Reports steps with no node, or with one that does not exist or no longer does. Such a step would silently do nothing. */
 export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[] {
@@ -44,7 +45,7 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
     if (step.action === 'add') return visitAdd(step, inEach);
     if (hasTrait(step.action, 'targetsNodeObject'))
       for (const [index, name] of (step.nodes?.names ?? []).entries())
-        if (machines.has(name) && !findNode(inventory, name)) {
+        if ((machines.has(name) && !findNode(inventory, name)) || (!added.has(name) && isExternalServer(inventory, name))) {
           const message = identified(
             `${name} is not a Kubernetes node: ${step.action} applies only to nodes`,
             'not-a-node',
@@ -105,7 +106,7 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
     }
     const exists = isPattern(name)
       ? namesMatching(name, inventory).length > 0
-      : added.has(name) || machines.has(name) || findNode(inventory, name);
+      : added.has(name) || machines.has(name) || findNode(inventory, name) || isExternalServer(inventory, name);
     if (exists) return [];
     return inventory.nodes.length === 0 ? noNodes(place, 'unknown node') : [nodeMissing(name, place, inventory)];
   }
@@ -179,7 +180,10 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
   if (group) return noNode(`: the group ${group.name} ends at ${group.name}-${group.count}`);
   const host = inventory.etcd?.members?.find((member) => member.name === name)?.host;
   if (host !== undefined) return noNode(`: the etcd member of that name runs on ${host}`, host);
-  const known = [...candidates(name, inventory.nodes), ...machinesOf(inventory)];
+  const servers = [...externalServersOf(inventory).keys()];
+  const server = servers.find((one) => isQualifiedName(name, one) || isQualifiedName(one, name));
+  if (server !== undefined) return noNode(`; did you mean "${server}"?`, server);
+  const known = [...candidates(name, inventory.nodes), ...machinesOf(inventory), ...servers];
   return noNode(didYouMean(name, known) || balancerHostHint(name, inventory), nearest(name, known));
 }
 

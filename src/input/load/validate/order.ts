@@ -81,7 +81,12 @@ function nothingToUndo(
   return [unusedInput('input/contradiction', targetPlace(step), wording, label, { irrelevant: 'the step is simulated as written' })];
 }
 
-const STOP_VERBS: Readonly<Partial<Record<Action, string>>> = { reboot: 'reboots', shutdown: 'shuts down', replace: 'replaces' };
+const STOP_VERBS: Readonly<Partial<Record<Action, string>>> = {
+  reboot: 'reboots',
+  shutdown: 'shuts down',
+  replace: 'replaces',
+  disconnect: 'cuts off',
+};
 
 /** Reports a drain whose nodes get no maintenance while other nodes of the same role stop undrained. That suggests a wrong name. */
 function mismatchedDrain(drain: ResolvedAction, actions: readonly ResolvedAction[], index: number): Finding[] {

@@ -14,6 +14,7 @@ import { textOf } from './jinja/values.js';
 import type { Call } from './modules/call.js';
 import { report } from './state.js';
 import { nodeOf } from './variables.js';
+import { isExternalServer } from '../../../kubernetes/dependencies/servers.js';
 
 const nodeSoftwarePattern = lazyRegex`kubelet|${nodePrograms}|k8s|etcd|kube-|/etc/kubernetes`;
 const nodeGroupPattern = lazyRegex`k8s|kube|worker|${platformWords}`;
@@ -25,6 +26,7 @@ const GENERIC_GROUP = /^(?:(?:all_)?(?:servers?|nodes?)|cluster)$/;
 function isOtherHost({ run: { inventory, context }, scope }: Call, host: string): boolean {
   const cluster = context.inventory;
   if (!cluster || !inventory.hosts.has(host) || resolveHost(cluster, host) !== undefined || machinesOf(cluster).has(host)) return false;
+  if (isExternalServer(cluster, nodeOf(scope.batch, host).toLowerCase())) return false;
   const hasNode = (group: string): boolean =>
     inventory.membersOf(group).some((member) => resolveHost(cluster, nodeOf(scope.batch, member)) !== undefined);
   const namesNodes = (group: string): boolean =>

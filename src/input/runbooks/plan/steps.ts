@@ -25,7 +25,7 @@ const STOPPING_ACTIONS = actionsWith('stopsHost', 'restartsProcess');
 const MAX_COMMAND_LENGTH = 10_000;
 /** For each field of a plan's `defaults`, a test for whether a step inherits the field. */
 const INHERITS_PLAN_DEFAULT: Readonly<Record<string, (action: Action, step: StepFields) => boolean>> = {
-  mode: (action) => STOPPING_ACTIONS.has(action),
+  mode: (action) => STOPPING_ACTIONS.has(action) && action !== 'disconnect',
   duration: (action) => action !== 'gate',
   downtime: (action) => hasTrait(action, 'hostReturns'),
   wait: () => true,

@@ -1,5 +1,5 @@
 /**
- * Usage: client.ts FLOWS. Sends requests until standard input closes. No HTTP request is retried.
+ * Usage: client.ts FLOWS [TIMEOUT_MS]. Sends requests until standard input closes. No HTTP request is retried.
  * Prints one line once every flow works, and at the end the counts as JSON.
  */
 import { Resolver } from 'node:dns/promises';
@@ -11,7 +11,7 @@ import { untilNone } from '../until.js';
 import type { Count, Flow } from './judge.js';
 import { SLOW_SECONDS } from './shape.js';
 
-const TIMEOUT_MS = 10_000;
+const TIMEOUT_MS = Number(process.argv[3] ?? 10_000);
 const INTERVAL_MS = { new: 250, 'keep-alive': 500, slow: 2000, stream: 1000, lookup: 250, connect: 500 };
 /** As in `../client.ts`, no request reuses the source port of an unanswered one. A lasting connection gets its port from the kernel. */
 const PORTS = { first: 11_000, count: 19_000 };

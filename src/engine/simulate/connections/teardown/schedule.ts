@@ -10,6 +10,8 @@ import { scheduleClientTeardown } from './client.js';
 import { type DeadConnection, idleExpiry, type Peer } from './dead-connection.js';
 import { schedulePassThroughTeardown } from './pass-through.js';
 import { scheduleProxyTeardown } from './proxy.js';
+import { resumptionDelay, scheduleResumption } from './resumption.js';
+import { silentPeer } from './peer.js';
 
 /**
  * The balancer's idle timeout. Client writes reset it even if the member is dead, but keepalives may not. If the connection expires
@@ -72,11 +74,12 @@ export function scheduleTeardown(
       ...(episode.component === 'kube-proxy' && { hazard: 'kube-proxy/dead-watch' }),
     });
   }
+  const resumesAfter = direct ? undefined : resumptionDelay(episode);
   const connection: DeadConnection = {
     at: episode.at,
     client,
     balancer,
-    peer,
+    peer: resumesAfter === undefined ? peer : silentPeer(peer.name),
     clock,
     choices,
     key,
@@ -87,6 +90,7 @@ export function scheduleTeardown(
     cause: (event, place, label) => ({ at: clock.now, event, place, label }),
     name,
   };
+  if (resumesAfter !== undefined) scheduleResumption(connection, resumesAfter);
   scheduleClientTeardown(connection, checked);
   if (direct || balancer.traits.passThrough) schedulePassThroughTeardown(connection);
   else scheduleProxyTeardown(connection);

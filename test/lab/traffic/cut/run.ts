@@ -1,0 +1,36 @@
+/**
+ * The oracle for the step `disconnect`. See docs/development/lab.md.
+ *
+ * A cut is a target of `rounds.ts` and a number of seconds, such as `worker-60`. A cut that the folder already has is only judged.
+ * Clients run on a node that stays connected and behind HAProxy. A request fails before its first SYN is retransmitted.
+ */
+import { existsSync, mkdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { PROGRAMS } from '../patch/shape.js';
+import { missing } from '../programs.js';
+import { runInSandbox } from '../sandbox.js';
+import { type Cut, nameOf, TARGETS } from './rounds.js';
+
+const USAGE = `usage: npm run lab:cut -- FOLDER [TARGET-SECONDS ...], where TARGET is one of ${TARGETS.join(', ')}`;
+const DEFAULT_CUTS = ['worker', 'leader', 'majority'].flatMap((target) => [10, 60, 360].map((seconds) => `${target}-${seconds}`));
+
+function stop(problem: string): never {
+  console.error(problem);
+  process.exit(2);
+}
+
+function parseCut(name: string): Cut {
+  const target = TARGETS.find((one) => new RegExp(`^${one}-\\d+$`).test(name)) ?? stop(USAGE);
+  return { target, seconds: Number(name.split('-')[1]) };
+}
+
+const [given, ...names] = process.argv.slice(2);
+const folder = resolve(given ?? stop(USAGE));
+const cuts = (names.length > 0 ? names : DEFAULT_CUTS).map(parseCut);
+const unrecorded = cuts.filter((cut) => !existsSync(join(folder, `${nameOf(cut)}.json`)));
+if (unrecorded.length > 0) {
+  const reason = missing(PROGRAMS);
+  if (reason) stop(`the traffic lab cannot run here: ${reason}`);
+  mkdirSync(folder, { recursive: true });
+  await runInSandbox('cut/main.ts', { cuts: unrecorded, folder });
+}
