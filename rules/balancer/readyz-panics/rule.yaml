@@ -16,7 +16,7 @@ why: |
   A healthy API server returns 500 on /readyz. The informer sync check panics in 1.16.13, 1.17.9 and 1.18.6 only. A load
   balancer that checks /readyz removes working members, and each restart can affect more of them.
 fix: |
-  Check /healthz or /livez on these versions, or upgrade to 1.16.14, 1.17.10 or 1.18.8 first.
+  In an earlier change, check /healthz or /livez instead, or upgrade to 1.16.14, 1.17.10 or 1.18.8 first.
 unless: |
   The health check uses another path or only TCP, or it accepts status 500.
 sources:

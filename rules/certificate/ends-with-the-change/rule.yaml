@@ -21,7 +21,7 @@ fix:
   - when: cluster.installer in ["kubeadm", "kubespray"]
     say: Run `kubeadm certs renew all` first, restart the static pods, and verify with `kubeadm certs check-expiration`.
   - when: has(cluster.installer) && cluster.installer in ["k3s", "rke2"]
-    say: On k3s and RKE2, restart the service first, which renews the certificates.
+    say: On k3s and RKE2, restart the service on the certificate's node first, which renews the certificates.
   - when: has(cluster.installer) && !(cluster.installer in ["kubeadm", "kubespray", "k3s", "rke2"])
     say: Renew the certificate first, with the procedure of your platform.
 unless: |

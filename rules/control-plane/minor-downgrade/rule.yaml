@@ -1,4 +1,4 @@
-severity: error
+severity: 'upgrade.restoresEtcd ? "warning" : "error"'
 confidence: medium
 for: { upgrade: upgrade }
 when: >-
@@ -15,6 +15,7 @@ why: |
 fix: |
   Restore the pre-upgrade etcd snapshot together with the old version. Rehearse this rollback first.
 unless: |
+  A plan that restores etcd gets a warning, because the input does not show which version wrote the snapshot.
   Patch downgrades are not reported. If the provider supports rollback (EKS does for seven days), suppress the finding
   with a reason. etcd documents how to go back one minor version from 3.5 on, and has etcdctl downgrade from 3.6 on.
 sources:

@@ -3,7 +3,7 @@ confidence: high
 for: { upgrade: upgrade, etcd: etcd }
 when: >-
   upgrade.component == "etcd" && upgrade.from.olderThan("3.5.0") && upgrade.to.atLeast("3.5.0") &&
-  etcd.authEnabled
+  etcd.authEnabled && !(has(etcd.members) && etcd.members > 0 && size(upgrade.nodes) >= etcd.members)
 say: >-
   step {{upgrade.step}} upgrades etcd from {{upgrade.from}} to {{upgrade.to}}: a rolling upgrade is unsupported with
   authentication enabled
@@ -18,5 +18,6 @@ fix: |
   Disable authentication during the upgrade, or stop all members and upgrade them together.
 unless: |
   etcd authentication is disabled. This is the kubeadm default, where the API server uses a client certificate.
+  An upgrade of all members in one batch is not a rolling upgrade.
 sources:
   - https://etcd.io/docs/v3.5/upgrades/upgrade_3_5/

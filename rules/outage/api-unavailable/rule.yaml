@@ -24,8 +24,8 @@ why: |
   or 2s is enough.
 fix:
   - causes: [network-cut]
-    when: 'outage.fraction == 1.0 && !outage.alone'
-    say: Keep a majority of the control-plane hosts and one load balancer host connected.
+    when: outage.fraction == 1.0 && !outage.alone && !("balancer-stopped" in outage.causes)
+    say: Keep a majority of the control-plane hosts connected.
   - when: outage.alone && !outage.endless
     say: With one API server, this downtime is unavoidable. Announce it, and do not move pods during it.
   - causes: [etcd-restored]
@@ -49,7 +49,7 @@ fix:
     when: outage.fraction < 1.0 && !("member-disabled" in outage.causes)
     say: Disable the load balancer member before the step, and enable it afterwards. Use a health check on /readyz.
   - causes: [balancer-stopped]
-    say: Keep one host of the load balancer running.
+    say: Keep one host of the load balancer in service.
   - causes: [address-kept]
     say: Let keepalived track a script that checks the local API server, and give the script no weight.
   - causes: [member-disabled]

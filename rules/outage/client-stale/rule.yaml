@@ -22,10 +22,12 @@ fix:
   - causes: [health-check-off]
     say: Unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 for the client first.
   - causes: [host-stopped]
-    when: '"half-open" in outage.causes && !("no-backend" in outage.causes)'
+    when: '"half-open" in outage.causes && !outage.endpointGone && !("no-backend" in outage.causes)'
     say: Or stop API servers gracefully.
   - causes: [no-health-check, health-check-off]
     say: Or restart the client after each step that breaks its connection (`kubectl rollout restart`).
+  - causes: [own-endpoint]
+    say: Point the client at a load balancer before the change.
   - causes: [no-backend]
     say: Keep the load balancer and one of its members in service.
 unless: |

@@ -17,8 +17,6 @@ fix:
       only one, move it before the pods that need it.
   - causes: [scaled]
     say: Keep at least one replica of the dependency.
-  - causes: [object-deleted]
-    say: Keep the object until no pod template refers to it.
   - causes: [circular-dependency]
     say: >-
       Pull the images of the registry, DNS, CNI and CSI driver from outside the cluster, and exempt their namespaces

@@ -31,7 +31,7 @@ fix:
     say: 'Wait until one replica has moved before you move the next (gate: pods-ready).'
   - causes: [host-stopped]
     say: Drain their nodes before stopping them.
-  - causes: [half-open, no-backend]
+  - causes: [half-open, no-backend, own-endpoint]
     say: Move the DNS pods before the nodes lose their API connections.
   - causes: [no-health-check, health-check-off]
     when: outage.agent == "kube-proxy"

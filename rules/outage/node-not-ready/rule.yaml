@@ -36,13 +36,15 @@ fix:
   - causes: [connection-pool]
     say: Upgrade kubelets affected by kubernetes#87615 first, or restart those that log "use of closed network connection".
   - causes: [host-stopped]
-    when: '"half-open" in outage.causes && !("no-backend" in outage.causes)'
+    when: '"half-open" in outage.causes && !outage.endpointGone && !("no-backend" in outage.causes)'
     say: Stop API servers gracefully.
   - causes: [half-open]
     when: >-
-      cluster.version.olderThan("1.32") && !cluster.managed && !("connection-pool" in outage.causes) && !("no-backend"
+      cluster.version.olderThan("1.32") && !cluster.managed && !outage.endpointGone && !("connection-pool" in outage.causes) && !("no-backend"
       in outage.causes)
-    say: Set --node-monitor-grace-period=50s on kube-controller-manager, the default since 1.32.
+    say: In an earlier change, set --node-monitor-grace-period=50s on kube-controller-manager, the default since 1.32.
+  - causes: [own-endpoint]
+    say: Point the kubelets at a load balancer before the change.
   - causes: [no-backend]
     say: 'Keep the load balancer and one of its members in service: fail over a load balancer before stopping it.'
   - causes: [process-stopped]

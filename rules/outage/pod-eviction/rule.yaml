@@ -16,10 +16,10 @@ fix:
     say: Start the kubelet again before the pods' toleration expires.
   - causes: [runtime-stopped]
     say: Start the container runtime again before the pods' toleration expires.
-  - when: '!("half-open" in outage.causes) && !("no-backend" in outage.causes) && !("host-failed" in outage.causes)'
+  - when: '!outage.endpointGone && !("no-backend" in outage.causes) && !("host-failed" in outage.causes)'
     say: Drain the node first.
-  - causes: [no-backend]
-    say: Keep the load balancer and one of its members in service.
+  - causes: [no-backend, own-endpoint]
+    say: Give the kubelets an API endpoint that stays available.
   - when: '!outage.endless'
     say: >-
       Pods stay if the downtime is below the grace period plus their toleration, so temporarily raise tolerationSeconds

@@ -39,10 +39,12 @@ fix:
     say: Upgrade the network agent to a release with client-go 0.20 or later.
   - causes: [health-check-off]
     say: Unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 first.
+  - causes: [own-endpoint]
+    say: Point the Service proxy at a load balancer before the change.
   - causes: [no-backend]
     say: Keep the load balancer and one of its members in service.
   - causes: [stale-conntrack]
-    say: Upgrade kube-proxy to a release that clears the stale entries.
+    say: In an earlier change, upgrade kube-proxy to a release that clears the stale entries.
 unless: |
   This is informational if the rules are stale for less than a minute and no pod moves.
 sources:

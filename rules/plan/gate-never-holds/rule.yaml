@@ -14,10 +14,7 @@ why: |
 fix:
   - when: gate.gate == "lb-member-up"
     say: Enable the member before the gate.
-  - when: gate.gate in ["node-not-ready", "host-down", "node-rebooted"]
-    say: Reboot the host before the gate.
-  - when: '!(gate.gate in ["node-not-ready", "host-down"])'
-    say: If a host is down, start it before the gate.
+  - If a host is down, start it before the gate.
   - when: gate.gate == "endpoints-on-nodes"
     say: If Service rules are stale, restart kube-proxy before the gate.
   - when: gate.opaque || gate.gate in ["pods-ready", "endpoints-in-api", "endpoints-on-nodes"]

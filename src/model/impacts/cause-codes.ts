@@ -26,6 +26,7 @@ export const CAUSE_CODES = [
   'etcd-stopped',
   'external-server',
   'member-in-rotation',
+  'own-endpoint',
   'no-backend',
   'half-open',
   'no-health-check',

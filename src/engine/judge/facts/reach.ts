@@ -86,11 +86,14 @@ const restartsIn = memoize((executions: readonly TimelineStep[]) => {
   });
 });
 
+/** The nodes that a step names, or inherits from its `each`. */
+export const reachOfStep = ({ inventory, plan }: World, step: ActionStep): Reach =>
+  reachOf(inventory, step.nodes ?? targetsOf(plan.steps).get(step.id));
+
 /** What the steps that start after `from` restart on every node of `reach`, which defaults to the whole cluster. */
 export function laterRestarts(world: World, reach = everything(world.inventory)): (from: number) => readonly string[] {
-  const { plan, timeline } = world.whole ?? world;
-  const reachOfStep = (step: ActionStep) => reachOf(world.inventory, step.nodes ?? targetsOf(plan.steps).get(step.id));
-  const covering = restartsIn(timeline.steps).filter(({ step }) => covers(reachOfStep(step), reach));
+  const { timeline } = world.whole ?? world;
+  const covering = restartsIn(timeline.steps).filter(({ step }) => covers(reachOfStep(world, step), reach));
   return (from) => [...new Set(covering.filter(({ at }) => at > from).map(({ what }) => what))];
 }
 

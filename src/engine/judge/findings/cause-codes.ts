@@ -43,6 +43,10 @@ const stepCodesOf = memoize(({ steps }: Timeline): ReadonlyMap<string | undefine
 export function causeCodesOf(impacts: readonly Impact[], timeline: Timeline, stepAt: (place: Place) => string | undefined): CauseCode[] {
   const stepCodes = stepCodesOf(timeline);
   const causes = new Set<Cause>(impacts.flatMap(({ cause }) => cause));
-  const codes = [...causes].flatMap(({ code, place }) => [...(stepCodes.get(stepAt(place)) ?? []), ...(code ? [code] : [])]);
+  const codes = [...causes].flatMap(({ code, place }) => {
+    // The advice for a step is about nodes, which does not fit a server outside the cluster.
+    const ofStep = code === 'external-server' ? [] : (stepCodes.get(stepAt(place)) ?? []);
+    return code ? [...ofStep, code] : ofStep;
+  });
   return [...new Set(codes)];
 }

@@ -53,6 +53,7 @@ export const NODE_FIELDS = {
     type: 'bool',
     what: 'whether the NFTablesProxyMode feature gate is explicitly enabled',
   },
+  usesCriDockerd: { type: 'bool', what: "whether the kubelet's --container-runtime-endpoint is known to be the socket of cri-dockerd" },
   swap: { type: 'bool', what: 'whether swap is on' },
   ready: { type: 'bool', what: 'whether they are Ready' },
   unschedulable: { type: 'bool', what: 'whether they are cordoned' },
@@ -116,6 +117,7 @@ export const nodeRows = memoize((entries: readonly Counted[]): readonly Row<type
       refusesReferences: refusesReferences(first),
       skipsKernelCheck: skipsKernelCheck(first),
       allowsNftables: allowsNftables(first),
+      usesCriDockerd: usesCriDockerd(first),
       swap: first.swap,
       ready: first.ready,
       unschedulable: first.unschedulable,
@@ -132,10 +134,17 @@ const refusesReferences = (node: Node): boolean => !kubeletGates(node)?.includes
 /** Any non-empty value disables the check (kubernetes#130401). */
 const skipsKernelCheck = ({ kubeProxy }: Node): boolean =>
   (kubeProxy?.environment?.KUBE_PROXY_NFTABLES_SKIP_KERNEL_VERSION_CHECK ?? '') !== '';
+const usesCriDockerd = ({ kubelet }: Node): boolean => /cri-dockerd\.sock$/.test(kubelet?.flags?.['container-runtime-endpoint'] ?? '');
 const allowsNftables = ({ kubeProxy }: Node): boolean =>
   kubeProxy?.featureGates?.NFTablesProxyMode === true || /\bNFTablesProxyMode=true\b/.test(kubeProxy?.flags?.['feature-gates'] ?? '');
 
 function keyOf({ node: entry }: EquivalentNodes): string {
-  const checks = [entry.kubelet?.failCgroupV1 === false, refusesReferences(entry), skipsKernelCheck(entry), allowsNftables(entry)];
+  const checks = [
+    entry.kubelet?.failCgroupV1 === false,
+    refusesReferences(entry),
+    skipsKernelCheck(entry),
+    allowsNftables(entry),
+    usesCriDockerd(entry),
+  ];
   return [isControlPlane(entry), ...checks, ...FACTS.map((field) => entry[field]), entry.staticPodReferences?.join() ?? '?'].join('\0');
 }

@@ -1,5 +1,6 @@
 import { findNode, type Node } from '../../../model/inventory.js';
 import { type Counted, REACH_FIELDS, reachFieldsOf, reaching } from '../facts/reach.js';
+import { upgradedEntries } from '../facts/upgraded-nodes.js';
 import { relation, type World } from '../relation.js';
 import { leastOnNodes, NODE_FIELDS, nodeRows } from './node.js';
 import { groupBy } from '../../../model/collections.js';
@@ -22,7 +23,7 @@ export const reachedNode = relation({
     const least = leastOnNodes(world.inventory);
     return reaching(world).flatMap((one) => {
       const own = reachFieldsOf(one);
-      return byFirstMode(one.reach.entries, world).flatMap(({ entries, mode }) =>
+      return byFirstMode(upgradedEntries(world, one), world).flatMap(({ entries, mode }) =>
         nodeRows(entries).map((row) => ({
           ...row,
           least,

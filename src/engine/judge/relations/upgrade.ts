@@ -48,6 +48,7 @@ export const upgrade = relation({
     nodes: { type: 'list<string>', what: 'names of its nodes, the first few dozen; empty if it names none' },
     drained: { type: 'bool', what: 'whether its nodes were drained before and not uncordoned since' },
     runtimeSwitched: { type: 'bool', what: 'whether an earlier command has pointed the kubelet of its nodes at a CRI socket' },
+    restoresEtcd: { type: 'bool', what: 'whether the plan also restores an etcd snapshot' },
     replaced: { type: 'list<string>', what: 'osImage of the nodes that later steps of the plan replace, each once' },
     etcd: {
       type: 'string',
@@ -63,6 +64,7 @@ export const upgrade = relation({
     const platform = platformInPlan(inventory, timeline.steps);
     const installer = platform?.name ?? inventory.controlPlane?.installer ?? registered('defaultPlatform').name;
     const tools = setupTools().includes(installer) && !inventory.controlPlane?.managed ? [installer] : [];
+    const restoresEtcd = timeline.steps.some(({ action }) => action === 'restore');
     const drained = new NodeSet();
     const switched = new NodeSet();
     const otherVersions = versionTracker(inventory);
@@ -113,6 +115,7 @@ export const upgrade = relation({
             replaced: replacedAfter(timeline.steps, execution, inventory),
             drained: nodes.length > 0 && drained.hasAll(partsOf(execution, inventory)),
             runtimeSwitched: nodes.length > 0 && switched.hasAll(partsOf(execution, inventory)),
+            restoresEtcd,
             etcd,
           },
           place: placeOf(step, 'to'),

@@ -148,6 +148,7 @@ export const ENDPOINT_HAZARD = 'outage/client-disconnected';
 /** The link of a cause chain that shows where a client's endpoint is set. */
 export const endpointCause = ({ client, nodes, host, target, via, place }: OwnEndpoint, at: number, consequence: string): Cause => ({
   at,
+  code: 'own-endpoint',
   event: `${client}${nodes ? ` on ${firstOf(nodes, 3)}` : ''} reaches the API only at ${host}${target.kind === 'node' && target.node !== host ? `, the address of ${target.node}` : ''} (${via})${consequence}`,
   label: target.kind === 'node' ? `leads only to ${target.node}` : `leads only to the holder of ${host}`,
   place,

@@ -24,6 +24,7 @@ import { affectedServices } from '../service/affected-services.js';
 import { affectedPodNodes, nodeTargetsOf } from '../workload/affected-nodes.js';
 import { affectedWorkloads } from '../workload/affected-workloads.js';
 import { dnsFacts, type WorkloadFacts } from '../workload/facts.js';
+import { freedNodes } from '../workload/freed-nodes.js';
 import { equivalenceClassesOf, equivalenceKey, withoutNamedNodes } from './equivalence-classes.js';
 import { type Census, type Host, type NodeClass, type Population, ONE_SERVER, ONLY_SERVER, UNKNOWN_BALANCER } from './population.js';
 import { sliceOf } from './slice.js';
@@ -189,6 +190,7 @@ export function wholePopulation(inventory: Inventory, plan: Plan): Population {
   const workloads = sharedList(inventory)(affectedWorkloads(inventory, plan, hosts));
   if (base.total <= MOST_POD_HOSTS && workloads.some((facts) => constrainedWorkloads(inventory).has(facts)))
     for (const { name, node } of individualNodes(inventory.nodes)) addHost(name, node);
+  for (const { name, node } of freedNodes(inventory, plan)) addHost(name, node);
   if (workloads.length > 0) for (const node of emptyDrainedNodes(inventory, plan, hosts)) addHost(node.name, node);
   for (const [node, own] of hostsOf)
     if (own.length > 1)
