@@ -15,10 +15,14 @@ why: |
   A disabled load balancer member keeps its existing connections. Disabling it or forcing it offline blocks only new
   connections. Watches last as long as their clients, so waiting does not drain them. When the host stops, the health
   check takes no action on the disabled member and the connections stay open.
-fix: |
-  Close the connections after disabling the member, with an lb-connections step (F5: tmsh delete sys connection
-  ss-server-addr, followed by the member's address; HAProxy: shutdown sessions server). Or stop kube-apiserver first
-  (mode: graceful).
+fix:
+  - Close the connections after disabling the member, with an lb-connections step.
+  - when: balancer.vendor == "f5-bigip"
+    say: On F5, that is tmsh delete sys connection ss-server-addr, followed by the member's address.
+  - when: balancer.vendor == "haproxy"
+    say: On HAProxy, that is shutdown sessions server.
+  - when: stop.action != "disconnect"
+    say: 'Or stop kube-apiserver first (mode: graceful).'
 unless: |
   Clients have the HTTP/2 health check, the host stops gracefully, or the plan closes the connections.
 sources:

@@ -1,4 +1,4 @@
-severity: 'stop.mayBeAbrupt && has(stop.mode) ? "error" : "warning"'
+severity: 'stop.mayBeAbrupt && has(stop.mode) && !(client.component in stop.thenRestarted) ? "error" : "warning"'
 confidence: high
 for: { balancer: balancer, stop: stop, client: client }
 when: >-
@@ -20,10 +20,18 @@ why: |
   Kubernetes 1.18.18, 1.19.5 and 1.20.0) receive no updates until the load balancer's keepalive or idle timeout closes
   the connection. The default server-side keepalive is 30 minutes on F5 and off on HAProxy. A graceful stop sends a FIN,
   which closes the connection immediately.
-fix: |
-  On F5, set Action On Service Down to Reject (service-down-action reset, or serviceDownAction in an AS3 declaration);
-  on HAProxy, set on-marked-down shutdown-sessions. This also disconnects clients when a health check flaps.
-  Alternatively, stop kube-apiserver before the host (mode: graceful), or restart the clients after each stop.
+fix:
+  - when: balancer.vendor == "f5-bigip"
+    say: >-
+      On F5, set Action On Service Down to Reject (service-down-action reset, or serviceDownAction in an AS3
+      declaration).
+  - when: balancer.vendor == "haproxy"
+    say: On HAProxy, set on-marked-down shutdown-sessions.
+  - when: balancer.vendor in ["f5-bigip", "haproxy"]
+    say: This also disconnects clients when a health check flaps.
+  - when: stop.action != "disconnect"
+    say: 'Or stop kube-apiserver before the host (mode: graceful).'
+  - Or restart the clients after each stop.
 unless: |
   Hosts stop gracefully, the load balancer forwards packets without terminating TCP, or clients have the HTTP/2 health
   check.

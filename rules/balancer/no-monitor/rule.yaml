@@ -2,7 +2,7 @@ severity: error
 confidence: high
 for: { balancer: balancer, stop: stop }
 when: >-
-  stop.balancer == balancer.name && !balancer.monitored && !balancer.passive
+  stop.balancer == balancer.name && !balancer.monitored && !balancer.passive && !stop.memberDisabled
 say: >-
   {{balancer.name}} has no health check and keeps sending clients to {{stop.node}} while it is down
 identity: '{{balancer.name}} {{stop.node}}'
@@ -16,7 +16,7 @@ why: |
 fix: |
   Add an HTTPS health check on /readyz, or disable each member before stopping it.
 unless: |
-  The load balancer retries refused connections on another member.
+  The load balancer retries refused connections on another member, or the plan disables the member first.
 sources:
   - https://my.f5.com/manage/s/article/K15095
   - https://docs.haproxy.org/2.6/configuration.html#5.2-check

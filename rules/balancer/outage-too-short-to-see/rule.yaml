@@ -17,9 +17,10 @@ why: |
   A host restarts before the load balancer detects the failure. The member is never marked down, so the load balancer
   keeps connections that the host has lost. A watch client without its own health check waits indefinitely. This was
   measured with HAProxy 2.6.
-fix: |
-  Stop kube-apiserver first (mode: graceful), or restart the clients afterwards. A faster health check also helps but is
-  more likely to flap.
+fix:
+  - when: stop.action != "disconnect"
+    say: 'Stop kube-apiserver first (mode: graceful).'
+  - Or restart the clients afterwards. A faster health check also helps but is more likely to flap.
 unless: |
   Clients have the HTTP/2 health check (Kubernetes 1.18.18, 1.19.5, 1.20 and later).
 sources:

@@ -14,8 +14,10 @@ explains: [api-unavailable]
 why: |
   A TCP health check cannot detect an unready API server. The port opens several seconds before caches and admission are
   ready, and stays open during shutdown. Clients sent to the server at those times receive errors.
-fix: |
-  Check /readyz over HTTPS and require status 200. See balancer/readyz-panics for three older releases where this fails.
+fix:
+  - Check /readyz over HTTPS and require status 200.
+  - when: affected("readyzPanics", cluster.version)
+    say: See balancer/readyz-panics for three older releases where this fails.
 unless: |
   The TCP check validates a response, or the plan stops no API server.
 sources:

@@ -27,10 +27,14 @@ why: |
   ones. Kubernetes 1.18.18, 1.19.5 and 1.20.0 enable an HTTP/2 health check that detects this within 45s (30s idle plus
   a 15s timeout). HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 disable it. Before 1.21.8, 1.22.5 and 1.23.1, the
   check itself can block on a write (golang/go#48810); this rare case is informational.
-fix: |
-  Upgrade kube-proxy to 1.18.18, 1.19.5, 1.20.0 or later first, and unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and
-  DISABLE_HTTP2. Otherwise, restart kube-proxy on every node after each API server stop. Verify with `iptables-save` on
-  a node; `kubectl get endpoints` does not show stale rules.
+fix:
+  - when: '!client.healthCheck && !client.checkOff'
+    say: Upgrade kube-proxy to 1.18.18, 1.19.5, 1.20.0 or later first.
+  - when: client.checkOff
+    say: Unset HTTP2_READ_IDLE_TIMEOUT_SECONDS=0 and DISABLE_HTTP2 first.
+  - Or restart kube-proxy on every node after each API server stop.
+  - when: '"iptables" in cluster.kubeProxyModes'
+    say: Verify with `iptables-save` on a node; `kubectl get endpoints` does not show stale rules.
 unless: |
   The plan stops no API server, or the nodes do not use kube-proxy. This is informational if the plan restarts every
   kube-proxy between stops; the stale period is still simulated.

@@ -43,7 +43,9 @@ fix:
     say: If a workload has only one pod, or a local volume ties a pod to its node, agree on the downtime with its owner.
   - causes: [host-stopped]
     when: outage.daemonSet && cluster.version.atLeast("1.21")
-    say: 'Drains skip DaemonSet pods: set the kubelet''s shutdownGracePeriod so that their endpoints are removed at shutdown.'
+    say: >-
+      Drains skip DaemonSet pods: in an earlier change, set the kubelet's shutdownGracePeriod so that their endpoints are
+      removed at shutdown.
 unless: |
   Services that already had no working endpoint, failures of up to 5s, and DaemonSets behind cluster-internal Services
   are excluded. Unavoidable downtime is a warning: evicting a single replica, or stopping its only eligible node.

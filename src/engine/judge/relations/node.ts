@@ -134,7 +134,8 @@ const refusesReferences = (node: Node): boolean => !kubeletGates(node)?.includes
 /** Any non-empty value disables the check (kubernetes#130401). */
 const skipsKernelCheck = ({ kubeProxy }: Node): boolean =>
   (kubeProxy?.environment?.KUBE_PROXY_NFTABLES_SKIP_KERNEL_VERSION_CHECK ?? '') !== '';
-const usesCriDockerd = ({ kubelet }: Node): boolean => /cri-dockerd\.sock$/.test(kubelet?.flags?.['container-runtime-endpoint'] ?? '');
+const usesCriDockerd = ({ kubelet }: Node): boolean =>
+  kubelet?.flags?.['container-runtime-endpoint']?.endsWith('/cri-dockerd.sock') ?? false;
 const allowsNftables = ({ kubeProxy }: Node): boolean =>
   kubeProxy?.featureGates?.NFTablesProxyMode === true || /\bNFTablesProxyMode=true\b/.test(kubeProxy?.flags?.['feature-gates'] ?? '');
 

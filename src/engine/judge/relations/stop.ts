@@ -30,6 +30,7 @@ const fields = {
     type: 'bool',
     what: 'whether its load balancer member was disabled without closing its connections',
   },
+  memberDisabled: { type: 'bool', what: 'whether a step has taken its load balancer member out of rotation' },
   thenRestarted: {
     type: 'list<string>',
     what: 'components that steps restart on every node before the plan stops another API server: kubelet, kube-proxy',
@@ -95,6 +96,7 @@ export const stop = relation({
             at: from / 1000,
             proved: wasVerified,
             takenOut: namesOf(name, inventory, members.get(name)).some((alias) => out.has(alias)),
+            memberDisabled: isDisabledAfter(steps.slice(0, index), namesOf(name, inventory, members.get(name)), members.get(name)?.name),
             thenRestarted: restartedAfter(steps.slice(index + 1), all, (execution) => stopsOther(execution, name)),
             downtime: downtime && downtime.least / 1000,
           },
@@ -120,6 +122,17 @@ function restartedAfter(executions: readonly TimelineStep[], all: number, ends: 
     counts.set(id, known);
   }
   return [...new Set([...counts.values()].flatMap(({ component, nodes }) => (nodes >= all ? [component] : [])))];
+}
+
+/** Whether the last of these executions that changes the state of a balancer's member disables that member. */
+function isDisabledAfter(executions: readonly TimelineStep[], aliases: readonly string[], balancer: string | undefined): boolean {
+  const change = executions.findLast(
+    ({ step, nodes }) =>
+      step.action === 'lb-member' &&
+      (step.loadBalancer ?? balancer) === balancer &&
+      (step.member === undefined ? nodes : [step.member]).some((name) => aliases.includes(name)),
+  );
+  return DISABLES_MEMBER.has(change?.step.operation ?? '');
 }
 
 /** The names by which a step may refer to a node's pool member: the node name, member name or address. */

@@ -21,6 +21,8 @@ const MISFITS: [string, Edit[], RegExp, RegExp][] = [
   ['outage/service-unreachable', [], /^Drain nodes/, /DaemonSet|only one pod/],
   ['outage/service-unreachable', [steps('scale, workload: web, replicas: 0')], /one replica/, /Drain|batches/],
   ['outage/pods-pending', [from('workload/data-left-behind/bad')], /only one node/, /temporary node/],
+  ['balancer/keeps-dead-connections', [from('balancer/keeps-dead-connections/bad-haproxy')], /^On HAProxy/, /F5/],
+  ['kube-proxy/dead-watch', [swap('kubeProxyVersion', 'kubeProxyMode: ipvs, $&')], /^Upgrade/, /iptables|HTTP2/],
   ['certificate/ends-with-the-change', [installer('talos')], /^Renew/, /kubeadm|k3s/],
   ['upgrade/static-pod-refused', [swap('v1.34.9', 'v1.37.1')], /hostPath/, /feature gate/],
 ];
@@ -39,6 +41,13 @@ const HALF_MEASURES: [string, string, Edit[]][] = [
   ['upgrade/runtime-too-old', 'containerd is upgraded on another node', [first(containerd('worker-b'))]],
   ['upgrade/runtime-too-old', 'containerd is upgraded on another member of the group', [...GROUP, first(containerd('old-2'))]],
   ['upgrade/runtime-too-old', 'containerd is upgraded afterwards', [last(containerd('worker-a'))]],
+  ['balancer/no-monitor', 'another member is disabled', [first('lb-member, member: cp-2, operation: disable')]],
+  [
+    'balancer/no-monitor',
+    'the member is enabled again',
+    [first('lb-member, member: cp-1, operation: disable', 'lb-member, member: cp-1, operation: enable')],
+  ],
+  ['balancer/keeps-dead-connections', 'only the kubelets restart', [last('restart, component: kubelet')]],
   ['upgrade/dockershim-gone', 'containerd is only upgraded', [first(containerd('worker-a'))]],
   [
     'kube-proxy/kernel-too-old',
