@@ -1,6 +1,7 @@
 /**
  * What the command of a `run` step does. Commands are parsed in `runbooks/commands/`; later stages use these effects and only print the text.
  */
+import type { BalancerCommand } from './balancer-requests.js';
 import type { CallContent } from './edits.js';
 import type { ActionStep, Caveat, NodeTarget } from './plan.js';
 
@@ -38,6 +39,17 @@ export interface AddonSetting {
   /** The installations; all if absent. */
   readonly names?: readonly string[];
 }
+
+/** A change of what admits evictions or pods. Only a new budget has a `selector`, and a limit of null is removed. */
+export type PolicyChange =
+  | {
+      readonly kind: 'budget';
+      readonly name: string;
+      readonly namespace: string | undefined;
+      readonly selector?: string;
+      readonly limits: Readonly<Record<string, unknown>>;
+    }
+  | { readonly kind: 'webhook'; readonly name: string; readonly phase: string; readonly failurePolicy: string };
 
 /** What a command deletes permanently. */
 export interface Deletions {
@@ -98,7 +110,7 @@ export type Effect =
   | { readonly kind: 'host-step' | 'cluster-step'; readonly document: Readonly<Record<string, unknown>> }
   | {
       readonly kind: 'workloads';
-      readonly action: 'scale' | 'rollout' | 'delete' | 'gate';
+      readonly action: 'scale' | 'rollout' | 'delete' | 'evict' | 'gate';
       readonly query: WorkloadQuery;
       readonly replicas?: number;
       readonly node?: string;
@@ -170,6 +182,8 @@ export interface Call extends CallContent {
   readonly awaitedPool?: string;
   readonly remedies?: readonly Remedy[];
   readonly addonSetting?: AddonSetting;
+  readonly policy?: PolicyChange | undefined;
+  readonly balancer?: BalancerCommand;
   /** It blocks until a condition holds, by itself or in a polling loop. */
   readonly waits?: boolean;
   /** It returns within seconds. */

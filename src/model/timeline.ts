@@ -116,6 +116,8 @@ export interface TimelineStep {
   readonly lost?: readonly string[];
   /** The commands among its gates that are simulated. The others are assumed to pass. */
   readonly simulatedChecks?: readonly string[];
+  /** For each host that the step stops, the components that lose an API connection to that host, in any scenario. */
+  readonly connected?: readonly { readonly node: string; readonly components: readonly string[] }[];
   /** What the simulation did not apply. Absent if the whole step took effect. */
   readonly gaps?: readonly SimulationGap[];
   readonly step: ActionStep;

@@ -18,6 +18,7 @@ const SLOW_FILES = new Set([
   'cli/review.test.ts',
   'cli/runbooks.test.ts',
   'cli/simulate.test.ts',
+  'kubernetes/procedure/read-back.test.ts',
   'cli/since.test.ts',
   'cli/tickets.test.ts',
   'docs/readme.test.ts',

@@ -2,7 +2,7 @@ severity: warning
 confidence: medium
 for: { stop: stop, balancer: balancer, client: client }
 when: >-
-  stop.takenOut && stop.mayBeAbrupt && stop.balancer == balancer.name && client.balancer == balancer.name &&
+  stop.takenOut && client.component in stop.leavesDead && stop.balancer == balancer.name && client.balancer == balancer.name &&
   !balancer.passThrough && client.healthCheck == false
 say: >-
   disabling {{stop.node}} in {{balancer.name}} leaves its connections open: older clients hang after step {{stop.step}}

@@ -3,7 +3,7 @@ confidence: high
 for: { balancer: balancer, stop: stop, client: client }
 when: >-
   stop.balancer == balancer.name && client.balancer == balancer.name
-  && stop.mayBeAbrupt && !balancer.passThrough && !balancer.closesOnMarkDown && client.healthCheck == false
+  && client.component in stop.leavesDead && !balancer.passThrough && !balancer.closesOnMarkDown && client.healthCheck == false
 say: >-
   {{balancer.name}} keeps dead connections open {{has(stop.mode) ? "when" : "if"}} an API server stops
   abruptly{{has(balancer.vendor) && balancer.vendor == "f5-bigip" ? " (F5 Action On Service Down)" : ""}}

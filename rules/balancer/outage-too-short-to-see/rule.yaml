@@ -2,7 +2,7 @@ severity: warning
 confidence: medium
 for: { balancer: balancer, stop: stop, client: client }
 when: >-
-  stop.balancer == balancer.name && client.balancer == balancer.name && stop.mayBeAbrupt &&
+  stop.balancer == balancer.name && client.balancer == balancer.name && client.component in stop.leavesDead &&
   balancer.closesOnMarkDown && client.healthCheck == false && stop.downtime < balancer.detection
 say: >-
   {{stop.node}} may return in {{stop.downtime}}s, before {{balancer.name}} marks it down ({{balancer.detection}}s),

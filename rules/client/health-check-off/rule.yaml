@@ -2,7 +2,7 @@ severity: warning
 confidence: high
 for: { client: client, stop: stop }
 when: >-
-  stop.balancer == client.balancer && stop.mayBeAbrupt && client.checkOff
+  stop.balancer == client.balancer && client.component in stop.leavesDead && client.checkOff
 say: >-
   an environment variable disables the HTTP/2 health check of {{client.component}} {{client.version}}
 identity: '{{client.component}} {{client.version}}'

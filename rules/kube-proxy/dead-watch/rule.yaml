@@ -3,7 +3,7 @@ severity: >-
 confidence: high
 for: { stop: stop, client: client, balancer: balancer }
 when: >-
-  client.component == "kube-proxy" && stop.mayBeAbrupt
+  client.component == "kube-proxy" && client.component in stop.leavesDead
   && stop.balancer == balancer.name && client.balancer == balancer.name
   && !balancer.passThrough && (!balancer.closesOnMarkDown || (has(stop.downtime) && stop.downtime < balancer.detection))
   && (client.healthCheck == false || client.checkMayHang)

@@ -1,16 +1,17 @@
 severity: >-
-  "kubelet" in stop.thenRestarted ? "info" : client.poolDefect == "affected" ? (has(stop.mode) ? "error" : "warning") : client.version.atLeast("1.19.0") ? "info" : "warning"
+  "kubelet" in stop.thenRestarted ? "info" : client.poolDefect == "affected" ? (has(stop.mode) && "kubelet" in stop.leavesDead ? "error" : "warning") : client.version.atLeast("1.19.0") ? "info" : "warning"
 confidence: high
 for: { stop: stop, client: client }
 when: >-
   client.component == "kubelet" && stop.mayBeAbrupt && client.balancer == stop.balancer && client.poolDefect != "fixed"
+  && ("kubelet" in stop.leavesDead || stop.connectionsDeleted)
 say: >-
   kubelet {{client.version}} on {{plural(client.count, "node")}} {{client.poolDefect == "affected" ? "can" : "may
   still"}} stay NotReady until restarted (kubernetes#87615)
 identity: '{{client.version}} {{plural(client.count, "node")}} {{client.poolDefect == "affected" ? "can keep" : "may still keep"}}'
 blame:
   client.version: '{{client.poolDefect == "affected" ? "can keep using a closed connection" : "partly fixed: built with an affected Go version"}}'
-  stop: 'breaks connections to this API server'
+  stop: '{{"kubelet" in stop.leavesDead ? "breaks connections to this API server" : "its connections are reset before this step"}}'
 since: before 1.18; no first version is known
 until: 1.18.18, 1.19.5, 1.20.0; never in 1.17 and before; only partly fixed before 1.19.11, 1.20.7 and in all of 1.18
 explains: [node-not-ready, pod-eviction]
@@ -27,6 +28,7 @@ fix: |
   run `systemctl restart kubelet` on NotReady nodes that log "use of closed network connection", before their pods are evicted.
 unless: |
   The plan stops no API server. This is informational if the plan restarts every kubelet between stops.
+  It is a warning if the load balancer deletes the connections before the stop.
 sources:
   - https://github.com/kubernetes/kubernetes/issues/87615
   - https://github.com/kubernetes/kubernetes/pull/95981

@@ -18,6 +18,7 @@ import { describeVariedFacts } from './results/varied-facts.js';
 import type { Run } from './engine/run.js';
 import { isWorthScreening, screenScenarios } from './explore/screening.js';
 import { type BisectedExploration, bisectTimeRanges } from './explore/bisect.js';
+import { withConnectedClients } from './results/connected-clients.js';
 import { withAudience } from './results/audiences.js';
 import { withAffectedNames } from './results/affected-names.js';
 import type { SimulationTask } from './explore/work.js';
@@ -85,7 +86,7 @@ export function* simulatePlan(
     nodes: population.total,
     ...commonProxyMode(inventory),
     site: siteOf(inventory, plan),
-    steps: likely.steps.map((step) => withSimulatedChecks(inventory, step)),
+    steps: withConnectedClients(likely.steps, runs).map((step) => withSimulatedChecks(inventory, step)),
     duration: { least: Math.min(...ends, exploration.shortest ?? likely.end), likely: likely.end, most: Math.max(...ends) },
     ...(plan.window && {
       window: definedFields({ start: plan.window.start, duration: plan.window.duration, zone: plan.window.zone }),

@@ -9,6 +9,7 @@ import { excerptUpTo, runbookTooLarge } from '../../source/limits.js';
 import { firstLine } from '../../source/lines.js';
 import { locationOf } from '../../source/location.js';
 import { parseYaml } from '../../source/yaml/parse.js';
+import { withBalancerSteps } from './balancer-steps.js';
 import { parseCommand } from './commands/parse.js';
 import type { Parsed } from '../read/fragment.js';
 import { createContext, LIMITS, unlessRefused } from './context.js';
@@ -96,7 +97,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
   const context = createContext({ ...runbook, inventory, answerTo, files: { ...files, read, peek: files.read } });
   const at = { file, ...firstLine(text) };
   try {
-    const steps = simplify(reader.read({ file, text }, context));
+    const steps = simplify(withBalancerSteps(reader.read({ file, text }, context), inventory));
     const leaves = leavesOf(steps);
     if (leaves.length > LIMITS.steps)
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);

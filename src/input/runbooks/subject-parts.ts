@@ -8,6 +8,7 @@ import type { GalaxyModels } from './ansible/galaxy/model.js';
 import type { Call } from './ansible/modules/call.js';
 import type { Queries } from './cluster/view.js';
 import type { AddonCommands } from './commands/addon-commands.js';
+import type { BalancerCommands } from './commands/balancers/reading.js';
 import type { Arguments } from './commands/flags.js';
 import type { ProgramGroup, Reading, Subcommand } from './commands/program.js';
 import type { Entry } from './edits/files.js';
@@ -94,6 +95,8 @@ declare module '../../model/registry.js' {
   interface Registry {
     readonly addonCommands: readonly AddonCommands[];
     readonly addonSteps: readonly PlanRewrite[];
+    readonly balancerCommands: readonly BalancerCommands[];
+    readonly balancerQueries: readonly Queries[];
     readonly platformAnsible: readonly AnsiblePart[];
     readonly platformFiles: readonly FilesPart[];
     readonly platformGalaxy: readonly GalaxyModels[];

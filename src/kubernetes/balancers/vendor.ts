@@ -32,6 +32,12 @@ export interface BalancerVendor extends ProgramSyntax {
   /** A command that shows whether a returning host reclaims the virtual IP. */
   readonly preemptionCommand?: string;
   readonly appliance?: Appliance;
+  /** One spelling for all the names by which a command can refer to a pool. */
+  readonly canonicalPool?: (pool: string) => string;
+  /** The name of a member in a command, without its port, if that differs from its `name`. */
+  readonly memberHost?: (member: SiteMember) => string | undefined;
+  /** How long the product's command waits for a member that was just taken out, in milliseconds. */
+  readonly drainingWait?: (balancer: LoadBalancer) => number;
   /** The file or command output that holds the product's configuration. */
   readonly configurationSource?: string;
   /** For a missing field: the command that prints the value, and a phrase about its default. */

@@ -14,12 +14,12 @@ const EVICTING = 'premortem.dev/evicting:NoSchedule';
  * (https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/). The pods are listed once, which spares their replacements.
  * It then waits for each to be gone, by its UID, because a StatefulSet reuses the name.
  */
-function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod, selector = '' }: SiteWorkload, isOnNode: boolean): string {
+export function evictionScript(namespace: string, evictionVersion: string, timeout: number): string {
   const get = `${kubectlIn(namespace)} get pod --request-timeout=10s`;
   const body = `{\\"apiVersion\\":\\"${evictionVersion}\\",\\"kind\\":\\"Eviction\\",\\"metadata\\":{\\"name\\":\\"$name\\"} }`;
   const path = `${shellWord(`/api/v1/namespaces/${namespace}/pods/`)}"$name"/eviction`;
-  const script = [
-    `end=$(($(date +%s) + ${timeoutOf(step)}))`,
+  return [
+    `end=$(($(date +%s) + ${timeout}))`,
     `pause() { [ "$(date +%s)" -lt "$end" ] || { echo "Timed out: evict $name" >&2; exit 1; }; sleep ${INTERVAL}; }`,
     `pods=$(${get} "$@" -o name)`,
     'for pod in $pods',
@@ -29,6 +29,10 @@ function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod,
     `until uid=$(${get} "$name" --ignore-not-found -o jsonpath={.metadata.uid}) && [ "$uid" != "$old" ]; do pause; done`,
     'done',
   ].join('; ');
+}
+
+function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod, selector = '' }: SiteWorkload, isOnNode: boolean): string {
+  const script = evictionScript(namespace, evictionVersion, timeoutOf(step));
   const pods = pod === undefined ? `-l ${shellWord(selector)}${isOnNode ? ` --field-selector spec.nodeName=${NODE}` : ''}` : shellWord(pod);
   return `sh -ec ${shellWord(script)} evict ${pods}`;
 }
@@ -55,22 +59,26 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
  * Earlier steps may have moved pods, so the command looks up which of the Deployments run on the node. A ReplicaSet has the name of its
  * Deployment and a hash (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#creating-a-deployment).
  */
-export function surge(step: ActionStep, site: Site): Command[] {
-  const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
-  const title = `Restart the Deployments that would lose their pods with ${NODE}`;
-  if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [manualStep(step, `${title}: ${step.pods?.join(', ')}`)];
+export function surgeScript(flags: string, timeoutFlag: string): string {
   // The timestamp keeps a terminating pod from matching.
   const owners = '{range .items[*]}{.metadata.deletionTimestamp}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
   const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;
-  const flags = workloads.find((one) => one!.restartFlags)?.restartFlags ?? '';
-  const minutes = Math.max(0, ...workloads.map((one) => one!.rolloutMinutes ?? 0));
-  const script = [
+  return [
     'node=$1; shift; found=',
     `owners=$(kubectl get pods --all-namespaces --request-timeout=1m --field-selector "spec.nodeName=$node,status.phase!=Failed" -o "jsonpath=${owners}")`,
     'for one; do for owner in $owners; do if [ "${owner%-*}" = "$one" ]; then found="$found $one"; break; fi; done; done',
     `for one in $found; do ${rollout(`restart${flags}`)}; done`,
-    `for one in $found; do ${rollout('status')} ${rolloutTimeoutFlag(step, minutes)}; done`,
+    `for one in $found; do ${rollout('status')} ${timeoutFlag}; done`,
   ].join('; ');
+}
+
+export function surge(step: ActionStep, site: Site): Command[] {
+  const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
+  const title = `Restart the Deployments that would lose their pods with ${NODE}`;
+  if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [manualStep(step, `${title}: ${step.pods?.join(', ')}`)];
+  const flags = workloads.find((one) => one!.restartFlags)?.restartFlags ?? '';
+  const minutes = Math.max(0, ...workloads.map((one) => one!.rolloutMinutes ?? 0));
+  const script = surgeScript(flags, rolloutTimeoutFlag(step, minutes));
   const names = workloads.map((one) => shellWord(one!.object.replace('deployment', one!.namespace)));
   return [{ title, text: `sh -ec ${shellWord(script)} surge ${NODE} ${names.join(' ')}`, declares: step }];
 }

@@ -211,7 +211,7 @@ test('no disruptive line is dropped silently', () => {
     ['ssh $HOST reboot', '--var HOST=VALUE'],
     ['ssh cp-1 kubectl drain --force $NODE', '--var NODE=VALUE'],
     ['ssh cp-1 "echo reboot | at midnight"', 'error: the input of this command looks disruptive'],
-    ['echo "disable server api/cp-1" | socat stdio /run/haproxy.sock', 'error: the input of this command'],
+    ['echo "disable server api/cp-1; clear counters" | socat stdio /run/haproxy.sock', 'error: the input of this command'],
     ['reboot', '--var HOSTNAME=NODE'],
     ['. ./missing.sh', 'warning: the sourced file is not in the repository'],
     ['kubectl apply -f - <<EOF\ncommand: [nsenter, reboot]\nEOF', 'error: this manifest seems to stop a host'],

@@ -65,9 +65,11 @@ test('a pool that has shrunk rolls only its remaining nodes', () => {
   );
 });
 
-test('an unknown upgrade of the only node is an outage, and the steps that stand in are never printed as commands', () => {
+test('an unknown upgrade is incomplete, and neither the report nor the script invents steps for it', () => {
   const files = { 'run.sh': '#!/bin/bash\nacme kubernetes upgrades start live\n', 'cluster.json': shop(1, [workload('web', [1, 1])]) };
-  assert.match(textOf(files, 'lint'), /seems to upgrade the cluster.*shop\/web.*INCOMPLETE/);
+  const report = textOf(files, 'lint');
+  assert.match(report, /is not simulated.*INCOMPLETE/);
+  assert.not.match(report, 'shop/web');
   const script = textOf(files, 'fix', '--emit', 'shell', '--fail-on', 'never');
   assert.match(script, 'acme kubernetes upgrades start live');
   assert.not.match(script, /kubectl drain|reboot/);

@@ -21,6 +21,11 @@ const fields = {
     words: ['graceful', 'abrupt'],
   },
   mayBeAbrupt: { type: 'bool', what: 'true unless mode is graceful', fact: 'mode' },
+  leavesDead: {
+    type: 'list<string>',
+    what: 'components whose connections the simulation leaves dead if the stop is abrupt: kubelet, kube-proxy',
+  },
+  connectionsDeleted: { type: 'bool', what: "whether a step deleted its load balancer member's connections since the member was enabled" },
   at: { type: 'double', what: 'the likely time, in seconds since the plan started' },
   proved: {
     type: 'bool',
@@ -58,6 +63,7 @@ export const stop = relation({
     const missing = memberless ? { fact: 'members', place: placeOf(memberless, 'members') } : missingPath(inventory, path);
     let last: string | undefined;
     const out = new Set<string>();
+    const deleted = new Set<string>();
     let proved = true;
     const ended = new Map<string, number>();
     const all = nodesIn(inventory);
@@ -79,20 +85,25 @@ export const stop = relation({
       if (step.action === 'lb-member' && DISABLES_MEMBER.has(step.operation ?? '')) for (const name of targets) out.add(name);
       else if (step.action === 'lb-connections' && targets.length === 0) out.clear();
       else if (hasTrait(step.action, 'targetsPoolMember')) for (const name of targets) out.delete(name);
+      if (step.action === 'lb-connections') for (const name of targets.length > 0 ? targets : members.keys()) deleted.add(name);
+      if (step.operation === 'enable') for (const name of targets) deleted.delete(name);
       if (step.gates.some(verifiesControlPlane) || (stopKind === undefined && step.action === 'run')) proved = true;
       if (stopKind === 'graceful') for (const name of names) ended.set(name, execution.to);
       if (!own.has(execution)) return [];
       // If the API server has just stopped gracefully, its connections are already closed when the host stops.
       return names
         .map((name) => ({ name, orderly: stopKind === 'graceful' || (stopKind === 'host' && ended.get(name) === from) }))
-        .map(({ name, orderly }) => ({
+        .map((row) => ({ ...row, mayBeAbrupt: stopKind === 'host' && !row.orderly && step.mode !== 'graceful' }))
+        .map(({ name, orderly, mayBeAbrupt }) => ({
           values: {
             step: id,
             action: step.action,
             node: name,
             balancer: members.get(name)?.name ?? (undescribed || memberless !== undefined ? undefined : ''),
             mode: orderly ? 'graceful' : modeOf(step),
-            mayBeAbrupt: stopKind === 'host' && !orderly && step.mode !== 'graceful',
+            mayBeAbrupt,
+            leavesDead: mayBeAbrupt ? clientsOf(execution, name) : [],
+            connectionsDeleted: namesOf(name, inventory, members.get(name)).some((alias) => deleted.has(alias)),
             at: from / 1000,
             proved: wasVerified,
             takenOut: namesOf(name, inventory, members.get(name)).some((alias) => out.has(alias)),
@@ -109,6 +120,12 @@ export const stop = relation({
     });
   },
 });
+
+/** The clients that are connected to a node when an execution stops it. Both count if that stop was not simulated. */
+function clientsOf({ connected }: TimelineStep, name: string): string[] {
+  const found = connected?.find(({ node }) => node === name);
+  return ['kubelet', 'kube-proxy'].filter((component) => found?.components.includes(component) ?? true);
+}
 
 /** The components restarted on every node before the first execution that satisfies `ends`. Batches of a step add up. */
 function restartedAfter(executions: readonly TimelineStep[], all: number, ends: (execution: TimelineStep) => boolean): string[] {

@@ -21,6 +21,13 @@ export interface ConnectionListener {
   readonly serves: () => boolean;
 }
 
+/** The components whose connections to an API server were open when a step stopped that server, and cannot resume. */
+export interface ConnectionLoss {
+  readonly step: string;
+  readonly backend: string;
+  readonly components: readonly Component[];
+}
+
 /** The long-lived API connections of all clients, as expected node counts per backend. */
 export interface Connections {
   /** Breaks every connection to a backend. Clients notice at once only if the stop is graceful. */
@@ -41,6 +48,8 @@ export interface Connections {
   readonly episodes: () => readonly StaleEpisode[];
   /** The dead connections that clients have detected, in chronological order. */
   readonly detections: readonly FailureDetection[];
+  /** Who was connected to each API server when it stopped. */
+  readonly losses: readonly ConnectionLoss[];
   /** Expected node counts by backend. */
   readonly shares: (component: Component) => ReadonlyMap<string, number>;
   readonly fullest: Flows['fullest'];

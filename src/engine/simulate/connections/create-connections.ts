@@ -4,6 +4,7 @@ import type { Population } from '../nodes/population.js';
 import type { Clock } from '../engine/clock.js';
 import { closeAtMarkDown, closeUntrackedFlow, KEEPS_CONNECTIONS_RULE, keepsAtMarkDown, keptByOldProcess } from './teardown/mark-down.js';
 import { schedulePassThroughTeardown } from './teardown/pass-through.js';
+import { resumptionDelay } from './teardown/resumption.js';
 import { peerOf } from './teardown/peer.js';
 import { connectInitialClients } from './initial-connections.js';
 import { resetRolledClasses, detachRestartedClients } from './client-restarts.js';
@@ -11,7 +12,7 @@ import type { Machine, Machines, HostStop } from '../nodes/machines.js';
 import { watchReloads } from '../balancer/reloads.js';
 import type { Balancer } from '../balancer/balancers.js';
 import type { Rotation } from '../balancer/rotation.js';
-import type { ConnectionListener, Connections } from './connections.js';
+import type { ConnectionListener, ConnectionLoss, Connections } from './connections.js';
 import { type EpisodeTracker, trackEpisodes } from './episode-tracker.js';
 import { closesAtMarkDown } from '../balancer/settings.js';
 import { createFlows } from './flow-table.js';
@@ -31,10 +32,14 @@ export function createConnections(
   const tracker = trackEpisodes(flows, reloads, rotation, machines, clock, choices, listener);
   const { episodes, deadConnections, classifier, disconnected, reconnect, recover, laterFrom, beginStale, reportMoved } = tracker;
   connectInitialClients(population, flows, shares, reconnect);
+  const losses: ConnectionLoss[] = [];
 
   return {
+    losses,
     lose(backend, stop) {
       const all = classifier.classify(flows.takeLive(backend));
+      const lost = resumptionDelay(stop) === undefined ? all : all.filter(({ balancer }) => balancer?.traits.dropsServerSide);
+      losses.push({ step: stop.step, backend, components: lost.map(({ client }) => client.component) });
       for (const { balancer, clients } of all) {
         if (stop.abrupt && balancer) continue;
         disconnected.begin(reconnect(clients), { backend, step: stop.step, since: clock.now, why: closedBy(clock.now, backend, stop) });

@@ -4,6 +4,7 @@ import type { Spare } from '../../../model/answers.js';
 import type { Assumption, BusiestApiServer, TimelineStep } from '../../../model/timeline.js';
 import { createChoices, type Uncertainty, type Scenario } from './choices.js';
 import type { Population } from '../nodes/population.js';
+import type { ConnectionLoss } from '../connections/connections.js';
 import type { FailureDetection } from '../connections/stale-episodes.js';
 import type { ImpactInterval } from './ledger.js';
 import { watchRedundancy } from '../observe/redundancy.js';
@@ -44,6 +45,7 @@ export interface Run {
   readonly left?: LeftoverState;
   /** When clients detected that their connection was dead. */
   readonly failureDetections: readonly FailureDetection[];
+  readonly connectionLosses: readonly ConnectionLoss[];
 }
 
 /** What differs from the initial state after the plan, for individually simulated hosts. */
@@ -106,6 +108,7 @@ export function simulateRun(
     headroom: world.workloads.freeResources.headroom(),
     assumed: world.assumed,
     failureDetections: world.connections.detections,
+    connectionLosses: world.connections.losses,
     ...(busiestApiServer && { busiestApiServer }),
     ...(world.etcd?.isUndeclared === false && { members: world.etcd.members().filter((host) => !isHostRemoved(world, host)).length }),
     ...(blocker && { stuck: blocker }),

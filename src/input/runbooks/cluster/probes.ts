@@ -92,7 +92,7 @@ export function probe(program: string, args: readonly string[], view: ClusterVie
   if (program === 'curl') return curl(args, view, host);
   if (program === 'ping' || program === 'ssh-keyscan' || (/^(?:nc|ncat)$/.test(program) && parseArguments(args, '*').has('z')))
     return reachability(args, view);
-  const query = findResult(registered('platformQueries'), (queries) => lookUp(queries, program));
+  const query = findResult([...registered('platformQueries'), ...registered('balancerQueries')], (queries) => lookUp(queries, program));
   if (query) return query(args, view);
   return host === undefined ? undefined : probeHost(program, args, view, host);
 }

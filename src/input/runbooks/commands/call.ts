@@ -10,6 +10,7 @@ import { type Call, isReadOnlyCall } from '../../../model/effects.js';
 import type { SimpleCommand } from '../../../source/shell.js';
 import { editOfCall } from '../edits/commands.js';
 import { matcherOf } from './argument-patterns.js';
+import { readBalancerCommand } from './balancers/reading.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { hostChangeOf } from './host-changes.js';
@@ -47,7 +48,7 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
     ...call,
     ...binariesOf(program, command),
     tags: [...(reading.tags ?? []), ...embeddedCalls(program, command, readNested).flatMap(({ tags = [] }) => tags)],
-    staysOnHost: staysOnHost(program, command.words),
+    staysOnHost: !reading.balancer && staysOnHost(program, command.words),
     remedies: isChange ? remediesIn(command.words) : [],
     networkPlugin:
       !isPassive(program) && reading.effect.kind !== 'inert' && CHANGING_VERB.test(line) ? networkPluginNamedIn(line)?.name : undefined,
@@ -91,6 +92,8 @@ function readingOf(program: string, command: SimpleCommand, readNested: NestedRe
   const args = command.words.slice(1);
   if (args.join() === '--version' && !/\.\w+$/.test(program)) return READ_ONLY;
   if (args.join() === '--help' && programReaders().has(program) && !program.endsWith('.sh')) return READ_ONLY;
+  const onBalancer = readBalancerCommand(command);
+  if (onBalancer) return onBalancer;
   const known = withoutUnknownVersion(programReaders().get(program)?.(args, command) ?? unknownProgram(program, command));
   const change = known.effect.kind === 'read-only' && traitsOf(program).managesPackages ? undefined : hostChangeOf(program, args);
   if (change) return { ...known, ...change };

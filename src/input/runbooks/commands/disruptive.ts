@@ -25,7 +25,7 @@ const stopPatterns = lazy(() => [
   /\b(?:crictl|docker|nerdctl|podman)\s+(?:stopp|rmp?)\b|\bipvsadm\s+(?:-[CDd]|--clear)\b|\bconntrack\s+-[FD]\b/,
   /\b(?:terraform|tofu|terragrunt)\s(?:.*\s)?apply\b|\bpulumi\s(?:.*\s)?up\b|\b(?:rke up|kubeone apply|fwupdmgr update)\b|\bhelmfile\s(?:.*\s)?(?:apply|sync)\b/,
   /\bvm\.power\s|\bstart-instance-refresh\b|\bupdate-(?:nodegroup|cluster)-version\b|desired-capacity\b|:NoExecute(?!-)/,
-  /\bkubectl\s.*\b(?:set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b/,
+  /\bkubectl\s.*\b(?:pods\/\S+\/eviction|set\s+image|rollout\s+undo)\b|\b(?:disable\s+server|state\s+maint|user-down|user-disabled)\b/,
 ]);
 
 /** Verbs that are disruptive as a program, a subcommand or a part of a name. */

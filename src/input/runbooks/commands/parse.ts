@@ -15,11 +15,13 @@ import {
   visitShell,
 } from '../../../source/shell.js';
 import { editOfPipeline, editOfRedirection, printedText } from '../edits/commands.js';
+import { readBalancerCommand } from './balancers/reading.js';
 import { readCall, redirection } from './call.js';
 import { printsDisruption, setsUpShell, suggestsDisruption } from './disruptive.js';
 import { parseArguments } from './flags.js';
+import { readOwnScript } from './own-scripts.js';
 import { READ_ONLY, RUNS_TEXT, UNKNOWN } from './program.js';
-import { programOf, traitsOf } from './programs.js';
+import { programOf, traitsOf, unwrapLocally } from './programs.js';
 import { absolutePath } from './programs/files.js';
 import { unwrap } from './wrappers.js';
 
@@ -27,8 +29,8 @@ import { unwrap } from './wrappers.js';
 const MAX_NESTED = 500;
 const MAX_DEPTH = 12;
 const MAX_CACHED = 2000;
-/** `{{ node }}` and `{node}`, which are read like `$node`. */
-const TEMPLATE_VARIABLE = /\{\{\s*([\w.]+)\s*\}\}|(?<!\$)\{(\w+)\}/g;
+/** `{{ node }}` and `{node}`, which are read like `$node`. `{end}` is JSONPath. */
+const TEMPLATE_VARIABLE = /\{\{\s*([\w.]+)\s*\}\}|(?<!\$)\{(?!end\})(\w+)\}/g;
 const CONTROL_FLOW: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
   'If',
   'For',
@@ -102,7 +104,8 @@ function readText(text: string, scope: Scope): Call[] {
   const piped = script.statements.length === 1 && script.statements[0]!.command.type === 'Pipeline' ? editOfPipeline(commands) : {};
   if (piped.edit) calls.push({ ...calls.pop()!, ...piped });
   const shells = calls.filter(
-    ({ program, effect }) => effect.kind === 'unknown' && (traitsOf(program).isShell || EXECUTES_INPUT.test(program)),
+    ({ program, effect, balancer }) =>
+      effect.kind === 'unknown' && !balancer && (traitsOf(program).isShell || EXECUTES_INPUT.test(program)),
   );
   if (shells.length > 0) {
     // The input of `ssh HOST bash` runs on that host.
@@ -184,10 +187,21 @@ function runsUnknownText(command: SimpleCommand): boolean {
   return /^(?:eval|source|\.)$/.test(program) && isOutput;
 }
 
+/** The client of a load balancer that ssh runs, with the input of ssh. */
+function withRemoteInput(text: string, { words, input = '' }: SimpleCommand): SimpleCommand | undefined {
+  const [command] = /[;&|<>\n(`]/.test(text) || words.some((word) => /^-[a-zA-Z]*[nf]|StdinNull/.test(word)) ? [] : simpleCommands(text);
+  const client = command && { ...(unwrapLocally(command) ?? command), input };
+  return client && readBalancerCommand(client) && client;
+}
+
 function readCommand(command: SimpleCommand, scope: Scope, previous: Call | undefined): Call[] {
   const { host } = scope;
+  const own = readOwnScript(command);
+  if (own) return [{ ...own, program: 'kubectl', host }];
   const wrapped = unwrap(command);
   if (wrapped?.host !== undefined && host === undefined) scope.result.connections++;
+  const remote = typeof wrapped?.runs === 'string' && command.input !== undefined ? withRemoteInput(wrapped.runs, command) : undefined;
+  if (remote) return readNested(remote, { ...scope, host: wrapped?.host ?? host });
   if (wrapped && !(typeof wrapped.runs === 'string' && wrapped.host === undefined && runsUnknownText(command)))
     return readNested(wrapped.runs, { ...scope, host: wrapped.host ?? host }, previous);
   const program = programOf(command);

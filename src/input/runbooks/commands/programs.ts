@@ -93,7 +93,7 @@ const programTable = lazy(
       ...group(
         { actsRemotely: true, executesInput: true },
         { vagrant, 'incus lxc': incus },
-        `socat nc ${appliances()
+        `socat nc ncat netcat ${appliances()
           .map(({ program }) => program)
           .join(' ')}`,
       ),

@@ -2,13 +2,15 @@
 import { broadestComponent, distributionOn, simulatedComponents } from '../../../kubernetes/platforms/components.js';
 import { isReadOnly, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { formatCommand, hasUnknown, quoteWord, type SimpleCommand, unknownNames } from '../../../source/shell.js';
 import { editingCall } from '../edits/commands.js';
 import { configurationFile } from '../edits/files.js';
 import type { StepDocument } from '../runbook.js';
+import { soleBalancerCommand } from './balancers/reading.js';
 import { parseCommand, significantCalls } from './parse.js';
 import { installOf } from './resolve/distributions.js';
 import { upgradeOf } from './resolve/package-upgrades.js';
+import { policySettings } from './resolve/policies.js';
 import { powerStep } from './resolve/power.js';
 import { manifestsOperation } from './resolve/static-pods.js';
 import { selectWorkloads } from './resolve/workloads.js';
@@ -79,6 +81,9 @@ export function commandSteps(command: SimpleCommand, context: CommandContext): S
 function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): StepDocument[] {
   const run = { action: 'run', command: text, ...(hosts && { nodes: hosts }) };
   const effects = parseCommand(text);
+  // The command acts on the load balancer, and not on its host.
+  if (soleBalancerCommand(effects))
+    return (hosts?.map((host) => `ssh ${quoteWord(host)} ${quoteWord(text)}`) ?? [text]).map((command) => ({ action: 'run', command }));
   const document = plainCommand(run, hosts !== undefined);
   if (effects.calls.some((call) => call.unknownFlags?.length || call.unreadContent || call.unknownVersion !== undefined))
     return [document['action'] === 'reboot' ? { ...run, async: true } : run];
@@ -87,6 +92,8 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
     const pods = selectWorkloads(effect.query, inventory).references;
     return [pods.length > 0 ? { action: 'gate', gate: 'pods-ready', pods } : { action: 'gate', gate: { command: text } }];
   }
+  const set = inventory && policySettings(effects, inventory);
+  if (set) return [{ action: 'configure', set, duration: '1s' }];
   const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
   // An operator who types a command sees the machine go down and come back.
   if (power) return [isTyped ? { ...power, async: false } : power];
@@ -107,6 +114,8 @@ function differsFromNativeStep({ action, nodes }: StepDocument): boolean {
 /** Whether the command of a `run` step is simulated as a whole. */
 export function isKnownCommand(document: StepDocument, hasNodes: boolean): boolean {
   const effects = parseCommand(String(document['command']));
+  const onBalancer = soleBalancerCommand(effects);
+  if (onBalancer) return !unknownNames(JSON.stringify(onBalancer.requests)).includes('output');
   const plain = plainCommand(document, hasNodes);
   if (plain['action'] !== 'run' || plain['affects'] !== document['affects'] || (plain !== document && isReadOnly({ effects }))) return true;
   if (

@@ -8,6 +8,7 @@ import { definedFields } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { below, problem, unusedInput } from '../../read/explain/problem.js';
 import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
+import { soleBalancerCommand } from '../commands/balancers/reading.js';
 import { commandCaveats } from '../commands/caveats.js';
 import { parseCommand } from '../commands/parse.js';
 import { plainCommand, plainGate } from '../commands/run-step.js';
@@ -71,8 +72,13 @@ export function stepsOf(
       );
       const id = typeof document['id'] === 'string' ? document['id'] : defaultId;
       if (document['action'] === 'run' && typeof command === 'string') {
-        const common = parts && commonFields({ gate: defaults['gate'], wait: defaults['wait'], ...document }, at, id);
-        const batch = nodes && ((defaults['batch'] ?? (defaults['maxUnavailable'] && 1)) as number | undefined);
+        const isSplit = parts ?? soleBalancerCommand(parseCommand(command));
+        const common = isSplit && commonFields({ gate: defaults['gate'], wait: defaults['wait'], ...document }, at, id);
+        const batch =
+          nodes &&
+          ((document['batch'] ?? defaults['batch'] ?? ((document['maxUnavailable'] ?? defaults['maxUnavailable']) && 1)) as
+            | number
+            | undefined);
         const whole = common && ({ kind: 'action', action: 'run', ...common, ...definedFields({ nodes, batch }) } as const);
         const place = { file: at.file, pointer: below(at.pointer, 'command') };
         typed.set(id, { text: command, hasNodes, place, isDeclared: document['affects'] !== undefined, ...(whole && { whole }) });

@@ -6,6 +6,7 @@ import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/s
 import { hasSideEffect } from '../commands/call.js';
 import { hostChangeOf } from '../commands/host-changes.js';
 import { isNodePath } from '../commands/node-paths.js';
+import { readOwnScript } from '../commands/own-scripts.js';
 import { isKnownProgram, isTool, programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
 import { endangersNode } from '../commands/steps.js';
 import { listInventory } from '../ansible/command.js';
@@ -151,6 +152,7 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   if (program === 'source' || program === '.') return source(state, args);
   if (program === 'eval' && !hasUnknown(args[0]?.[0] ?? '')) return runText(state, args.join(' '));
   if (program === 'eval') state.session.maybeSet.add('*');
+  if (readOwnScript(command)) return runProgram(state, command);
   if (traitsOf(program).isShell) return (shellInvocation(state, args) ?? (() => runUnavailable(state, command)))();
   const runner = lookUp(RUNNERS, program) ?? nodeShellFor(state, program, args) ?? timerFor(program, args);
   if (runner) return runner(state, args, (inner, words) => call(inner, { words, environment: {}, writes: [] }));

@@ -1,5 +1,6 @@
-/** Keeps the text that a command writes to the configuration of a component, which is otherwise lost with its input. */
+/** Keeps the text that a command writes to the configuration of a component or sends to a load balancer, which is otherwise lost with its input. */
 import { formatCommand, quoteWord, replaceUnknown, type SimpleCommand, simpleCommands, unknownValue } from '../../../source/shell.js';
+import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { programOf } from '../commands/programs.js';
 import { readableText } from '../edits/apply.js';
 import { appliedFile, configMapIn, copiedFile, editOfCall, editOfPipeline } from '../edits/commands.js';
@@ -37,6 +38,10 @@ function contentOf(state: State, command: SimpleCommand): Content {
 
 /** A command as the text of a step. What it writes follows as a here-string, with only the settings that are read. */
 export function commandText(state: State, command: SimpleCommand): string {
+  const input = inputOf(state);
+  const { input: _input, ...alone } = command;
+  if (input !== undefined && readBalancerCommand({ ...alone, input }) && !readBalancerCommand(alone))
+    return `${formatCommand(command)} <<< ${quoteWord(input.trimEnd())}`;
   const pipeline = state.pipedFrom !== '' && appliedFile(command) && pipelineText(state, command);
   if (pipeline) return pipeline;
   const { target = '', text, isAppended = false } = contentOf(state, command);

@@ -4,6 +4,7 @@ import { nodePrograms } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { findNode } from '../../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { isNodePath } from '../commands/node-paths.js';
 import { isTool, traitsOf } from '../commands/programs.js';
 import { commandSteps, downloadsBinary, endangersNode, isRefused } from '../commands/steps.js';
@@ -60,6 +61,7 @@ function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boole
   const { inventory } = session.context;
   if (!hosts || !inventory || session.scripts.size === 0 || hosts.some((host) => hasUnknown(host) || findNode(inventory, host)))
     return false;
+  if (readBalancerCommand(command)) return false;
   if (HYPERVISOR.test(command.words[0]!)) return true;
   const documents = commandSteps(command, { hosts, inventory });
   return (

@@ -3,6 +3,7 @@ import { lazyRegex } from '../../../model/regex.js';
 import { nodeApiClients, nodeUpgradeCommands } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
 import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValue } from '../../../source/shell.js';
+import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { parseCommand } from '../commands/parse.js';
 import { programReaders, traitsOf } from '../commands/programs.js';
 import { commandSteps, looksDisruptive } from '../commands/steps.js';
@@ -48,6 +49,9 @@ export function missingInput(
   command: SimpleCommand,
   documents: readonly StepDocument[],
 ): readonly [string, Advice] | undefined {
+  const { balancer } = readBalancerCommand(command) ?? {};
+  const requests = JSON.stringify(balancer?.requests ?? []);
+  if (balancer) return hasUnknown(requests) ? ['this command depends on an unknown value', variableAdvice(state, requests)] : undefined;
   const inputs = [...(state.hosts ?? []), ...command.words].join(' ').replaceAll(`${unknownValue('HOME')}/`, '~/');
   const isAffected = (document: StepDocument): boolean =>
     document['action'] === 'run'

@@ -5,12 +5,15 @@ import { firstOf } from '../../../model/list.js';
 import { lazy } from '../../../model/memoize.js';
 import { textAt } from '../../../model/values.js';
 import { resolveInstance } from '../hosts.js';
-import { OTHER_SERVICES } from '../other-services.js';
 import type { RunbookProblem, RunbookStep, StepDocument } from '../runbook.js';
 import { OTHER_MACHINES } from './machines.js';
 import { passive, type ResourceChange } from './plan.js';
 import { forcedReplacement, has, type Outcome, type ResourceModel, SUPPRESS, type Surroundings } from './resource.js';
 import { isAmong } from './values.js';
+
+/** Services whose instances, servers and clusters are never nodes, in words that are joined with underscores. */
+const OTHER_SERVICES =
+  /(?:^|_)(?:db|rds|docdb|neptune|redshift\w*|\w*sql|mariadb|database|redis|elasticache|memorydb|memcache|mongodb\w*|kafka|msk|emr|ecs|dax|dms|spanner|bigtable|alloydb|filestore|dataproc|sagemaker|transfer|kusto|iam|argocd)_/;
 
 export type ResourceOutcome = Outcome & { readonly change: ResourceChange };
 

@@ -20,6 +20,8 @@ import type { BalancerVendor } from '../../../kubernetes/balancers/vendor.js';
 const IDLE = 350_000;
 /** `deregistration_delay.timeout_seconds`. */
 const DEREGISTRATION = 300_000;
+/** `aws elbv2 wait` gives up after 40 attempts, 15 seconds apart (boto/botocore `data/elbv2/2015-12-01/waiters-2.json`). */
+const WAITER_LIMIT = 39 * 15_000;
 /** The likely value is that of the latest measurement. */
 const DISABLE_DELAY: Range = { least: 10_000, likely: 10_000, most: 180_000 };
 /** ELBv2 API, CreateTargetGroup, `HealthCheckTimeoutSeconds`. */
@@ -44,6 +46,7 @@ export const awsNlb: BalancerVendor = {
     const verb = operation === 'enable' ? 'register-targets' : 'deregister-targets';
     return `aws elbv2 ${verb} --region ${region} --target-group-arn ${pool} --targets Id=${name},Port=${port}`;
   },
+  drainingWait: ({ deregistrationDelay }) => Math.min(ms(deregistrationDelay) ?? DEREGISTRATION, WAITER_LIMIT),
   traits: (balancer) => ({
     ...PASS_THROUGH_TRAITS,
     ...periodicCheck(balancer, { interval: 30_000, fall: 2, rise: 5, timeout: checkTimeout(balancer) }),

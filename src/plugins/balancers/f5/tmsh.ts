@@ -27,6 +27,12 @@ function memberOf({ node, address, name, fullPath, routeDomain, port }: SiteMemb
   return shellWord(hasPort ? host : `${host}${host.includes(':') ? '.' : ':'}${port ?? apiPort}`);
 }
 
+/** The name of a member's node on the device, without its folder and route domain. Undefined if the input does not give that name. */
+export function memberHost({ fullPath, name }: SiteMember): string | undefined {
+  const host = fullPath ?? (name !== undefined && WITH_PORT.test(name) ? name.replace(/[:.]\d+$/, '') : name);
+  return host?.replace(/^.*\//, '').replace(/%\d+$/, '');
+}
+
 /** A disabled member still accepts new connections of persistent clients, so only forcing it offline stops all of them. */
 const stateFor = ({ persistence = 'none' }: SiteBalancer, operation: string): string | undefined =>
   STATES[operation === 'disable' && persistence !== 'none' ? 'force-offline' : operation];

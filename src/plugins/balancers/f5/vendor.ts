@@ -5,7 +5,7 @@ import type { BalancerVendor } from '../../../kubernetes/balancers/vendor.js';
 import { monitorsOf, reactionTo, toleratedFailures } from '../../../kubernetes/balancers/monitors.js';
 import { declarationEdit } from './as3/edit.js';
 import { RECEIVE_JUDGES } from './receive.js';
-import { BIG_IP } from './tmsh.js';
+import { BIG_IP, memberHost } from './tmsh.js';
 
 const MONITOR_HINT = { command: 'tmsh list ltm monitor # for HAProxy, add haproxy.cfg instead' };
 
@@ -27,6 +27,8 @@ export const f5: BalancerVendor = {
   responseJudges: RECEIVE_JUDGES,
   managedEdit: declarationEdit,
   appliance: BIG_IP,
+  canonicalPool: (pool) => pool.replace(/^\/Common\//, ''),
+  memberHost,
 };
 
 const IDLE = 300_000;

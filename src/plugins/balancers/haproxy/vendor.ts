@@ -69,8 +69,8 @@ export const haproxy: BalancerVendor = {
       keepAlivesRefreshIdle: fixedSetting(false, 'timeouts'),
       retransmission: retransmissionTimeoutAt(sysctl(balancer.sysctl, 'net.ipv4.tcp_retries2') ?? TCP_RETRIES2, ms(user)),
       closesOnStop: true,
-      closesOnDisable:
-        balancer.onMarkedDown === 'shutdown-sessions' ? { operations: ['disable', 'force-offline', 'remove'], after: 0 } : undefined,
+      // `state maint` marks the server down, and `state drain` does not (measured).
+      closesOnDisable: balancer.onMarkedDown === 'shutdown-sessions' ? { operations: ['force-offline', 'remove'], after: 0 } : undefined,
       redispatch: redispatched(balancer),
       connectTimeout: connect === undefined ? undefined : (ms(connect) ?? 0) * (1 + (balancer.retries ?? RETRIES)),
     };

@@ -46,7 +46,7 @@ test('terraform apply is not simulated unless it sets the version of a managed c
   assert.is(on([{ name: 'a', roles: ['control-plane'] }], 'terraform apply -var cluster_version=1.34').steps, 'run');
 });
 
-test('one node at a time stands in for an unknown tool that upgrades the cluster', () => {
+test('the words of an unknown command add no steps', () => {
   for (const command of [
     'vultr-cli kubernetes upgrades start 7c1f --version v1.34.1+1',
     'scw k8s cluster upgrade 7c1f version=1.34.1 --wait',
@@ -55,9 +55,7 @@ test('one node at a time stands in for an unknown tool that upgrades the cluster
     'ksail cluster update',
     'sudo hetzner-k3s upgrade --new-k3s-version v1.34.1+k3s1',
     './bin/upgrade-cluster.sh live',
-  ])
-    assert.is(on(EKS, command).steps, 'run; drain; reboot; uncordon', command);
-  for (const command of [
+    'acme modify pool k8s',
     'vultr-cli kubernetes upgrades list 7c1f',
     'rosa upgrade cluster --dry-run',
     'scw redis cluster upgrade 7c1f',

@@ -28,8 +28,9 @@ function isKnown(given: string, inventory: Inventory): boolean {
   if (lowercaseAliases(workloads).has(wanted)) return true;
   if (dns && refersToDns(given, [dns.provider, dns.workload])) return true;
   const dnsNames = dnsNamesOf(inventory).map((name) => name.toLowerCase());
+  const pod = wanted.replace(/^kube-system\//, '');
   // If the DNS pods are not listed, any name with their prefix may be one.
-  return dnsNames.some((name) => name === wanted || (dns?.pods === undefined && wanted.startsWith(`${name}-`)));
+  return dnsNames.some((name) => name === wanted || name === pod || (dns?.pods === undefined && wanted.startsWith(`${name}-`)));
 }
 
 const spellingHints = memoize((inventory: Inventory) =>

@@ -5,7 +5,7 @@ import type { StaleEpisode } from '../stale-episodes.js';
 import type { DeadConnection } from './dead-connection.js';
 
 /** The delay until the first retransmission after a cut. Undefined if the API server has stopped, or may have been killed by then. */
-export const resumptionDelay = ({ at, cutUntil }: StaleEpisode): number | undefined =>
+export const resumptionDelay = ({ at, cutUntil }: Pick<StaleEpisode, 'at' | 'cutUntil'>): number | undefined =>
   cutUntil === undefined || cutUntil - at >= APISERVER_LIVENESS_TIME ? undefined : nextRetransmissionAt(cutUntil - at);
 
 export function scheduleResumption({ later, cause, serverSideDropped, peer, client, name }: DeadConnection, delay: number): void {

@@ -13,6 +13,7 @@ import { withDistributions } from './distributions.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
 import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
+import { withPolicyChanges } from './policies.js';
 import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';
 import { rewriteActions, simulatedAs } from './rewrite.js';
@@ -20,7 +21,7 @@ import { withManifests, withUnsupervisedPods } from './static-pods.js';
 import { withReleases, withSelectedWorkloads } from './workloads.js';
 import { withClusterUpgrades, withRolloutTargets } from './rollout-targets.js';
 import { withRollouts } from './rollouts.js';
-import { withUnknownUpgrades } from './unknown-upgrades.js';
+import { withBalancerCommands } from './balancers.js';
 
 /** Finds the installations whose setting a command changes. */
 const withAddonSettings = (plan: Plan, inventory: Inventory): Plan =>
@@ -87,6 +88,7 @@ const withRemoteNodes = (plan: Plan, inventory: Inventory): Plan =>
 const planRewrites = lazy((): readonly PlanRewrite[] => [
   ...registered('platformSteps'),
   withPowerCommands,
+  withPolicyChanges,
   withClusterUpgrades,
   withPoolSizes,
   withRolloutTargets,
@@ -105,7 +107,7 @@ const planRewrites = lazy((): readonly PlanRewrite[] => [
   withScriptedReboots,
   withRollouts,
   withEdits,
-  withUnknownUpgrades,
+  withBalancerCommands,
   withRemoteNodes,
 ]);
 

@@ -80,7 +80,7 @@ function onWorkloads(
   { action, replicas, node }: Extract<Effect, { kind: 'workloads' }>,
   references: readonly string[],
 ): Step {
-  if (action === 'delete')
+  if (action === 'delete' || action === 'evict')
     return asKubeProxyRestart(simulatedAs(step, { action, pods: references, ...(node !== undefined && { nodes: { names: [node] } }) }));
   const on = (base: ActionStep, workload: string): ActionStep =>
     asKubeProxyRestart(simulatedAs(base, { action, workload, ...(replicas !== undefined && { replicas }) }));

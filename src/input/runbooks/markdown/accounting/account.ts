@@ -3,6 +3,8 @@
  * that the reader overlooks is still reported.
  */
 import type { Input } from '../../../read/fragment.js';
+import { soleBalancerCommand } from '../../commands/balancers/reading.js';
+import { parseCommand } from '../../commands/parse.js';
 import { leavesOf } from '../../groups.js';
 import type { FileSpan, RunbookContext, RunbookProblem, RunbookStep } from '../../runbook.js';
 import { plainText } from '../blocks.js';
@@ -69,11 +71,18 @@ function leftoversOf({ context, labels }: Session, source: Excerpt, claims: read
   return leftovers;
 }
 
+/** The here-document of a command for a load balancer, every line of which was understood. */
+function sentDocument({ text }: Excerpt, { at, document: { command } }: RunbookStep): FileSpan[] {
+  if (typeof command !== 'string' || !command.includes(' <<< ') || !soleBalancerCommand(parseCommand(command))) return [];
+  const [whole] = /^[^\n<]*<<-? ?['"]?(\w+)[^]*?\n\s*\1\b/.exec(text.slice(at.start)) ?? [];
+  return whole === undefined ? [] : [{ ...at, end: at.start + whole.length }];
+}
+
 function account(session: Session, source: Excerpt, steps: readonly RunbookStep[], claims: readonly FileSpan[]): void {
   const { context, inferred, decisions } = session;
   // A sentence may say more than its steps do, so it is examined like any other.
   const written = leavesOf(steps).flatMap(({ at }) => (inferred.has(keyOf(at)) && session.labels.get(keyOf(at))?.isSentence ? [] : at));
-  const leftovers = leftoversOf(session, source, [...claims, ...written]);
+  const leftovers = leftoversOf(session, source, [...claims, ...written, ...leavesOf(steps).flatMap((step) => sentDocument(source, step))]);
   for (const [key, reading] of inferred) {
     const answer = reading.actions.length > 0 ? context.guess(guessOf(reading)) : undefined;
     if ((answer?.kind === 'skip' || answer?.kind === 'correct') && !decisions.has(key))

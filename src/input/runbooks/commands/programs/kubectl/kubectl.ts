@@ -21,6 +21,7 @@ import {
 import { withWaitGates } from '../node-pools.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
+import { createBudget, patchedPolicy } from './policies.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 import { refuseSelector } from './selectors.js';
@@ -78,6 +79,7 @@ const patch: Subcommand = {
     return tagged(
       {
         description: 'patches an object',
+        policy: patchedPolicy(args),
         ...(/^\{spec:\{template:|path:\/spec\/template\//.test(body) ? changeTemplate(operands, args, false) : QUICK_CHANGE),
       },
       {
@@ -148,6 +150,7 @@ const kubectlReader = lazy(() =>
       'create configmap': create('ConfigMap', CREATES),
       'create serviceaccount': create('ServiceAccount', INERT),
       ...aliases('create namespace, create ns, create token', always({ ...INERT, creates: [] })),
+      ...aliases('create pdb, create poddisruptionbudget', createBudget),
       create: apply,
       replace: apply,
       set: { read: () => QUICK_CHANGE },

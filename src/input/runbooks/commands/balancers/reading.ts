@@ -1,0 +1,33 @@
+/** Recognizes the commands of load balancers, without the inventory. */
+import type { BalancerCommand, BalancerRequest } from '../../../../model/balancer-requests.js';
+import { findResult } from '../../../../model/collections.js';
+import type { Call, CommandEffects } from '../../../../model/effects.js';
+import { registered } from '../../../../model/registry.js';
+import type { SimpleCommand } from '../../../../source/shell.js';
+import { INERT, type Reading, UNKNOWN } from '../program.js';
+
+/** What a balancer's `commands.ts` exports. Returns undefined unless the whole command is understood. */
+export type BalancerCommands = (command: SimpleCommand) => Reading | undefined;
+
+export const readBalancerCommand: BalancerCommands = (command) => findResult(registered('balancerCommands'), (read) => read(command));
+
+function isDisruptive(request: BalancerRequest): boolean {
+  if (request.kind === 'switch') return Object.values(request.switches).includes(true);
+  if (request.kind === 'weight') return request.weight === 0;
+  return request.kind === 'delete-connections' || request.kind === 'failover';
+}
+
+/** The effect stays unknown, so the call is a doubt unless the inventory has everything that the call names. */
+export function balancerReading(balancer: BalancerCommand): Reading {
+  if (balancer.requests.every(({ kind }) => kind === 'sync')) return { ...INERT, balancer };
+  return { ...UNKNOWN, immediate: true, balancer, looksDisruptive: balancer.requests.some(isDisruptive) };
+}
+
+const onlyPrints = ({ effect, immediate }: Call): boolean => effect.kind === 'log' || (effect.kind === 'read-only' && immediate === true);
+
+/** The requests of a command that has one call to a load balancer, and otherwise only prints. */
+export function soleBalancerCommand({ calls, flow }: CommandEffects): BalancerCommand | undefined {
+  const [call, ...others] = calls.filter((one) => !onlyPrints(one));
+  if (!call?.balancer || others.length > 0 || flow === 'complex') return undefined;
+  return { ...call.balancer, host: call.balancer.host ?? call.host };
+}

@@ -1,0 +1,167 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { parseInput } from '../../../src/input/read/parse.js';
+import { clusterOf, planOf } from '../../kubernetes/procedure/sites.js';
+import { ARN, BALANCERS, script, understood } from './balancer-sites.js';
+import { runbook } from './helpers.js';
+
+const { 'f5-bigip': F5, haproxy: HAPROXY, 'aws-nlb': NLB } = BALANCERS;
+const plan = (steps) => parseInput({ file: 'plan.json', text: planOf(steps) });
+const files = { 'inventory.ini': '[masters]\ncp-1\ncp-2\n[lbs]\nlb-a\n' };
+const FORMS = {
+  script,
+  'run step': (command) => plan(command.split(/\n(?=tmsh|aws|ssh|echo)/).map((line) => ({ action: 'run', command: line }))),
+  runbook: (text) => runbook('change.md', `# Change\n\n\`\`\`bash\n${text}\n\`\`\`\n`),
+  playbook: (text) => runbook('site.yml', `- hosts: localhost\n  tasks:\n    - shell: ${JSON.stringify(text)}\n`, { files }),
+};
+
+function outline(file, balancer) {
+  const { actions, doubts } = understood(file, clusterOf('kubeadm', { loadBalancers: [balancer] }));
+  const words = ({ action, operation = action, member, to, set = {}, duration, gates }) =>
+    [operation, member, to, ...Object.values(set), action === 'wait' && duration.likely, ...gates].filter(Boolean).join(' ');
+  return doubts.length > 0 ? `doubt: ${doubts}` : actions.flatMap((step) => (step.action === 'run' ? [] : words(step))).join('; ');
+}
+
+/** Each row is a command with its steps, or with a pattern for its doubt. */
+function expectInEveryForm(balancer, rows) {
+  const wrong = rows.flatMap(([command, expected]) =>
+    Object.entries(FORMS).flatMap(([form, fileOf]) => {
+      const found = outline(fileOf(command), balancer);
+      const holds = typeof expected === 'string' ? found === expected : found.startsWith('doubt') && expected.test(found);
+      return holds ? [] : `${form}: ${command} => ${found}`;
+    }),
+  );
+  assert.is(wrong.join('\n'), '');
+}
+
+const ANY = /./;
+const member = (name, state) => `tmsh modify ltm pool k8s members modify { ${name} { ${state} } }`;
+const DOWN = member('cp-1:6443', 'session user-disabled state user-down');
+
+test('tmsh changes members, nodes, connections and pools', () =>
+  expectInEveryForm(F5, [
+    [DOWN, 'force-offline cp-1'],
+    [`ssh admin@bigip.example.com "${DOWN}"`, 'force-offline cp-1'],
+    [`ssh admin@lb-a ${DOWN.replace('tmsh ', '')}`, 'force-offline cp-1'],
+    ['tmsh -q modify /ltm pool /Common/k8s members modify {/Common/192.0.2.12:sun-sr-https {session user-disabled}}', 'disable cp-2'],
+    [`for n in 1 2; do ${member('cp-$n:6443', 'state user-down')}; done`, 'force-offline cp-1; force-offline cp-2'],
+    [member('all', 'session user-disabled'), 'disable cp-1; disable cp-2; disable cp-3'],
+    ['tmsh modify ltm node cp-1 192.0.2.13 state user-down', 'force-offline cp-1; force-offline cp-3'],
+    [
+      'tmsh modify ltm pool k8s members delete { cp-1:6443 }\ntmsh modify ltm pool k8s members add { cp-1:6443 }',
+      'remove cp-1; enable cp-1',
+    ],
+    ['tmsh delete /sys connection ss-server-addr 192.0.2.11', 'lb-connections cp-1'],
+    ['tmsh delete sys connection cs-server-addr 192.0.2.100', 'lb-connections cp-1; lb-connections cp-2; lb-connections cp-3'],
+    ['tmsh -c "modify ltm pool k8s { service-down-action reset }; save sys config"', 'configure reset'],
+    ['ssh lb-a tmsh <<END\nmodify ltm node cp-1 session user-disabled\nsave sys config\nEND', 'disable cp-1'],
+    [`${DOWN} && tmsh save sys config && tmsh run cm config-sync to-group pair`, 'force-offline cp-1'],
+    ['ssh lb-a tmsh run sys failover standby', 'failover lb-b'],
+    ['tmsh run sys failover standby device lb-b.example.com traffic-group traffic-group-1', 'failover lb-b'],
+    ['tmsh show sys failover\nssh lb-a tmsh list ltm pool k8s | grep user-down\nssh lb-a tmsh save sys config', ''],
+  ]));
+
+test('a member serves only when every switch that took it out is reverted', () =>
+  expectInEveryForm(F5, [
+    [`${DOWN}\n${member('cp-1:6443', 'session user-enabled')}`, 'force-offline cp-1; force-offline cp-1'],
+    [
+      `${DOWN}\n${member('cp-1:6443', 'state user-up')}\n${member('cp-1:6443', 'session user-enabled')}`,
+      'force-offline cp-1; disable cp-1; enable cp-1',
+    ],
+    [`tmsh modify ltm node cp-1 session user-disabled\n${member('cp-1:6443', 'session user-enabled')}`, 'disable cp-1; disable cp-1'],
+  ]));
+
+test('what tmsh names must be understood, and be in the input', () =>
+  expectInEveryForm(F5, [
+    [DOWN.replace('k8s', 'web'), /with the pool web/],
+    [DOWN.replace('k8s', '/Other/k8s'), /with the pool/],
+    [DOWN.replace('cp-1', 'w-1'), /no member w-1/],
+    [DOWN.replace('6443', '443'), /port 443/],
+    [DOWN.replace('cp-1', '$WHICH'), ANY],
+    [`ssh w-1 ${DOWN}`, /not a host of api/],
+    [`${DOWN} monitor none`, ANY],
+    [member('cp-1:6443', 'ratio 3'), ANY],
+    ['tmsh modify ltm pool k8s service-down-action reject', ANY],
+    ['tmsh delete sys connection ss-server-addr 192.0.2.11 cs-client-addr 192.0.2.21', ANY],
+    ['tmsh delete sys connection ss-server-port 6443', ANY],
+    ['tmsh run cm config-sync from-group pair', ANY],
+    ['tmsh -c "show sys version; load sys config"', ANY],
+    ['ssh lb-a tmsh modify ltm virtual api disabled', ANY],
+  ]));
+
+test('a change on one instance counts only while that instance is active, or after a sync', () =>
+  expectInEveryForm(F5, [
+    [`ssh lb-b ${DOWN}`, /not on lb-a/],
+    [`ssh lb-a ${DOWN}\nssh lb-a tmsh run sys failover standby`, /not on lb-b/],
+    [`ssh lb-a ${DOWN}\nssh lb-b tmsh run cm config-sync to-group pair`, /not on lb-b/],
+    [
+      `ssh lb-a ${DOWN}\nssh lb-a tmsh run cm config-sync to-group pair\nssh lb-a tmsh run sys failover standby`,
+      'force-offline cp-1; failover lb-b',
+    ],
+  ]));
+
+const SOCAT = 'socat stdio /var/run/haproxy.sock';
+
+test("socat and nc send commands to HAProxy's runtime API", () =>
+  expectInEveryForm(HAPROXY, [
+    [`echo "disable server k8s/s1; shutdown sessions server k8s/s1" | sudo ${SOCAT}`, 'force-offline cp-1; lb-connections cp-1'],
+    [`echo "set server k8s/s1 state drain" | ssh lb-a sudo ${SOCAT}`, 'disable cp-1'],
+    [`for h in lb-a lb-b; do ssh $h "echo 'enable server k8s/s2' | ${SOCAT}"; done`, 'enable cp-2; enable cp-2'],
+    ['nc -U /run/haproxy.sock <<< "set weight k8s/s1 0; enable server k8s/s1"', 'disable cp-1; disable cp-1'],
+    ['printf "%s\\n" "disable server k8s/s3" | nc -w 2 lb-a 9999', 'force-offline cp-3'],
+    [`echo "show stat" | ssh lb-a ${SOCAT} | cut -d, -f1,2,18`, ''],
+    [`echo "disable server k8s/cp-1" | ${SOCAT}`, /no member cp-1/],
+    ['echo "disable server k8s/s1" | socat stdio /run/other.sock', /admin socket/],
+    ['echo "disable server k8s/s1" | socat stdio tcp4-connect:lb-b:9999', /not on lb-a/],
+    [`echo "disable server k8s/s1" | ssh -n lb-a ${SOCAT}`, ANY],
+    [`echo "show stat; disable frontend k8s" | ${SOCAT}`, ANY],
+    [`ssh lb-a "echo 'set maxconn global 1' | ${SOCAT}"`, ANY],
+    [`${SOCAT} < commands.txt`, ANY],
+  ]));
+
+const elb = (verb, rest) => `aws elbv2 ${verb} --target-group-arn ${ARN} ${rest}`;
+
+test('aws elbv2 changes targets and attributes', () =>
+  expectInEveryForm(NLB, [
+    [elb('deregister-targets', '--targets Id=i-01,Port=6443 Id=i-02 --region eu-west-1'), 'disable cp-1; disable cp-2'],
+    [elb('register-targets', `--targets '[{"Id":"i-03","Port":6443}]'`), 'enable cp-3'],
+    [elb('wait target-in-service', '--targets Id=i-01'), 'enable cp-1 lb-member-up'],
+    [elb('modify-target-group-attributes', '--attributes Key=deregistration_delay.timeout_seconds,Value=30'), 'configure 30s'],
+    [elb('modify-target-group', '--unhealthy-threshold-count 3'), 'configure 3'],
+    [elb('describe-target-health', ''), ''],
+    [elb('deregister-targets', '--targets Id=i-01 Id=i-09'), /no member i-09/],
+    [elb('deregister-targets', '--targets Id=i-01 --generate-cli-skeleton'), ANY],
+    [elb('modify-target-group-attributes', '--attributes Key=proxy_protocol_v2.enabled,Value=true'), ANY],
+  ]));
+
+test('a wait for a deregistration counts in full only directly after it', () => {
+  const around = (between) => [
+    elb('deregister-targets', '--targets Id=i-01'),
+    between,
+    elb('wait target-deregistered', '--targets Id=i-01'),
+  ];
+  const outlineWith = (between) => outline(plan(around(between).map((command) => ({ action: 'run', command }))), NLB);
+  assert.is(outlineWith(elb('deregister-targets', '--targets Id=i-02')), 'disable cp-1; disable cp-2; wait 300000');
+  assert.is(outlineWith('sleep 400'), 'disable cp-1; wait 400000; wait 1000');
+});
+
+test('$NODE is the member of each node of a step or a loop', () => {
+  const step = { action: 'run', command: member('$NODE:6443', 'state user-down') };
+  assert.is(outline(plan([{ ...step, nodes: ['cp-1', 'cp-2'] }]), F5), 'force-offline cp-1; force-offline cp-2');
+  assert.is(outline(plan([{ each: { role: 'control-plane' }, steps: [step] }]), F5), 'force-offline');
+  assert.match(outline(plan([{ each: { nodes: ['cp-1', 'w-1'] }, steps: [step] }]), F5), 'no member w-1');
+});
+
+test('a playbook delegates the command to the load balancer', () => {
+  const text = `- hosts: masters
+  serial: 1
+  tasks:
+    - command: "${member('{{ inventory_hostname }}:6443', 'state user-down')}"
+      delegate_to: lb-a
+    - reboot:
+`;
+  const file = runbook('site.yml', text, { files });
+  assert.match(outline(file, F5), /^force-offline cp-1; reboot[^;]*; force-offline cp-2; reboot/);
+});
+
+test.run();
