@@ -22,7 +22,9 @@ const reboot = (node) => `ssh ${node} sudo reboot -f
 kubectl wait --for=condition=Ready=Unknown node/${node} --timeout=5m
 kubectl wait --for=condition=Ready node/${node} --timeout=30m
 until etcdctl endpoint health --cluster; do sleep 5; done`;
-const move = (node) => `kubectl -n kube-system delete pod -l k8s-app=kube-dns --field-selector spec.nodeName=${node}
+/** As in the incident, no replacement starts on a node that is still to be rebooted. */
+const move = (node) => `kubectl cordon ${node === 'master-1' ? 'master-1 master-2' : node}
+kubectl -n kube-system delete pod -l k8s-app=kube-dns --field-selector spec.nodeName=${node}
 kubectl wait --for=condition=Ready pod --all -A --timeout=10m`;
 
 const [incident] = readInputs([
