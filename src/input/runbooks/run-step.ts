@@ -3,7 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { showUnknown } from '../../source/shell.js';
 import { parseCommand } from './commands/parse.js';
 import { traitsOf } from './commands/programs.js';
-import { isKnownCommand, isReadOnlyCommand } from './commands/steps.js';
+import { isKnownCommand, isReadOnlyCommand, OWN_NODES } from './commands/steps.js';
 import { createContext } from './context.js';
 import { documentsOf } from './documents.js';
 import { hasTarget, leavesOf, namedNodes } from './groups.js';
@@ -13,8 +13,6 @@ import { initialState, runToEnd } from './shell/shell.js';
 import { unreachedCommands } from './shell/unreached.js';
 import { simplify } from './simplify.js';
 
-/** Stands for the nodes of the step. No node can have this name. */
-const OWN_NODES = 'THE-NODE-ITSELF';
 const TEMPLATE_PLACEHOLDER = /\{\{\s*\w[\w.]*\s*\}\}|(?<![$%])\{(?!end\})\w+\}/g;
 const COMPOUND = /[;\n&|`]|\$\(/;
 /** Subcommands with which a program such as vagrant or kubectl opens a shell on a node. */

@@ -162,10 +162,15 @@ test('disconnected kube-proxies get no updates until the balancer is back', () =
 test('a load balancer without members disconnects its clients', () => {
   const member = (host: string, operation: string, more = '') =>
     `{ id: ${operation}-${host}, action: lb-member, member: ${host}, operation: ${operation}, duration: 10s${more} }`;
-  const steps = [member('cp-1', 'disable'), member('cp-2', 'disable'), member('cp-3', 'disable', ', wait: 10m'), member('cp-1', 'enable')];
+  const steps = [
+    member('cp-1', 'force-offline'),
+    member('cp-2', 'force-offline'),
+    member('cp-3', 'force-offline', ', wait: 10m'),
+    member('cp-1', 'enable'),
+  ];
   const missed = (more = {}) =>
     of(simulateBalancerReboot({ steps, ...more }), 'node-not-ready').map((impact) => [...span(impact), impact.nodes, impact.certainty]);
-  // HAProxy closes the sessions of disabled members, so by then every connection is on the last one.
+  // HAProxy closes the sessions of members in maintenance, so by then every connection is on the last one.
   assert.equal(missed(), [[65, 630, 23, 'likely']]);
   assert.equal(missed({ version: 'v1.19.16', more: '  controlPlane: { installer: kubeadm }' }), []);
 });

@@ -282,8 +282,9 @@ test('a balancer that closes the connections of a disabled member leaves no stal
   assert.ok(left(nlb(false), 'remove', '301s'));
   const haproxy = (marked: string) =>
     `vendor: haproxy, monitor: { type: tcp, interval: 2s }, onMarkedDown: ${marked}, srvtcpka: true, srvtcpkaIdle: 30s`;
-  assert.not.ok(left(haproxy('shutdown-sessions'), 'disable', '1s'));
-  assert.ok(left(haproxy('none'), 'disable', '1s'));
+  assert.not.ok(left(haproxy('shutdown-sessions'), 'force-offline', '1s'));
+  assert.ok(left(haproxy('shutdown-sessions'), 'disable', '1s'), 'a drained server keeps its sessions');
+  assert.ok(left(haproxy('none'), 'force-offline', '1s'));
   const lvs = (expire: boolean) => `vendor: ipvs, monitor: none, expireNodestConn: ${expire}`;
   assert.not.ok(left(lvs(true), 'remove', '1s'));
   assert.ok(left(lvs(true), 'disable', '1s'), 'weight 0: the entry has its server still');

@@ -86,6 +86,7 @@ test('what tmsh names must be understood, and be in the input', () =>
     ['tmsh delete sys connection ss-server-port 6443', ANY],
     ['tmsh run cm config-sync from-group pair', ANY],
     ['tmsh -c "show sys version; load sys config"', ANY],
+    ['ssh $BIGIP modify ltm virtual api disabled', ANY],
     ['ssh lb-a tmsh modify ltm virtual api disabled', ANY],
   ]));
 
@@ -116,6 +117,7 @@ test("socat and nc send commands to HAProxy's runtime API", () =>
     [`echo "disable server k8s/s1" | ssh -n lb-a ${SOCAT}`, ANY],
     [`echo "show stat; disable frontend k8s" | ${SOCAT}`, ANY],
     [`ssh lb-a "echo 'set maxconn global 1' | ${SOCAT}"`, ANY],
+    [`ssh $LB "echo 'set maxconn global 1' | ${SOCAT}"`, ANY],
     [`${SOCAT} < commands.txt`, ANY],
   ]));
 
@@ -149,6 +151,8 @@ test('$NODE is the member of each node of a step or a loop', () => {
   const step = { action: 'run', command: member('$NODE:6443', 'state user-down') };
   assert.is(outline(plan([{ ...step, nodes: ['cp-1', 'cp-2'] }]), F5), 'force-offline cp-1; force-offline cp-2');
   assert.is(outline(plan([{ each: { role: 'control-plane' }, steps: [step] }]), F5), 'force-offline');
+  const saved = { action: 'run', command: 'tmsh modify ltm node $NODE state user-down && tmsh save sys config' };
+  assert.is(outline(plan([{ each: { role: 'control-plane' }, steps: [saved] }]), F5), 'force-offline');
   assert.match(outline(plan([{ each: { nodes: ['cp-1', 'w-1'] }, steps: [step] }]), F5), 'no member w-1');
 });
 

@@ -12,6 +12,8 @@ import { hasDisruptiveGate, type UnrecognizedStep, unrecognizedSteps } from '../
 import { accountOfProblem } from '../../runbooks/problems.js';
 import { declarationAdvice } from './declaration-advice.js';
 
+const MATCH_BALANCER =
+  "Correct the command, or add the load balancer's configuration to the input. In an inventory, set its pool, its hosts, and the name or address of each member.";
 const ADD_GATE =
   'After the reboot, wait until the node has a new boot ID and is Ready, as with `gate: [node-rebooted, node-ready]`. A node stays Ready for a while after it stops.';
 
@@ -98,6 +100,8 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   const text = step.unknownPart === undefined ? general : `${step.id} ${step.unknownPart}`;
   const [severity, reason = ''] = severityOf(unrecognized, where);
   const wording = (ending: string): Wording => identified(text + ending, isPartial ? partialKey : wholeKey, step.id);
+  if (step.unknownPart !== undefined && callsOf(step).some(({ balancer }) => balancer))
+    return unusedInput('input/plan', place, wording(''), 'not simulated', { severity, doubt: {}, remediation: MATCH_BALANCER });
   if (unrecognized.staysOnHost && where?.isGated && severity !== 'error') {
     const irrelevant = 'its node is drained and then rebooted, and the plan waits until the node is Ready';
     return unusedInput('input/plan', place, wording(`, but ${irrelevant}`), 'runs on a drained node', { severity, irrelevant });

@@ -48,7 +48,7 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
     ...call,
     ...binariesOf(program, command),
     tags: [...(reading.tags ?? []), ...embeddedCalls(program, command, readNested).flatMap(({ tags = [] }) => tags)],
-    staysOnHost: !reading.balancer && staysOnHost(program, command.words),
+    staysOnHost: reading.staysOnHost ?? staysOnHost(program, command.words),
     remedies: isChange ? remediesIn(command.words) : [],
     networkPlugin:
       !isPassive(program) && reading.effect.kind !== 'inert' && CHANGING_VERB.test(line) ? networkPluginNamedIn(line)?.name : undefined,

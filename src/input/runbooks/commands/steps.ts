@@ -18,6 +18,9 @@ import { plainCommand, soleEffect } from './run-step.js';
 
 export { plainCommand };
 
+/** Stands for the nodes of a `run` step. No node can have this name. */
+export const OWN_NODES = 'THE-NODE-ITSELF';
+
 export const isReadOnlyCommand = (text: string): boolean => isReadOnly({ effects: parseCommand(text) });
 
 /** Whether any part of a command shows a sign of being disruptive. */
@@ -82,7 +85,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
   const run = { action: 'run', command: text, ...(hosts && { nodes: hosts }) };
   const effects = parseCommand(text);
   // The command acts on the load balancer, and not on its host.
-  if (soleBalancerCommand(effects))
+  if (soleBalancerCommand(effects) && hosts?.[0] !== OWN_NODES)
     return (hosts?.map((host) => `ssh ${quoteWord(host)} ${quoteWord(text)}`) ?? [text]).map((command) => ({ action: 'run', command }));
   const document = plainCommand(run, hosts !== undefined);
   if (effects.calls.some((call) => call.unknownFlags?.length || call.unreadContent || call.unknownVersion !== undefined))

@@ -40,7 +40,8 @@ function contentOf(state: State, command: SimpleCommand): Content {
 export function commandText(state: State, command: SimpleCommand): string {
   const input = inputOf(state);
   const { input: _input, ...alone } = command;
-  if (input !== undefined && readBalancerCommand({ ...alone, input }) && !readBalancerCommand(alone))
+  const sent = input === undefined ? undefined : readBalancerCommand({ ...alone, input });
+  if (input !== undefined && (sent?.balancer || sent?.effect.kind === 'read-only') && !readBalancerCommand(alone))
     return `${formatCommand(command)} <<< ${quoteWord(input.trimEnd())}`;
   const pipeline = state.pipedFrom !== '' && appliedFile(command) && pipelineText(state, command);
   if (pipeline) return pipeline;

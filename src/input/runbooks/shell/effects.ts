@@ -6,6 +6,7 @@ import { findNode } from '../../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { isNodePath } from '../commands/node-paths.js';
+import { parseCommand } from '../commands/parse.js';
 import { isTool, traitsOf } from '../commands/programs.js';
 import { commandSteps, downloadsBinary, endangersNode, isRefused } from '../commands/steps.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
@@ -39,10 +40,16 @@ const LOGS =
 export const isLogging = ([program = '', ...args]: readonly string[]): boolean =>
   (LOGS.test(program) || program === 'gum') && !args.some((word) => isTool(word));
 
+/** An unrecognized command that reaches beyond its host is a doubt wherever it runs. */
+function onUnknownHost({ action, command }: StepDocument): StepDocument[] {
+  const calls = action === 'run' ? parseCommand(String(command)).calls : [];
+  return calls.some(({ effect, staysOnHost }) => effect.kind === 'unknown' && !staysOnHost) ? [{ duration: '1s', action, command }] : [];
+}
+
 /** Adds what follows from a command being in a script instead of being typed. */
 function scripted(state: State, document: StepDocument, [program = '', ...args]: readonly string[]): StepDocument[] {
   const { action } = document;
-  if (namedNodes(document).some(hasUnknown)) return [];
+  if (namedNodes(document).some(hasUnknown)) return onUnknownHost(document);
   const isHarmless = !state.listsCommands && isUnrecognized(document) && !isDisruptive({ document });
   const text = String(document['command']);
   if (isHarmless && !hasTarget(document) && traitsOf(program).changesFiles && !endangersNode(text) && !downloadsBinary(text)) return [];
@@ -61,7 +68,7 @@ function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boole
   const { inventory } = session.context;
   if (!hosts || !inventory || session.scripts.size === 0 || hosts.some((host) => hasUnknown(host) || findNode(inventory, host)))
     return false;
-  if (readBalancerCommand(command)) return false;
+  if (readBalancerCommand(command)?.balancer) return false;
   if (HYPERVISOR.test(command.words[0]!)) return true;
   const documents = commandSteps(command, { hosts, inventory });
   return (

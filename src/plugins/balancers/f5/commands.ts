@@ -1,7 +1,7 @@
 /** Reads the tmsh commands of a maintenance window. `tmsh.ts` prints them, and cites the sources. */
 import { type BalancerCommands, balancerReading } from '../../../input/runbooks/commands/balancers/reading.js';
 import { parseArguments } from '../../../input/runbooks/commands/flags.js';
-import { READ_ONLY } from '../../../input/runbooks/commands/program.js';
+import { READ_ONLY, type Reading, UNKNOWN } from '../../../input/runbooks/commands/program.js';
 import { baseName } from '../../../source/paths.js';
 import type { SimpleCommand } from '../../../source/shell.js';
 import { requestsOf } from './statements.js';
@@ -10,6 +10,7 @@ import { requestsOf } from './statements.js';
 const VERB = /^(?:show|list|modify|delete|save|run)$/;
 const MODULE = /^\/?(?:ltm|sys|cm)(?:\/|$)/;
 const ONLY_READS = /^(?:show|list|quit)(?: |$)/;
+const UNREAD: Reading = { ...UNKNOWN, staysOnHost: false };
 
 function scriptOf({ words, input }: SimpleCommand): string | undefined {
   const [program = '', first = ''] = words;
@@ -30,5 +31,5 @@ export const commands: BalancerCommands = (command) => {
   // Another folder changes the meaning of the names in a later statement.
   if (statements.every((statement) => ONLY_READS.test(statement) || statement.startsWith('cd '))) return READ_ONLY;
   const requests = statements.filter((statement) => !ONLY_READS.test(statement) && statement !== 'cd /Common').map(requestsOf);
-  return requests.every((own) => own !== undefined) ? balancerReading({ vendor: 'f5-bigip', requests: requests.flat() }) : undefined;
+  return requests.every((own) => own !== undefined) ? balancerReading({ vendor: 'f5-bigip', requests: requests.flat() }) : UNREAD;
 };

@@ -30,7 +30,7 @@ function switchesOf(text: string): MemberSwitches | undefined {
 }
 
 function addressOf(text: string, portText?: string): BalancerEndpoint | undefined {
-  if (hasUnknown(text + portText)) return { host: `${text}:${portText}` };
+  if (hasUnknown(portText ?? '')) return { host: `${text}:${portText}` };
   const [host = '', routeDomain] = text.slice(text.lastIndexOf('/') + 1).split('%');
   const port = portText === undefined ? undefined : portNumber(portText);
   return portText !== undefined && port === undefined ? undefined : { host, routeDomain, port };

@@ -6,7 +6,7 @@ import { registered } from '../../../../model/registry.js';
 import type { SimpleCommand } from '../../../../source/shell.js';
 import { INERT, type Reading, UNKNOWN } from '../program.js';
 
-/** What a balancer's `commands.ts` exports. Returns undefined unless the whole command is understood. */
+/** What a balancer's `commands.ts` exports. A reading has requests only if the whole command is understood. */
 export type BalancerCommands = (command: SimpleCommand) => Reading | undefined;
 
 export const readBalancerCommand: BalancerCommands = (command) => findResult(registered('balancerCommands'), (read) => read(command));
@@ -20,7 +20,7 @@ function isDisruptive(request: BalancerRequest): boolean {
 /** The effect stays unknown, so the call is a doubt unless the inventory has everything that the call names. */
 export function balancerReading(balancer: BalancerCommand): Reading {
   if (balancer.requests.every(({ kind }) => kind === 'sync')) return { ...INERT, balancer };
-  return { ...UNKNOWN, immediate: true, balancer, looksDisruptive: balancer.requests.some(isDisruptive) };
+  return { ...UNKNOWN, immediate: true, staysOnHost: false, balancer, looksDisruptive: balancer.requests.some(isDisruptive) };
 }
 
 const onlyPrints = ({ effect, immediate }: Call): boolean => effect.kind === 'log' || (effect.kind === 'read-only' && immediate === true);

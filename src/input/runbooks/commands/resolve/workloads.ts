@@ -1,4 +1,5 @@
 /** Resolves the workloads that a command reaches through a selector or a Helm release. */
+import { dnsWorkload } from '../../../../kubernetes/procedure/site.js';
 import { matchesSelectorString } from '../../../../kubernetes/selector.js';
 import type { Effect, WorkloadQuery } from '../../../../model/effects.js';
 import { type Inventory, type Workload, workloadAliases, workloadPath } from '../../../../model/inventory.js';
@@ -27,7 +28,10 @@ function isInScope(workload: Workload, { references, kinds, namespace }: Workloa
 }
 
 /** The workloads of the inventory that a query selects. */
-export function selectWorkloads(query: WorkloadQuery, { workloads }: Inventory): Selection {
+export function selectWorkloads(query: WorkloadQuery, inventory: Inventory): Selection {
+  const dns = query.references.length > 0 && inventory.dns?.pods && dnsWorkload(inventory);
+  const isListed = inventory.workloads.some((workload) => isInScope(workload, query));
+  const workloads = dns && !isListed ? [dns] : inventory.workloads;
   const { selector, namespace, kinds } = query;
   const candidates = workloads.filter((workload) => isInScope(workload, query));
   const matches = candidates.filter(({ labels }) => selector === undefined || (labels && matchesSelectorString(labels, selector)));
