@@ -22,6 +22,7 @@ export const CAUSE_CODES = [
   'readiness-reset',
   'local-api-server',
   'api-server-hangs',
+  'api-server-back-off',
   'balancer-stopped',
   'etcd-stopped',
   'external-server',

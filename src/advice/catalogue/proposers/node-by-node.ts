@@ -16,6 +16,8 @@ interface Stretch {
 
 /** An action or a loop that no provider controls. A loop must have nothing of its own that dissolving it would lose. */
 function isMovable(step: Step): step is NodeStep {
+  // The nodes behind one switch lose the network together.
+  if (actionsOf([step]).some(({ action }) => action === 'disconnect')) return false;
   if (step.kind === 'action') return !step.pool;
   return (
     step.kind === 'each' && !step.wait && step.rollback === undefined && step.steps.every((inner) => inner.kind === 'action' && !inner.pool)

@@ -4,7 +4,7 @@ import type { Population } from '../nodes/population.js';
 import type { Clock } from '../engine/clock.js';
 import { closeAtMarkDown, closeUntrackedFlow, KEEPS_CONNECTIONS_RULE, keepsAtMarkDown, keptByOldProcess } from './teardown/mark-down.js';
 import { schedulePassThroughTeardown } from './teardown/pass-through.js';
-import { resumptionDelay } from './teardown/resumption.js';
+import { resumptionDelay, mayKeepConnection } from './teardown/resumption.js';
 import { peerOf } from './teardown/peer.js';
 import { connectInitialClients } from './initial-connections.js';
 import { resetRolledClasses, detachRestartedClients } from './client-restarts.js';
@@ -38,7 +38,10 @@ export function createConnections(
     losses,
     lose(backend, stop) {
       const all = classifier.classify(flows.takeLive(backend));
-      const lost = resumptionDelay(stop) === undefined ? all : all.filter(({ balancer }) => balancer?.traits.dropsServerSide);
+      const silence = resumptionDelay(stop);
+      const lost = all.filter(
+        ({ balancer, client }) => silence === undefined || balancer?.traits.dropsServerSide || mayKeepConnection(client, silence),
+      );
       losses.push({ step: stop.step, backend, components: lost.map(({ client }) => client.component) });
       for (const { balancer, clients } of all) {
         if (stop.abrupt && balancer) continue;

@@ -138,20 +138,35 @@ export const IPVS_UDP_TIMEOUT = 300 * s;
  */
 export const READINESS_REPROBE: Range = { least: 0, likely: 5 * s, most: 10 * s };
 
-/** From the end of a network cut until a NotReady node and its pods are Ready: one period of the kubelet's status updates. */
-export const HEARTBEAT_AFTER_CUT = NODE_STATUS_UPDATE_PERIOD;
+/** From the end of a network cut until a NotReady node is Ready and untainted. Measured with 1.34 (`test/lab/traffic/cut`). */
+export const NODE_READY_AFTER_CUT: Range = { least: 0, likely: 20 * s, most: 50 * s };
+
+/**
+ * The same for its pods, whose state the kubelet first has to list again. The likely time is measured. The longest is one status update
+ * after a back-off of 60 s (client-go `tools/cache/reflector.go`).
+ */
+export const PODS_READY_AFTER_CUT: Range = { least: 0, likely: 25 * s, most: 70 * s };
 
 /**
  * How much shorter than the controller's longest delay a cut can be, and still be noticed. The last heartbeat precedes the cut, the next
  * one follows its end, and the controller may look at once.
  */
-export const CUT_SILENCE_MARGIN = NODE_STATUS_UPDATE_PERIOD + HEARTBEAT_AFTER_CUT + NODE_MONITOR_PERIOD;
+export const CUT_SILENCE_MARGIN = 2 * NODE_STATUS_UPDATE_PERIOD + NODE_MONITOR_PERIOD;
 
 /**
  * How soon the kubelet may kill an API server that has no etcd: at the eighth failure of a probe with a period of 10 s (kubernetes
  * `cmd/kubeadm/app/util/staticpod`, LivenessProbe).
  */
 export const APISERVER_LIVENESS_TIME = 70 * s;
+
+/** How long that probe may go on failing after a network cut. An estimate: in the lab, a cut of 60 s has restarted an API server. */
+export const ETCD_CONTACT_AFTER_CUT = 15 * s;
+
+/**
+ * From the end of a longer cut until that API server serves. The likely time is measured, and the longest is the kubelet's back-off
+ * (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy).
+ */
+export const APISERVER_AFTER_CUT: Range = { least: 0, likely: 25 * s, most: 5 * min };
 
 /** How long a person takes to run a command that returns at once (`kubectl get nodes`) and read its output. An estimate. */
 export const QUICK_COMMAND_DURATION: Range = { least: 1 * s, likely: 5 * s, most: 5 * min };

@@ -3,7 +3,7 @@ import { sumOf } from '../../../model/collections.js';
 import type { Cause } from '../../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { possibleImpact } from '../engine/exposures.js';
-import { CUT_SILENCE_MARGIN, HEARTBEAT_AFTER_CUT } from '../engine/timing.js';
+import { NODE_MONITOR_PERIOD, NODE_READY_AFTER_CUT, NODE_STATUS_UPDATE_PERIOD } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import { type Batch, clientsOfBatch } from '../plan/batches.js';
 import { evictionRiskOf } from '../workload/tolerations.js';
@@ -11,6 +11,10 @@ import { describeStop, type HostStop } from './machines.js';
 import { mainZoneOf, zoneOf } from './zones.js';
 import { whenNoticed } from '../workload/taint-eviction.js';
 import { areEvictablePodsKnown } from '../workload/evictable.js';
+import { durationQuestion } from '../engine/questions.js';
+
+/** The taint can come earlier than it is simulated, and it stays after the cut until the node is Ready. */
+const EVICTION_MARGIN = NODE_STATUS_UPDATE_PERIOD + NODE_MONITOR_PERIOD + NODE_READY_AFTER_CUT.most;
 
 /** In milliseconds: the cut of one node, and the whole of merged batches. */
 interface CutTimes {
@@ -46,41 +50,41 @@ function causeOf({ count, names }: Batch, cut: HostStop): Cause {
   return { at: cut.at, event, nodes: names, label: 'no heartbeat reaches the API', place: cut.place };
 }
 
-/** Call when the cut begins. A cut that ends shortly before a deadline of the controller gives a possible impact. */
+/** Call when the cut begins. A cut that ends shortly before a toleration expires gives a possible eviction. */
 export function reportCutNodes(world: World, batch: Batch, cut: HostStop, { once, duration }: CutTimes): void {
-  const { clock, lifecycle, ledger, grace } = world;
+  const { clock, choices, lifecycle, ledger, grace } = world;
   const cause = causeOf(batch, cut);
   world.kubeletsCutOff(clientsOfBatch(world.population, batch), cause, once);
   const all = nodesInService(world, batch);
   if (all.length === 0) return;
   const key = `cut ${cut.step}`;
   const end = cut.at + once;
-  const readyAt = cut.at + duration + HEARTBEAT_AFTER_CUT;
   const impactOn = (some: readonly CutNodes[]) => ({
     class: some.length === 1 && some[0]?.host !== undefined ? { node: some[0].host } : { step: cut.step },
     nodes: sumOf(some, ({ count }) => count),
     causes: [cause],
   });
-  let isNotReady = false;
+
+  function exposeLateEvictions(): void {
+    if (lifecycle.from() === undefined) return;
+    const taintedFor = end - lifecycle.since(cut.at) - grace;
+    const atRisk = all.filter(
+      ({ toleration, zone }) =>
+        toleration !== null &&
+        taintedFor <= toleration &&
+        taintedFor + EVICTION_MARGIN >= toleration &&
+        lifecycle.state(zone) === 'evicting',
+    );
+    if (atRisk.length > 0)
+      world.expose(possibleImpact({ kind: 'pod-eviction', key, from: end, to: end + NODE_READY_AFTER_CUT.likely, ...impactOn(atRisk) }));
+  }
 
   whenNoticed(world, cut, grace, () => {
-    isNotReady = true;
-    // No order of steps avoids this. What users feel of it has its own impacts.
+    // A warning, as for a node without redundancy. What users feel has its own impacts.
     ledger.state('node-not-ready', key, { ...impactOn(all), alone: true });
+    clock.schedule(end, EVENT_RANK.control, exposeLateEvictions);
+    const question = durationQuestion('a node', 'takes', ' to be Ready after a network cut');
+    const readyAt = cut.at + duration + choices.range('node after a cut', NODE_READY_AFTER_CUT, question, cut.place);
     clock.schedule(readyAt, EVENT_RANK.control, () => ledger.state('node-not-ready', key, null));
-  });
-
-  clock.schedule(end, EVENT_RANK.control, () => {
-    if (lifecycle.from() === undefined) return;
-    const overdue = end - lifecycle.observedSince(cut.at) - grace;
-    if (overdue + CUT_SILENCE_MARGIN < 0) return;
-    const expose = (kind: 'node-not-ready' | 'pod-eviction', some: readonly CutNodes[]) =>
-      world.expose(possibleImpact({ kind, key: `${key} ${kind}`, from: end, to: readyAt, ...impactOn(some) }));
-    if (!isNotReady) expose('node-not-ready', all);
-    const nearlyEvicted = all.filter(
-      ({ toleration, zone }) =>
-        toleration !== null && overdue <= toleration && overdue + CUT_SILENCE_MARGIN >= toleration && lifecycle.state(zone) === 'evicting',
-    );
-    if (nearlyEvicted.length > 0) expose('pod-eviction', nearlyEvicted);
   });
 }

@@ -12,6 +12,8 @@ import { areEvictablePodsKnown } from '../workload/evictable.js';
 /** A kubelet whose local API server is down: since when, and when its node was tainted. */
 interface Disconnected {
   readonly since: number;
+  /** The node was drained for a network cut, and has not recovered from the cut yet. */
+  readonly isUnderMaintenance: boolean;
   tainted?: number;
   /** The eviction risk when it was tainted. */
   risk?: EvictionRisk;
@@ -27,6 +29,7 @@ export function observeLocalKubelets({
   machines,
   clock,
   workloads,
+  nodeState,
   lifecycle,
   ledger,
 }: World): Observer | undefined {
@@ -59,17 +62,18 @@ export function observeLocalKubelets({
       ledger.state('pod-eviction', `local ${name}`, null);
       return;
     }
+    const followsCut = halted.code === 'api-server-back-off';
     let known = disconnected.get(machine);
     if (!known) {
-      disconnected.set(machine, (known = { since: clock.now }));
+      disconnected.set(machine, (known = { since: clock.now, isUnderMaintenance: followsCut && nodeState.isDrained(name) }));
       later(grace);
     }
     // While the controller cannot write, nothing changes.
     if (lifecycle.from() === undefined) return;
     const missed = clock.now - known.since >= grace && clock.now - lifecycle.since(known.since) >= grace;
-    if (!missed || !isLocal(machine)) return;
+    if (!missed || known.isUnderMaintenance || !isLocal(machine)) return;
     const impact = { class: { node: name }, nodes: 1, causes: [halted, localOnlyCause(inventory, machine, known.since)] };
-    ledger.state('node-not-ready', `local ${name}`, impact);
+    ledger.state('node-not-ready', `local ${name}`, followsCut ? { ...impact, alone: true } : impact);
     if (known.tainted === undefined && lifecycle.state(zoneOf(machine.host.node)) === 'evicting') {
       known.tainted = clock.now;
       known.risk = evictionRiskOf(podSetsRunningOn(workloads, name), areEvictablePodsKnown(inventory, machine.host.node), toleration);

@@ -10,7 +10,7 @@ import type { Lifecycle } from '../nodes/lifecycle-controller.js';
 import type { StaleWatchClass } from './stale-watch-class.js';
 import type { Observer } from './observer.js';
 import { possibleImpact } from '../engine/exposures.js';
-import { resumptionDelay } from '../connections/teardown/resumption.js';
+import { resumptionDelay, mayKeepConnection } from '../connections/teardown/resumption.js';
 import type { ClientTraits } from '../connections/clients/traits.js';
 import { sumOf } from '../../../model/collections.js';
 import { nextRetransmissionAt } from '../../../model/tcp-timers.js';
@@ -36,10 +36,6 @@ const poolCause = (client: ClientTraits, at: number): Cause => ({
   place: client.place,
   hazard: 'kubelet/dead-connection-pool',
 });
-
-/** The defect needs a connection that is silent until the kubelet closes it. */
-const mayKeepConnection = ({ poolDefect, closeAll }: ClientTraits, silence: number): boolean =>
-  (poolDefect === 'affected' || poolDefect === 'unknown') && silence >= (closeAll?.least ?? 0);
 
 const NO_EPISODES: readonly StaleEpisode[] = [];
 

@@ -15,7 +15,8 @@ import type { RunContext } from './run-context.js';
 import { afterLeading, type NodeOutage, scheduleTaintEviction, whenNoticed } from './taint-eviction.js';
 import { hasRunningPodOn, notReadyTolerationTime } from './tolerations.js';
 import { FORCE_DETACH_TIMEOUT } from './volume-attachment.js';
-import { HEARTBEAT_AFTER_CUT } from '../engine/timing.js';
+import { PODS_READY_AFTER_CUT } from '../engine/timing.js';
+import { durationQuestion } from '../engine/questions.js';
 
 /** Pods go down with their node. They restart on it, or elsewhere if it stays down for longer than they tolerate. */
 export class NodeOutages {
@@ -135,15 +136,18 @@ export class NodeOutages {
   /** After a network cut, a pod still runs at its address, unless it was evicted meanwhile. */
   #recover({ set, pod }: SelectedPod, node: string, stop: HostStop | undefined): void {
     if (stop?.cutUntil === undefined) return this.#restart({ set, pod }, node, stop?.place ?? pod.place);
-    const { clock, writes } = this.#run;
+    const { clock, choices, writes } = this.#run;
     if (pod.readyAt === undefined) set.add(pod);
     else this.#starts.start({ set, pod }, Math.max(pod.readyAt, clock.now), { hasMoved: false });
+    if (set.listed().includes(pod.address) && !this.#unconfirmed.has(pod)) return;
+    const question = durationQuestion('a kubelet', 'takes', ' to report its pods after a network cut');
+    const delay = choices.range('pods after a cut', PODS_READY_AFTER_CUT, question, stop.place);
     const resume = (): void => {
       if (set.named(pod.name)?.terminating !== false) return;
       if (this.#unconfirmed.delete(pod)) this.#confirmEviction({ set, pod }, node, stop);
       else if (set.isHealthyAt(pod.address)) set.list(pod.address);
     };
-    clock.schedule(clock.now + HEARTBEAT_AFTER_CUT, EVENT_RANK.network, () => writes.when(resume));
+    clock.schedule(clock.now + delay, EVENT_RANK.network, () => writes.when(resume));
   }
 
   #confirmEviction({ set, pod }: SelectedPod, node: string, cut: HostStop): void {

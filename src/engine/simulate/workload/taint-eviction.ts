@@ -3,6 +3,7 @@ import { EVENT_RANK } from '../engine/clock.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { RunContext } from './run-context.js';
 import { OPTION_PLACEHOLDER } from '../engine/questions.js';
+import { CUT_SILENCE_MARGIN } from '../engine/timing.js';
 
 export interface NodeOutage {
   readonly stop: HostStop;
@@ -52,16 +53,36 @@ export function scheduleTaintEviction(run: RunContext, outage: NodeOutage, zone:
   );
 }
 
-/** Acts when the controller marks the nodes of a network cut NotReady. That never happens if their links are up before. */
-export function whenNoticed(run: Pick<RunContext, 'clock' | 'lifecycle'>, cut: HostStop, grace: number, act: () => void): void {
-  const { clock, lifecycle } = run;
-  const { at, cutUntil = at } = cut;
+/** Acts when the controller marks the nodes of a network cut NotReady. For a cut of nearly the grace period, both outcomes are explored. */
+export function whenNoticed(run: Pick<RunContext, 'clock' | 'choices' | 'lifecycle'>, cut: HostStop, grace: number, act: () => void): void {
+  const { clock, choices, lifecycle } = run;
+  const { at, step, place, cutUntil = at } = cut;
+  const lastMoment = cutUntil - 1;
+  const checkAt = (time: number): void => clock.schedule(Math.min(time, lastMoment), EVENT_RANK.control, check);
+
+  function isNoticedEarly(left: number): boolean {
+    const clauses = ['become NotReady', 'stay Ready'].map((outcome) => `the nodes of ${step} ${outcome}`);
+    const likely = left < CUT_SILENCE_MARGIN / 3 ? 0 : 1;
+    return (
+      choices.pick({
+        key: `noticed ${step} ${likely}`,
+        kind: 'timing',
+        options: ['yes', 'no'],
+        likely,
+        what: `whether ${clauses[0]}`,
+        clauses,
+        place,
+      }) === 0
+    );
+  }
+
   function check(): void {
-    if (clock.now >= cutUntil) return;
+    if (clock.now > lastMoment) return;
     if (lifecycle.from() === undefined) return lifecycle.whenLooking(check);
     const due = lifecycle.since(at) + grace;
-    if (due > clock.now) clock.schedule(due, EVENT_RANK.control, check);
-    else act();
+    if (due <= clock.now) act();
+    else if (clock.now < lastMoment) checkAt(due);
+    else if (due - cutUntil < CUT_SILENCE_MARGIN && isNoticedEarly(due - cutUntil)) act();
   }
-  if (at + grace < cutUntil) clock.schedule(at + grace, EVENT_RANK.control, check);
+  if (cutUntil > at && at + grace - cutUntil < CUT_SILENCE_MARGIN) checkAt(at + grace);
 }

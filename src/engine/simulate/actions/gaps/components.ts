@@ -48,7 +48,8 @@ function unmatchedComponent(step: ActionStep, why: string, label: string, hint =
   const { id, action, component } = step;
   const text = `${id} ${action}s ${component}, ${why}: it is simulated as if nothing stopped${hint}`;
   const message = identified(text, 'unknown-component', id, action, component, why, hint);
-  return { rule: 'input/plan', place: placeOf(step, 'component'), message, label, remediation: ADD_OR_CORRECT };
+  const remediation = step.affects ? `${ADD_OR_CORRECT}; describe a network cut with \`action: disconnect\`` : ADD_OR_CORRECT;
+  return { rule: 'input/plan', place: placeOf(step, 'component'), message, label, remediation };
 }
 
 /** The project's own limit. With more edits, real components would count, such as cloud-controller-manager. */

@@ -7,15 +7,16 @@ import type { StepDocument } from '../../runbook.js';
 import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { isExternalServer } from '../../../../kubernetes/dependencies/servers.js';
 
 type Power = Extract<Effect, { kind: 'power' }>;
 
 const isInPool = (inventory: Inventory, name: string): boolean =>
   replacingPoolLabels().some((label) => findNode(inventory, name)?.labels?.[label] !== undefined);
 
-/** The step of a power command; undefined unless every machine has the name, the address or the instance ID of a node. */
+/** The step of a power command; undefined unless every machine has the name, the address or the instance ID of a node, or is a known server. */
 export function powerStep({ machines, document, pooled }: Power, inventory: Inventory): StepDocument | undefined {
-  const nodes = machines.flatMap((machine) => resolveMachine(inventory, machine) ?? []);
+  const nodes = machines.flatMap((machine) => resolveMachine(inventory, machine) ?? (isExternalServer(inventory, machine) ? machine : []));
   if (nodes.length < machines.length) return undefined;
   return { ...document, ...(pooled && nodes.every((name) => isInPool(inventory, name)) && { action: 'replace', async: true }), nodes };
 }
