@@ -24,7 +24,7 @@ function cutHost(world: World, host: string, step: ActionStep, cut: HostStop, du
     assumeBalancedEndpoint(world, cut);
     world.leaders.lost(cut.place);
   }
-  machines.stop(host, cut, exactDuration(duration));
+  machines.stop(host, { ...cut, wasDrained: nodeState.isDrained(host) }, exactDuration(duration));
   rotation.memberStopped(host, false);
   rotation.instanceStopped(host, cut);
   if (isVoting)

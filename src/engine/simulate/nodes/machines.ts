@@ -20,6 +20,8 @@ export interface HostStop {
   readonly returns?: string;
   /** Set if the host keeps running without a network: when its link is up again. */
   readonly cutUntil?: number;
+  /** Of such a cut: the node was drained before. */
+  readonly wasDrained?: boolean;
 }
 
 /** The state of one host. After a stop, its kernel responds before its node is Ready. The exact time is only chosen if it matters. */

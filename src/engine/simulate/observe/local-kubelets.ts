@@ -12,8 +12,6 @@ import { areEvictablePodsKnown } from '../workload/evictable.js';
 /** A kubelet whose local API server is down: since when, and when its node was tainted. */
 interface Disconnected {
   readonly since: number;
-  /** The node was drained for a network cut, and has not recovered from the cut yet. */
-  readonly isUnderMaintenance: boolean;
   tainted?: number;
   /** The eviction risk when it was tainted. */
   risk?: EvictionRisk;
@@ -29,7 +27,6 @@ export function observeLocalKubelets({
   machines,
   clock,
   workloads,
-  nodeState,
   lifecycle,
   ledger,
 }: World): Observer | undefined {
@@ -63,15 +60,17 @@ export function observeLocalKubelets({
       return;
     }
     const followsCut = halted.code === 'api-server-back-off';
+    // A node that was drained for a network cut is under maintenance until it has recovered.
+    if (followsCut && machine.stop?.wasDrained) return;
     let known = disconnected.get(machine);
     if (!known) {
-      disconnected.set(machine, (known = { since: clock.now, isUnderMaintenance: followsCut && nodeState.isDrained(name) }));
+      disconnected.set(machine, (known = { since: clock.now }));
       later(grace);
     }
     // While the controller cannot write, nothing changes.
     if (lifecycle.from() === undefined) return;
     const missed = clock.now - known.since >= grace && clock.now - lifecycle.since(known.since) >= grace;
-    if (!missed || known.isUnderMaintenance || !isLocal(machine)) return;
+    if (!missed || !isLocal(machine)) return;
     const impact = { class: { node: name }, nodes: 1, causes: [halted, localOnlyCause(inventory, machine, known.since)] };
     ledger.state('node-not-ready', `local ${name}`, followsCut ? { ...impact, alone: true } : impact);
     if (known.tainted === undefined && lifecycle.state(zoneOf(machine.host.node)) === 'evicting') {
