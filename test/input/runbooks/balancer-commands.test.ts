@@ -19,7 +19,7 @@ function outline(file, balancer) {
   const { actions, doubts } = understood(file, clusterOf('kubeadm', { loadBalancers: [balancer] }));
   const words = ({ action, operation = action, member, to, set = {}, duration, gates }) =>
     [operation, member, to, ...Object.values(set), action === 'wait' && duration.likely, ...gates].filter(Boolean).join(' ');
-  return doubts.length > 0 ? `doubt: ${doubts}` : actions.flatMap((step) => (step.action === 'run' ? [] : words(step))).join('; ');
+  return doubts.length > 0 ? `doubt: ${doubts.join()}` : actions.flatMap((step) => (step.action === 'run' ? [] : words(step))).join('; ');
 }
 
 /** Each row is a command with its steps, or with a pattern for its doubt. */

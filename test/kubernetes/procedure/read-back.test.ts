@@ -42,7 +42,7 @@ function expectAll(cases) {
     const { actions, doubts } = understood(script([...before, ...lines].join('\n')), cluster);
     return holds(actions) && (mayDoubt || doubts.length === 0)
       ? []
-      : `${lines.join('; ')} => ${actions.map(({ action }) => action)} ${doubts}`;
+      : `${lines.join('; ')} => ${actions.map(({ action }) => action).join()} ${doubts.join()}`;
   });
   assert.ok(printed.length > 0);
   assert.is(failures.join('\n'), '', `${failures.length} of ${printed.length} are not read back`);

@@ -1,11 +1,10 @@
 /** Runs generated shell lines against a real HAProxy on loopback, and compares its servers with the simulation after each line. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { readInputs } from '../../../src/check.js';
 import { LIKELY_SCENARIO } from '../../../src/engine/simulate/engine/choices.js';
@@ -24,14 +23,15 @@ const CHANGES =
 /** What HAProxy refuses, and what is not simulated. */
 const OTHERS = ['disable server @x', 'disable server x@', 'set server @ state down', 'set server @ health down', 'set weight @ 7'];
 
-const shell = async (line) => (await promisify(execFile)('bash', ['-c', line])).stdout;
+/** Bash reads its start-up files if its input is a socket, which is slow. */
+const shell = async (line) => (await promisify(execFile)('bash', ['--norc', '-c', line])).stdout;
 
 /** cp-3 stays in service, so that clients always have a server to move to. */
 function lineOf(pick, socket, isOdd) {
   const name = pick(SERVERS.slice(0, 2));
   const statement = (from = CHANGES) => pick(from).replace('@', () => `api/${name}`);
   if (isOdd) return `echo "${statement(OTHERS)}" | socat stdio ${socket}`;
-  const client = pick([`socat stdio ${socket}`, `socat - UNIX-CONNECT:${socket}`, `socat unix-connect:${socket} STDIO`]);
+  const client = pick([`socat -t 30 stdio ${socket}`, `socat -t30 - UNIX-CONNECT:${socket}`, `socat -t 30 unix-connect:${socket} STDIO`]);
   return pick([
     `echo "${statement()}" | ${client}`,
     `echo '${statement()}; ${statement()}' | ${client} >/dev/null`,
@@ -61,7 +61,7 @@ function predict(lines, balancer) {
 }
 
 async function measure(socket) {
-  const rows = (await shell(`echo 'show stat' | socat stdio ${socket}`)).split('\n').map((line) => line.split(','));
+  const rows = (await shell(`echo 'show stat' | socat -t 30 stdio ${socket}`)).split('\n').map((line) => line.split(','));
   return SERVERS.map((name) => {
     const field = (column) => rows.find((row) => row[1] === name)[rows[0].indexOf(column)];
     return { serves: /^(?:UP|no check)/.test(field('status')) && field('weight') !== '0', keeps: field('scur') === '1' };
@@ -99,7 +99,7 @@ export async function compare(seed) {
   writeFileSync(join(folder, 'cfg'), configuration(folder, backend.address().port, onMarkedDown));
   const proxy = spawn('haproxy', ['-db', '-f', join(folder, 'cfg')], { stdio: 'ignore' });
   try {
-    while (proxy.exitCode === null && ![adminSocket, join(folder, 'api.sock')].every(existsSync)) await pause(20);
+    await shell(`echo "show info" | socat -t 30 stdio UNIX-CONNECT:${adminSocket},retry=600,interval=0.05`);
     await Promise.all(
       SERVERS.map(() =>
         once(

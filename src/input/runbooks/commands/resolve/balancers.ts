@@ -74,7 +74,10 @@ export function withBalancerCommands(plan: Plan, inventory: Inventory): Plan {
   return rewriteActions(plan, (step, batch) => {
     const nodes = namesOf(step.nodes ?? batch);
     const own = commands.get(step);
-    if (!own) return void passStep(session, step, nodes);
+    if (!own) {
+      passStep(session, step, nodes);
+      return undefined;
+    }
     const all = balancerSteps(session, own);
     if (step.wait || step.duration || step.gates.length > 0) session.draining.clear();
     const steps = typeof all === 'string' || step.nodes || own.length === 1 ? all : forAnyBatch(all, nodes);
