@@ -60,7 +60,7 @@ const adviceOn = (rule: string, ...given: Parameters<typeof reportOf>) =>
 test('general advice leaves out what the plan does already', () => {
   const servers = (more: string) => adviceOn('etcd-no-quorum', `{ action: reboot, role: control-plane, ${more} }`, cluster());
   assert.match(servers('batch: 3'), /^Stop one member at a time\. Wait until/);
-  assert.match(servers('batch: 3, gate: etcd-healthy'), /^Stop one member at a time\. With a single/);
+  assert.match(servers('batch: 3, gate: etcd-healthy'), /^Stop one member at a time\.$/);
   assert.match(servers('batch: 1'), /^Wait until/);
 
   const pinned = JSON.parse(cluster([workload('web', [1], { nodeSelector: { disk: 'ssd' } })]));

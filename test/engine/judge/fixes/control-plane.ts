@@ -110,6 +110,10 @@ export const CONTROL_PLANE: FixCases = {
     ...given([steps(upgrade('kube-apiserver', 'v1.29.9'))], cures('start with the kubelets', first(upgrade('kubelet', 'v1.29.9')))),
   ],
   'outage/etcd-no-quorum': [
+    ...given(
+      [swap(/.*name: cp-3.*\n/, ''), swap(', cp-3', ''), steps('reboot, node: cp-1, mode: graceful')],
+      cures('Add a third member', first('add, node: cp-3, role: control-plane, gate: etcd-healthy')),
+    ),
     cures('Stop one member ... Wait until', swap('4m', '4m, batch: 1, gate: etcd-healthy')),
     ...given([cut('cp-1, cp-2')], cures('Keep a majority', cut('cp-1'))),
     exempt('Announce the downtime', ACCEPTS),

@@ -142,6 +142,14 @@ export const OUTAGES: FixCases = {
     ),
   ],
   'outage/drain-failed': [
+    ...given(
+      [swap('kind: Deployment', 'kind: DaemonSet'), steps('drain, node: worker-1, flags: { ignoreDaemonsets: false }')],
+      cures('Add --ignore-daemonsets', swap('false', 'true')),
+    ),
+    ...given(
+      [swap(/.*volumes.*\n/, ''), swap('name: web-a', '$&, unmanaged: true')],
+      cures('Add --force', swap('ignoreDaemonsets: true', '$&, force: true')),
+    ),
     exempt('Add the required flag ... pod', 'is replaced by the advice on the missing flag'),
     cures('Add --delete-emptydir-data', swap('ignoreDaemonsets: true', '$&, deleteEmptydirData: true')),
     ...given(
@@ -223,6 +231,8 @@ export const OUTAGES: FixCases = {
     exempt('agree on the downtime', ACCEPTS),
   ],
   'outage/service-unreachable': [
+    ...given([swap('mode: abrupt', '$&, unplanned: true')], reduces('Spread the replicas', swap('node: worker-2', 'node: worker-3'))),
+    ...given([from('outage/service-unreachable/bad-alone')], cures('run as two pods', first('cordon, node: worker-1', scale('web', 2)))),
     cures('Drain nodes before', first(drain('worker-1'), drain('worker-2'))),
     reduces('in different batches', SERIAL),
     ...given([stopKubelets('worker-1, worker-2')], cures('Drain a node before ... runtime', first(drain('worker-1'), drain('worker-2')))),
