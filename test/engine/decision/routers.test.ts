@@ -3,7 +3,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { configMaps } from '../../../src/input/collect/resources.js';
 import { trimObject } from '../../../src/input/collect/trim.js';
-import { object } from '../../kubernetes/dependencies/objects.js';
+import { object, service } from '../../kubernetes/dependencies/objects.js';
+import { findingsOf, workload as placed } from '../../kubernetes/dependencies/simulated.js';
 import { type Item, workload } from '../../maintenance/gate/cluster.js';
 import { resourceOf } from '../../maintenance/gate/compare.js';
 import { drainable, filesOf, run, snapshotOf, WORKERS } from './cluster.js';
@@ -81,6 +82,12 @@ test('without a readiness gate, a budget does not protect the last healthy targe
     assert.equal([result, possible], ['downtime', true]);
     assert.match(harms[0].message, 'readiness gate');
   }
+});
+
+test('a pod is a new target after a network cut only if it has left the endpoints', () => {
+  const items = [...placed('Deployment', 'web', ['w-1']), service('web'), binding('ip')];
+  const isNew = (duration: string) => findingsOf(items, { action: 'disconnect', node: 'w-1', duration }).includes('readiness gate');
+  assert.equal(['10s', '2m'].map(isNew), [false, true]);
 });
 
 test('the missing gate is a note while an older target serves', () => {

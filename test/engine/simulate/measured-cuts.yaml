@@ -64,3 +64,59 @@
     shop/single: { from: 0, to: 82 }
     shop/spread: { from: 1, to: 42 }
     shop/stateful: { from: 0, to: 82 }
+- nodes: [cp1] # follower
+  seconds: 60
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], spread: [w1, w2, w3] }
+  measured:
+    node-not-ready: { from: 50, to: 66, nodes: 1 }
+    dns-resolution: { from: 1, to: 41 }
+- nodes: [cp3, cp1] # majority
+  seconds: 150
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], impatient: [w2], spread: [w1, w2, w3] }
+  measured:
+    dns-resolution: { from: 1, to: 144 }
+    api-unavailable: { from: 0, to: 160 }
+- nodes: [w1] # worker
+  seconds: 100
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], spread: [w1, w2, w3] }
+  measured:
+    node-not-ready: { from: 47, to: 129, nodes: 1 }
+    pod-eviction: { from: 108 }
+    outside: { from: 0, to: 48 }
+    shop/impatient: { from: 0, to: 111 }
+    shop/patient: { from: 0, to: 129 }
+    shop/single: { from: 0, to: 130 }
+    shop/spread: { from: 0, to: 46 }
+    shop/stateful: { from: 0, to: 130 }
+- nodes: [w1] # worker
+  seconds: 30
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], spread: [w1, w2, w3] }
+  measured:
+    outside: { from: 0, to: 30 }
+    shop/impatient: { from: 0, to: 30 }
+    shop/patient: { from: 0, to: 30 }
+    shop/single: { from: 0, to: 30 }
+    shop/spread: { from: 1, to: 30 }
+    shop/stateful: { from: 0, to: 30 }
+- nodes: [w1] # worker
+  seconds: 45
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], spread: [w1, w2, w3] }
+  measured:
+    outside: { from: 0, to: 45 }
+    shop/impatient: { from: 0, to: 45 }
+    shop/patient: { from: 0, to: 45 }
+    shop/single: { from: 0, to: 45 }
+    shop/spread: { from: 1, to: 45 }
+    shop/stateful: { from: 0, to: 45 }
+- nodes: [w1, w2, w3] # workers
+  seconds: 360
+  pods: { traefik: [w1, w3], coredns: [cp2, cp1], impatient: [w2], spread: [w1, w2, w3] }
+  measured:
+    node-not-ready: { from: 46, to: 363, nodes: 3 }
+    pod-eviction: { from: 105 }
+    outside: { from: 0, to: 396 }
+    shop/impatient: { from: 0, to: 402 }
+    shop/patient: { from: 0, to: 394 }
+    shop/single: { from: 0, to: 394 }
+    shop/spread: { from: 0, to: 394 }
+    shop/stateful: { from: 0, to: 395 }

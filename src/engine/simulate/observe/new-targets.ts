@@ -36,13 +36,16 @@ function observeTargets(
     const version = sumOf(sets, (set) => set.version);
     if (version !== seen) {
       seen = version;
-      healthyAt = new Map(
+      const ready = new Map(
         sets.flatMap((set, index) =>
           readyAddresses(set).map((address) => [address, healthyAt.get(address) ?? register(gates[index]?.delay)] as const),
         ),
       );
       // A Service without any Ready pod is reported as such.
-      firstHealthy = healthyAt.size === 0 ? 0 : Math.min(...healthyAt.values());
+      firstHealthy = ready.size === 0 ? 0 : Math.min(...ready.values());
+      // A pod that stays an endpoint through a network cut stays registered.
+      const listed = new Set(sets.flatMap((set) => set.listed()));
+      healthyAt = new Map([...[...healthyAt].filter(([address]) => listed.has(address)), ...ready]);
     }
     const causes = clock.now < firstHealthy ? [...sets.flatMap((set) => set.losses()), reason()] : undefined;
     const impact = causes && { class: { needs: 'readiness-gate' }, target: key + OUTSIDE, exposure: true, causes };

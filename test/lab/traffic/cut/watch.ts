@@ -19,8 +19,9 @@ function read(host: string, path: string) {
     key: atob(users[0].user['client-key-data']),
   };
   return new Promise((done, failed) => {
-    get({ host, port: 6443, path, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS), ...credentials }, (answer) =>
-      json(answer).then(answer.statusCode === 200 ? done : failed, failed),
+    get(
+      { host, port: 6443, path, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS), ...credentials },
+      (answer) => void json(answer).then(answer.statusCode === 200 ? done : failed, failed),
     ).on('error', failed);
   });
 }
@@ -61,7 +62,7 @@ export function watchApi(server: string) {
     total++;
     read(BRIDGE_ADDRESS, '/api/v1/namespaces/default').catch(({ code }) => failures.push({ at, ms: Date.now() - at, cause: `${code}` }));
   }
-  const timers = [setInterval(poll, 2 * INTERVAL_MS), setInterval(probe, INTERVAL_MS)];
+  const timers = [setInterval(() => void poll(), 2 * INTERVAL_MS), setInterval(probe, INTERVAL_MS)];
   return async () => {
     for (const timer of timers) clearInterval(timer);
     await pause(TIMEOUT_MS);
