@@ -30,7 +30,6 @@ const stepsFor = (platform) => [
   ...COMPONENTS.flatMap((component) => ['stop', 'start'].map((operation) => ({ action: 'restart', component, operation, node: 'cp-2' }))),
   { action: 'restart', component: 'kube-proxy', node: 'w-1' },
   { action: 'evict', pods: 'web-1' },
-  { action: 'disconnect', node: 'w-1', duration: '1m' },
   { action: 'delete', pods: 'web', node: 'w-1' },
   { action: 'scale', workload: 'web', replicas: 3 },
 ];

@@ -94,6 +94,7 @@ export const everyAction = (version: string) => [
   { id: 'say "$(it)"', action: 'run', nodes: ['w-1', 'w-2'], command: 'uptime && echo "it\'s $NODE" > /tmp/note' },
   { action: 'shutdown', node: 'w-3', gate: 'node-not-ready', wait: '30s' },
   { action: 'start', node: 'w-3', gate: 'host-up' },
+  { action: 'disconnect', node: 'w-3', duration: '1m' },
   { action: 'replace', nodes: ['w-1', 'w-2'], batch: 1 },
   { action: 'add', node: 'w-5', role: 'worker' },
   { action: 'remove', node: 'w-4' },
