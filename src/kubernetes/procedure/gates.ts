@@ -1,5 +1,4 @@
 /** The commands that wait for a gate. Each has a timeout. */
-import { hasTrait } from '../../model/actions.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
 import { readyz } from './api-server.js';
