@@ -70,7 +70,16 @@ const PAIRS = {
     withPlan(rounds, written(cluster, { groups: true, byAddress: true })),
     /load balancer.*member/,
   ],
-  'a dump or an inventory': (cluster, rounds) => [withPlan(rounds, dumped(cluster)), withPlan(rounds, written(cluster))],
+  'a dump or an inventory': (cluster, rounds) => [
+    withPlan(rounds, dumped(cluster)),
+    withPlan(rounds, written(cluster, { withTaints: true })),
+  ],
+  'a dump, or an inventory without taints and tolerations': (cluster, rounds) => [
+    withPlan(rounds, dumped(cluster)),
+    withPlan(rounds, written(cluster)),
+    // Only the dump says that the DNS pods stay off the control plane.
+    /the replacement of coredns-\d+ does not run on master|do not tolerate the taint/,
+  ],
   'one file or several folders': (cluster, rounds) => [
     lint({ 'all.yaml': [...Object.values(dumped(cluster)), planText(actionsOf(rounds))].join('\n---\n') }),
     inFolders(cluster, rounds),

@@ -10,9 +10,14 @@ export const inventoryText = (spec) => native('ClusterInventory', 'prod', spec);
 export const planText = (steps) => native('ChangePlan', 'change', { steps });
 export const dumpText = (items) => JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 1);
 
+const TAINTS = [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }];
+
 const budgetOf = ({ maxUnavailable }) => (maxUnavailable === undefined ? undefined : { maxUnavailable });
 
-export function inventoryOf({ version, workers, closesSessions, dns, apps }, { groups = false, byAddress = false } = {}) {
+export function inventoryOf(
+  { version, workers, closesSessions, dns, apps },
+  { groups = false, byAddress = false, withTaints = false } = {},
+) {
   const common = { kubeletVersion: version, kubeProxyVersion: version };
   const entries = (names, fields) =>
     groups
@@ -21,7 +26,10 @@ export function inventoryOf({ version, workers, closesSessions, dns, apps }, { g
   const podsOf = (name, nodes) => nodes.map((host, index) => ({ name: `${name}-${index}`, node: host }));
   return {
     kubernetesVersion: version,
-    nodes: [...entries(SERVERS, { roles: ['control-plane'], ...common }), ...entries(workers, common)],
+    nodes: [
+      ...entries(SERVERS, { roles: ['control-plane'], ...(withTaints && { taints: TAINTS }), ...common }),
+      ...entries(workers, common),
+    ],
     etcd: { topology: 'stacked' },
     loadBalancers: [
       {
@@ -32,7 +40,7 @@ export function inventoryOf({ version, workers, closesSessions, dns, apps }, { g
         monitor: { type: 'tcp', interval: '2s', fall: 3, rise: 2 },
       },
     ],
-    dns: { provider: 'coredns', pods: podsOf('coredns', dns) },
+    dns: { provider: 'coredns', pods: podsOf('coredns', dns), ...(withTaints && { tolerations: [] }) },
     services: apps.map(({ name }) => ({ name, namespace: 'shop', selector: { app: name } })),
     workloads: [
       ...apps.map((one) => ({
@@ -53,7 +61,7 @@ export function itemsOf({ version, workers, dns, apps }) {
   const nodes = names.map((name) => {
     const item = node(name, version);
     item.status.addresses = [{ type: 'InternalIP', address: addressOf(name) }];
-    if (SERVERS.includes(name)) item.spec.taints = [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }];
+    if (SERVERS.includes(name)) item.spec.taints = TAINTS;
     return item;
   });
   const staticPod = (component, tag, name) =>
