@@ -65,6 +65,20 @@ for (const [message, steps, correction, cluster = { spec }] of [
     assert.is(twin.timelines[0].coverage.simulated, steps.length);
   });
 
+test('a stop is a doubt after a step has changed how a stopped node is treated', () => {
+  const base = CLUSTER.replace('name: cp-1,', 'name: cp-1, kubelet: { shutdownGracePeriod: 30s },');
+  const doubts = (set, ...steps) => doubtsOf(lintSteps([{ action: 'configure', set }, ...steps], { base })).map(({ message }) => message);
+  const reboot = { action: 'reboot', node: 'cp-1' };
+  for (const set of [
+    { 'controlPlane/controllerManager/flags/node-monitor-grace-period': '10s' },
+    { 'nodes/cp-1/kubelet/shutdownGracePeriod': '0s' },
+  ]) {
+    assert.match(doubts(set, reboot).join(), 'is simulated with the initial');
+    assert.equal(doubts(set), []);
+  }
+  assert.equal(doubts({ 'controlPlane/controllerManager/flags/v': '2', 'nodes/cp-1/kubelet/shutdownGracePeriod': '60s' }, reboot), []);
+});
+
 test('a mistyped component is an error, as a mistyped node is, and other software is a doubt', () => {
   const outcome = (step) => {
     const report = lintSteps([step]);

@@ -7,6 +7,16 @@ import { DEFAULT_TOLERATION, nodeMonitorGracePeriodFor, NODE_MONITOR_PERIOD } fr
 /** Whether NotReady nodes get the NoExecute taint. `cancelled` also removes the taints that were already set. */
 export type TaintingMode = 'evicting' | 'stopped' | 'cancelled';
 
+/** The flags of kube-controller-manager that this file reads. */
+export const LIFECYCLE_FLAGS = [
+  'node-monitor-grace-period',
+  'node-monitor-period',
+  'node-eviction-rate',
+  'secondary-node-eviction-rate',
+  'unhealthy-zone-threshold',
+  'large-cluster-size-threshold',
+] as const;
+
 /** The longest time from a node's last heartbeat until it is marked NotReady: the grace period plus the monitor period. */
 export function notReadyDelay({ controlPlane, kubernetesVersion }: Inventory): number {
   const flags = controlPlane?.controllerManager?.flags;
@@ -51,7 +61,7 @@ export const isFullyDisrupted = ({ size, notReady }: ZoneCount): boolean => notR
  * handleDisruption).
  */
 export function evictionRate({ controlPlane }: Inventory, zone: ZoneCount): number {
-  const flag = (name: string, fallback: number): number => {
+  const flag = (name: (typeof LIFECYCLE_FLAGS)[number], fallback: number): number => {
     const given = Number(controlPlane?.controllerManager?.flags?.[name]);
     return Number.isFinite(given) ? given : fallback;
   };

@@ -11,6 +11,7 @@ import type { World } from '../engine/world.js';
 import { waitTime, type Blockers } from './blockers.js';
 import { durationQuestion } from '../engine/questions.js';
 import { trackStoppedHosts } from '../actions/gaps/stopped-hosts.js';
+import { nodeSettingGaps } from '../actions/gaps/node-settings.js';
 import { fieldGaps } from '../actions/gaps/fields.js';
 import { overlapGaps } from '../actions/gaps/network-cuts.js';
 import { serverGaps } from '../actions/gaps/servers.js';
@@ -74,6 +75,7 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     ...stoppedHostGaps(world, step, batch),
     ...[...running].flatMap((index) => overlapGaps(step, batch, steps[index]!)),
     ...serverGaps(world, step, batch),
+    ...nodeSettingGaps(world, step, batch),
     ...fieldGaps(step),
   ];
 
