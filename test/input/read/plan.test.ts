@@ -53,6 +53,7 @@ const one = (step: string): ActionStep => {
 const TABLE: Readonly<Record<string, readonly [step: string, fields: Readonly<Record<string, unknown>>]>> = {
   reboot: ['{ action: reboot, nodes: [cp-a, cp-b], batch: 1, mode: graceful, downtime: 90s }', { batch: 1, mode: 'graceful' }],
   shutdown: ['{ action: shutdown, node: cp-a, mode: abrupt }', { mode: 'abrupt', nodes: { names: ['cp-a'] } }],
+  disconnect: ['{ action: disconnect, node: cp-a, duration: 1m }', { nodes: { names: ['cp-a'] } }],
   start: ['{ action: start, node: off }', { nodes: { names: ['off'] } }],
   replace: [
     '{ action: replace, node: cp-a, replacement: { node: cp-c, ip: 10.0.0.9 } }',
