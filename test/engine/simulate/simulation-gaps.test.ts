@@ -79,6 +79,12 @@ test('a stop is a doubt after a step has changed how a stopped node is treated',
   assert.equal(doubts({ 'controlPlane/controllerManager/flags/v': '2', 'nodes/cp-1/kubelet/shutdownGracePeriod': '60s' }, reboot), []);
 });
 
+test('the doubt about an unknown tool points to drainable, unless the tool runs on a node', () => {
+  const fixOf = (command) => doubtsOf(lintSteps([{ action: 'run', command }]))[0].remediation;
+  assert.match(fixOf('acme-cli cluster upgrade'), 'premortem drainable');
+  assert.not.match(fixOf('ssh worker-1 acme-cli cluster upgrade'), 'premortem drainable');
+});
+
 test('a mistyped component is an error, as a mistyped node is, and other software is a doubt', () => {
   const outcome = (step) => {
     const report = lintSteps([step]);

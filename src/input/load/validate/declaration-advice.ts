@@ -1,6 +1,7 @@
 /** How to declare the effect of a step, in the syntax of its plan. */
 import type { ActionStep } from '../../../model/plan.js';
 import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
+import { programReaders } from '../../runbooks/commands/programs.js';
 
 /** A name for the command, without arguments, which may hold credentials or need quotes. */
 function commandName(step: ActionStep): string {
@@ -10,10 +11,17 @@ function commandName(step: ActionStep): string {
   return /^[a-z][\w. -]*$/i.test(name) && step.command?.includes(call?.program ?? '') ? name : 'work';
 }
 
+const LIST_STOPS = 'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`, or describe a network cut with `action: disconnect`.';
+const SEE_DRAINABLE = 'If it drains nodes, see `premortem drainable`.';
+
+/** An unknown program on the operator's machine may be a tool that upgrades the cluster. */
+const mayDrainNodes = (step: ActionStep): boolean =>
+  step.nodes === undefined &&
+  callsOf(step).some(({ program, host, effect }) => effect.kind === 'unknown' && host === undefined && !programReaders().has(program));
+
 /** The remediation for a command whose effect is unknown. */
 export function declarationAdvice(step: ActionStep): string {
-  const otherwise =
-    'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`, or describe a network cut with `action: disconnect`.';
+  const otherwise = mayDrainNodes(step) ? `${LIST_STOPS} ${SEE_DRAINABLE}` : LIST_STOPS;
   const { file, pointer } = step.at;
   if (pointer.startsWith('/#')) {
     // The default duration of a command would pass for a wait.
