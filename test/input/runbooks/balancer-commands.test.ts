@@ -84,6 +84,8 @@ test('what tmsh names must be understood, and be in the input', () =>
     ['tmsh modify ltm pool k8s service-down-action reject', ANY],
     ['tmsh delete sys connection ss-server-addr 192.0.2.11 cs-client-addr 192.0.2.21', ANY],
     ['tmsh delete sys connection ss-server-port 6443', ANY],
+    ['tmsh delete sys connection', ANY],
+    ['tmsh delete sys connection protocol tcp', ANY],
     ['tmsh run cm config-sync from-group pair', ANY],
     ['tmsh -c "show sys version; load sys config"', ANY],
     ['ssh $BIGIP modify ltm virtual api disabled', ANY],

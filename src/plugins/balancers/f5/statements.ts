@@ -75,7 +75,7 @@ function modifyNodes(names: string, text: string): Requests {
 
 /** `ss-server` is the member, and `cs-server` the virtual server. Any other filter leaves some of their connections. */
 function deleteConnections(text?: string): Requests {
-  if (text === undefined) return [{ kind: 'delete-connections' }];
+  if (text === undefined) return undefined;
   const entries = readAll(text, /([sc]s-server-(?:addr|port)|protocol(?= tcp )) (\S+) /gy, (name, value) => [[name, value] as const]);
   if (!entries) return undefined;
   const filters = new Map(entries);
@@ -84,6 +84,8 @@ function deleteConnections(text?: string): Requests {
     return address === undefined ? undefined : addressOf(address, filters.get(`${side}-server-port`));
   };
   if ([...filters.keys()].some((name) => name !== 'protocol' && !sideOf(name.slice(0, 2)))) return undefined;
+  // Without an address, the command also drops the connections of virtual servers that the input lacks.
+  if (!sideOf('ss') && !sideOf('cs')) return undefined;
   return [{ kind: 'delete-connections', member: sideOf('ss'), virtualAddress: sideOf('cs') }];
 }
 
