@@ -47,7 +47,7 @@ export interface Options extends ReadOptions, SimulationOptions {
 export const check = (files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): Checked =>
   runToCompletion(checkIncrementally(files, rules, options));
 
-/** The same as a generator of batches of runs, which the caller may execute on other threads. */
+/** The same as a generator of batches of runs, between which the caller may pause. */
 export function* checkIncrementally(files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): SimulationTask<Checked> {
   const inputs = readInputs(files, options, rules);
   const judged: JudgedPair[] = [];

@@ -313,13 +313,6 @@ export function actionsOf(steps: readonly Step[]): ActionStep[] {
   return steps.flatMap((step) => (step.kind === 'action' ? [step] : actionsOf(step.steps)));
 }
 
-/** All steps of a plan in pre-order, followed by injected failures and immediate actions. */
-export const simulatedSteps = ({ steps, course }: Plan): Step[] => [
-  ...everyStep(steps),
-  ...(course?.lost ?? []).map(({ step }) => step),
-  ...(course?.now ?? []),
-];
-
 /** All steps in pre-order, including nested ones. */
 export function everyStep(steps: readonly Step[]): Step[] {
   return steps.flatMap((step) => (step.kind === 'action' ? [step] : [step, ...everyStep(step.steps)]));

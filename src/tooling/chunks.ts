@@ -14,7 +14,6 @@ const COMMANDS = findSource('commands.ts', 'cli');
 const REPORTERS = findSource('reporters.ts', 'report');
 /** Worker entry points, by the chunk name that `startThread` is given. */
 const WORKERS = {
-  'simulation-worker': findSource('simulation-worker.ts'),
   'fleet-worker': findSource('fleet-worker.ts'),
   'background-worker': findSource('background-worker.ts'),
   'node-worker': findSource('node-worker.ts'),

@@ -22,7 +22,7 @@ async function poll(kubectl: Kubectl, node?: string) {
   const cluster = liveCluster(kubectl, gate, Date.now, NO_PROGRESS);
   return cpuTime(async () => {
     const { comparison, verdict } = gate.compare(await cluster.observe());
-    if (node) await gate.checkStep(cluster.snapshot(), comparison!, verdict);
+    if (node) gate.checkStep(cluster.snapshot(), comparison!, verdict);
   });
 }
 

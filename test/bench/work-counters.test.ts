@@ -1,6 +1,5 @@
 /** The work of the main commands, in counts that do not depend on the machine. A commit that raises a count says why. */
 import { writeFileSync } from 'node:fs';
-import os from 'node:os';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
@@ -17,19 +16,12 @@ const WORKERS = [20, 60, 180];
 const MAX_GROWTH = 4;
 const BATCHES = 10;
 
-/** Runs a command on this thread alone, because each thread has its own counters. */
 async function countsOf(args, folder) {
-  const { availableParallelism } = os;
-  os.availableParallelism = () => 1;
-  try {
-    const { command, paths, values } = parse([...args, '-f', 'json', '-o', join(folder, 'output')], () => true);
-    takeWorkCounts();
-    const status = await (await command.load()).run(paths, values);
-    assert.ok(status < 2, args.join(' '));
-    return takeWorkCounts();
-  } finally {
-    os.availableParallelism = availableParallelism;
-  }
+  const { command, paths, values } = parse([...args, '-f', 'json', '-o', join(folder, 'output')], () => true);
+  takeWorkCounts();
+  const status = await (await command.load()).run(paths, values);
+  assert.ok(status < 2, args.join(' '));
+  return takeWorkCounts();
 }
 
 async function countsOfCluster(workers, folder) {

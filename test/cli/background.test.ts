@@ -26,7 +26,7 @@ const plain = (value: unknown) => JSON.parse(JSON.stringify(value)) as unknown;
 
 for (const [where, path] of [
   ['on a worker thread', chunk],
-  ['on the main thread, without a worker', '/nonexistent/simulation-worker.cjs'],
+  ['on the main thread, without a worker', '/nonexistent/background-worker.cjs'],
 ] as const) {
   beside(`${where}: a request that follows an aborted one returns the same timeline as a direct run`, async () => {
     const background = openBackground([], task, path);

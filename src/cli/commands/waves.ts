@@ -2,6 +2,7 @@ import '../../plugins/registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import type { Waves } from '../../model/maintenance.js';
+import type { Progress } from '../../model/progress.js';
 import type { Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../kubernetes/procedure/waves/emit.js';
 import { quoted } from '../../model/command-error.js';
@@ -23,7 +24,6 @@ import { note, outputCapabilities, writeOutput } from '../output.js';
 import { selectFromArguments, type SelectionValues } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
-import { threadedRunner } from '../../project/workers/run-work.js';
 import { isComplete, isUsable } from '../../engine/decision/order.js';
 
 interface WavesValues extends SelectionValues, NextValues, HostCheckValues {
@@ -129,7 +129,8 @@ export async function run(words: readonly string[], values: WavesValues): Promis
   if (values.next) return (await import('../next-wave.js')).runNextWave(words, values, request);
   if (values['check-hosts'] !== undefined) return (await import('../check-hosts.js')).runHostCheck(words, values, request.work);
 
-  const planned = await forecast(words, values, request);
+  const progress = terminalProgress(values.quiet === true);
+  const planned = await forecast(words, values, request, progress).finally(progress.end);
   return values.emit ? emitOrder(planned, values.emit, request.part, values) : printOrder(planned.result, values);
 }
 
@@ -151,10 +152,9 @@ const requestOf = (values: WavesValues): Request => ({
   prepares: values.prepare === true || (values['prepare-only'] ?? false),
 });
 
-async function forecast(words: readonly string[], values: WavesValues, request: Request): Promise<PlannedWaves> {
+async function forecast(words: readonly string[], values: WavesValues, request: Request, progress: Progress): Promise<PlannedWaves> {
   const { controlPlane, work } = request;
-  const progress = terminalProgress(values.quiet === true);
-  const { cluster, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
+  const { cluster, nodes, named } = await selectFromArguments(words, values, progress);
   // The script passes --current, and a Job that it waits for may be gone by then.
   if (values.current === undefined) refuseUnknownWorkloads(cluster.inventory, '--prepare-only', values['prepare-only']);
   const versioned = values.to === undefined ? undefined : withCurrentVersion(cluster, values.from);
@@ -162,7 +162,7 @@ async function forecast(words: readonly string[], values: WavesValues, request: 
   const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
 
   const selected = { ...request, nodes: controlPlane === 'only' ? [] : nodes, selection, work: { ...work, upgradesTo } };
-  const planned = await planWaves(versioned ?? cluster, selected, threadedRunner(progress)).finally(progress.end);
+  const planned = planWaves(versioned ?? cluster, selected, progress);
 
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };

@@ -56,7 +56,7 @@ export async function pollGate(
     const left = settleTimeLeft(settling, settle, began);
     const decides = settling.since !== undefined && (left === undefined || step?.blocking.length !== 0);
     if (!comparison || !hasNextStep(gate.question) || (step && !decides)) return { ...verdict, ...(left && { settling: left }) };
-    const checked = await gate.checkStep(cluster.snapshot(), comparison, verdict);
+    const checked = gate.checkStep(cluster.snapshot(), comparison, verdict);
     if (checked.unreadable !== undefined) settling = settlingAfter(settling, checked, clock.now());
     step = checked.step ?? step;
     return { ...checked, ...(left && checked.step?.blocking.length === 0 && { settling: left }) };

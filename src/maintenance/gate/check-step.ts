@@ -1,6 +1,7 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
 import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
+import type { Progress } from '../../model/progress.js';
 import {
   earliestSafeTime,
   hasAftereffects,
@@ -30,7 +31,7 @@ import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.
 import type { Observation } from './observation.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { besideFile } from '../../source/paths.js';
-import type { Runner } from '../../engine/simulate/explore/work.js';
+import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { isAbout } from '../../engine/decision/doubt-scope.js';
 
 /** What stays the same from one poll to the next. */
@@ -40,7 +41,7 @@ export interface StepContext {
   readonly config: Configuration;
   readonly facts: DiscoveredInputs;
   readonly ruleset: Ruleset;
-  readonly runner: Runner;
+  readonly progress: Progress;
   /** Asked at each poll, because a gate may wait past midnight. */
   readonly today: () => string;
 }
@@ -51,18 +52,18 @@ type Outcome = Omit<StepResult, 'safeFrom'>;
  * Throws a CommandError if an input is invalid or a command is not understood; no suppression changes that. `starting` are the ids of
  * pods that are about to be Ready. `previous` saves the search for the safe time, and must be for the same restarts.
  */
-export async function checkNextStep(
+export function checkNextStep(
   context: StepContext,
   observed: Observation,
   restarts: readonly PastRestart[],
   starting: readonly string[],
   previous: StepResult | undefined,
-): Promise<StepResult> {
+): StepResult {
   const own = endedMaintenanceJobs(observed.state);
-  const result = await simulateStep(context, withStatuses(observed, own), restarts, previous);
+  const result = simulateStep(context, withStatuses(observed, own), restarts, previous);
   if (starting.length === 0 || !result.blocking.some(isBlockedDrain)) return result;
   // The simulation keeps a pod that is not Ready as it is. A real drain retries until the budget allows the eviction.
-  const later = await simulateStep(context, withStatuses(observed, [...readyPods(observed.state, starting), ...own]), restarts, previous);
+  const later = simulateStep(context, withStatuses(observed, [...readyPods(observed.state, starting), ...own]), restarts, previous);
   if (later.blocking.some(isBlockedDrain)) return later;
   const others = result.blocking.filter((finding) => !isBlockedDrain(finding));
   return { ...(others.length > 0 ? { ...result, blocking: others } : later), awaitedPods: starting };
@@ -70,13 +71,13 @@ export async function checkNextStep(
 
 const isBlockedDrain = ({ rule }: Finding): boolean => rule === 'outage/drain-blocked';
 
-async function simulateStep(
+function simulateStep(
   context: StepContext,
   { parsed: snapshot, state }: Observation,
   restarts: readonly PastRestart[],
   previous: StepResult | undefined,
-): Promise<StepResult> {
-  const { question, options, config, facts, ruleset, runner } = context;
+): StepResult {
+  const { question, options, config, facts, ruleset, progress } = context;
   const inventory = [snapshot, ...facts.parsed].map(({ file }) => file);
   const file = besideFile(snapshot.file, COMMANDS_FILE);
   const plan = { ...parseInput({ file, text: nextStepPlan(question.node, question.commands) }), inventory };
@@ -93,10 +94,10 @@ async function simulateStep(
       return pair && node?.isReady !== false && hasAftereffects(one, time, pair.inventory, node?.isServer === true);
     });
 
-  async function outcomeAfter(past: readonly PastRestart[], time: number): Promise<Outcome> {
+  function outcomeAfter(past: readonly PastRestart[], time: number): Outcome {
     const cluster = pair && { inventory: pair.inventory, rules, today: day, seed: options.seed };
     const depth = { scenarios: 'all', after: restartsAsSteps(past, time), looksBehindBlocks: true } as const;
-    const judged = cluster ? [await runner.run(whatIf(cluster, pair.plan, depth))] : [];
+    const judged = cluster ? [runToCompletion(whatIf(cluster, pair.plan, depth), progress)] : [];
     const checked = buildReport(read, judged, rules);
     const { report, sources, hasPolicyErrors } = finalReport(checked, {
       inputs,
@@ -117,12 +118,12 @@ async function simulateStep(
     return { report, sources, decision: decide(report, timeline), blocking };
   }
 
-  runner.stage('simulating');
+  progress.stage('simulating');
   // Simulating a restart can move pods from where they really are, so it may add harms, but must not remove all.
-  const direct = await outcomeAfter([], state.time);
+  const direct = outcomeAfter([], state.time);
   const past = pastAt(state.time);
   const hasError = direct.blocking.some(({ severity }) => severity === 'error');
-  const outcome = hasError || past.length === 0 ? direct : await outcomeAfter(past, state.time);
+  const outcome = hasError || past.length === 0 ? direct : outcomeAfter(past, state.time);
   if (direct.blocking.length > 0) {
     const { harms } = decide({ ...direct.report, findings: [...direct.blocking] }, direct.report.timelines[0]!);
     const isFinal = harms.some((harm) => outlastsWaiting(pair!.inventory, harm));
@@ -130,12 +131,12 @@ async function simulateStep(
   }
   if (outcome.blocking.length === 0) return { ...outcome, safeFrom: undefined };
   const isAsBefore = previous && rulesOf(previous) === rulesOf(outcome) && (previous.safeFrom ?? Number.POSITIVE_INFINITY) > state.time;
-  const isSafeAt = async (time: number): Promise<boolean> => (await outcomeAfter(pastAt(time), time)).blocking.length === 0;
+  const isSafeAt = (time: number): boolean => outcomeAfter(pastAt(time), time).blocking.length === 0;
   const impacts = outcome.blocking
     .flatMap((one) => one.impacts ?? [])
     .flatMap((index) => outcome.report.timelines[0]?.impacts[index] ?? []);
   const guess = likelySafeTime(state.time, impacts, past);
-  return { ...outcome, safeFrom: isAsBefore ? previous.safeFrom : await earliestSafeTime(state.time, guess, isSafeAt) };
+  return { ...outcome, safeFrom: isAsBefore ? previous.safeFrom : earliestSafeTime(state.time, guess, isSafeAt) };
 }
 
 const isAboutReading = ({ rule, missing }: Finding): boolean => rule.startsWith('input/') && !missing;

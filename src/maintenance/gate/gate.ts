@@ -37,7 +37,7 @@ export interface Gate {
   /** The first test. There is no comparison if a needed list is missing. Throws a CommandError for an unknown node or another cluster. */
   readonly compare: (now: ClusterState) => { readonly verdict: Verdict; readonly comparison?: Comparison };
   /** Adds the second test. Throws a CommandError for invalid input and for a command that is not understood. */
-  readonly checkStep: (observation: Observation, comparison: Comparison, verdict: Verdict) => Promise<Verdict>;
+  readonly checkStep: (observation: Observation, comparison: Comparison, verdict: Verdict) => Verdict;
 }
 
 /** A toleration for the whole cluster would leave the comparison nothing to find, so it applies only to the next step. */
@@ -100,11 +100,11 @@ export function createGate(context: StepContext, before: ClusterState | undefine
     before,
     resources,
     compare,
-    async checkStep(observation, comparison, verdict) {
+    checkStep(observation, comparison, verdict) {
       const unread = unreadSources(comparison.now, stepSources(resources), before);
       if (unread.length > 0) return cannotList(verdict.time, unread);
       const earlier = previous && timesOf(previous) === timesOf(verdict) ? previous.step : undefined;
-      previous = { ...verdict, step: await checkNextStep(context, observation, verdict.restarts, startingPods(comparison), earlier) };
+      previous = { ...verdict, step: checkNextStep(context, observation, verdict.restarts, startingPods(comparison), earlier) };
       return previous;
     },
   };

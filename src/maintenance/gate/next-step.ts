@@ -125,21 +125,17 @@ export function likelySafeTime(now: number, impacts: readonly Impact[], past: re
 }
 
 /** The earliest safe time after `now`: around the guess, or else by bisection. Undefined if waiting does not help. */
-export async function earliestSafeTime(
-  now: number,
-  guess: number,
-  isSafeAt: (time: number) => Promise<boolean>,
-): Promise<number | undefined> {
+export function earliestSafeTime(now: number, guess: number, isSafeAt: (time: number) => boolean): number | undefined {
   let [unsafe, safe] = [now, Number.POSITIVE_INFINITY];
   const roundUp = (time: number): number => now + Math.ceil((time - now) / PRECISION) * PRECISION;
-  async function narrow(time: number): Promise<void> {
+  function narrow(time: number): void {
     if (time <= unsafe || time >= safe) return;
-    if (await isSafeAt(time)) safe = time;
+    if (isSafeAt(time)) safe = time;
     else unsafe = time;
   }
-  for (const steps of [0, -1, 1, -2]) await narrow(roundUp(guess) + steps * PRECISION);
-  await narrow(now + HORIZON);
+  for (const steps of [0, -1, 1, -2]) narrow(roundUp(guess) + steps * PRECISION);
+  narrow(now + HORIZON);
   if (safe === Number.POSITIVE_INFINITY) return undefined;
-  while (safe - unsafe > PRECISION) await narrow(roundUp((unsafe + safe) / 2));
+  while (safe - unsafe > PRECISION) narrow(roundUp((unsafe + safe) / 2));
   return safe;
 }

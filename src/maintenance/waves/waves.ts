@@ -1,5 +1,6 @@
 /** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { compareHarms } from '../../advice/compare.js';
+import type { Progress } from '../../model/progress.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from './order.js';
 import { canAffordThorough } from '../drains.js';
 import { planText } from '../plans.js';
@@ -26,7 +27,7 @@ import { aboutCluster, type Cluster } from '../cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
 import { baseName } from '../../source/paths.js';
-import type { Runner } from '../../engine/simulate/explore/work.js';
+import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { decideOrder } from '../../engine/decision/order.js';
 
 export interface WavesRequest {
@@ -80,13 +81,13 @@ interface LintedOrder {
   readonly parts: readonly (Part & LintedPlan)[];
 }
 
-async function lintOrder(
+function lintOrder(
   cluster: Cluster,
   { work, upgrade, order: { simulated, ...order } }: Omit<LintedOrder, 'parts'> & { readonly order: SimulatedOrder },
   window: number | undefined,
-  runner: Runner,
+  progress: Progress,
   subset?: WorkloadSubset,
-): Promise<LintedOrder> {
+): LintedOrder {
   const layout = order.waves.map((wave) => wave.nodes);
   const controlPlane = upgrade?.controlPlane;
   // A provider that also replaces all nodes leaves nothing for a plan.
@@ -98,22 +99,22 @@ async function lintOrder(
     const text = planText(ranges.length > 1 ? `waves-${index + 1}` : 'waves', steps, window);
     const inventory = index > 0 && controlPlane ? withControlPlaneAt(cluster.inventory, controlPlane.to) : cluster.inventory;
     const takes = (index === 0 ? (before ?? 0) : 0) + sumOf(order.waves.slice(from, to), (wave) => wave.takes);
-    parts.push({ ...(await runner.run(lintPlan({ ...cluster, inventory }, text, simulated, subset))), from, to, takes });
+    parts.push({ ...runToCompletion(lintPlan({ ...cluster, inventory }, text, simulated, subset), progress), from, to, takes });
   }
   const times = { takes: sumOf(parts, ({ takes }) => takes), takesOneAtATime: order.takesOneAtATime + (before ?? 0) };
   return { work, upgrade, parts, order: { ...order, ...times } };
 }
 
 /** Keeps each precaution that removes or clearly shortens a harm. It may add another only in exchange for one that fails `lint`. */
-async function withPrecautions(
+function withPrecautions(
   { inventory }: Cluster,
   plain: NodeMaintenance,
-  lint: (work: NodeMaintenance) => Promise<LintedOrder>,
-): Promise<LintedOrder & { readonly precautions: readonly Precaution[] }> {
+  lint: (work: NodeMaintenance) => LintedOrder,
+): LintedOrder & { readonly precautions: readonly Precaution[] } {
   const harmsOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ harms }) => harms.filter(counts));
   const failuresOf = ({ parts }: LintedOrder): Harm[] => parts.flatMap(({ failures }) => failures);
   const precautions: Precaution[] = [];
-  let best = await lint(plain);
+  let best = lint(plain);
   for (const propose of PRECAUTION_PROPOSERS) {
     const proposal =
       harmsOf(best).length > 0 &&
@@ -123,7 +124,7 @@ async function withPrecautions(
         best.parts.flatMap(({ impacts }) => impacts),
       );
     if (!proposal) continue;
-    const tried = await lint({ ...best.work, ...proposal.precautions });
+    const tried = lint({ ...best.work, ...proposal.precautions });
     const avoids = compareHarms(harmsOf(tried), harmsOf(best)).added;
     const errors = compareHarms(failuresOf(best), failuresOf(tried));
     const isHarmless = compareHarms(harmsOf(best), harmsOf(tried)).added.length === 0;
@@ -135,21 +136,21 @@ async function withPrecautions(
 }
 
 /** Trying a precaution lints the order again. In a large cluster, those of the control plane are found with its nodes and their pods alone. */
-async function precautionsOfControlPlane(
+function precautionsOfControlPlane(
   cluster: Cluster,
   plain: NodeMaintenance,
   selected: readonly string[],
-  runner: Runner,
-): Promise<{ readonly work: NodeMaintenance; readonly precautions: readonly Precaution[] }> {
+  progress: Progress,
+): { readonly work: NodeMaintenance; readonly precautions: readonly Precaution[] } {
   const nodes = selected.filter((name) => isControlPlaneNode(cluster.inventory, name));
   if (nodes.length === 0 || plain.upgradesTo !== undefined || canAffordThorough(cluster.inventory, selected.length - nodes.length))
     return { work: plain, precautions: [] };
-  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: runner.stage });
+  const orderWith = findOrder(assessorOf(cluster), { nodes, work: plain, maxWave: 1, onProgress: progress.stage });
   const subset = cluster.inventory.workloads
     .filter(({ kind, pods = [] }) => kind !== 'DaemonSet' && pods.some(({ node = '' }) => nodes.includes(node)))
     .map(workloadPath);
   return withPrecautions(cluster, plain, (work) =>
-    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, runner, subset),
+    lintOrder(cluster, { work, order: orderWith(work), upgrade: undefined }, undefined, progress, subset),
   );
 }
 
@@ -165,11 +166,11 @@ export function ignoreScopeOf({ doubts, context }: Cluster): Pick<Waves, 'ignore
   };
 }
 
-export async function planWaves(cluster: Cluster, request: WavesRequest, runner: Runner): Promise<PlannedWaves> {
+export function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): PlannedWaves {
   const selection = selectForWaves(cluster, request);
-  const ordered = await orderWithPrecautions(cluster, request, selection, runner);
+  const ordered = orderWithPrecautions(cluster, request, selection, progress);
   const pools = selection.pools.map((pool) => {
-    runner.stage(`simulating the pool ${pool.name}`);
+    progress.stage(`simulating the pool ${pool.name}`);
     return findPoolSettings(assessorOf(cluster), pool);
   });
   const result = forecastOf(cluster, request, selection, ordered, pools);
@@ -199,20 +200,20 @@ function selectForWaves(cluster: Cluster, request: WavesRequest): NodeSelection 
 
 type PreparedOrder = LintedOrder & Pick<Waves, 'precautions' | 'preparation'>;
 
-async function orderWithPrecautions(
+function orderWithPrecautions(
   cluster: Cluster,
   request: WavesRequest,
   { nodes, inService }: NodeSelection,
-  runner: Runner,
-): Promise<PreparedOrder> {
+  progress: Progress,
+): PreparedOrder {
   const { inventory } = cluster;
   const assessor = assessorOf(cluster);
   const requested = { ...request.work, ...(request.prepares === true && preparedPrecautions(inventory, request.work, inService)) };
   const { work: prepared, preparation } = addDrainPrecautions(assessor, requested, inService, request.prepares);
-  const early = await precautionsOfControlPlane(cluster, prepared, inService, runner);
-  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: runner.stage });
-  const linted = await withPrecautions(cluster, early.work, (tried) =>
-    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeOf(cluster, request, tried) }, request.window, runner),
+  const early = precautionsOfControlPlane(cluster, prepared, inService, progress);
+  const orderWith = findOrder(assessor, { ...request, work: early.work, nodes, onProgress: progress.stage });
+  const linted = withPrecautions(cluster, early.work, (tried) =>
+    lintOrder(cluster, { work: tried, order: orderWith(tried), upgrade: upgradeOf(cluster, request, tried) }, request.window, progress),
   );
   const hasServers = Boolean(linted.upgrade?.controlPlane?.nodes.length) || linted.order.waves.some((wave) => wave.isControlPlane);
   const precautions = [...early.precautions, ...linted.precautions, ...routinePrecautions(inventory, prepared, inService, hasServers)];

@@ -14,7 +14,6 @@ import { discoverFacts, loadSnapshot } from './gate-inputs.js';
 import type { Observation } from '../../maintenance/gate/observation.js';
 import { NO_FACTS } from '../../input/load/discovered-inputs.js';
 import { checkCommands } from '../../maintenance/gate/check-step.js';
-import { threadedRunner } from '../workers/run-work.js';
 import { namedClusterPaths } from '../discovery/inventories.js';
 
 interface GateOptions extends RunOptions, Pick<Question, 'expectsReboots'> {
@@ -53,7 +52,7 @@ export async function openGate(paths: readonly string[], options: GateOptions, p
   );
   function gateSince(state: ClusterState | undefined): Gate {
     const question = { node, commands, accept, strict, expectsReboots, since: state && { file: state.file, time: state.time } };
-    return createGate({ question, options, config, facts, ruleset, runner: threadedRunner(progress), today }, state);
+    return createGate({ question, options, config, facts, ruleset, progress, today }, state);
   }
   return {
     ...gateSince(before),

@@ -17,7 +17,7 @@ import { lackingPatches, stageChoices, type StagedCluster } from './staged-clust
 import { stagedFiles, stagedWaves } from './staged-waves.js';
 
 /** `rows` gets each row of the table of nodes as soon as it is decided. */
-function* answerFor(staged: StagedCluster, question: Question, rows: NodeRow[]): Generator<unknown, Answer | Promise<Answer>> {
+function* answerFor(staged: StagedCluster, question: Question, rows: NodeRow[]): Generator<unknown, Answer> {
   const { cluster, prepares, settings, choices } = staged;
   const { inventory } = cluster;
   const unverified = lackingPatches(staged, workloadsWith(choices, 'patch'));
@@ -39,7 +39,7 @@ function* answerFor(staged: StagedCluster, question: Question, rows: NodeRow[]):
     case 'recommendations':
       return { recommendations: yield* recommend(staged, question.nodes) };
     case 'waves':
-      return stagedWaves(staged).then(({ answer }) => answer);
+      return stagedWaves(staged).answer;
     case 'files':
       return question.onlySettings ? { summary: [], changes: settings ? [settings] : [] } : stagedFiles(staged);
   }
@@ -47,7 +47,7 @@ function* answerFor(staged: StagedCluster, question: Question, rows: NodeRow[]):
 
 /** An unfinished step has the rows that were decided after the first `known` ones. */
 export type Step = { readonly answer: Answer } | { readonly rows: readonly NodeRow[] };
-export type Stepper = (question: Question, known: number) => Promise<Step>;
+export type Stepper = (question: Question, known: number) => Step;
 
 interface Job {
   readonly work: ReturnType<typeof answerFor>;
@@ -69,7 +69,7 @@ export function createStepper(readContext: () => FixContext, slice: number, file
     return cluster;
   }
   const stagings = memoizeRecent((): { staged?: StagedCluster; readonly jobs: Map<string, Job> } => ({ jobs: new Map() }), KEPT_STAGINGS);
-  return async (question, known) => {
+  return (question, known) => {
     const { cluster: name, configFile, choices, ...topic } = question;
     const staging = stagings(JSON.stringify([name, configFile, choices]));
     function* work(rows: NodeRow[]): Job['work'] {
@@ -83,7 +83,7 @@ export function createStepper(readContext: () => FixContext, slice: number, file
     try {
       for (const end = elapsed() + slice; !job.answer; ) {
         const step = job.work.next();
-        if (step.done) job.answer = await step.value;
+        if (step.done) job.answer = step.value;
         else if (elapsed() >= end) return { rows: job.rows.slice(known) };
       }
     } catch (error) {

@@ -21,7 +21,7 @@ export interface NodeTask extends Pick<FixContext, 'paths' | 'options'> {
 export const SLICE = 50;
 
 /** The worker replies to each message once, in order. */
-function stepOn(worker: Worker): Stepper {
+function stepOn(worker: Worker): (...message: Parameters<Stepper>) => Promise<Step> {
   const waiting: ((step: Step) => void)[] = [];
   const crash = new Promise<never>((_, reject) => worker.on('error', reject));
   crash.catch(() => undefined);
@@ -29,16 +29,6 @@ function stepOn(worker: Worker): Stepper {
   return (...message) => {
     worker.postMessage(message);
     return Promise.race([crash, new Promise<Step>((resolve) => waiting.push(resolve))]);
-  };
-}
-
-/** A step must not begin while that of a cancelled question is still waiting for its waves. */
-export function inTurn(step: Stepper): Stepper {
-  let last: Promise<unknown> = Promise.resolve();
-  return (question, known) => {
-    const next = last.then(() => step(question, known));
-    last = next;
-    return next;
   };
 }
 
@@ -58,7 +48,7 @@ export function openClusterThread(context: FixContext, folders: readonly string[
   const isLarge = files?.read.inventories.every((inventory) => !canAffordThorough(inventory, nodesIn(inventory))) === true;
   const staysHere = ({ asks, choices }: Question): boolean =>
     !existsSync(chunk) || !canReadAgain || (isLarge && asks === 'nodes' && !choices.some(({ kind }) => kind === 'patch'));
-  const here = inTurn(createStepper(() => context, SLICE, files));
+  const here = createStepper(() => context, SLICE, files);
   let worker: Worker | undefined;
   const there = lazy(() => stepOn((worker = startThread<NodeTask>(chunk, { paths, options, folders }))));
   return {

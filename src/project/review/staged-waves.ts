@@ -22,7 +22,6 @@ import { type Cluster, selectNodes } from '../../maintenance/cluster.js';
 import { planWaves, type WavesRequest } from '../../maintenance/waves/waves.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 import type { StagedCluster } from './staged-cluster.js';
-import { threadedRunner } from '../workers/run-work.js';
 
 function requestOf({ cluster, choices, prepares }: StagedCluster): WavesRequest {
   const has = (kind: Choice['kind']): boolean => choices.some((choice) => choice.kind === kind);
@@ -58,9 +57,9 @@ function whyNoScript(waves: Waves): string | undefined {
   return isUsable(waves) ? undefined : describeHarms([...failures, ...doubts], MAX_NAMED);
 }
 
-export const stagedWaves = memoize(async (staged: StagedCluster) => {
+export const stagedWaves = memoize((staged: StagedCluster) => {
   const { inventory } = staged.cluster;
-  const { result, settings } = await planWaves(withNamedConfiguration(staged.cluster), requestOf(staged), threadedRunner(NO_PROGRESS));
+  const { result, settings } = planWaves(withNamedConfiguration(staged.cluster), requestOf(staged), NO_PROGRESS);
   const { waves, possible, failures, doubts, pools } = result;
   const others = [...possible, ...failures, ...doubts, ...pools.flatMap(({ harms }) => harms)];
   const obstacles = mergeObstacles([
@@ -81,10 +80,10 @@ function scriptFile(name: string, after: string): Change {
 }
 
 /** The summary says what to do with the files, and what will still be harmed. */
-export async function stagedFiles(staged: StagedCluster): Promise<Answers['files']> {
+export function stagedFiles(staged: StagedCluster): Answers['files'] {
   const { configured, settings, changes } = staged;
   const { inventory, files } = configured;
-  const { answer, script } = await stagedWaves(staged);
+  const { answer, script } = stagedWaves(staged);
   const identity = clusterIdentityOf(files.parsed, inventory);
   const patches =
     changes.length > 0 ? scriptFile('patches', patchScript(changes, inventory.name, identity, listsBudgets(inventory))) : undefined;

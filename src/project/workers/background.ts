@@ -42,7 +42,7 @@ export const judgeInSlices = (
   ways: BackgroundOptions,
   onProgress: (far: string) => void,
   pause: () => void,
-): Promise<JudgedPair> => runWork(judgePair(pair, rules, ways), progressOf(onProgress), undefined, sliced(pause));
+): Promise<JudgedPair> => runWork(judgePair(pair, rules, ways), progressOf(onProgress), sliced(pause));
 
 /** Yields to the event loop every few milliseconds. */
 function sliced(pause: () => void): () => Promise<void> | undefined {

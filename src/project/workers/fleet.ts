@@ -1,6 +1,5 @@
 /**
- * Distributes whole pairs of a plan and a cluster over worker threads. `pool.ts` instead distributes the runs of one long exploration. The
- * report does not depend on the distribution.
+ * Distributes whole pairs of a plan and a cluster over worker threads. The report does not depend on the distribution.
  */
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';

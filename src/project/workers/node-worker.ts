@@ -6,7 +6,7 @@ import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 import { createStepper, type Stepper } from '../review/answers.js';
-import { inTurn, type NodeTask, SLICE } from '../review/cluster-thread.js';
+import { type NodeTask, SLICE } from '../review/cluster-thread.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
 
@@ -18,7 +18,6 @@ void loadRuleset(folders).then((ruleset) => {
     const config = loadConfiguration(options.config);
     return { paths, options, config, ruleset, inputs: discoverPlans(paths, options, config, NO_PROGRESS) };
   });
-  const step = inTurn(createStepper(context, SLICE));
-  const reply = async (message: Parameters<Stepper>): Promise<void> => parentPort!.postMessage(await step(...message));
-  return parentPort!.on('message', (message: Parameters<Stepper>) => void reply(message));
+  const step = createStepper(context, SLICE);
+  return parentPort!.on('message', (message: Parameters<Stepper>) => parentPort!.postMessage(step(...message)));
 });

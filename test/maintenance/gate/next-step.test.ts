@@ -51,26 +51,24 @@ test('the likely safe time is the end of the last impact, or of the resynchroniz
   assert.equal([likelySafeTime(now, [], []), after('reboot'), after('pod')], [now, 105, 129]);
 });
 
-test('the earliest safe time is found to 15 seconds within four hours, and no time is simulated twice', async () => {
+test('the earliest safe time is found to 15 seconds within four hours, and no time is simulated twice', () => {
   const now = 1_000_001;
-  async function search(safeFrom: number, guess: number) {
+  function search(safeFrom: number, guess: number) {
     const asked: number[] = [];
-    const found = await earliestSafeTime(now, now + guess * 1000, (time) =>
-      Promise.resolve(asked.push(time) > 0 && time >= now + safeFrom * 1000),
-    );
+    const found = earliestSafeTime(now, now + guess * 1000, (time) => asked.push(time) > 0 && time >= now + safeFrom * 1000);
     assert.ok(asked.every((time, index) => time > now && asked.indexOf(time) === index));
     return [found && (found - now) / 1000, asked.length];
   }
   assert.equal(
-    [await search(290, 290), await search(310, 290), await search(280, 290)],
+    [search(290, 290), search(310, 290), search(280, 290)],
     [
       [300, 2],
       [315, 2],
       [285, 3],
     ],
   );
-  for (const guess of [0, 100, 9000]) assert.equal([(await search(1, guess))[0], (await search(14_399, guess))[0]], [15, 14_400]);
-  assert.is((await search(14_401, 0))[0], undefined);
+  for (const guess of [0, 100, 9000]) assert.equal([search(1, guess)[0], search(14_399, guess)[0]], [15, 14_400]);
+  assert.is(search(14_401, 0)[0], undefined);
 });
 
 function timelineAfter(node: string, restarts: object[], ...more: object[]) {

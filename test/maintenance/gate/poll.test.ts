@@ -16,7 +16,6 @@ import { createGate } from '../../../src/maintenance/gate/gate.js';
 import { NO_PROGRESS } from '../../../src/model/progress.js';
 import { at, budget, find, type Item, reboot, snapshot, unready, workersOnly } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';
-import { threadedRunner } from '../../../src/project/workers/run-work.js';
 import { today } from '../../../src/project/system/today.js';
 import * as assert from 'uvu/assert';
 
@@ -36,7 +35,7 @@ function gateFor(node: string | undefined) {
     config: loadConfiguration(undefined, '.'),
     facts: { parsed: [], problems: [], passedOver: [], inventory: undefined, asked: new Set<string>() },
     ruleset: { ...loaded, homes: new Map() },
-    runner: threadedRunner(NO_PROGRESS),
+    progress: NO_PROGRESS,
     today,
   };
   return createGate(context, state);
@@ -165,7 +164,7 @@ test('whatever restarts the settle time is named', async () => {
 test('the safe time does not depend on the guess, and a good guess takes two simulations', async () => {
   async function search(guess: number, safeFrom: number) {
     let count = 0;
-    const found = await earliestSafeTime(0, guess, (time) => Promise.resolve(++count > 0 && time >= safeFrom));
+    const found = earliestSafeTime(0, guess, (time) => ++count > 0 && time >= safeFrom);
     return { found, count };
   }
   assert.equal(await search(601_000, 601_000), { found: 615_000, count: 2 });

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
+import { NO_PROGRESS, type Progress } from '../../../model/progress.js';
 import { LIKELY_SCENARIO, type Scenario } from '../engine/choices.js';
 import { reducePopulation, type WorkloadSubset } from './workload-sample.js';
 import { createRunCache } from './run-cache.js';
@@ -7,7 +8,7 @@ import { simulateRun, type Run } from '../engine/run.js';
 import { buildPopulation } from '../nodes/build-population.js';
 import { countWork, type RunPurpose } from '../../../model/work-counters.js';
 
-/** A request to simulate one scenario of a plan. Plain data, so that it can be sent to a worker thread. */
+/** A request to simulate one scenario of a plan. */
 export interface RunRequest {
   readonly inventory: Inventory;
   readonly plan: Plan;
@@ -18,15 +19,8 @@ export interface RunRequest {
   readonly purpose?: RunPurpose;
 }
 
-/** A generator that yields batches of simulation requests and receives their results in order, so the caller chooses the threads. */
+/** A generator that yields batches of simulation requests and receives their results in order, so the caller can pause or cancel. */
 export type SimulationTask<T> = Generator<readonly RunRequest[], T, readonly Run[]>;
-
-/** Carries out simulation tasks for the core, which starts no threads itself. */
-export interface Runner {
-  readonly run: <T>(work: SimulationTask<T>) => Promise<T>;
-  /** Shows what is being simulated. */
-  readonly stage: (text: string) => void;
-}
 
 /** Simulates one requested scenario. Requests with the same inventory and plan share one model of the nodes and workloads. */
 export function simulateRequest({ inventory, plan, scenario, watch, subset, purpose = 'scenarios' }: RunRequest): Run {
@@ -35,11 +29,26 @@ export function simulateRequest({ inventory, plan, scenario, watch, subset, purp
   return simulateRun(inventory, plan, scenario, subset ? reducePopulation(population, plan, subset) : population, watch ?? false);
 }
 
-/** Runs every simulation that the generator requests on this thread, with caching, and returns the generator's result. */
-export function runToCompletion<T>(work: SimulationTask<T>): T {
+/** Runs every simulation that the task requests, with caching. Yields a description of the progress before each run. */
+export function* simulateOneByOne<T>(work: SimulationTask<T>): Generator<string, T> {
   const cache = createRunCache();
   let step = work.next();
-  while (!step.done) step = work.next(step.value.map((job) => cache.get(job) ?? cache.set(job, simulateRequest(job))));
+  while (!step.done) {
+    const runs: Run[] = [];
+    for (const job of step.value) {
+      yield `simulating: ${runs.length} of ${step.value.length} runs`;
+      runs.push(cache.get(job) ?? cache.set(job, simulateRequest(job)));
+    }
+    step = work.next(runs);
+  }
+  return step.value;
+}
+
+/** The result of a task. */
+export function runToCompletion<T>(work: SimulationTask<T>, progress: Progress = NO_PROGRESS): T {
+  const runs = simulateOneByOne(work);
+  let step = runs.next();
+  for (; !step.done; step = runs.next()) progress.stage(step.value);
   return step.value;
 }
 
