@@ -1,29 +1,48 @@
 /**
- * `npm run lab:boot -- FIRST_SEED COUNT FOLDER KUBELET...` builds a guest in FOLDER, unless one is there, and judges a change for each seed.
- * The guest runs the first kubelet. Give it a later patch and a later minor version too. Seed 0 changes nothing.
+ * `npm run lab:boot -- FIRST_SEED COUNT FOLDERS KUBELET...` judges a change for each seed. Seed 0 changes nothing.
+ * FOLDERS are separated by commas. A guest is built in each one, unless one is there, and the guests share the work.
+ * A guest runs the first kubelet. Give it a later patch and a later minor version too.
  * With `--advice`, only the changes that get commands are judged, after those commands have run.
  */
 import { resolve } from 'node:path';
+import { groupBy } from '../../../src/model/collections.js';
 import { changeOf } from './changes.js';
 import { compare } from './compare.js';
 import { buildGuest, versionOf } from './guest.js';
 
 const followsAdvice = process.argv.includes('--advice');
-const [first, count, folder, ...kubelets] = process.argv.slice(2).filter((word) => word !== '--advice');
-await buildGuest(resolve(folder), kubelets);
+const [first, count, folders, ...kubelets] = process.argv.slice(2).filter((word) => word !== '--advice');
 const versions = kubelets.map(versionOf);
-const totals = { 'harm predicted': 0, 'no harm, no finding': 0, 'FALSE PASS': 0, 'FALSE ALARM': 0 };
-for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
-  const { family, commands } = seed === 0 ? { family: 'none', commands: [] } : changeOf(seed, versions);
-  const result = await compare(resolve(folder), versions[0], commands, followsAdvice);
-  if (!result) continue;
+const seeds = Array.from({ length: Number(count) }, (_, index) => Number(first) + index);
+const change = (seed) => (seed === 0 ? { family: 'none', commands: [] } : changeOf(seed, versions));
+// Every change starts from the same saved state, so seeds with the same commands share one reboot.
+const queue = groupBy(seeds, (seed) => change(seed).commands.join('\n')).values();
+const OUTCOMES = ['harm predicted', 'no harm, no finding', 'FALSE PASS', 'FALSE ALARM'];
+const totals = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, { seeds: 0, reboots: 0 }]));
+
+async function judge(folder: string, same: readonly number[]) {
+  const { family, commands } = change(same[0]);
+  const result = await compare(folder, versions[0], commands, followsAdvice);
+  if (!result) return;
   const { predicted, observed, advice } = result;
   const outcomes = observed.length > 0 ? ['FALSE PASS', 'harm predicted'] : ['no harm, no finding', 'FALSE ALARM'];
   const outcome = outcomes[Number(predicted.length > 0)];
-  totals[outcome]++;
-  console.log(`${seed} ${family}: ${outcome}`);
-  for (const line of [...[...commands, ...(followsAdvice ? advice : [])].map((one) => `$ ${one}`), ...predicted, ...observed])
-    console.log(`    ${line}`);
+  totals[outcome].seeds += same.length;
+  totals[outcome].reboots++;
+  console.log(`${same} ${family}: ${outcome}`);
+  const typed = [...commands, ...(followsAdvice ? advice : [])].map((one) => `$ ${one}`);
+  for (const line of [...typed, ...predicted, ...observed]) console.log(`    ${line}`);
 }
-console.log(totals);
-process.exitCode = Number(totals['FALSE PASS'] + totals['FALSE ALARM'] > 0);
+
+async function useGuest(folder: string) {
+  await buildGuest(folder, kubelets);
+  for (const same of queue)
+    await judge(folder, same).catch((error) => {
+      console.log(`${same}: NOT JUDGED: ${error.message}`);
+      process.exitCode = 1;
+    });
+}
+
+await Promise.all(folders.split(',').map((folder) => useGuest(resolve(folder))));
+console.table(totals);
+if (totals['FALSE PASS'].seeds + totals['FALSE ALARM'].seeds > 0) process.exitCode = 1;
