@@ -30,6 +30,8 @@ interface Thorough {
   /** See `Options.pods`. */
   readonly pods?: boolean;
   readonly withAdvice?: boolean;
+  /** The most scenarios to simulate, for a question that is no verdict. */
+  readonly runs?: number | undefined;
   readonly after?: EarlierSteps | undefined;
 }
 
@@ -49,8 +51,8 @@ export function* whatIf(cluster: ClusterWithRules, plan: Plan, depth: Depth): Si
 function* asWritten(cluster: ClusterWithRules, plan: Plan, depth: Depth): SimulationTask<Answer> {
   const { inventory, rules, today, seed } = cluster;
   if (depth.scenarios === 'all') {
-    const { pods, withAdvice = false, after } = depth;
-    const options = { today, seed, changes: withAdvice, skipsHiddenHarms: true as const, ...(pods !== undefined && { pods }) };
+    const { pods, withAdvice = false, after, runs } = depth;
+    const options = { today, seed, runs, changes: withAdvice, skipsHiddenHarms: true as const, ...(pods !== undefined && { pods }) };
     return yield* after ? judgeAfter(after, { plan, inventory }, rules, options) : judgePair({ plan, inventory }, rules, options);
   }
   const watched = simulateWithPods(inventory, plan, depth.population && { ...depth.population, steps: plan.steps });

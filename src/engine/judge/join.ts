@@ -2,7 +2,7 @@ import { groupBy } from '../../model/collections.js';
 import type { Conjunct, FieldPath } from './cel/condition.js';
 import type { Budget } from './cel/evaluate.js';
 import type { Bound, Relation } from './relation.js';
-import { lazy } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { isUnknown, mergeUnknowns, type Unknown } from './cel/value.js';
 
 /** A variable of a rule, and the relation that it ranges over. */
@@ -41,8 +41,8 @@ export function join(
     if (depth === 0 || ready.some(({ equality }) => equality)) return { name, ready, candidates: candidates(name, ready, all) };
     // Conditions on this row alone are checked once, not once for each combination of the earlier rows.
     const local = ready.filter(({ names }) => names.every((other) => other === name || !depths.has(other)));
-    const mayMatch = (row: Bound): boolean => local.every(({ evaluate }) => evaluate({ [name]: row }, budget) !== false);
-    return { name, ready, candidates: lazy(() => all().filter(mayMatch)) };
+    const narrow = (rows: Rows, conjunct: Conjunct): Rows => rowsThatMaySatisfy(rows, conjunct, name, budget);
+    return { name, ready, candidates: lazy(() => local.reduce(narrow, all())) };
   });
 
   function descend(depth: number, open: readonly Unknown[]): void {
@@ -68,6 +68,16 @@ export function join(
   }
 
   descend(0, []);
+}
+
+/** The variants of a plan share the rows that describe the cluster, so a condition on one such row is evaluated once. */
+const narrowedRows = memoize((_: Rows) => new Map<Conjunct, Rows>());
+
+function rowsThatMaySatisfy(rows: Rows, conjunct: Conjunct, name: string, budget: Budget): Rows {
+  const known = narrowedRows(rows);
+  const narrowed = known.get(conjunct) ?? rows.filter((row) => conjunct.evaluate({ [name]: row }, budget) !== false);
+  if (budget.left >= 0) known.set(conjunct, narrowed);
+  return narrowed;
 }
 
 /** The rows that may satisfy a level's equality: those with an equal or unknown value, in row order. */

@@ -1,4 +1,5 @@
 import type { Finding } from '../../model/finding.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
 import { type Budget, MAX_STEPS } from './cel/evaluate.js';
 import { mergeNodeCounts } from './findings/merge-counts.js';
@@ -128,6 +129,11 @@ class RowsFailed extends Error {
   }
 }
 
+/** A relation that returns the same rows for two plans gets the same bound rows. */
+const binderOf = memoizePerKey((_: World['inventory'], relation: Relation) =>
+  memoize((rows: readonly Bound['row'][]): readonly Bound[] => rows.map((row) => ({ relation, row }))),
+);
+
 /** Computes each relation once for all rules. A failure is rethrown to every rule that uses the relation. */
 function rowsOf(world: World): (relation: Relation) => readonly Bound[] {
   const made = new Map<Relation, readonly Bound[] | RowsFailed>();
@@ -135,7 +141,7 @@ function rowsOf(world: World): (relation: Relation) => readonly Bound[] {
     let rows = made.get(relation);
     if (!rows) {
       try {
-        rows = relation.rows(world).map((row) => ({ relation, row }));
+        rows = binderOf(world.inventory, relation)(relation.rows(world));
       } catch (error) {
         rows = new RowsFailed(relation.name, error);
       }

@@ -7,6 +7,7 @@ import { cached, memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { addAmounts, requestsByNode } from '../../engine/simulate/scheduler/state/node-capacity.js';
+import { isRecord } from '../../model/values.js';
 import { isSmallCluster } from '../drains.js';
 import { readFiles } from '../linter.js';
 import type { Cluster } from '../cluster.js';
@@ -55,20 +56,28 @@ function spliced(whole: Inventory, part: Inventory, namespaces: ReadonlySet<stri
   };
 }
 
+/** The other items of each list keep their positions. */
+function withoutItems(file: Parsed, omitted: ReadonlySet<unknown>): Parsed {
+  function reduce(value: unknown): unknown {
+    if (!isRecord(value) || !Array.isArray(value.items)) return value;
+    return { ...value, items: value.items.map((item) => (omitted.has(item) ? null : reduce(item))) };
+  }
+  return { ...file, documents: file.documents.map(reduce) };
+}
+
 function editedInventory(cluster: Cluster, edits: readonly ObjectEdit[], namespaces: ReadonlySet<string>): Inventory {
   const { context, inventory } = cluster;
   const { name, dns, workloads } = inventory;
-  const read = (more: readonly ObjectEdit[]): Inventory | undefined =>
-    readFiles(context, withObjectEdits(context.inputs.parsed, [...edits, ...more])).read.inventories.find((one) => one.name === name);
-  const omissions = (): ObjectEdit[] =>
-    ownFiles(cluster)
-      .flatMap(objectsInFile)
-      .filter(({ kind, namespace, place }) => NUMEROUS_KINDS.has(kind) && !namespaces.has(namespace) && place.pointer.includes('/items/'))
-      .map(({ place }) => ({ place, content: {}, isOmitted: true }));
+  const files = withObjectEdits(context.inputs.parsed, edits);
+  const read = (parsed: Parsed[]): Inventory | undefined => readFiles(context, parsed).read.inventories.find((one) => one.name === name);
+  const unrelated = new Set<unknown>();
+  for (const { kind, namespace, value } of ownFiles(cluster).flatMap(objectsInFile))
+    if (NUMEROUS_KINDS.has(kind) && !namespaces.has(namespace)) unrelated.add(value);
+  const reduced = files.map((file) => (inventory.files.includes(file.file) ? withoutItems(file, unrelated) : file));
   // The facts about cluster DNS come from several namespaces.
   const editsDns = dns && workloads.some((one) => namespaces.has(one.namespace ?? 'default') && isDns(one, dns));
-  const part = editsDns ? undefined : read(omissions());
-  const { declarations: _, ...edited } = part ? spliced(inventory, part, namespaces) : read([])!;
+  const part = editsDns ? undefined : read(reduced);
+  const { declarations: _, ...edited } = part ? spliced(inventory, part, namespaces) : read(files)!;
   return edited;
 }
 

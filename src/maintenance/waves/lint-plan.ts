@@ -24,6 +24,9 @@ export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures
   readonly impacts: readonly Impact[];
 }
 
+/** Enough for the extreme durations, each fact alone, and some pairs. The project's own figure. */
+const RUNS_WITH_SUBSET = 90;
+
 /** The likely scenario of `simulated` is not run again if that is the same plan. With a `subset`, the result is no verdict on the plan. */
 export function* lintPlan(
   cluster: Cluster,
@@ -36,7 +39,8 @@ export function* lintPlan(
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
-  const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, { scenarios: 'all', pods: false });
+  const depth = { scenarios: 'all', pods: false, runs: subset ? RUNS_WITH_SUBSET : undefined } as const;
+  const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, depth);
   const judged = yield* subset ? withRunOptions(linting, { subset }) : known ? withLikelyRun(linting, pair, known.run) : linting;
   const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });
   const timeline = report.timelines[0]!;

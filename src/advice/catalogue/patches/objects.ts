@@ -40,11 +40,14 @@ export const objectsInFile = memoize((parsed: Parsed): readonly InputObject[] =>
 
 export function indexObjects(files: readonly Parsed[]): Objects {
   const all = files.flatMap(objectsInFile);
-  const [byId, byNamespace] = [groupBy(all, idOf), groupBy(all, ({ kind, namespace }) => `${kind} ${namespace}`)];
+  const byNamespace = groupBy(all, ({ namespace }) => namespace);
+  const byKind = memoize((objects: readonly InputObject[]) => groupBy(objects, ({ kind }) => kind));
+  const byName = memoize((objects: readonly InputObject[]) => groupBy(objects, ({ name }) => name));
+  const inNamespace: Objects['inNamespace'] = (kind, namespace) => byKind(byNamespace.get(namespace) ?? []).get(kind) ?? [];
   return {
-    inNamespace: (kind, namespace) => byNamespace.get(`${kind} ${namespace}`) ?? [],
+    inNamespace,
     namespacesOf: (kind, name) => [...new Set(all.flatMap((one) => (one.kind === kind && one.name === name ? one.namespace : [])))],
-    copiesOf: (object) => byId.get(idOf(object)) ?? [],
+    copiesOf: ({ kind, namespace, name }) => byName(inNamespace(kind, namespace)).get(name) ?? [],
   };
 }
 
@@ -72,8 +75,6 @@ export interface ObjectEdit {
   readonly place: Place;
   readonly content: Json;
   readonly isNew?: boolean | undefined;
-  /** The item of a list is left out. The others keep their positions. */
-  readonly isOmitted?: true;
 }
 
 /** The path of a new object leads to its list. */
@@ -87,7 +88,6 @@ function nested(edit: ObjectEdit): NestedEdit {
 
 /** Copies only the containers on the way to an edit, and each of them once. */
 function edited(value: unknown, edits: readonly NestedEdit[], depth: number): unknown {
-  if (edits[0]!.isOmitted && edits[0]!.path.length === depth) return null;
   const byKey = groupBy(edits, ({ path }) => path[depth]);
   const own = byKey.get(undefined)?.map(({ content }) => content) ?? [];
   const copy = (Array.isArray(value) ? [...value, ...own] : own.reduce(patched, { ...recordOf(value) })) as Record<string, unknown>;

@@ -179,7 +179,8 @@ function callOf(name: string, receiver: Syntax | undefined, args: readonly Synta
   const shallow = name === 'size';
   return (frame, budget) => {
     const values = codes.map((code) => code(frame, budget));
-    const flat = shallow ? values : values.flatMap((value) => (Array.isArray(value) ? (value as readonly Value[]) : [value]));
+    const hasList = !shallow && values.some(Array.isArray);
+    const flat = hasList ? values.flatMap((value) => (Array.isArray(value) ? (value as readonly Value[]) : [value])) : values;
     const lacking = flat.filter(isUnknown);
     if (lacking.length === 0) return call(values, budget);
     const least = lacking.length === 1 ? lacking[0]!.least : undefined;

@@ -1,6 +1,7 @@
 import { hasTrait, modeOf } from '../../../model/actions.js';
 import { milliseconds } from '../../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
+import { memoize } from '../../../model/memoize.js';
 import { kubeletGates } from './component.js';
 import { nameOfPart, namesOfPart, NodeSet, partNamed, sizeOfPart } from '../../../model/node-set.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
@@ -58,7 +59,6 @@ export const host = relation({
       { row: Row<typeof fields>; names: Set<string>; nodes: string[]; count: number; executions: Set<string>; planStep: string }
     >();
     const drained = new NodeSet();
-    const busy = busyNodes(inventory);
     const least = { kubeletVersion: oldestBySkew(inventory)?.onNodes };
     const own = new Set(timeline.steps);
     for (const execution of steps) {
@@ -77,7 +77,7 @@ export const host = relation({
         const node = withOsDefaults(entry, inventory);
         const name = nameOfPart(part);
         const isDrained = allDrained || drained.has(part);
-        const isBusy = busy?.hasSome(part);
+        const isBusy = busyNodes(inventory)?.hasSome(part);
         const boots = startedLater ? startedLater.hasSome(part) : execution.action === 'reboot';
         // Equal nodes share a row, which keeps large clusters cheap.
         const key = `${stepKey}\0${isDrained}\0${isBusy}\0${boots}\0${nodeKey(node)}`;
@@ -175,10 +175,10 @@ const startsAfter = (steps: readonly TimelineStep[], inventory: Inventory) => {
 };
 
 /** The nodes with listed pods that a drain would evict. Undefined if workloads are missing. */
-function busyNodes(inventory: Inventory): NodeSet | undefined {
+const busyNodes = memoize((inventory: Inventory): NodeSet | undefined => {
   if (inventory.unsaid?.has('workloads')) return undefined;
-  const names = inventory.workloads.flatMap(({ kind, pods }) =>
-    kind === 'DaemonSet' ? [] : (pods ?? []).flatMap(({ node }) => node ?? []),
-  );
-  return new NodeSet([...new Set(names)].map((name) => partNamed(inventory, name)));
-}
+  const names = new Set<string>();
+  for (const { kind, pods = [] } of inventory.workloads)
+    if (kind !== 'DaemonSet') for (const { node } of pods) if (node !== undefined) names.add(node);
+  return new NodeSet([...names].map((name) => partNamed(inventory, name)));
+});

@@ -43,8 +43,13 @@ const COPIED_FIELDS = [
 /** These fields are documented on `Workload`. */
 type Copied = { readonly [Field in (typeof COPIED_FIELDS)[number]]: Workload[Field] | undefined };
 
-/** Absent fields are copied too, so that the facts of all workloads have one shape. */
-const copyOf = (workload: Workload): Copied => Object.fromEntries(COPIED_FIELDS.map((field) => [field, workload[field]])) as Copied;
+/** An inventory with patches shares most workloads with the original, and so these copies. */
+const copyOf = memoize((workload: Workload): Copied => {
+  const copy: Record<string, unknown> = { ...ABSENT_FIELDS };
+  for (const field of COPIED_FIELDS) copy[field] = workload[field];
+  return copy as Copied;
+});
+const ABSENT_FIELDS = Object.fromEntries(COPIED_FIELDS.map((field) => [field, undefined]));
 
 /** The initial state of a workload, of cluster DNS, or of the endpoints of a Service without a known workload. */
 export interface WorkloadFacts extends Copied {

@@ -3,9 +3,11 @@ import { desiredHealthy, expectedPodCount, isUncountable } from '../../../kubern
 import { findByLabels, matchesLabelSelector } from '../../../kubernetes/selector.js';
 import { append, groupBy } from '../../../model/collections.js';
 import type { Pod, Workload } from '../../../model/inventory.js';
+import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { evidence } from '../../../model/remarks.js';
 import { qualifiedName } from '../../../model/resource.js';
+import { isEqual } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import type { ListedBudget } from '../fragment.js';
 import type { Cluster } from './facts.js';
@@ -27,10 +29,14 @@ interface Member extends Pick<Pod, 'labels'> {
   readonly workload: Workload;
 }
 
-const membersOf = (workload: Workload): Member[] =>
-  (workload.pods ?? []).flatMap(({ labels, terminating }) =>
-    labels && !terminating ? { namespace: workload.namespace, labels, workload } : [],
-  );
+/** Replicas with equal labels give one member. */
+const membersOf = memoize((workload: Workload): readonly Member[] => {
+  const members: Member[] = [];
+  for (const { labels, terminating } of workload.pods ?? [])
+    if (labels && !terminating && !isEqual(labels, members.at(-1)?.labels))
+      members.push({ namespace: workload.namespace, labels, workload });
+  return members;
+});
 
 /** The workloads with a pod that the budget selects although the template does not match, or the reverse. */
 function miscountedWorkloads(
