@@ -8,7 +8,7 @@ import type { DiscoveredInputs } from '../input/load/discovered-inputs.js';
 import { inputPaths } from '../project/discovery/discover.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
 import { observationOf } from '../maintenance/gate/observation.js';
-import { type Cluster, hasPlacedPods, refuseOversized, refuseUnknownWorkloads } from '../maintenance/cluster.js';
+import { type Cluster, hasPlacedPods, hintForMissing, refuseOversized, refuseUnknownWorkloads } from '../maintenance/cluster.js';
 import { factsOfMaintenance, openCluster } from '../project/maintenance/open-cluster.js';
 import type { Progress } from '../model/progress.js';
 import { loadRuleset } from '../project/rules/ruleset.js';
@@ -77,7 +77,7 @@ export async function openFromArguments(
   progress.end();
   if (need !== 'versions') refuseOversized(cluster);
   if (need !== 'versions' && !hasPlacedPods(inventory))
-    throw new CommandError('the input has no pods with their nodes', 'run premortem collect first, or add --live');
+    throw new CommandError('the input has no pods with their nodes', hintForMissing('pods', context.inputs.parsed));
   if (printRuleProblems(context.ruleset.problems) !== 0) throw new CommandError('a custom rule is invalid');
   for (const { output } of outputTargets(values))
     refuseOverwriting(output, [...inputPaths(context.inputs.parsed, context.config), current ?? []].flat());

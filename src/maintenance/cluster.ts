@@ -1,4 +1,5 @@
 /** The one cluster that `drainable`, `waves` and `upgradable` answer for, and the nodes that were asked about. */
+import { isSnapshot } from '../input/read/kubectl/snapshot.js';
 import { missingStartFacts } from '../kubernetes/admission/start-check.js';
 import { alreadyBroken } from '../kubernetes/already-broken.js';
 import { matchesSelectorString } from '../kubernetes/selector.js';
@@ -44,11 +45,17 @@ export function refuseUnknownWorkloads({ workloads }: Inventory, option: string,
     throw new CommandError(`${option} names ${quoted(unknown)}, which is no workload${didYouMean(unknown, names)}`);
 }
 
+/** What to do about an input that lacks the objects of this resource. */
+export function hintForMissing(resource: 'nodes' | 'pods', parsed: readonly Parsed[]): string {
+  const hasSnapshot = parsed.some(({ documents }) => documents.some(isSnapshot));
+  return hasSnapshot ? `check the context, and that kubectl get ${resource} -A lists some` : 'run premortem collect first, or add --live';
+}
+
 /** The error for an input without nodes. A dump of `kubectl get all` has pods that name their nodes, and lacks only the Node objects. */
 export function noNodesError(parsed: readonly Parsed[]): CommandError {
   const pods = parsed.flatMap((file) => readFile(file).fragments).flatMap((fragment) => fragment.pods ?? []);
   const names = [...new Set(pods.flatMap(({ node }) => node ?? []))].sort();
-  if (names.length === 0) return new CommandError('the input has no nodes', 'run premortem collect first, or add --live');
+  if (names.length === 0) return new CommandError('the input has no nodes', hintForMissing('nodes', parsed));
   return new CommandError(
     `the input has pods on ${firstOf(names, 3)}, but no Node objects`,
     'save the nodes, and add nodes.json to the paths: kubectl get nodes -o json > nodes.json',
@@ -137,6 +144,7 @@ export function aboutCluster({ inventory, warnings }: Cluster, nodes: readonly s
   });
   return {
     cluster: name,
+    isCollected: inventory.isCollected === true,
     assumed: [
       ...describeAssumedStarts(allWorkloads(inventory).filter(isAsked)).map(({ text }) => text),
       ...(undecided.length > 0 ? [`no data loss is assumed, although the input leaves that open: ${firstOf(undecided, 3)}`] : []),

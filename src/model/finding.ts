@@ -128,6 +128,8 @@ export interface Finding {
     readonly name?: string;
     readonly collect?: string;
     readonly typed?: string;
+    /** The fact is missing although `premortem collect` has run. */
+    readonly isAfterCollect?: true;
     readonly rules?: readonly string[];
   };
 }

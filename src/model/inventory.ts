@@ -147,6 +147,8 @@ export interface Inventory extends Located {
   readonly lacksReferences?: true;
   /** The groups of fields that a snapshot of an earlier `collect` has dropped. */
   readonly lacksFeatures?: readonly SnapshotFeature[];
+  /** The input has a snapshot of the present `collect`, so advice to collect would not help. */
+  readonly isCollected?: true;
   /** The sources of a snapshot that have no objects. */
   readonly emptySources?: readonly string[];
   /** Set if a snapshot shows that the cluster has no PodDisruptionBudgets. */

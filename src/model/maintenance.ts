@@ -76,6 +76,8 @@ export interface ClusterAnswer {
   readonly assumed: readonly string[];
   /** What the input lacks, as clauses. */
   readonly notChecked: readonly string[];
+  /** See `Inventory.isCollected`. */
+  readonly isCollected: boolean;
 }
 
 export interface Drainable extends ClusterAnswer {

@@ -13,6 +13,7 @@ import { tolerateOptions } from '../../advice/tolerations.js';
 import { escape, inert } from '../../model/escape.js';
 import { unconfirmedGuesses } from '../../report/sections/coverage.js';
 import { plural } from '../../model/list.js';
+import { collectAdvice } from '../../report/sections/missing-facts.js';
 import { wrap } from '../../report/text/wrap.js';
 import { shownDiff } from '../../review/shown-diff.js';
 import type { Emitted } from './emit.js';
@@ -135,11 +136,10 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, statu
   const unchanged = plans.some(({ runbook }) => runbook) ? 'EDIT THE RUNBOOK' : status === 0 ? 'NO EDITS' : 'NOT FIXED';
   const isEdited = isAdHoc ? plans.some(({ edits }) => edits.length > 0) : changes.length > 0;
   const result = !isEdited ? unchanged : status === 0 ? 'FIXED' : 'PARTLY FIXED';
+  const advice = collectAdvice(findings.flatMap(({ missing }) => missing ?? [])) ?? 'See `premortem lint --verbose`.';
   return [
     ...others.flatMap((finding) => paragraph('Also: ', heading(finding))),
-    ...(summary.rules.unknown > 0
-      ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. Run \`premortem collect\`.`]
-      : []),
+    ...(summary.rules.unknown > 0 ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. ${advice}`] : []),
     `${result}: lint ${status === 0 ? 'passes' : 'fails'} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
   ];
 }

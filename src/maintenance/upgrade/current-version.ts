@@ -58,7 +58,7 @@ function currentVersion(inventory: Inventory, option: string | undefined): Curre
   if (current) return current;
   throw new CommandError(
     'the input has no version of the API server or of a control-plane node',
-    'add --from VERSION with the server version that kubectl version prints, or run premortem collect',
+    `add --from VERSION with the server version that kubectl version prints${inventory.isCollected ? '' : ', or run premortem collect'}`,
   );
 }
 

@@ -52,13 +52,15 @@ const NEW_RUNTIME: Gap = {
   rule: NODE_IMAGE,
 };
 
-const NO_WORKLOADS: Gap = {
+const gapOfWorkloads = ({ isCollected }: Inventory): Gap => ({
   text: 'add-ons, volumes and node selectors, because the input has no workloads',
-  remedy: 'Run `premortem collect`.',
+  remedy: isCollected ? 'Grant the role in docs/reference/snapshots.md.' : 'Run `premortem collect`.',
   topics: ['volume types', 'node labels and taints'],
-};
+});
 
-function findVersionGaps({ nodes }: Inventory): Gap[] {
+const PROXY_FACTS = 'kubeProxyVersion or `kubeProxyMode: none` in a ClusterInventory';
+
+function findVersionGaps({ nodes, isCollected }: Inventory): Gap[] {
   const gapOn = (component: string, lacking: readonly Node[], remedy: string): Gap[] => {
     const text = `the version of ${component} on ${firstOf(
       lacking.map(({ name }) => name),
@@ -70,12 +72,12 @@ function findVersionGaps({ nodes }: Inventory): Gap[] {
     ...gapOn(
       'the kubelet',
       nodes.filter(({ kubeletVersion = '' }) => !parseVersion(kubeletVersion)),
-      'Run `premortem collect`.',
+      isCollected ? 'Set kubeletVersion in a ClusterInventory.' : 'Run `premortem collect`.',
     ),
     ...gapOn(
       'kube-proxy',
       nodes.filter(({ kubeProxyVersion = '', kubeProxyMode }) => kubeProxyMode !== 'none' && !parseVersion(kubeProxyVersion)),
-      'Run `premortem collect`. If kube-proxy is no pod, set kubeProxyVersion or `kubeProxyMode: none` in a ClusterInventory.',
+      isCollected ? `Set ${PROXY_FACTS}.` : `Run \`premortem collect\`. If kube-proxy is no pod, set ${PROXY_FACTS}.`,
     ),
   ];
 }
@@ -108,7 +110,7 @@ export const findGaps = (inventory: Inventory, releases: readonly string[]): Gap
   ...findVersionGaps(inventory),
   ...findBundleGaps(inventory, releases),
   ...(replacesRuntime(inventory) ? [NEW_RUNTIME] : []),
-  ...(inventory.unsaid?.has('workloads') ? [NO_WORKLOADS] : []),
+  ...(inventory.unsaid?.has('workloads') ? [gapOfWorkloads(inventory)] : []),
   ...findHelmGaps(inventory),
 ];
 

@@ -140,9 +140,7 @@ export function acceptance(staged: StagedCluster, obstacle: Obstacle): Offer | s
   const { ignoredPaths, ignoredUntil: until } = ignoreScopeOf(staged.cluster);
   const paths = ignoredPaths[rule] ?? [];
   return offer({ kind: 'ignore', rule, paths, until, reason: '' }, `ignore every finding of ${rule} until ${until}`, [
-    result === 'unknown'
-      ? 'The results then rest on what was not seen. premortem collect may complete the input.'
-      : 'The harm still occurs.',
+    result === 'unknown' ? 'The results then rest on what was not seen.' : 'The harm still occurs.',
     `The entry applies to ${paths.length > 0 ? list(paths) : 'every plan'}.`,
   ]);
 }

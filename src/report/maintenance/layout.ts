@@ -43,11 +43,12 @@ const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: 
   'no-prestop-sleep': (workloads) => `Note: without a preStop sleep, a few requests fail when a pod stops: ${workloads}.`,
 };
 
-export function clusterRemarks({ notes, alreadyBroken, assumed, notChecked }: ClusterAnswer, most: number): string[] {
+export function clusterRemarks({ notes, alreadyBroken, assumed, notChecked, isCollected }: ClusterAnswer, most: number): string[] {
+  const advice = isCollected ? '' : ' Run premortem collect.';
   return [
     ...notes.map(({ kind, workloads, webhook }) => NOTES[kind](firstOf(workloads, most), webhook)),
     ...(alreadyBroken.length > 0 ? [`Already broken, whatever you do: ${firstClauses(alreadyBroken, most)}.`] : []),
     ...assumed.map((clause) => `Note: ${clause}.`),
-    ...(notChecked.length > 0 ? [`Not checked: ${notChecked.join('; ')}. Run premortem collect.`] : []),
+    ...(notChecked.length > 0 ? [`Not checked: ${notChecked.join('; ')}.${advice}`] : []),
   ];
 }

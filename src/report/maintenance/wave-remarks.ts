@@ -66,7 +66,7 @@ export function waysOn(answer: Waves): WayOn[] {
     applies.length > 0 ? [{ text, paste }] : [];
   return [
     ...way(unstated, 'State where the command runs with --run-on-node or --run-locally, and add --reboots always, maybe or never.'),
-    ...way(acceptsDoubts ? [] : doubts, 'If the input is incomplete, use --live or a snapshot of premortem collect.'),
+    ...way(acceptsDoubts || answer.isCollected ? [] : doubts, 'If the input is incomplete, use --live or a snapshot of premortem collect.'),
     ...way(
       prepared,
       `Add --prepare, which may protect ${firstOf(

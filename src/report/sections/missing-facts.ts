@@ -66,7 +66,8 @@ export function collection(findings: readonly Finding[]): Collection {
 }
 
 /** Whether `premortem collect` obtains a missing fact. */
-export const isCollectable = ({ collect }: NonNullable<Finding['missing']>): boolean => collect?.startsWith('kubectl ') === true;
+const isCollectable = ({ collect, isAfterCollect }: NonNullable<Finding['missing']>): boolean =>
+  !isAfterCollect && collect?.startsWith('kubectl ') === true;
 
 const HOST_SCRIPT = 'premortem collect --host-script';
 const HOW_TO_RUN = 'Run the script on each node, for example: ssh "$node" sudo sh < host-facts.sh >> hosts.txt';

@@ -67,6 +67,24 @@ test('collects with read-only calls, and lint makes none', () => {
   assert.equal(calls(), made);
 });
 
+test('no command advises a collect after a collect', () => {
+  const unplaced = { ...STATEFUL_SET, metadata: { ...STATEFUL_SET.metadata, name: 'unplaced' } };
+  const { collect, folder, text } = setUp({ 'statefulsets.apps': list(STATEFUL_SET, unplaced) });
+  collect();
+  const commands = [['lint', '--run', 'ssh worker-1 sudo reboot'], ['drainable'], ['waves'], ['upgradable']];
+  const advising = () =>
+    commands.filter((args) => /Run `?premortem collect/.test(premortem(args, { cwd: folder }).stdout.replace(/\s+/g, ' ')));
+  assert.equal(advising(), []);
+  writeFileSync(join(folder, 'snapshot.json'), JSON.stringify({ ...JSON.parse(text()), features: [] }));
+  assert.equal(advising(), commands, 'a snapshot of an earlier version can be improved');
+});
+
+test('a snapshot without pods asks to check the context', () => {
+  const { collect, folder } = setUp({ pods: list() });
+  collect();
+  assert.match(premortem(['drainable'], { cwd: folder }).stderr, 'check the context, and that kubectl get pods -A lists some');
+});
+
 test('the order of objects in a response does not change the snapshot', () => {
   const printed = (nodes: object[]) =>
     setUp({ nodes: list(...nodes) })

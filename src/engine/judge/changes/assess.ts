@@ -19,7 +19,8 @@ export interface Assessment {
   readonly doubt: string | undefined;
 }
 
-const COLLECT = 'Run `premortem collect`, or compare the cluster with the upgrade notes.';
+const howToCheck = (inventory: Inventory | undefined): string =>
+  `${inventory?.isCollected ? 'Compare' : 'Run `premortem collect`, or compare'} the cluster with the upgrade notes.`;
 
 /** A setting reads as name=value in a flag, in JSON and in YAML. */
 const normalized = (command: string): string => command.replace(/\\?["']?\s*[:=]\s*\\?["']?/g, '=');
@@ -95,7 +96,7 @@ export function assess(upgrade: ComponentUpgrade, inventory: Inventory | undefin
     remedy,
   });
   const unchecked = [
-    ...(lacking.length > 0 ? [note('facts', `the input does not show ${list(lacking, 'or')}`, COLLECT)] : []),
+    ...(lacking.length > 0 ? [note('facts', `the input does not show ${list(lacking, 'or')}`, howToCheck(inventory))] : []),
     ...outcomes
       .flatMap((outcome) => outcome.unseen ?? [])
       .map(({ id, since, effect, unseen, remedy }) => note(id, `no input shows ${unseen}, and from ${since} on, ${effect}`, remedy)),

@@ -63,7 +63,12 @@ export function missingFactFindings(questions: readonly MissingFact[], inventory
         remediation: field === undefined ? command : `${command}${command.includes('#') ? '' : ' #'} - then set ${field}`,
       }),
       ...(all.length > 1 && { count: all.length, alike: all.map(({ place }) => ({ place, count: 1 })) }),
-      missing: { fact: `${name}${lack}`, name, rules: [...rules].sort(), ...definedFields({ collect: command, typed: field }) },
+      missing: {
+        fact: `${name}${lack}`,
+        name,
+        rules: [...rules].sort(),
+        ...definedFields({ collect: command, typed: field, isAfterCollect: inventory.isCollected }),
+      },
     };
   });
 }

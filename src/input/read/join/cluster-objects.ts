@@ -4,7 +4,7 @@ import type { Inventory, Workload } from '../../../model/inventory.js';
 import type { Fragment } from '../fragment.js';
 import { withAdmitted } from '../kubectl/references/containers.js';
 
-type GraphFacts = Pick<Inventory, 'objects' | 'listedKinds' | 'lacksReferences' | 'lacksFeatures' | 'apiClients'>;
+type GraphFacts = Pick<Inventory, 'objects' | 'listedKinds' | 'lacksReferences' | 'lacksFeatures' | 'isCollected' | 'apiClients'>;
 
 /** The facts of all documents that only the dependency graph uses. Of two objects the later wins, unless it is only a pod of the other. */
 export function joinClusterObjects(fragments: readonly Fragment[]): GraphFacts {
@@ -26,6 +26,7 @@ export function joinClusterObjects(fragments: readonly Fragment[]): GraphFacts {
     ...(listedKinds.length > 0 && { listedKinds: new Set(listedKinds) }),
     ...(fragments.some(({ lacksReferences }) => lacksReferences) && { lacksReferences: true }),
     ...(lacksFeatures.length > 0 && { lacksFeatures }),
+    ...(fragments.some((fragment) => fragment.lacksFeatures?.length === 0) && { isCollected: true }),
     ...(apiClients.length > 0 && { apiClients }),
   };
 }
