@@ -3,6 +3,10 @@ import prepared from 'premortem:rules';
 import './plugins/registry/all.js';
 import { loadPrepared } from './engine/judge/rule/prepared.js';
 import type { Rule } from './engine/judge/rule/rule.js';
+import { type DiffFormat, formatDiff as formatMaskedDiff } from './project/reporting/format-diff.js';
+import { formatReport as formatMaskedReport, type ReportFormat } from './project/reporting/format-report.js';
+import type { DiffResult, LintResult } from './project/results.js';
+import type { DisplayOptions } from './report/reporter.js';
 
 export type { Options } from './check.js';
 export { type Checked, maskedCheck as check } from './project/reporting/masked-check.js';
@@ -17,8 +21,8 @@ export type { Report } from './model/report.js';
 export type { Counterfactual, Impact, ImpactKind, Timeline } from './model/timeline.js';
 export { diff, lint } from './project/api.js';
 export { CommandError } from './model/command-error.js';
-export { type DiffFormat, formatDiff } from './project/reporting/format-diff.js';
-export { formatReport, type ReportFormat } from './project/reporting/format-report.js';
+export type { DiffFormat } from './project/reporting/format-diff.js';
+export type { ReportFormat } from './project/reporting/format-report.js';
 export type { LintOptions, ProjectOptions as DiffOptions } from './model/options.js';
 export type { DiffResult, LintResult } from './project/results.js';
 export type { Input, Parsed } from './input/read/fragment.js';
@@ -28,3 +32,15 @@ export type { Locate, Location, Source } from './source/source.js';
 
 /** The rules that come with premortem, by id: what `lint` applies. */
 export const bundledRules: readonly Rule[] = loadPrepared(prepared);
+
+// Every result of the library is masked. A program may filter one before printing it, so these signatures do not require the mark.
+
+/** A result of `lint` as the command prints it. */
+export const formatReport = formatMaskedReport as (
+  result: Pick<LintResult, 'report' | 'sources' | 'about' | 'published'>,
+  format?: ReportFormat,
+  display?: Partial<DisplayOptions>,
+) => Promise<string>;
+
+/** A result of `diff` as the command prints it. */
+export const formatDiff = formatMaskedDiff as (result: DiffResult, format?: DiffFormat) => string;

@@ -4,6 +4,7 @@ import type { Rule, RuleProblem } from '../engine/judge/rule/rule.js';
 import type { Pair } from '../model/plan.js';
 import type { Report } from '../model/report.js';
 import type { Read } from '../input/load/read.js';
+import type { MaskedSources } from '../report/masking/sources.js';
 import { attributeToChange } from './changes/attribution.js';
 import { judgePairs } from './workers/fleet.js';
 import { selectShard, type ShardSelection } from './workers/shard.js';
@@ -11,7 +12,6 @@ import { type ChangeSet, changedSince } from './changes/git.js';
 import type { Touched } from '../engine/policy/fail-on.js';
 import type { Baseline } from '../engine/policy/baseline.js';
 import type { Parsed } from '../input/read/fragment.js';
-import type { Sources } from '../report/reporter.js';
 import { CommandError } from '../model/command-error.js';
 import type { Configuration, Settings } from '../engine/policy/settings.js';
 import { loadConfiguration } from './config/settings.js';
@@ -32,7 +32,7 @@ import { withToday } from './system/today.js';
 /** The result of reading, simulating, applying rules and applying policy. */
 export interface Analysis extends Pick<Checked, 'costs'> {
   readonly report: Report;
-  readonly sources: Sources;
+  readonly sources: MaskedSources;
   readonly configuration: Configuration;
   readonly parsed: readonly Parsed[];
   /** All rules that loaded, including those that `--only` left out. */

@@ -5,7 +5,7 @@ import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
-import type { LintResult } from './results.js';
+import type { LintResult, MaskedLint } from './results.js';
 import type { Views } from '../gitops/disclosure/publication.js';
 import { withRepairs } from './reporting/repairs.js';
 import { maskReport } from '../report/masking/secrets.js';
@@ -22,13 +22,13 @@ function withScope(analysis: Analysis, options: RunOptions, hasManifests: boolea
   return scope ? { ...analysis, report: { ...analysis.report, scope } } : analysis;
 }
 
-const inViews = (analysis: Analysis, { local, published }: Views): Analysis & Pick<LintResult, 'published'> => ({
+const inViews = (analysis: Analysis, { local, published }: Views): Analysis & MaskedLint => ({
   ...analysis,
   report: maskReport(analysis.report, local.mask),
   published: published && { report: maskReport(analysis.report, published.mask), sources: published.sources(withRepairs(analysis)) },
 });
 
-export type LintedProject = Analysis & Pick<LintResult, 'status' | 'failure' | 'published'>;
+export type LintedProject = Analysis & MaskedLint & Pick<LintResult, 'status' | 'failure'>;
 
 /** Analyzes a project and decides whether it passes. Both the command and the library call this. */
 export async function lintProject(
@@ -41,7 +41,8 @@ export async function lintProject(
   const analysis = await analyzeProject(paths, options, progress, { ...hooks, desired });
   const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired });
   const scoped = withScope(checked, options, desired?.hasObjects ?? false);
-  const result = desired ? inViews(scoped, desired.views) : scoped;
+  const masked = { ...scoped, report: maskReport(scoped.report, scoped.sources.mask) };
+  const result = desired ? inViews(masked, desired.views) : masked;
   if (result.isInvalid) return { ...result, status: 2, failure: undefined };
   const { report, configuration, touched } = scoped;
   const limitOf = (finding: Finding) => thresholdOf({ options, config: configuration }, finding);

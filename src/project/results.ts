@@ -1,3 +1,4 @@
+import type { Masked } from '../model/masked.js';
 import type { Difference } from '../report/compare/difference.js';
 import type { Shown } from '../report/compare/print.js';
 import type { RuleProblem } from '../engine/judge/rule/rule.js';
@@ -43,6 +44,18 @@ export interface DiffResult extends Outcome, Shown {
   readonly baseInvalid: boolean;
   /** The result without the values that git does not store, if there are any. Every format but `pretty` prints it. */
   readonly published?: DiffResult;
+}
+
+export interface MaskedDiff extends DiffResult {
+  readonly differences: Masked<DiffResult['differences']>;
+  readonly published?: MaskedDiff;
+}
+
+/** A report that may be printed. See `LintResult`. */
+export interface MaskedLint {
+  readonly report: Masked<Report>;
+  readonly sources: Sources;
+  readonly published?: Omit<MaskedLint, 'published'> | undefined;
 }
 
 /** Several runs over the same files report the same problems. */

@@ -3,11 +3,11 @@ import { checkIncrementally, type Options } from '../check.js';
 import { selectRules } from '../engine/judge/rule/ruleset.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
+import type { Masked } from '../model/masked.js';
 import type { ProjectOptions } from '../model/options.js';
 import type { Plan } from '../model/plan.js';
 import type { Report } from '../model/report.js';
 import { suppressionsOf } from '../input/read/suppressions.js';
-import type { Sources } from '../report/reporter.js';
 import { withIncludes } from '../input/runbooks/open.js';
 import { loadConfiguration } from './config/settings.js';
 import { discoverInputs, inputPaths } from './discovery/discover.js';
@@ -15,7 +15,7 @@ import { withRunbookOptions } from './discovery/runbooks.js';
 import { applyPolicy, type Policy, withFindings } from '../engine/policy/apply-policy.js';
 import type { Progress } from '../model/progress.js';
 import { maskReport } from '../report/masking/secrets.js';
-import { reportSources } from '../report/masking/sources.js';
+import { type MaskedSources, reportSources } from '../report/masking/sources.js';
 import { loadRuleset } from './rules/ruleset.js';
 import { today } from './system/today.js';
 import { runWork } from './workers/run-work.js';
@@ -32,8 +32,8 @@ export interface SimulateRequest<Description> {
 
 /** Nothing in it has a credential. */
 export interface Simulations<Description> {
-  readonly report: Report;
-  readonly sources: Sources;
+  readonly report: Masked<Report>;
+  readonly sources: MaskedSources;
   /** One for each timeline. */
   readonly descriptions: readonly Description[];
   /** What is wrong with the files and the configuration. */

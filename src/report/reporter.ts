@@ -1,3 +1,4 @@
+import type { Masked } from '../model/masked.js';
 import { cached } from '../model/memoize.js';
 import type { RuleDescription } from '../model/rule-description.js';
 import type { Location } from '../source/source.js';
@@ -60,10 +61,10 @@ export interface ToolInfo {
 }
 
 /** Formats a report. Pure: the same report and options give the same bytes. */
-export type Reporter = (report: Report, sources: Sources, look: DisplayOptions) => string;
+export type Reporter = (report: Masked<Report>, sources: Sources, look: DisplayOptions) => string;
 
 /** One that also carries the tool's version and what its rules mean. */
-export type FullReporter = (report: Report, sources: Sources, look: DisplayOptions, about: ToolInfo) => string;
+export type FullReporter = (report: Masked<Report>, sources: Sources, look: DisplayOptions, about: ToolInfo) => string;
 
 /** For text that does not go to a terminal. */
 export const PLAIN_DISPLAY: DisplayOptions = { colour: false, unicode: false, columns: 100 };

@@ -1,4 +1,5 @@
 import type { Inventory } from '../model/inventory.js';
+import type { Masked } from '../model/masked.js';
 import type { Plan } from '../model/plan.js';
 import type { RunbookReading } from '../model/reading.js';
 import type { Report } from '../model/report.js';
@@ -49,7 +50,7 @@ export interface ReviewedCluster {
 
 /** The immutable result for one version of the user's files. */
 export interface Subject {
-  readonly report: Report;
+  readonly report: Masked<Report>;
   readonly sources: Sources;
   /** The fingerprint of each finding. */
   readonly names: readonly string[];

@@ -1,10 +1,11 @@
 import '../../plugins/registry/all.js';
 import { type DiffFormat, formatDiff } from '../../project/reporting/format-diff.js';
+import type { MaskedDiff } from '../../project/results.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { addToSummary, stepSummary, SUMMARY_ROOM } from '../step-summary.js';
 import { outputTargets } from '../flags/targets.js';
-import type { Values } from '../command.js';
+import type { Target, Values } from '../command.js';
 import { diffProject } from '../../project/diff.js';
 import { isPublished } from '../flags/ci.js';
 import { optionsOf } from '../flags/options.js';
@@ -13,16 +14,18 @@ import { optionsOf } from '../flags/options.js';
 export async function run([base = '', head = '.']: readonly string[], values: Values): Promise<number> {
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet ?? false);
-  const result = await diffProject(base, head, optionsOf(values), progress);
-  progress.end();
+  const result = await diffProject(base, head, optionsOf(values), progress).finally(progress.end);
+
   printRuleProblems(result.ruleProblems);
-  for (const { format = 'pretty', output } of targets) {
-    const shown = (isPublished(output) && result.published) || result;
-    writeOutput(formatDiff({ ...shown, showDiff: values['show-diff'] ?? false }, format as DiffFormat), output);
-    const summary = format === 'github' ? stepSummary() : undefined;
-    if (summary !== undefined) addToSummary(summary, formatDiff({ ...result, room: SUMMARY_ROOM }, 'markdown'));
-  }
-  if (result.baseInvalid && result.before.unread.size === 0 && !values.quiet)
-    note(`part of ${base} could not be read; the rest is still compared`);
+  for (const target of targets) writeDifferences(result, target, values);
+  const isBasePartial = result.baseInvalid && result.before.unread.size === 0;
+  if (isBasePartial && !values.quiet) note(`part of ${base} could not be read; the rest is still compared`);
   return result.status;
+}
+
+function writeDifferences(result: MaskedDiff, { format = 'pretty', output }: Target, values: Values): void {
+  const shown = (isPublished(output) && result.published) || result;
+  writeOutput(formatDiff({ ...shown, showDiff: values['show-diff'] ?? false }, format as DiffFormat), output);
+  const summary = format === 'github' ? stepSummary() : undefined;
+  if (summary !== undefined) addToSummary(summary, formatDiff({ ...result, room: SUMMARY_ROOM }, 'markdown'));
 }

@@ -1,9 +1,11 @@
 import '../../plugins/registry/all.js';
+import type { Masked } from '../../model/masked.js';
 import { mergeShards, mismatch } from '../../report/compare/merge-shards.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { toolMetadata } from '../../project/reporting/about.js';
+import { NOTHING_TO_MASK } from '../../source/secrets/masker.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';
 import type { FailOn } from '../../engine/policy/settings.js';
@@ -49,16 +51,17 @@ function refuseMismatch(shards: readonly Shard[]): void {
   if (difference !== undefined) throw new CommandError(`cannot merge these reports: ${difference}`);
 }
 
-function mergedReport(shards: readonly Shard[]): Report {
+function mergedReport(shards: readonly Shard[]): Masked<Report> {
   const { rules, ...merged } = mergeShards(shards);
   const unlinked = merged.findings.map(({ causeOf: _, ...finding }) => finding);
   const findings = orderFindings(unlinked, merged.timelines);
   const suppressed = sortSuppressed(merged.suppressed);
   const summary = { ...summarize(findings), suppressed: suppressed.length, rules };
-  return { ...merged, findings, suppressed, summary };
+  // Each shard was masked before it was written.
+  return NOTHING_TO_MASK({ ...merged, findings, suppressed, summary });
 }
 
-async function rendererOf(report: Report, shards: readonly Shard[], values: Values): Promise<Renderer> {
+async function rendererOf(report: Masked<Report>, shards: readonly Shard[], values: Values): Promise<Renderer> {
   const sources = partialSources(shards);
   const { rules } = await loadRuleset(settings(values.config).rules);
   const about = toolMetadata(rules);

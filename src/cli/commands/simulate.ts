@@ -77,5 +77,5 @@ function inputErrorsOf({ report, problems }: Simulations<Live>): Finding[] {
 function printErrors(findings: readonly Finding[], { report, sources }: Simulations<Live>, values: Values): void {
   const summary = { ...report.summary, ...summarize(findings) };
   const display = { ...outputCapabilities(values), colour: false as const };
-  printToStderr(concise({ ...report, findings, summary }, sources, display));
+  printToStderr(concise(sources.mask({ ...report, findings, summary }), sources, display));
 }

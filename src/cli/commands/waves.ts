@@ -2,6 +2,7 @@ import '../../plugins/registry/all.js';
 import { SCRIPT } from '../../generated/maintain.js';
 import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import type { Waves } from '../../model/maintenance.js';
+import type { Masked } from '../../model/masked.js';
 import type { Progress } from '../../model/progress.js';
 import type { Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../kubernetes/procedure/waves/emit.js';
@@ -162,15 +163,14 @@ async function forecast(words: readonly string[], values: WavesValues, request: 
   const selection = values.selector === undefined ? named : named.length === 0 ? ['-l', values.selector] : undefined;
 
   const selected = { ...request, nodes: controlPlane === 'only' ? [] : nodes, selection, work: { ...work, upgradesTo } };
-  const planned = planWaves(versioned ?? cluster, selected, progress);
-
   const assumed = (versioned && versionSourceText(versioned.current.version.text, versioned.current.source)) ?? [];
   const upgrade = versioned && { from: versioned.current.version.text.replace(/^v/, ''), fromSource: versioned.current.source };
   const isEmitted = (values.emit ?? values.current) !== undefined;
-  return { ...planned, result: { ...planned.result, upgrade, isEmitted, notChecked: [assumed, planned.result.notChecked].flat() } };
+  const about = { upgrade, isEmitted, notChecked: [assumed].flat() };
+  return planWaves(versioned ?? cluster, { ...selected, about }, progress);
 }
 
-function printOrder(result: Waves, values: WavesValues): number {
+function printOrder(result: Masked<Waves>, values: WavesValues): number {
   for (const { format, output } of outputTargets(values)) {
     const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
     const text = format === 'json' ? wavesJson(result) : format === 'markdown' ? wavesMarkdown(result) : undefined;

@@ -1,4 +1,5 @@
 /** Applies a disclosure to the results of `diff` and `lint --gitops`. */
+import type { Masker } from '../../model/masked.js';
 import type { Bump } from '../bumps/find.js';
 import { nodeEffectsOf } from '../bumps/node-effects.js';
 import type { RenderedRepository, RepositoryChange } from '../change.js';
@@ -12,7 +13,7 @@ import type { Sources } from '../../report/reporter.js';
 import difference from '../../report/schema/difference.json' with { type: 'json' };
 import report from '../../report/schema/report.json' with { type: 'json' };
 import { mask as blank } from '../../source/secrets/find.js';
-import { type Masker, maskingStrings } from '../../source/secrets/masker.js';
+import { maskingStrings } from '../../source/secrets/masker.js';
 
 /** How a result is shown to one kind of reader. */
 export interface View {

@@ -1,5 +1,6 @@
 /** Fixes every plan of a project in memory. Both the command and `review` call this. */
 import { groupBy } from '../../model/collections.js';
+import type { Masked } from '../../model/masked.js';
 import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -29,7 +30,7 @@ export interface ProjectFix {
   /** The fixed plans as new runbooks. */
   readonly emitted: readonly Emitted[];
   /** The report with all edits made; with status 2, what is wrong with the input. */
-  readonly report: Report;
+  readonly report: Masked<Report>;
   /** The files as they were read. */
   readonly sources: Sources;
   readonly status: 0 | 1 | 2;

@@ -1,5 +1,6 @@
 import type { Decision } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
+import type { Masked } from '../../model/masked.js';
 import type { Report } from '../../model/report.js';
 import type { Sources } from '../../report/reporter.js';
 import type { PastRestart } from './next-step.js';
@@ -25,7 +26,7 @@ export const hasNextStep = ({ node, commands }: Pick<Question, 'node' | 'command
 
 /** The simulation of the next step, with credentials masked. */
 export interface StepResult {
-  readonly report: Report;
+  readonly report: Masked<Report>;
   readonly sources: Sources;
   readonly decision: Decision;
   /** The findings whose harms count in the decision, or with `--fail-on` those at or above the threshold. */

@@ -24,7 +24,7 @@ import { plural } from '../../model/list.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
 import { applyPolicy, withFindings } from '../../engine/policy/apply-policy.js';
-import { type FinalReport, finalReport } from '../../report/masking/final-report.js';
+import { finalReport, type FinalReport, type MaskedReport } from '../../report/masking/final-report.js';
 import { withPlan } from '../cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
 import { pathTo } from './target-version.js';
@@ -107,7 +107,7 @@ function judgePath(rules: readonly Rule[], world: World): Judgement {
   return { ...judged, findings: [...regressions, ...others, ...(isLeft ? findingsOf(PROXY_SKEW, withoutProxy) : [])] };
 }
 
-export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): FinalReport {
+export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): MaskedReport {
   const { context, inventory, current } = cluster;
   const { today } = context.options;
   const path = pathTo(cluster, wanted);
@@ -170,5 +170,6 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
     dataDate: oldestTableDate(world, addons),
     dataProblem,
   };
-  return { ...final, report: { ...withFindings(final.report, { findings: shown, suppressed }), readiness } };
+  const report = { ...withFindings(final.report, { findings: shown, suppressed }), readiness };
+  return { ...final, report: final.sources.mask(report) };
 }

@@ -6,6 +6,7 @@ import { simulateWithPods } from '../../engine/simulate/pods/step-pods.js';
 import type { Finding } from '../../model/finding.js';
 import { findNode } from '../../model/inventory.js';
 import type { HostCheck, HostFault } from '../../model/maintenance.js';
+import type { Masked } from '../../model/masked.js';
 import { matchesWildcard } from '../../model/pattern.js';
 import type { Work } from '../../model/work.js';
 import { assessorOf } from '../assessor.js';
@@ -28,7 +29,7 @@ function findingsOn(cluster: Cluster, work: Work, node: string): readonly Findin
 }
 
 /** `accept` has patterns for whole messages. The cluster must have the output of the host script for each of the nodes. */
-export function checkHosts(cluster: Cluster, nodes: readonly string[], work: Work, accept: readonly string[]): HostCheck {
+export function checkHosts(cluster: Cluster, nodes: readonly string[], work: Work, accept: readonly string[]): Masked<HostCheck> {
   const faults: Omit<HostFault, 'isAccepted'>[] = [];
   const unchecked: HostCheck['unchecked'][number][] = [];
   for (const node of nodes) {

@@ -1,6 +1,7 @@
 /** Lints a plan that `waves` has generated, as `lint` would. */
 import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
 import { plainHarm } from '../../engine/decision/harms.js';
+import type { Masker } from '../../model/masked.js';
 import type { SimulatedPlan } from './order.js';
 import { loadPlan, planText } from '../plans.js';
 import { whatIf } from '../what-if.js';
@@ -73,7 +74,7 @@ export function* lintPlan(
 }
 
 /** Masks the credentials in the input and in the user's commands, also if no node gets the work. */
-export function maskerOfWork(cluster: Cluster, work: Work): <T>(value: T) => T {
+export function maskerOfWork(cluster: Cluster, work: Work): Masker {
   const commands = typedCommands(work);
   if (commands.length === 0) return cluster.sources.mask;
   const { inventory } = cluster;

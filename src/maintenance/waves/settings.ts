@@ -6,6 +6,7 @@ import { readFile } from '../../input/load/documents.js';
 import { compareNames } from '../../model/compare-text.js';
 import type { ControlPlaneUpgrade } from '../../model/maintenance.js';
 import { uniqueBy } from '../../model/collections.js';
+import type { Masker } from '../../model/masked.js';
 import { valueAt } from '../../model/values.js';
 import type { NodeMaintenance } from '../../model/work.js';
 import type { Settings } from '../../kubernetes/procedure/waves/emit.js';
@@ -17,7 +18,6 @@ import { isLiveDump } from '../../input/load/discovered-inputs.js';
 import type { Cluster } from '../cluster.js';
 import type { WavesRequest } from './waves.js';
 import { namesOfLeftBalancers } from '../../kubernetes/procedure/waves/balancers.js';
-import type { Masker } from '../../source/secrets/masker.js';
 
 type Options = Readonly<Record<string, boolean | number | string | readonly string[] | undefined>>;
 

@@ -1,5 +1,6 @@
 /** Finds the order and its precautions, splits it by the window, and lints each part as the plan that `--emit` prints. */
 import { compareHarms } from '../../advice/compare.js';
+import type { Masked } from '../../model/masked.js';
 import type { Progress } from '../../model/progress.js';
 import { excludeIfOutOfService, findOrder, type SimulatedOrder } from './order.js';
 import { canAffordThorough } from '../drains.js';
@@ -43,13 +44,15 @@ export interface WavesRequest {
   readonly isInPlace: boolean;
   /** Deployments are surged, primaries moved and Jobs awaited before each drain, where that avoids a harm. */
   readonly prepares: Prepared;
+  /** What the command knows about the request, for the result. */
+  readonly about?: Pick<Waves, 'upgrade' | 'isEmitted' | 'notChecked'>;
 }
 
 /** Nothing in it has a credential. */
 export interface PlannedWaves {
-  readonly result: Waves;
+  readonly result: Masked<Waves>;
   /** The ChangePlan of each part. */
-  readonly plans: readonly string[];
+  readonly plans: Masked<readonly string[]>;
   /** The settings of the script for a part. */
   readonly settings: (part: number) => Settings;
   /** A command of the work has a credential, which the user must put back. */
@@ -235,6 +238,8 @@ function forecastOf(
   const acceptsAll = context.options.failOn === 'never';
   return {
     ...about,
+    ...request.about,
+    notChecked: [...(request.about?.notChecked ?? []), ...about.notChecked],
     notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
     ...order,
     ...decideOrder({ likely: likelyHarms, parts, leftOut: order.leftOut, pools, acceptsAll }),
@@ -259,7 +264,8 @@ function withScripts(cluster: Cluster, request: WavesRequest, { work, order, par
   const mask = maskerOfWork(cluster, work);
   const isMasked = typedCommands(work).some((text) => text !== mask(text));
   return {
-    ...mask({ result, plans: parts.map(({ text }) => text) }),
+    result: mask(result),
+    plans: mask(parts.map(({ text }) => text)),
     isMasked,
     settings(part) {
       const own = order.waves.slice(parts[part]!.from, parts[part]!.to).flatMap((wave) => wave.nodes);

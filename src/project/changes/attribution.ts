@@ -7,7 +7,7 @@ import type { Place } from '../../model/place.js';
 import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { Sources } from '../../report/reporter.js';
+import type { MaskedSources } from '../../report/masking/sources.js';
 import { relativeToCwd } from '../discovery/files.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { isAtLeast, thresholdOf, type Touched } from '../../engine/policy/fail-on.js';
@@ -19,10 +19,10 @@ export async function attributeToChange(
   project: Project,
   since: ChangeSet,
   report: Report,
-  sources: Sources,
+  sources: MaskedSources,
   pairs: readonly Pair[],
   judge: (pairs: readonly Pair[]) => Promise<JudgedPair[]>,
-): Promise<{ readonly touched: Touched; readonly sources: Sources }> {
+): Promise<{ readonly touched: Touched; readonly sources: MaskedSources }> {
   const { options, config, inputs, desired } = project;
   const linesOf = changedLines(since, [...inputs.parsed, ...(desired?.sources ?? []), ...config.parsed()]);
   const isChanged = (place: Place): boolean => linesOf(place.file)?.has(sources.locate(place).line) ?? true;

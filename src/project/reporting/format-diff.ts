@@ -4,7 +4,7 @@ import { differenceGithub } from '../../report/compare/difference-github.js';
 import { differenceJson } from '../../report/compare/difference-json.js';
 import { differenceSarif } from '../../report/compare/difference-sarif.js';
 import { differenceText } from '../../report/compare/print.js';
-import type { DiffResult } from '../results.js';
+import type { MaskedDiff } from '../results.js';
 import { withRepositoryPaths } from './repository-paths.js';
 
 export type DiffFormat = 'pretty' | 'markdown' | 'github' | 'json' | 'sarif';
@@ -18,7 +18,7 @@ const PRINTERS = {
 };
 
 /** A result of `diff` as the command prints it. */
-export function formatDiff(given: DiffResult, format: DiffFormat = 'pretty'): string {
+export function formatDiff(given: MaskedDiff, format: DiffFormat = 'pretty'): string {
   if (!Object.hasOwn(PRINTERS, format))
     throw new CommandError(`unknown format ${quoted(format)}`, `one of ${Object.keys(PRINTERS).join(', ')}`);
   const result = format === 'pretty' ? given : { ...given, ...given.published };

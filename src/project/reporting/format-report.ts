@@ -4,11 +4,11 @@ import { pretty } from '../../report/formats/pretty.js';
 import { type DisplayOptions, PLAIN_DISPLAY } from '../../report/reporter.js';
 import { type Format, FORMATS, isFormat, reporters } from '../../report/reporters.js';
 import { CommandError, quoted } from '../../model/command-error.js';
-import type { LintResult } from '../results.js';
+import type { LintResult, MaskedLint } from '../results.js';
 
 export type ReportFormat = 'pretty' | Format;
 
-export type PrintableReport = Pick<LintResult, 'report' | 'sources' | 'about' | 'published'>;
+export type PrintableReport = MaskedLint & Pick<LintResult, 'about'>;
 
 /** A result of `lint` as the command prints it. */
 export async function formatReport(

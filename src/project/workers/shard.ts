@@ -12,6 +12,7 @@ import type { ToolInfo, Replacement, Sources } from '../../report/reporter.js';
 import { reporters } from '../../report/reporters.js';
 import type { Location } from '../../source/source.js';
 import { CommandError, quoted } from '../../model/command-error.js';
+import type { MaskedLint } from '../results.js';
 import type { RunSignature } from './run-signature.js';
 import type { FailOn } from '../../engine/policy/settings.js';
 import type { Analysis } from '../analyze.js';
@@ -95,7 +96,7 @@ export function touchedIn(partials: readonly PartialReport[]): Touched | undefin
 }
 
 /** Serializes a shard. Every format is rendered once to record the locations and lines that it needs. */
-export async function serializePartial(result: Analysis, about: ToolInfo): Promise<string> {
+export async function serializePartial(result: Omit<Analysis, keyof MaskedLint> & MaskedLint, about: ToolInfo): Promise<string> {
   const places = new Map<string, Location>();
   const lines = new Map<string, Map<number, string>>();
   const { sources, report, shard, touched } = result;

@@ -2,6 +2,7 @@
 import { escape } from '../../model/escape.js';
 import { firstOf, list } from '../../model/list.js';
 import type { HostCheck, HostFault } from '../../model/maintenance.js';
+import type { Masked } from '../../model/masked.js';
 import { singleQuoted } from '../../model/shell-words.js';
 import { hanging } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
@@ -27,7 +28,7 @@ function uncheckedLines({ unchecked }: HostCheck, columns: number): Line[] {
   return hanging('Not checked: ', `the host script could not tell the next boot of ${nodes} (${kinds}).`, columns, 2);
 }
 
-export function hostCheckLines(check: HostCheck, columns: number): Line[] {
+export function hostCheckLines(check: Masked<HostCheck>, columns: number): Line[] {
   const { nodes, faults } = check;
   const hasFaults = faults.some(({ isAccepted }) => !isAccepted);
   const conclusion = hasFaults

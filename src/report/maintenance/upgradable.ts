@@ -1,6 +1,7 @@
 /** The default output of `upgradable`: the path, one row for each finding, what was checked, and the verdict. */
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
+import type { Masked } from '../../model/masked.js';
 import type { Readiness } from '../../model/readiness.js';
 import type { Report } from '../../model/report.js';
 import type { DisplayOptions, Sources } from '../reporter.js';
@@ -64,7 +65,7 @@ function rowsOf({ findings }: Report, { checked, unchecked, notes, remedies }: R
   return [...STANDINGS.flatMap((standing) => rows.filter((row) => row.standing === standing)), ...ok];
 }
 
-export function upgradableLines(report: Report, readiness: Readiness, sources: Sources, display: DisplayOptions): Line[] {
+export function upgradableLines(report: Masked<Report>, readiness: Readiness, sources: Sources, display: DisplayOptions): Line[] {
   const columns = columnsOf(display.columns);
   const { words, more, grade } = readinessVerdict(report, readiness);
   const rows = rowsOf(report, readiness, sources, display.verbose === true).flatMap(({ standing, text, below = [] }) => [

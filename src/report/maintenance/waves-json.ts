@@ -1,13 +1,14 @@
 /** The JSON of `waves`, which `waves --next` reads back as a forecast. */
 import type { PoolBatch, Waves } from '../../model/maintenance.js';
 import { escapeJson } from '../../model/escape.js';
+import type { Masked } from '../../model/masked.js';
 import { harmJson } from './harms.js';
 import { preparationJson } from './preparation.js';
 import { workloadName } from './waves.js';
 import { isComplete, isUsable } from '../../engine/decision/order.js';
 import { verdictJson } from '../text/headline.js';
 
-export function wavesJson(answer: Waves): string {
+export function wavesJson(answer: Masked<Waves>): string {
   const { cluster, waves, takes, takesOneAtATime, limitedBy, unavoidable, leftOut, parts, pools, alreadyBroken, notChecked } = answer;
   const { controlPlane, result, alsoOneAtATime, possible, doubts } = answer;
   const batchJson = ({ takes: time, ...batch }: PoolBatch): Record<string, unknown> => ({ ...batch, seconds: time / 1000 });

@@ -5,6 +5,7 @@ import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
+import type { Masked } from '../../model/masked.js';
 import type { DisplayOptions } from '../reporter.js';
 import { escape } from '../../model/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
@@ -212,7 +213,7 @@ function sectionsOf(answer: Waves, room: Room): string[][] {
   return [orderRemarks(answer, room), ...answer.pools.map((pool) => poolRemarks(pool, room)), ending];
 }
 
-export function wavesLines(answer: Waves, { columns, verbose }: Pick<DisplayOptions, 'columns' | 'verbose'>): Line[] {
+export function wavesLines(answer: Masked<Waves>, { columns, verbose }: Pick<DisplayOptions, 'columns' | 'verbose'>): Line[] {
   const room = verbose ? WHOLE : BRIEF;
   const { table, omitted } = tableOf(answer, room);
   const rows = table.rows.length > 0 ? [...tableLines(table, { width: columns }), ...omitted.map((text) => line(text, 'dim'))] : [];
@@ -223,7 +224,7 @@ export function wavesLines(answer: Waves, { columns, verbose }: Pick<DisplayOpti
   ]);
 }
 
-export function wavesMarkdown(answer: Waves): string {
+export function wavesMarkdown(answer: Masked<Waves>): string {
   const { table } = tableOf(answer, { ...WHOLE, clauses: 5 });
   const texts = markdownParagraphs([`Waves for ${answer.cluster}`, ...sectionsOf(answer, { ...WHOLE, clauses: 10 }).flat()]);
   const ways = waysOn(answer).flatMap(({ text, paste }) =>

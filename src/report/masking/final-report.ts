@@ -1,17 +1,21 @@
 /** A report under the policy of its project, with the sources that its reporters need. */
 import { type Project, type ReportUnderPolicy, applyProjectPolicy } from '../../engine/policy/project-policy.js';
 import type { Checked } from '../../engine/judge/checked.js';
+import type { Masked } from '../../model/masked.js';
+import type { Report } from '../../model/report.js';
 import { maskReport } from './secrets.js';
 import { reportSources, type MaskedSources } from './sources.js';
 
 export type FinalReport = ReportUnderPolicy<MaskedSources>;
+
+export type MaskedReport = FinalReport & { readonly report: Masked<Report> };
 
 /** Never print this report. Edits of the user's files are computed from it. */
 export const unmaskedReport = (checked: Checked, project: Project): FinalReport =>
   applyProjectPolicy(checked, project, (others) => reportSources(project.inputs.parsed, checked.sources, others, checked.simulated));
 
 /** The report that may be shown: with the policy applied, and without credentials. */
-export function finalReport(checked: Checked, project: Project): FinalReport {
+export function finalReport(checked: Checked, project: Project): MaskedReport {
   const result = unmaskedReport(checked, project);
   return { ...result, report: maskReport(result.report, result.sources.mask) };
 }

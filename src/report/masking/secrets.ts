@@ -2,6 +2,7 @@
 import { isPlan } from '../../input/load/documents.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
+import type { Masked, Masker } from '../../model/masked.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -10,7 +11,7 @@ import { withIncludes } from '../../input/runbooks/open.js';
 import { playbookSecrets } from '../../input/runbooks/secrets.js';
 import { withFingerprintOf } from '../../engine/judge/findings/fingerprint.js';
 import { findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
-import { createMasker, type Masker, type Secret } from '../../source/secrets/masker.js';
+import { createMasker, type Secret } from '../../source/secrets/masker.js';
 import type { Dialect } from '../../source/secrets/pairs.js';
 import { isOrdinary } from '../../source/secrets/values.js';
 import { quoteWord } from '../../source/shell.js';
@@ -161,13 +162,14 @@ const namesOf = memoize((inventory: Inventory): string =>
 );
 
 /** The report without credentials. Every finding keeps its fingerprint. */
-export function maskReport(report: Report, mask: Masker): Report {
+export function maskReport(report: Report, mask: Masker): Masked<Report> {
   const masked = mask(report);
-  if (masked === report) return report;
+  if (masked === report) return masked;
   const maskFinding = (finding: Finding): Finding => withFingerprintOf(finding, mask(finding));
-  return {
+  const withFingerprints: Report = {
     ...masked,
     findings: report.findings.map(maskFinding),
     suppressed: report.suppressed.map((one) => ({ ...mask(one), finding: maskFinding(one.finding) })),
   };
+  return withFingerprints as Masked<Report>;
 }

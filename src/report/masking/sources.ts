@@ -1,10 +1,10 @@
+import type { Masker } from '../../model/masked.js';
 import { cached } from '../../model/memoize.js';
 import { COMMANDS_FILE, type Pair } from '../../model/plan.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Sources } from '../reporter.js';
 import { lineOf, locator } from '../../source/location.js';
 import type { Source } from '../../source/source.js';
-import type { Masker } from '../../source/secrets/masker.js';
 import { redactedLines } from './redact.js';
 import { maskerFor } from './secrets.js';
 import { withIncludes } from '../../input/runbooks/open.js';

@@ -1,5 +1,6 @@
 /** Masks known credentials wherever they appear. */
 import { encodeBase64 } from '../../model/base64.js';
+import type { Masker } from '../../model/masked.js';
 import { quoteWord } from '../shell.js';
 import type { Span } from '../source.js';
 import { maskSpans } from './find.js';
@@ -11,8 +12,8 @@ export interface Secret {
   readonly after?: string;
 }
 
-/** Returns a text, or a copy of plain data, without credentials. Whatever contains none is returned as it is. */
-export type Masker = <T>(data: T) => T;
+/** For input without credentials. */
+export const NOTHING_TO_MASK = ((data: unknown) => data) as Masker;
 
 /** Fields that are keys into files and tables, and never hold a user's credential. */
 const KEYS: ReadonlySet<string> = new Set(['file', 'planFile', 'pointer', 'rule', 'key', 'identityHash']);
@@ -58,7 +59,7 @@ export function createMasker(secrets: readonly Secret[], isName: (value: string)
     if (isDistinct(value)) for (const spelling of [value, ...spellingsOf(value).filter(isDistinct)]) offsets.set(spelling, 0);
     else if (after) offsets.set(after + value, after.length);
   }
-  if (offsets.size === 0) return (data) => data;
+  if (offsets.size === 0) return NOTHING_TO_MASK;
   const find = finder(offsets);
   return maskingStrings((text) => maskSpans(text, find(text)));
 }

@@ -31,11 +31,11 @@ export function fingerprints(findings: readonly Finding[]): string[] {
 }
 
 /** A finding whose identity held a credential, with the hash that it had before masking. */
-type Masked = Finding & { readonly identityHash?: string };
+type FindingWithHash = Finding & { readonly identityHash?: string };
 
-const hashOf = (finding: Masked): string => finding.identityHash ?? fnv1a(identityOf(finding));
+const hashOf = (finding: FindingWithHash): string => finding.identityHash ?? fnv1a(identityOf(finding));
 
-export const withFingerprintOf = (original: Finding, masked: Finding): Masked =>
+export const withFingerprintOf = (original: Finding, masked: Finding): FindingWithHash =>
   masked === original || hashOf(masked) === hashOf(original) ? masked : { ...masked, identityHash: hashOf(original) };
 
 /** A finding's identity text without its figures. */

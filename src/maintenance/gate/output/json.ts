@@ -2,6 +2,7 @@ import { countBy } from '../../../model/collections.js';
 import { json, printJson } from '../../../report/formats/json.js';
 import { decisionJson } from '../../../report/maintenance/harms.js';
 import type { DisplayOptions } from '../../../report/reporter.js';
+import { NOTHING_TO_MASK } from '../../../source/secrets/masker.js';
 import { acceptPatternOf } from '../accept.js';
 import { blocks } from '../recovery/difference.js';
 import { hasRecovered, passes, type Question, type Verdict } from '../verdict.js';
@@ -62,6 +63,10 @@ export function gateJson(question: Question, verdict: Verdict, look: DisplayOpti
     line: () => undefined,
   };
   // The gate has a verdict of its own.
-  const { version, verdict: _, ...report } = JSON.parse(json(step?.report ?? NO_REPORT, sources, look)) as Record<string, unknown>;
+  const {
+    version,
+    verdict: _,
+    ...report
+  } = JSON.parse(json(step?.report ?? NOTHING_TO_MASK(NO_REPORT), sources, look)) as Record<string, unknown>;
   return printJson({ version, gate: verdictFields(question, verdict), ...report });
 }

@@ -1,0 +1,116 @@
+/** Analyzes the base and the head of a change. Plans and drills that the change does not affect are not simulated. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { grownBaselines } from '../../engine/policy/baseline-growth.js';
+import { grownTolerations } from '../../engine/policy/toleration-growth.js';
+import { grownAnnotations } from '../../gitops/tolerations.js';
+import type { Finding } from '../../model/finding.js';
+import type { ProjectOptions } from '../../model/options.js';
+import type { Pair } from '../../model/plan.js';
+import type { Progress } from '../../model/progress.js';
+import type { AnalysisHooks } from '../analyze.js';
+import { withBaseConfiguration } from '../config/base-config.js';
+import { tolerationsOfFiles } from '../config/tolerations.js';
+import { withMoreFindings, withRolloutPlans } from '../gitops/desired-state.js';
+import type { GitOpsDiff } from '../gitops/gitops.js';
+import { apiPoolFindings } from './api-pool-edits.js';
+import { plansNoLongerRead } from './hidden-plans.js';
+import { analyzeSide, readSide, type SideLocation } from './load-side.js';
+import { changedRulesAndDrills, findRemovedFacts, restoreRemovedFacts } from './restore-facts.js';
+import { type AnalyzedSide, suppressionMatcher } from './sides.js';
+import { unchangedPairMatcher } from './unchanged-pairs.js';
+
+export interface ChangeRequest {
+  readonly base: SideLocation;
+  readonly head: SideLocation;
+  readonly gitops: GitOpsDiff;
+  readonly options: ProjectOptions;
+}
+
+type Side = Omit<AnalyzedSide, 'declares'>;
+
+export interface AnalyzedChange {
+  readonly before: AnalyzedSide;
+  readonly after: AnalyzedSide;
+  /** The head with the facts, rules and drills of the base, if the change removes or rewrites any. */
+  readonly restored: Side | undefined;
+  readonly removedFacts: ReturnType<typeof findRemovedFacts>['facts'];
+  readonly rewritten: ReturnType<typeof changedRulesAndDrills>;
+  readonly hidesPlans: boolean;
+  /** The number of plans and drills that were not simulated. */
+  readonly unaffected: number;
+}
+
+export async function analyzeChange(request: ChangeRequest, progress: Progress): Promise<AnalyzedChange> {
+  const { base, head, gitops, options } = request;
+  const { headHooks, unaffected } = await selectAffected(request, progress);
+  const before = await analyzeSide(base, options, progress, { desired: gitops.base, selectPairs: headHooks.selectPairs });
+  const after = await analyzeSide(head, options, progress, headHooks);
+
+  const removed = findRemovedFacts(before, after.simulated);
+  const rewritten = changedRulesAndDrills(before, after);
+  const restoring = rewritten.length > 0 ? withBaseRules(headHooks, before, base) : withBaseFacts(headHooks, before);
+  const weakensChecks = removed.pairs.length + rewritten.length > 0;
+  const restored = weakensChecks ? await analyzeSide(head, options, progress, restoring) : undefined;
+
+  const hidden = hiddenPlans(before, after, head);
+  const findings = [...after.report.findings, ...grownExceptions(before, after, gitops), ...hidden];
+  const unread = new Map(after.unread);
+  for (const { evidence } of hidden) unread.set(evidence[0].place.file, undefined);
+  return {
+    before: { ...before, declares: suppressionMatcher(before, () => after) },
+    after: { ...after, declares: suppressionMatcher(after, () => before), unread, report: { ...after.report, findings } },
+    restored,
+    removedFacts: removed.facts,
+    rewritten,
+    hidesPlans: hidden.length > 0,
+    unaffected,
+  };
+}
+
+interface HeadHooks extends AnalysisHooks {
+  readonly baseSettings: Side['settingsOf'];
+  readonly selectPairs: (all: readonly Pair[]) => Pair[];
+}
+
+/** Reads both sides without simulating. */
+async function selectAffected(
+  { base, head, gitops, options }: ChangeRequest,
+  progress: Progress,
+): Promise<{ readonly headHooks: HeadHooks; readonly unaffected: number }> {
+  const { change, changedSnapshots } = gitops;
+  const before = await readSide(base, options, progress, { desired: gitops.base });
+  const baseSettings = before.settingsOf;
+  const desired = withRolloutPlans(gitops.head, change.clusters);
+  const after = await readSide(head, options, progress, { baseSettings, desired });
+
+  const cutOff = apiPoolFindings([...change.base.snapshots, ...before.pairs], [...change.head.snapshots, ...after.pairs]);
+  const hasSameFiles = unchangedPairMatcher(before, after);
+  const isAffected = (pair: Pair): boolean => !hasSameFiles(pair) || pair.inventory.files.some((file) => changedSnapshots.has(file));
+  return {
+    headHooks: { baseSettings, desired: withMoreFindings(desired, cutOff), selectPairs: (all) => all.filter(isAffected) },
+    unaffected: before.pairs.filter((pair) => !isAffected(pair)).length,
+  };
+}
+
+const withBaseFacts = (hooks: HeadHooks, before: Side): AnalysisHooks => ({
+  ...hooks,
+  selectPairs: (all) => findRemovedFacts(before, all).pairs,
+});
+
+const withBaseRules = (hooks: HeadHooks, before: Side, { folder }: SideLocation): AnalysisHooks => ({
+  ...hooks,
+  selectPairs: (all) => restoreRemovedFacts(before, hooks.selectPairs(all)),
+  overrideConfiguration: (loaded) => withBaseConfiguration(loaded, { settingsOf: hooks.baseSettings, folder }),
+});
+
+function hiddenPlans(before: Side, after: Side, head: SideLocation): readonly Finding[] {
+  if (head.paths.length > 0) return [];
+  return plansNoLongerRead(before.parsed, after.parsed, (file) => existsSync(resolve(head.folder, file)));
+}
+
+const grownExceptions = (before: Side, after: Side, gitops: GitOpsDiff): Finding[] => [
+  ...grownBaselines(before.baselines, after.baselines),
+  ...grownTolerations(tolerationsOfFiles(before.configuration.parsed()), tolerationsOfFiles(after.configuration.parsed())),
+  ...grownAnnotations(gitops.change.clusters),
+];
