@@ -29,27 +29,30 @@ import '../../plugins/registry/all.js';
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {
   const node = word === undefined ? undefined : nodeNameOf(word);
   checkUsage(node, values);
-  const loop = {
-    timing: timingOf(values),
-    ownChecks: ownChecksOf(values.check ?? [], values.alerts ?? []),
-    clock: { now: Date.now, sleep },
-  };
+  const loop = loopOf(values);
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet === true);
-  try {
-    const { since, current, accept, strict } = values;
-    const gate = await openGate(paths, { ...optionsOf(values), node, since, current, accept, strict }, progress);
-    if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
-    for (const { output } of targets) refuseOverwriting(output, gate.files);
-    if (values.watch) return await watch(gate, loop, values, progress);
-    const verdict = await (gate.current ? checkSnapshot(gate, loop) : poll(gate, loop, values, progress));
-    progress.end();
-    for (const target of targets) writeVerdict(gate.question, verdict, target, values);
-    return passes(gate.question, verdict) ? 0 : 1;
-  } finally {
-    progress.end();
-  }
+  const gate = await openGate(paths, requestOf(node, values), progress).finally(progress.end);
+  if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
+  for (const { output } of targets) refuseOverwriting(output, gate.files);
+  if (values.watch) return watch(gate, loop, values, progress).finally(progress.end);
+
+  const checking = gate.current ? checkSnapshot(gate, loop) : poll(gate, loop, values, progress);
+  const verdict = await checking.finally(progress.end);
+  for (const target of targets) writeVerdict(gate.question, verdict, target, values);
+  return passes(gate.question, verdict) ? 0 : 1;
 }
+
+function requestOf(node: string | undefined, values: GateValues): Parameters<typeof openGate>[1] {
+  const { since, current, accept, strict } = values;
+  return { ...optionsOf(values), node, since, current, accept, strict };
+}
+
+const loopOf = (values: GateValues): Loop => ({
+  timing: timingOf(values),
+  ownChecks: ownChecksOf(values.check ?? [], values.alerts ?? []),
+  clock: { now: Date.now, sleep },
+});
 
 type Loop = Omit<Polling, 'gate' | 'cluster'>;
 
