@@ -11,16 +11,17 @@ import { build } from 'esbuild';
 import '../../src/plugins/registry/all.js';
 import { embedded } from '../../src/tooling/embedded.js';
 import { COMMON_JS_BANNER, withoutDevtools } from '../../src/tooling/screens.js';
-import { addedByChecks, addedByDownloads } from './checks.js';
+import { addedByDownloads } from './checks.js';
 import { choosing } from './choices.js';
 import { clusterList, plan } from './cluster.js';
+import { againstEarlier } from './earlier.js';
 import { advising, fixing } from './fix.js';
 import { fleet } from './fleet.js';
 import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
 import type * as NextWave from './next-wave.js';
-import { againstEarlier, answers, largeDump, production, smallCluster } from './production.js';
+import { largeDump, production, smallCluster } from './production.js';
 import type { inProcess as InProcess } from './simulate.js';
 import { longScript } from './runbook.js';
 
@@ -150,19 +151,17 @@ if (process.argv[2] === 'bump') {
   process.exit();
 }
 
-if (process.argv[2] === 'checks' || process.argv[2] === 'example') {
-  if (process.argv[3] === undefined) throw new Error(`usage: npm run bench -- ${process.argv[2]} EARLIER/dist/cli.cjs`);
-  (process.argv[2] === 'checks' ? addedByChecks : againstEarlier)(cli, resolve(process.argv[3]), folder);
+if (process.argv[2] === 'earlier') {
+  const [earlier, pattern, rounds] = process.argv.slice(3);
+  if (earlier === undefined) throw new Error('usage: npm run bench -- earlier EARLIER/dist/cli.cjs [PATTERN [ROUNDS]]');
+  againstEarlier(cli, resolve(earlier), folder, pattern, Number(rounds) || undefined);
   process.exit();
 }
 
 const SCALE_BENCHMARKS: Record<string, (size?: number) => unknown> = {
-  production: (workers = 5000) => production(cli, folder, workers, 'batches'),
-  answers: (workers = 500) => answers(cli, folder, workers, workers > 1000 ? 1 : 3),
+  production: (workers = 5000) => production(cli, folder, workers, process.argv[4]),
   choices: () => choosing(cli, folder, resolve(process.argv[3] ?? 'examples/shop')),
   small: () => smallCluster(cli, folder),
-  serial: (workers = 5000) => production(cli, folder, workers, 'serial'),
-  node: (workers = 5000) => production(cli, folder, workers, 'node'),
   dump: (workers = 5000) => largeDump(cli, folder, workers),
   advice: () => advising(cli, folder),
   fix: (workers = 200) => fixing(cli, folder, workers),
@@ -225,7 +224,6 @@ try {
   runbook();
   judging();
   await simulation();
-  for (const plan of ['batches', 'serial', 'node'] as const) production(cli, folder, 5000, plan);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,21 +1,11 @@
-/** What validation and the check of overrides add to `diff`: the CPU time of this build against that of a build without them. */
-import { spawnSync } from 'node:child_process';
+/** Changes whose `diff` runs validation and the check of overrides. */
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { put } from '../cli/git.js';
 import { CHART, release } from '../gitops/chart.js';
 import { deployment, type Files, texts } from '../gitops/pull-request.js';
 import { changeInOne, gitopsRuns } from './gitops.js';
-
-/** The seconds of one run and of the programs that it starts, from the shell's `times`. */
-function cpuTime(cli: string, args: readonly string[]): number {
-  const { stdout } = spawnSync('sh', ['-c', '"$@" >/dev/null; [ $? -le 1 ] && times', 'sh', process.execPath, cli, ...args], {
-    encoding: 'utf8',
-  });
-  const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].map(([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds));
-  if (times.length === 0) throw new Error(`${cli} ${args.join(' ')} failed`);
-  return times.reduce((sum, time) => sum + time);
-}
+import { measure } from './production.js';
 
 const NAMES = Array.from({ length: 20 }, (_, index) => `app-${index}`);
 
@@ -40,30 +30,19 @@ function bump(folder: string, files: (tag: string) => Files): string[] {
   return ['diff', join(folder, 'base'), join(folder, 'head')];
 }
 
-/** The least of three runs each, taking turns. */
-export function addedByChecks(cli: string, earlier: string, folder: string): void {
-  const runs = [
-    ...gitopsRuns(folder).map(({ name, diff }) => [name.split(' /')[0]!, diff] as const),
-    ['diff, 400 kustomizations', changeInOne(folder, 400)] as const,
-    ['diff, 20 patches and 20 pins', bump(join(folder, 'overlay'), overlay)] as const,
-    ['diff, 20 chart values', bump(join(folder, 'chart'), chart)] as const,
-  ];
-  for (const [name, args] of runs) {
-    const pairs = Array.from({ length: 3 }, () => [cpuTime(cli, args), cpuTime(earlier, args)] as const);
-    const [now, before] = [Math.min(...pairs.map(([time]) => time)), Math.min(...pairs.map(([, time]) => time))];
-    const verdict = now / before <= 1.5 ? 'ok' : 'TOO MUCH';
-    console.log(
-      `${name.padEnd(34)} ${(now / before).toFixed(2)}  (${now.toFixed(2)} s / ${before.toFixed(2)} s of CPU)  at most 1.5: ${verdict}`,
-    );
-  }
-}
+export const diffCommands = (folder: string): Record<string, readonly string[]> => ({
+  ...Object.fromEntries(gitopsRuns(folder).map(({ name, diff }) => [name.split(' /')[0], diff])),
+  'diff, 400 kustomizations': changeInOne(folder, 400),
+  'diff, 20 patches and 20 pins': bump(join(folder, 'overlay'), overlay),
+  'diff, 20 chart values': bump(join(folder, 'chart'), chart),
+});
 
 /** As in the action, the charts are cached and the renders are not. The target allows twice the offline `diff` and both renders. */
 export function addedByDownloads(cli: string, sides: string[], folder: string): void {
   process.env.XDG_CACHE_HOME = folder;
   function withoutRenders(...flags: string[]): number {
     rmSync(join(folder, 'premortem/renders'), { recursive: true, force: true });
-    return cpuTime(cli, ['diff', ...sides, ...flags]);
+    return measure(folder, [cli, 'diff', ...sides.map((side) => resolve(side)), ...flags]).cpu;
   }
   const pairs = Array.from({ length: 3 }, () => [withoutRenders('--allow-remote'), withoutRenders()]);
   const [remote, offline] = [0, 1].map((index) => Math.min(...pairs.map((pair) => pair[index])));

@@ -1,0 +1,37 @@
+/** The CPU time of each command against that of an earlier build. Medians of alternating runs. */
+import { resolve } from 'node:path';
+import { diffCommands } from './checks.js';
+import { largeCommands, measure } from './production.js';
+
+const LIMIT = 1.1;
+/** These should have become faster. */
+const TARGETS = { 'drainable NODE with advice': 0.75, 'lint of one node': 0.75, waves: 0.75 };
+
+const example = (name: string) => resolve('examples', name);
+const exampleCommands = () => ({
+  'lint of the example': ['lint', example('master-reboot')],
+  'lint of a script': ['lint', example('runbooks/shell')],
+  'fix of the example': ['fix', example('master-reboot')],
+  'simulate of the example': ['simulate', example('master-reboot')],
+  'drainable of the shop': ['drainable', example('shop')],
+  'fix of the shop': ['fix', example('shop')],
+  'waves of the shop': ['waves', example('shop')],
+  'upgradable of the shop': ['upgradable', example('shop')],
+  'impact in the shop': ['impact', 'worker-1', example('shop')],
+  'gate of the example': ['gate', '--since', example('gate/before.json'), '--current', example('gate/after.json')],
+});
+
+const median = (numbers: number[]) => numbers.sort((a, b) => a - b)[numbers.length >> 1];
+
+/** Runs the commands whose name matches `pattern`. */
+export function againstEarlier(cli: string, earlier: string, folder: string, pattern = '', rounds = 3): void {
+  const commands = { ...exampleCommands(), ...diffCommands(folder), ...largeCommands(folder, 500) };
+  for (const [name, args] of Object.entries(commands)) {
+    if (!new RegExp(pattern).test(name)) continue;
+    const pairs = Array.from({ length: rounds }, () => [cli, earlier].map((one) => measure(folder, [one, ...args]).cpu));
+    const [now, before] = [0, 1].map((index) => median(pairs.map((pair) => pair[index])));
+    const limit = TARGETS[name] ?? LIMIT;
+    const figures = `${(now / before).toFixed(2)}  (${now.toFixed(1)} s / ${before.toFixed(1)} s of CPU)`;
+    console.log(`${name.padEnd(34)} ${figures}  at most ${limit}: ${now / before <= limit ? 'ok' : 'TOO MUCH'}`);
+  }
+}
