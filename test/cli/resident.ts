@@ -7,6 +7,7 @@ import { closeSync, ftruncateSync, mkdtempSync, openSync, readSync, rmSync, writ
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { NODE_FLAGS } from '../runner/node-flags.js';
 
 /** How a command ended, and what it printed. */
 export interface Ended {
@@ -39,7 +40,7 @@ export function openResident(chunk: string): (command: Command) => Ended {
   const [commands, tell] = pipe('commands');
   const [hear, statuses] = pipe('statuses');
   const [stdout, stderr] = ['stdout', 'stderr'].map((name) => openSync(join(folder, name), 'a+')) as [number, number];
-  spawn(process.execPath, [fileURLToPath(new URL('resident.cjs', import.meta.url)), chunk], {
+  spawn(process.execPath, [...NODE_FLAGS, fileURLToPath(new URL('resident.cjs', import.meta.url)), chunk], {
     stdio: ['ignore', stdout, stderr, commands, statuses],
   }).unref();
   // Only the child may hold these ends, so that a read returns when it exits.

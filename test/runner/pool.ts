@@ -3,6 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { closeSync, ftruncateSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withSourcePositions } from './bundle.js';
+import { NODE_FLAGS } from './node-flags.js';
 import type { Counts, Job } from './worker.js';
 
 export interface Result extends Counts {
@@ -31,8 +32,8 @@ async function drain(take: () => Job | undefined, script: string, logFile: strin
   const log = openSync(logFile, 'a');
   let worker: ChildProcess | undefined;
   for (let job = take(); job !== undefined; job = take()) {
-    // An empty `execArgv` keeps tsx out of the worker.
-    worker ??= fork(script, { execArgv: [], stdio: ['ignore', log, log, 'ipc'] });
+    // An explicit `execArgv` keeps tsx out of the worker.
+    worker ??= fork(script, { execArgv: NODE_FLAGS, stdio: ['ignore', log, log, 'ipc'] });
     const started = performance.now();
     const counts = await ask(worker, job);
     const seconds = (performance.now() - started) / 1000;
