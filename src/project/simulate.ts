@@ -1,5 +1,6 @@
 /** The application behind `premortem simulate`. */
 import { checkIncrementally, type Options } from '../check.js';
+import { summarize } from '../engine/judge/findings/order.js';
 import { selectRules } from '../engine/judge/rule/ruleset.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
@@ -36,8 +37,9 @@ export interface Simulations<Description> {
   readonly sources: MaskedSources;
   /** One for each timeline. */
   readonly descriptions: readonly Description[];
-  /** What is wrong with the files and the configuration. */
-  readonly problems: readonly Finding[];
+  /** The report with only the errors in the files and the configuration. */
+  readonly errors: Masked<Report>;
+  readonly isInvalid: boolean;
 }
 
 export async function simulateProject<Description>(
@@ -71,10 +73,19 @@ export async function simulateProject<Description>(
     tolerations: [],
   };
   const kept = applyPolicy(checked.report, [], policy, { inventories: simulated.map((one) => one.inventory), isGenerated: false });
+  const report = withFindings(checked.report, kept);
+  const unreadable = [...problems, ...config.problems()];
   return {
-    report: maskReport(withFindings(checked.report, kept), sources.mask),
+    report: maskReport(report, sources.mask),
     sources,
     descriptions: sources.mask(simulated.map((one) => describe(one.plan, one.inventory))),
-    problems: [...problems, ...config.problems()],
+    errors: maskReport(withOnlyInputErrors(report, unreadable), sources.mask),
+    isInvalid: report.invalid || unreadable.length > 0,
   };
+}
+
+function withOnlyInputErrors(report: Report, unreadable: readonly Finding[]): Report {
+  const aboutInput = report.findings.filter(({ rule }) => rule.startsWith('input/'));
+  const findings = [...aboutInput, ...unreadable].filter(({ severity }) => severity === 'error');
+  return { ...report, findings, summary: { ...report.summary, ...summarize(findings) } };
 }

@@ -1,6 +1,5 @@
 import '../../plugins/registry/all.js';
 import { decide } from '../../engine/decision/decide.js';
-import { summarize } from '../../engine/judge/findings/order.js';
 import { decisionJson } from '../../report/maintenance/harms.js';
 import { timelinesJson, timelineText } from '../../report/simulation/timeline.js';
 import { concise } from '../../report/formats/concise.js';
@@ -16,7 +15,6 @@ import { runbookOptions } from '../flags/runbook-options.js';
 import { simulateProject, type SimulateRequest, type Simulations } from '../../project/simulate.js';
 import { verdictJson } from '../../report/text/headline.js';
 import { verdictOfPlan } from '../../engine/decision/verdict.js';
-import type { Finding } from '../../model/finding.js';
 
 /** Prints the predicted timelines of the named plans. The exit status is 0 if every plan could be simulated. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
@@ -24,14 +22,13 @@ export async function run(paths: readonly string[], values: Values): Promise<num
   const result = await simulateProject(paths, requestOf(values), progress);
   progress.end();
 
-  const { report, problems } = result;
+  const { report, errors, sources } = result;
   const hasPlan = report.timelines.length > 0;
   if (hasPlan) writeOutput(values.format === 'json' ? jsonOf(result) : textOf(result, values), values.output);
 
-  const errors = inputErrorsOf(result);
-  if (errors.length > 0) printErrors(errors, result, values);
+  if (errors.findings.length > 0) printToStderr(concise(errors, sources, { ...outputCapabilities(values), colour: false }));
   else if (!hasPlan) throw new CommandError(`there is no plan in ${paths.join(', ')}`);
-  return report.invalid || problems.length > 0 || !hasPlan ? 2 : 0;
+  return result.isInvalid || !hasPlan ? 2 : 0;
 }
 
 /** A short output replaces the timeline, except with `--verbose`. */
@@ -67,15 +64,4 @@ function textOf({ report, sources, descriptions }: Simulations<Live>, values: Va
   const parts = report.timelines.map((timeline, index) => liveText(assess(report, timeline), descriptions[index]!, sources, display));
   if (printsTimeline(values)) parts.push(timelineText(report, sources, display));
   return parts.filter((part) => part !== '').join('\n');
-}
-
-function inputErrorsOf({ report, problems }: Simulations<Live>): Finding[] {
-  const aboutInput = report.findings.filter(({ rule }) => rule.startsWith('input/'));
-  return [...aboutInput, ...problems].filter(({ severity }) => severity === 'error');
-}
-
-function printErrors(findings: readonly Finding[], { report, sources }: Simulations<Live>, values: Values): void {
-  const summary = { ...report.summary, ...summarize(findings) };
-  const display = { ...outputCapabilities(values), colour: false as const };
-  printToStderr(concise(sources.mask({ ...report, findings, summary }), sources, display));
 }
