@@ -55,13 +55,15 @@ export const uncordon: ActionHandler = {
 /**
  * Whether the inventory lists the pods that a drain of these nodes waits for, or shows that there are none. DNS pods alone do not count.
  */
-function listsPods({ inventory, pods, population, workloads }: World, { classes, hosts }: Batch): boolean {
+function listsPods({ inventory, population, workloads }: World, { classes, hosts }: Batch): boolean {
   // Nodes with known pods are simulated individually, unless those pods were rescheduled there.
   if (classes.size > 0 && (population.overflowHosts > 0 || workloads.on(UNKNOWN_HOST).length > 0 || !areEvictablePodsKnown(inventory())))
     return false;
   if (hosts.length === 0) return classes.size > 0;
+  const hasEvictablePod = (host: string): boolean =>
+    workloads.on(host).some((set) => set.kind !== 'DaemonSet' && set.podsOn(host).some(({ terminating }) => !terminating));
   // A pod list without workloads is complete only if it covers all namespaces.
-  if (!inventory().unsaid?.has('workloads') && hosts.some((host) => pods.select(undefined, [host]).length > 0)) return true;
+  if (!inventory().unsaid?.has('workloads') && hosts.some(hasEvictablePod)) return true;
   return hosts.every((host) => areEvictablePodsKnown(inventory(), population.hosts.get(host)!.node));
 }
 

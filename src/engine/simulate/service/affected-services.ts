@@ -26,6 +26,11 @@ const servicesByWorkload = memoize((inventory: Inventory) => {
   return byKey;
 });
 
+/** What each Service leads to among all listed workloads. */
+const factsAmongAll = memoize(
+  (inventory: Inventory) => new Map(affectedServices(inventory, workloadFacts(inventory)).map((facts) => [facts.service, facts])),
+);
+
 const listedKeys = memoize((inventory: Inventory) => new Set(workloadFacts(inventory).map(({ key }) => key)));
 
 /** For some of the listed workloads, only the Services that lead to them among all. Cluster DNS has none. */
@@ -45,7 +50,12 @@ function findServices(inventory: Inventory, workloads: readonly WorkloadFacts[])
   for (const workload of services.some(({ endpoints }) => endpoints) ? workloads : [])
     for (const { ip } of workload.pods) if (ip !== undefined) append(byAddress, ip, workload);
   const hosts = hostAddresses(nodes);
+  const known = services === inventory.services ? undefined : factsAmongAll(inventory);
+  // Cluster DNS is no listed workload, so the Services of its namespace are always resolved again.
+  const dnsNamespaces = workloads.filter((facts) => facts.dns).map(({ namespace = 'default' }) => namespace);
   return services.flatMap((service): ServiceFacts[] => {
+    const amongAll = dnsNamespaces.includes(service.namespace ?? 'default') ? undefined : known?.get(service);
+    if (amongAll?.behind.every((key) => byKey.has(key))) return [amongAll];
     if (dns?.clusterIP !== undefined && service.clusterIP === dns.clusterIP) return [];
     if (!service.endpoints && !byNamespace.has(service.namespace ?? 'default')) return [];
     const behind = new Set(selected(service, byNamespace.get(service.namespace ?? 'default') ?? []));

@@ -26,11 +26,11 @@ export function noteApiUses({ kind, apiVersion, cursor }: KubeObject, draft: Pic
   const metadata = child(cursor, 'metadata');
   if (!metadata) return false;
   const { name, namespace } = metadata.value;
-  const object = `${kind} ${typeof namespace === 'string' ? `${namespace}/` : ''}${typeof name === 'string' ? name : '(no name)'}`;
   const before = draft.apiUses.length;
   const note = (version: string, how: ApiUse['how'], by?: string) => {
     const api = `${version}/${resource}`;
     if (!removed.some((one) => one.name === api)) return;
+    const object = `${kind} ${typeof namespace === 'string' ? `${namespace}/` : ''}${typeof name === 'string' ? name : '(no name)'}`;
     const place = how === 'manifest' ? placeAt(cursor, 'apiVersion') : placeAt(metadata, 'name');
     draft.apiUses.push({ api, how, object, ...(by !== undefined && { by }), at: { ...place, fields: { '': place } } });
   };

@@ -3,6 +3,7 @@ import { embeddedStoreOf } from '../../../../kubernetes/software/embedded-store.
 import { signsOf } from '../../../../kubernetes/software/signs.js';
 import type { ClusterObject, Container } from '../../../../model/cluster-object.js';
 import { childAt, children, type Cursor, list, text } from '../../../../model/cursor.js';
+import { lazy } from '../../../../model/memoize.js';
 import { recordsOf, stringOf } from '../../../../model/values.js';
 import { preStopSleepOf } from '../pre-stop.js';
 import { portsOf } from './pod-spec.js';
@@ -23,9 +24,13 @@ function describeContainer(container: Cursor, spec: Cursor): Container {
   };
 }
 
+const meshes = lazy(() => registered('addons').filter(({ meshContainer }) => meshContainer));
+
 function meshOf({ value }: Cursor): Pick<ContainerFacts, 'mesh'> {
-  const words = [...recordsOf(value.containers), ...recordsOf(value.initContainers)].flatMap(({ name, image }) => [name, image]);
-  const addon = registered('addons').find(({ meshContainer }) => meshContainer && words.some((word) => meshContainer.test(stringOf(word))));
+  const containers = [...recordsOf(value.containers), ...recordsOf(value.initContainers)];
+  const addon = meshes().find(({ meshContainer }) =>
+    containers.some(({ name, image }) => meshContainer?.test(stringOf(name)) || meshContainer?.test(stringOf(image))),
+  );
   return addon ? { mesh: addon.name } : {};
 }
 
