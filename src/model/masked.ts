@@ -1,7 +1,10 @@
 /** The member is private, so a spread drops it: a copy with other fields must be masked again. */
-declare class MaskMark {
+declare class PrivateMark {
   private readonly wasMasked: true;
 }
+
+/** A masked result is plain data, and no instance of a class. */
+interface MaskMark extends PrivateMark {}
 
 /** A result whose credentials are masked. Masking returns this type, and printing requires it. The mark exists only for the compiler. */
 export type Masked<T> = T & MaskMark;

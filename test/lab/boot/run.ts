@@ -29,7 +29,7 @@ async function judge(folder: string, same: readonly number[]) {
   const outcome = outcomes[Number(predicted.length > 0)];
   totals[outcome].seeds += same.length;
   totals[outcome].reboots++;
-  console.log(`${same} ${family}: ${outcome}`);
+  console.log(`${same.join()} ${family}: ${outcome}`);
   const typed = [...commands, ...(followsAdvice ? advice : [])].map((one) => `$ ${one}`);
   for (const line of [...typed, ...predicted, ...observed]) console.log(`    ${line}`);
 }
@@ -38,7 +38,7 @@ async function useGuest(folder: string) {
   await buildGuest(folder, kubelets);
   for (const same of queue)
     await judge(folder, same).catch((error) => {
-      console.log(`${same}: NOT JUDGED: ${error.message}`);
+      console.log(`${same.join()}: NOT JUDGED: ${error.message}`);
       process.exitCode = 1;
     });
 }
