@@ -1,18 +1,23 @@
 /** The bytecode cache is used when it matches its source, and never changes a result. */
 import { isAscii } from 'node:buffer';
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { bytecodePath, compileChunk } from '../../src/cli/compiled.js';
+import { bytecodePath } from '../../src/cli/compiled.js';
 import { entry, premortem, root } from './premortem.js';
 
 const compiled = suite('compiled code');
 const chunks = join(root, 'dist/cli');
 
 compiled('V8 accepts the cache that the build wrote', () => {
-  for (const name of ['run.cjs', 'lint.cjs']) assert.is(compileChunk(join(chunks, name)).cachedDataRejected, false, name);
+  // V8 rejects a cache under other flags, so the check needs a process without those of the test runner.
+  const code = `import { compileChunk } from './src/cli/compiled.ts';
+    console.log(['run', 'lint'].map((name) => compileChunk('dist/cli/' + name + '.cjs').cachedDataRejected).join());`;
+  const rejected = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', code], { cwd: root, encoding: 'utf8' });
+  assert.is(rejected, 'false,false\n');
 });
 
 compiled('the lint bundle is pure ASCII, and its regular expressions still match non-ASCII characters', () => {
