@@ -32,7 +32,7 @@ export function whyHidden(state: State, name: TabName): string | undefined {
       return hasGuesses(subject) ? undefined : 'nothing was guessed';
     case 'nodes':
     case 'waves':
-      return selectedCluster(state)?.hasPods ? undefined : 'the input has no pods with their nodes: run premortem collect first';
+      return selectedCluster(state)?.hasPods ? undefined : 'the input has no pods with their nodes';
     case 'workloads':
       return hasWorkloadRows(state) ? undefined : 'no workload stands in the way';
     case 'staged':

@@ -22,11 +22,12 @@ why: |
   Existing objects remain, but these clients cannot create, update or scale them. A Helm release whose stored manifest
   uses it cannot be upgraded, even to a corrected chart. A kind with no other version (PodSecurityPolicy in 1.25)
   disappears, along with its enforcement. Request metrics and manifests prove current use. Last-applied annotations and
-  managedFields show only past use, and a Helm release keeps running, so they produce warnings.
+  managedFields show only past use, and a Helm release keeps running, so they produce warnings. A snapshot has Helm
+  releases only if it was collected with `--helm-releases`.
 fix:
   - >-
-    Migrate manifests and clients first. Find them with `premortem collect --helm-releases` or `kubectl get --raw
-    /metrics | grep apiserver_requested_deprecated_apis`.
+    Migrate manifests and clients first. Find the clients with `kubectl get --raw /metrics | grep
+    apiserver_requested_deprecated_apis`.
   - when: use.how == "helm"
     say: Upgrade Helm releases before the cluster, or repair them afterwards with helm mapkubeapis.
   - when: use.api.contains("podsecuritypolicies")

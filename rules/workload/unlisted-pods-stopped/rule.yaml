@@ -15,7 +15,7 @@ why: |
   the inventory lists none to check. Services keep routing to them until the node is marked NotReady: after 40s by
   default, or 50s since 1.32.
 fix: |
-  Drain the nodes first, and add their workloads to the input with `premortem collect`.
+  Drain the nodes first, and add their workloads to the input. A snapshot has them if its role may list pods.
 unless: |
   Drained nodes and control-plane nodes are excluded. An empty workloads list declares that no pods run there.
 sources:

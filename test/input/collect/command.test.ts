@@ -79,6 +79,21 @@ test('no command advises a collect after a collect', () => {
   assert.equal(advising(), commands, 'a snapshot of an earlier version can be improved');
 });
 
+test('if the role forbids the workloads, the advice is not the same collect again', () => {
+  const { collect, folder } = setUp({ 'pods.error': FORBIDDEN, 'statefulsets.apps.error': FORBIDDEN });
+  collect();
+  const { stdout } = premortem(
+    ['lint', '-f', 'json', '--run', 'kubectl -n shop rollout restart deployment/web; ssh worker-1 sudo reboot'],
+    { cwd: folder },
+  );
+  const remedies = JSON.parse(stdout).findings.flatMap(({ remediation }) => remediation ?? []);
+  assert.ok(remedies.some((text) => text.includes('or add the workloads and their pods to a ClusterInventory')));
+  assert.equal(
+    remedies.filter((text) => /premortem collect(?! --host-script)/.test(text) && !text.startsWith('grant the role')),
+    [],
+  );
+});
+
 test('a snapshot without pods asks to check the context', () => {
   const { collect, folder } = setUp({ pods: list() });
   collect();

@@ -166,7 +166,8 @@ export function optionsFor(surroundings: Surroundings, workload: Workload, need:
     return unexamined('it is part of an add-on, which has its own rules for replicas and budgets');
   const [object] = surroundings.objects.copiesOf({ kind, namespace, name });
   if (kind !== '' && !KINDS.has(kind)) return unexamined(`it is a ${kind}, and only Deployments, StatefulSets and ReplicaSets are patched`);
-  if (!object) return unexamined('the input lacks its object with the selector: run premortem collect');
+  if (!object)
+    return unexamined(`the input lacks its object with the selector${surroundings.inventory.isCollected ? '' : ': run premortem collect'}`);
   const target = targetOf(surroundings, workload, object);
   const all = isRefusal(target) ? [target] : variantsOf(target, need).flatMap((variant) => optionOf(target, variant, need) ?? []);
   return { options: uniqueBy(all, (one) => (isRefusal(one) ? one.reason : one.change.commands.join('\n'))), isExamined: true };

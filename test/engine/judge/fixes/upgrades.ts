@@ -74,7 +74,7 @@ export const UPGRADES: FixCases = {
   ],
   'upgrade/api-removed': [
     cures('Migrate manifests and clients', swap('policy/v1beta1', 'policy/v1')),
-    exempt('Find them ... kubectl get', CHECKS),
+    exempt('Find the clients ... kubectl get', CHECKS),
     exempt('Upgrade Helm releases', 'is the first alternative for a Helm release, whose stored manifest only a new snapshot shows'),
     exempt('repair them afterwards', ACCEPTS),
     ...given([swap('poddisruptionbudgets', 'podsecuritypolicies')], cures('Replace PodSecurityPolicy', from('upgrade/api-removed/good'))),

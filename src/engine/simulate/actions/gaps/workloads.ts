@@ -33,7 +33,10 @@ const spellingHints = memoize((inventory: Inventory) =>
   memoizeRecent((given) => didYouMean(given, [...inventory.workloads.flatMap(workloadAliases), ...dnsNamesOf(inventory)])),
 );
 
-const COLLECT = 'add the workloads and their pods to the input with premortem collect';
+const howToAddPods = ({ isCollected }: Inventory): string =>
+  isCollected
+    ? 'grant the role in docs/reference/snapshots.md, or add the workloads and their pods to a ClusterInventory'
+    : 'add the workloads and their pods to the input with premortem collect';
 
 const lacksWorkloads = ({ workloads, unsaid }: Inventory): boolean => workloads.length === 0 && (unsaid?.has('workloads') ?? true);
 
@@ -43,7 +46,8 @@ function unknownNameGaps(given: string, step: ActionStep, field: string, invento
   if (hint === '' && lacksWorkloads(inventory)) {
     if (step.action === 'gate') return [];
     const text = `the input has no workloads, so the impact of losing the pods of ${given} is not simulated`;
-    return [{ rule: 'input/plan', place, message: identified(text, 'no-workloads', given), label: 'not known', remediation: COLLECT }];
+    const remediation = howToAddPods(inventory);
+    return [{ rule: 'input/plan', place, message: identified(text, 'no-workloads', given), label: 'not known', remediation }];
   }
   // A manifest may create its workload.
   if (hint === '' && step.action === 'apply' && field === 'workload') return [];
@@ -63,7 +67,8 @@ function knownNameGaps({ pods, before }: World, given: string, step: ActionStep,
   const needsPlacement = step.nodes !== undefined && hasTrait(step.action, 'targetsPods');
   const hasPods = set !== undefined && (needsPlacement ? set.pods.some(({ host }) => host !== undefined) : set.facts.pods.length > 0);
   if (hasPods || !before.workloads.some(isUnlisted)) return [];
-  return [gapAt(step, field, `unlisted-pods/${given}`, `is not simulated, because the input does not list the pods of ${given}`, COLLECT)];
+  const problem = `is not simulated, because the input does not list the pods of ${given}`;
+  return [gapAt(step, field, `unlisted-pods/${given}`, problem, howToAddPods(before))];
 }
 
 /** Names that match no workload or pod, and workloads whose pods are unknown. */
