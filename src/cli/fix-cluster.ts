@@ -36,7 +36,8 @@ export async function runOnCluster(
     values[name] === undefined ? [] : shellWord(`--${name}=${values[name]}`),
   );
   const kubectl = (command: string): string => command.replace(/^kubectl/, () => ['kubectl', ...flags].join(' '));
-  const fix = { ...found, changes: found.changes.map((change) => ({ ...change, commands: change.commands.map(kubectl) })) };
+  const changes = found.changes.map((change) => ({ ...change, commands: change.commands.map(kubectl) }));
+  const fix = cluster.sources.mask({ ...found, changes });
   const refusal = values.write ? writeChanges(files, replaceFile) : undefined;
   if (refusal !== undefined) throw new CommandError(refusal);
   writeOutput(values.format === 'json' ? clusterFixJson(fix) : clusterFixText(fix, values.verbose === true, kubectl), values.output);

@@ -10,7 +10,7 @@ import { withoutSecrets } from '../source/secrets/find.js';
 import { CommandError } from './command.js';
 import { optionsOf } from './flags/options.js';
 import { liveCluster } from './gate/live-cluster.js';
-import { type GateValues, timingOf } from './gate/options.js';
+import { type GateValues, timingOf, maskedFor } from './gate/options.js';
 import { type OwnChecks, ownChecksOf } from './gate/own-checks.js';
 import { pollGate, type Timing } from './gate/poll.js';
 import { limitedKubectl, waitingNotes } from './gate/waiting.js';
@@ -21,6 +21,7 @@ import { isPath } from './selected-nodes.js';
 import { terminalProgress } from './terminal/progress.js';
 import { printToStderr } from './terminal/streams.js';
 import { openRollout } from '../project/maintenance/open-rollout.js';
+import type { Masked } from '../model/masked.js';
 
 export interface NextValues extends GateValues {
   readonly live?: boolean;
@@ -42,11 +43,14 @@ function checkUsage({ since, selector, format, targets, maintenance, forecast }:
   checkSelector(selector);
 }
 
-async function decideOnce(gate: OpenedGate, rollout: Rollout, ownChecks: OwnChecks, values: NextValues): Promise<NextWaveAnswer> {
+async function decideOnce(gate: OpenedGate, rollout: Rollout, ownChecks: OwnChecks, values: NextValues): Promise<Masked<NextWaveAnswer>> {
   const { state, parsed } = gate.current!;
   const verdict = (await ownChecks(gate.question))(rollout.gate.compare(state).verdict);
   // The forecast of a maintenance is for the live cluster, wherever its snapshot is.
-  return rollout.decide(verdict, () => ({ state, parsed: values.maintenance === undefined ? parsed : storedSnapshot(values.current!) }));
+  return rollout.decide(maskedFor(values, verdict), () => ({
+    state,
+    parsed: values.maintenance === undefined ? parsed : storedSnapshot(values.current!),
+  }));
 }
 
 /** A node that may not go now may do so later, when a Job has finished for example. So each refusal is followed by a new poll. */
@@ -56,28 +60,29 @@ async function decideLive(
   timing: Timing,
   values: NextValues,
   progress: Progress,
-): Promise<NextWaveAnswer> {
+): Promise<Masked<NextWaveAnswer>> {
   const { gate, resumesAtOnce } = rollout;
   const cluster = liveCluster(limitedKubectl(values), { ...gate, isSimulated: true }, Date.now, progress);
-  const [onWaiting, deadline] = [waitingNotes(values, progress), Date.now() + timing.wait];
-  for (let said = ''; ; await sleep(timing.interval)) {
+  const onWaiting = waitingNotes(values, progress);
+  const deadline = Date.now() + timing.wait;
+  for (let reported = ''; ; await sleep(timing.interval)) {
     const remaining = { ...timing, wait: Math.max(0, deadline - Date.now()) };
     const verdict = await pollGate(
       { gate, cluster, ownChecks, timing: remaining, clock: { now: Date.now, sleep } },
       onWaiting,
       resumesAtOnce,
     );
-    const answer = await rollout.decide(verdict, cluster.snapshot);
+    const answer = await rollout.decide(maskedFor(values, verdict), cluster.snapshot);
     if (EXIT_STATUS[answer.status] === 0 || answer.isFinal || Date.now() >= deadline) return answer;
     const [first] = answer.refused;
-    const reason = first ? `${first.node} may not go, because ${first.reason}` : said;
+    const reason = first ? `${first.node} may not go, because ${first.reason}` : reported;
     progress.end();
-    if (reason !== said && !values.quiet) note(`waiting: ${reason}`);
-    said = reason;
+    if (reason !== reported && !values.quiet) note(`waiting: ${reason}`);
+    reported = reason;
   }
 }
 
-function record(file: string, answer: NextWaveAnswer, values: NextValues): void {
+function record(file: string, answer: Masked<NextWaveAnswer>, values: NextValues): void {
   const checks = [...(values.check ?? []), ...(values.alerts ?? [])].map((text) => withoutSecrets(text));
   try {
     appendFileSync(file, nextWaveRecord(answer, checks, { ...outputCapabilities(values), colour: false }));
@@ -86,42 +91,59 @@ function record(file: string, answer: NextWaveAnswer, values: NextValues): void 
   }
 }
 
-/** Standard output is for the script, and standard error for the person who watches it. */
-export async function runNextWave(
-  words: readonly string[],
-  values: NextValues,
-  request: Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares' | 'controlPlane' | 'pace'>,
-): Promise<number> {
+type NextRequest = Pick<RolloutRequest, 'work' | 'maxWave' | 'isInPlace' | 'prepares' | 'controlPlane' | 'pace'>;
+
+/** Opens the gate and the rollout, decides the next wave, and prints the answer. */
+export async function runNextWave(words: readonly string[], values: NextValues, request: NextRequest): Promise<number> {
   checkUsage(values);
-  const { since, current, accept, strict, selector, forecast, maintenance } = values;
-  const [timing, ownChecks] = [timingOf(values), ownChecksOf(values.check ?? [], values.alerts ?? [])];
+  const timing = timingOf(values);
+  const ownChecks = ownChecksOf(values.check ?? [], values.alerts ?? []);
   const progress = terminalProgress(values.quiet === true);
+  const gate = await openGate([], gateRequestOf(values, request), progress).finally(progress.end);
+  if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
+
   try {
-    const options = optionsOf(values);
-    const marks = { maintenance, isMarked: values.marked === true || maintenance !== undefined, continues: values.continue === true };
-    // A script that marks its nodes waits for each reboot itself, and resumes a node that it has only drained.
-    const expectsReboots = request.work.reboots && !marks.isMarked;
-    const gate = await openGate(
-      [],
-      { ...options, run: undefined, node: undefined, since, current, accept, strict, expectsReboots },
-      progress,
-    );
-    if (gate.ruleProblems.length > 0) return printRuleProblems(gate.ruleProblems);
-    const names = words.filter((word) => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word))).map(nodeNameOf);
-    const selection = { names, selector, skipped: (values.skip ?? []).map(nodeNameOf), paths: words.filter(isPath) };
-    const rollout = openRollout(gate, { ...request, ...selection, ...marks, forecast, options }, progress);
+    const rollout = openRollout(gate, { ...request, ...rolloutOptionsOf(words, values, gate) }, progress);
     for (const file of [values.output, values.record]) refuseOverwriting(file, rollout.files);
-    const answer = await (gate.current
-      ? decideOnce(gate, rollout, ownChecks, values)
-      : decideLive(rollout, ownChecks, timing, values, progress));
-    progress.end();
-    if (values.record !== undefined) record(values.record, answer, values);
-    const status = EXIT_STATUS[answer.status];
-    if (values.format !== 'json' && (!values.quiet || status !== 0))
-      printToStderr(nextWaveText(answer, { ...outputCapabilities(values), colour: false }));
-    writeOutput(values.format === 'json' ? nextWaveJson(answer) : nextWaveLines(answer), values.output);
-    return status;
+    const deciding = gate.current ? decideOnce(gate, rollout, ownChecks, values) : decideLive(rollout, ownChecks, timing, values, progress);
+    return printAnswer(await deciding.finally(progress.end), values);
   } finally {
     progress.end();
   }
+}
+
+const marksNodes = ({ marked, maintenance }: NextValues): boolean => marked === true || maintenance !== undefined;
+
+function gateRequestOf(values: NextValues, { work }: NextRequest): Parameters<typeof openGate>[1] {
+  const { since, current, accept, strict } = values;
+  // A script that marks its nodes waits for each reboot itself, and resumes a node that it has only drained.
+  const expectsReboots = work.reboots && !marksNodes(values);
+  return { ...optionsOf(values), run: undefined, node: undefined, since, current, accept, strict, expectsReboots };
+}
+
+type RolloutOptions = Omit<Parameters<typeof openRollout>[1], keyof NextRequest>;
+
+function rolloutOptionsOf(words: readonly string[], values: NextValues, gate: OpenedGate): RolloutOptions {
+  const isNode = (word: string): boolean => !isPath(word) || gate.before!.nodes.has(nodeNameOf(word));
+  return {
+    names: words.filter(isNode).map(nodeNameOf),
+    selector: values.selector,
+    skipped: (values.skip ?? []).map(nodeNameOf),
+    paths: words.filter(isPath),
+    maintenance: values.maintenance,
+    isMarked: marksNodes(values),
+    continues: values.continue === true,
+    forecast: values.forecast,
+    options: optionsOf(values),
+  };
+}
+
+/** Standard output is for the script, and standard error for the person who watches it. Returns the exit status. */
+function printAnswer(answer: Masked<NextWaveAnswer>, values: NextValues): number {
+  if (values.record !== undefined) record(values.record, answer, values);
+  const status = EXIT_STATUS[answer.status];
+  if (values.format !== 'json' && (!values.quiet || status !== 0))
+    printToStderr(nextWaveText(answer, { ...outputCapabilities(values), colour: false }));
+  writeOutput(values.format === 'json' ? nextWaveJson(answer) : nextWaveLines(answer), values.output);
+  return status;
 }

@@ -1,4 +1,4 @@
-import type { Masked } from '../model/masked.js';
+import type { Masked, Masker } from '../model/masked.js';
 import { cached } from '../model/memoize.js';
 import type { RuleDescription } from '../model/rule-description.js';
 import type { Location } from '../source/source.js';
@@ -16,7 +16,7 @@ export interface Sources {
    */
   readonly line: (file: string, n: number) => string | undefined;
   /** Masks the credentials of these files in a text or in plain data. The report and `line` are masked already. */
-  readonly mask?: <T>(data: T) => T;
+  readonly mask?: Masker;
   /** A simulated mitigation (`Counterfactual.change`) as edits of the input. Empty if it edits no file, or would print a secret. */
   readonly repairs?: (plan: string, cluster: string, change: string) => readonly Replacement[];
   /** Where to show a finding in a pull request: on a changed line if possible. Defaults to its primary location. */

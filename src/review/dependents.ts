@@ -11,6 +11,7 @@ import { gapLines, impactLines } from '../report/impact/tree.js';
 import { joinSections, line, paint } from '../report/text/paint.js';
 import { type Next, opened, shown, type State, withNotice } from './state.js';
 import { timelineOf } from './views/finding.js';
+import { NOTHING_TO_MASK } from '../source/secrets/masker.js';
 
 const MAX_TREES = 5;
 
@@ -37,8 +38,9 @@ export function openDependents(state: State, finding: Finding): Next {
   const entities = timeline && inventory ? entitiesOf(finding, timeline, inventory) : [];
   if (!inventory || entities.length === 0) return withNotice(state, 'this finding names no node, workload or Service');
   const options = { width: state.size.columns, unicode: state.look.unicode };
+  const { locate, mask = NOTHING_TO_MASK } = subject.sources;
   const sections = [
-    ...entities.slice(0, MAX_TREES).map((id) => impactLines(impactOf(inventory, id), subject.sources.locate, options)),
+    ...entities.slice(0, MAX_TREES).map((id) => impactLines(mask(impactOf(inventory, id)), locate, options)),
     entities.length > MAX_TREES ? [line('For the other objects, run `premortem impact OBJECT`.')] : [],
     gapLines(graphOf(inventory).gaps),
   ];

@@ -9,6 +9,7 @@ import { terminalProgress } from '../terminal/progress.js';
 import type { Cluster } from '../../maintenance/cluster.js';
 import type { Drainable } from '../../model/maintenance.js';
 import type { Progress } from '../../model/progress.js';
+import type { Masked } from '../../model/masked.js';
 
 /** With more names than this, as for a counted group, the pods of each would bury the table. */
 const MAX_DETAILED = 10;
@@ -35,7 +36,7 @@ function requestOf(nodes: readonly string[], named: readonly string[], { selecto
   return { drains, detailed: wanted.length <= MAX_DETAILED ? wanted : [], isDecisive };
 }
 
-function assessWithProgress(cluster: Cluster, request: DrainRequest, progress: Progress): Drainable {
+function assessWithProgress(cluster: Cluster, request: DrainRequest, progress: Progress): Masked<Drainable> {
   const work = assessDrains(cluster, request);
   let step = work.next();
   for (; !step.done; step = work.next()) progress.stage(`simulating: ${step.value} of ${request.drains.length} drains`);
@@ -43,7 +44,7 @@ function assessWithProgress(cluster: Cluster, request: DrainRequest, progress: P
   return step.value;
 }
 
-function formatAnswer(answer: Drainable, values: DrainableValues): string {
+function formatAnswer(answer: Masked<Drainable>, values: DrainableValues): string {
   if (values.format === 'json') return drainableJson(answer);
   if (values.format === 'markdown') return drainableMarkdown(answer, values.verbose === true);
   const display = outputCapabilities(values);

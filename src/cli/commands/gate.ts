@@ -13,7 +13,7 @@ import type { Target } from '../command.js';
 import { optionsOf } from '../flags/options.js';
 import { outputTargets } from '../flags/targets.js';
 import { liveCluster } from '../gate/live-cluster.js';
-import { checkUsage, type GateValues, timingOf } from '../gate/options.js';
+import { checkUsage, type GateValues, timingOf, maskedFor } from '../gate/options.js';
 import { ownChecksOf } from '../gate/own-checks.js';
 import { type Polling, pollGate } from '../gate/poll.js';
 import { limitedKubectl, waitingNotes } from '../gate/waiting.js';
@@ -24,6 +24,8 @@ import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOu
 import { terminalProgress } from '../terminal/progress.js';
 import { terminal } from '../terminal/streams.js';
 import '../../plugins/registry/all.js';
+import type { Masked } from '../../model/masked.js';
+import type { Rollout } from '../../maintenance/gate/watch/rollout.js';
 
 /** The exit status is 0 only if the cluster has recovered and the next step is safe. */
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {
@@ -38,7 +40,7 @@ export async function run([word, ...paths]: readonly string[], values: GateValue
   if (values.watch) return watch(gate, loop, values, progress).finally(progress.end);
 
   const checking = gate.current ? checkSnapshot(gate, loop) : poll(gate, loop, values, progress);
-  const verdict = await checking.finally(progress.end);
+  const verdict = maskedFor(values, await checking.finally(progress.end));
   for (const target of targets) writeVerdict(gate.question, verdict, target, values);
   return passes(gate.question, verdict) ? 0 : 1;
 }
@@ -56,7 +58,13 @@ const loopOf = (values: GateValues): Loop => ({
 
 type Loop = Omit<Polling, 'gate' | 'cluster'>;
 
-function writeVerdict(question: Question, verdict: Verdict, { format, output }: Target, values: GateValues, conclusion?: Conclusion): void {
+function writeVerdict(
+  question: Question,
+  verdict: Masked<Verdict>,
+  { format, output }: Target,
+  values: GateValues,
+  conclusion?: Conclusion,
+): void {
   const look = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
   if (format === 'json') return writeOutput(gateJson(question, verdict, look), output);
   const details = look.verbose && verdict.step ? `${pretty(verdict.step.report, verdict.step.sources, { ...look, verbose: false })}\n` : '';
@@ -77,26 +85,36 @@ async function watch(opened: OpenedGate, loop: Loop, values: GateValues, progres
   const kubectl = limitedKubectl(values);
   const gate = opened.before ? opened : opened.since(await firstState(opened, kubectl, loop, progress));
   progress.end();
+
   const targets = outputTargets(values);
   const shown = targets.find(({ output }) => output === undefined || output === '-');
-  const look = outputCapabilities({ color: values.color } as GateValues);
   const isJson = shown?.format === 'json';
-  const hasScreen =
-    !isJson && terminal('stdout') && process.env.TERM !== 'dumb' && process.env.INK_SCREEN_READER !== 'true' && !process.env.CI;
+  const hasScreen = !isJson && canShowScreen();
+  const look = outputCapabilities({ color: values.color } as GateValues);
   const display = values.quiet ? undefined : hasScreen ? await screenDisplay(loop.timing.wait, look) : eventDisplay(isJson, look);
+  const show = (latest: Rollout, earlier: Rollout | undefined): void =>
+    display?.show(maskedFor(values, latest), earlier && maskedFor(values, earlier));
   const polling = { ...loop, gate, cluster: liveCluster(kubectl, gate, Date.now, NO_PROGRESS) };
-  const rollout = await watchRollout(polling, values.selector, (latest, earlier) => display?.show(latest, earlier)).finally(display?.close);
-  const { question } = gate;
-  const conclusion = conclusionOf(question, rollout, loop.timing.wait);
-  for (const target of targets)
-    if (target === shown && isJson) {
-      const result = { type: 'result', time: timestamp(rollout.verdict.time), message: `${conclusion.word}: ${conclusion.text}` };
-      writeOutput(`${JSON.stringify({ ...result, gate: verdictFields(question, rollout.verdict) })}\n`, undefined);
-    } else {
-      if (target === shown && display && !hasScreen) writeOutput('\n', undefined);
-      writeVerdict(question, rollout.verdict, target, values, conclusion);
-    }
+  const rollout = await watchRollout(polling, values.selector, show).finally(display?.close);
+
+  const verdict = maskedFor(values, rollout.verdict);
+  const conclusion = conclusionOf(gate.question, maskedFor(values, rollout), loop.timing.wait);
+  for (const target of targets) {
+    if (target === shown && !isJson && display && !hasScreen) writeOutput('\n', undefined);
+    if (target === shown && isJson) writeResultEvent(gate.question, verdict, conclusion);
+    else writeVerdict(gate.question, verdict, target, values, conclusion);
+  }
   return rollout.result === 'passed' ? 0 : 1;
+}
+
+function canShowScreen(): boolean {
+  const { TERM, INK_SCREEN_READER, CI } = process.env;
+  return terminal('stdout') !== undefined && TERM !== 'dumb' && INK_SCREEN_READER !== 'true' && !CI;
+}
+
+function writeResultEvent(question: Question, verdict: Masked<Verdict>, { word, text }: Conclusion): void {
+  const event = { type: 'result', time: timestamp(verdict.time), message: `${word}: ${text}`, gate: verdictFields(question, verdict) };
+  writeOutput(`${JSON.stringify(event)}\n`, undefined);
 }
 
 async function firstState(gate: OpenedGate, kubectl: Kubectl, { timing, clock }: Loop, progress: Progress) {

@@ -52,12 +52,12 @@ function clusterPaths(paths: readonly string[], values: Values, config: Configur
 const asFacts = (files: readonly Parsed[]): Parsed[] =>
   files.filter(({ runbook }) => !runbook).map((file) => ({ ...file, factsOnly: true }));
 
-function formatImpacts(impacts: readonly ClusterImpact[], { locate }: MaskedSources, clusters: number, values: Values): string {
-  if (values.format === 'json') return impactJson(impacts, locate);
+function formatImpacts(impacts: readonly ClusterImpact[], { locate, mask }: MaskedSources, clusters: number, values: Values): string {
+  if (values.format === 'json') return impactJson(mask(impacts), locate);
   const { colour, columns, unicode } = outputCapabilities(values);
   const sections = impacts.flatMap(({ cluster, trees, gaps }) => [
     clusters > 1 ? [line(`Cluster ${cluster}`, 'bold')] : [],
-    ...trees.map((tree) => impactLines(tree, locate, { width: columns, unicode, verbose: values.verbose })),
+    ...trees.map((tree) => impactLines(mask(tree), locate, { width: columns, unicode, verbose: values.verbose })),
     gapLines(gaps),
   ]);
   return paint(joinSections(sections), colour);

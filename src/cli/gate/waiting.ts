@@ -4,7 +4,7 @@ import type { Verdict } from '../../maintenance/gate/verdict.js';
 import type { Progress } from '../../model/progress.js';
 import { type Kubectl, kubectlFor } from '../collect/kubectl.js';
 import { note } from '../output.js';
-import type { GateValues } from './options.js';
+import { type GateValues, maskedFor } from './options.js';
 
 /** The project's own choices: the time for the first request of a poll, and for any other. */
 const VERSION_TIMEOUT = 30_000;
@@ -19,7 +19,8 @@ export function limitedKubectl(values: GateValues): Kubectl {
 /** Returns a function that says on standard error what a poll waits for, whenever that changes. */
 export function waitingNotes(values: GateValues, progress: Progress): (verdict: Verdict) => void {
   let said = '';
-  return (verdict) => {
+  return (unmasked) => {
+    const verdict = maskedFor(values, unmasked);
     const obstacles = obstaclesOf(verdict);
     const restart = verdict.settling === undefined ? undefined : verdict.settleRestarts?.at(-1);
     // The times in a message change with every poll.

@@ -6,9 +6,10 @@ import { line, paint } from '../../report/text/paint.js';
 import { openScreen } from '../terminal/screen.js';
 import { print, streamOf } from '../terminal/streams.js';
 import { clearScreen, enterFullScreen, prepareInk } from '../terminal/terminal.js';
+import type { Masked } from '../../model/masked.js';
 
 export interface WatchDisplay {
-  readonly show: (rollout: Rollout, earlier: Rollout | undefined) => void;
+  readonly show: (rollout: Masked<Rollout>, earlier: Masked<Rollout> | undefined) => void;
   readonly close: () => void;
 }
 
@@ -30,7 +31,7 @@ export async function screenDisplay(wait: number, { colour }: DisplayOptions): P
   const screen = openScreen(stdout);
   const leave = enterFullScreen();
   const lines = await mountLines(screen.stdout, colour);
-  let latest: Rollout | undefined;
+  let latest: Masked<Rollout> | undefined;
   function draw(): void {
     const size = { columns: Math.max(20, stdout.columns), rows: Math.max(6, stdout.rows) };
     lines.show(latest ? screenOf(latest, size, wait, Date.now()) : [line('Reading the cluster', 'bold')]);

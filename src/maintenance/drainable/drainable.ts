@@ -9,6 +9,7 @@ import { outcomeOf } from '../what-if.js';
 import { needsMitigations } from '../../report/maintenance/drain-details.js';
 import { findPatches, forGoodOf } from './patches.js';
 import { worstNodeFirst } from '../../engine/decision/node-order.js';
+import type { Masked } from '../../model/masked.js';
 
 export interface DrainRequest {
   /** The nodes of each drain. */
@@ -35,7 +36,7 @@ function* addPatches(cluster: Cluster, results: readonly NodeResult[], details: 
 }
 
 /** Yields the number of drains that are done, after each. */
-export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }: DrainRequest): Generator<number, Drainable> {
+export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }: DrainRequest): Generator<number, Masked<Drainable>> {
   const { inventory } = cluster;
   const assessor = assessorOf(cluster);
   const details = new Map<string, NodeDetail>();
@@ -73,5 +74,6 @@ export function* assessDrains(cluster: Cluster, { drains, detailed, isDecisive }
     details.set(name, { ...detail, timeline, findings: findings.findings });
     yield results.length;
   }
-  return { ...aboutCluster(cluster, drains.flat()), nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 };
+  const about = aboutCluster(cluster, drains.flat());
+  return cluster.sources.mask({ ...about, nodes: results.sort(worstNodeFirst), details, isThorough: quick.length === 0 });
 }

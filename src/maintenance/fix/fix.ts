@@ -23,12 +23,15 @@ import { type Emitted, emitPlan, type Language } from './emit.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from '../linter.js';
 
 export interface ProjectFix {
-  readonly plans: readonly PlanFix[];
+  readonly plans: Masked<readonly PlanFix[]>;
+  /** The edits of plan files. These and `suggestions` have the real text, so only `shownDiff` may print them. */
   readonly changes: readonly Change[];
+  /** The edits of runbooks, which are never written. */
+  readonly suggestions: readonly Change[];
   /** Set for the plans of `--run` and `--drill`, which have no file to edit. */
   readonly isAdHoc: boolean;
   /** The fixed plans as new runbooks. */
-  readonly emitted: readonly Emitted[];
+  readonly emitted: Masked<readonly Emitted[]>;
   /** The report with all edits made; with status 2, what is wrong with the input. */
   readonly report: Masked<Report>;
   /** The files as they were read. */
@@ -95,8 +98,10 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
   const { report: inputReport, sources: unpaired, hasPolicyErrors } = reportOf(context, { files: written, pairs: [], judged: [] });
   const mask = maskerFor(written.parsed, written.read.pairs);
   const sources = { ...unpaired, mask, line: (file: string, n: number) => mask(unpaired.line(file, n)) };
-  if (hasPolicyErrors || inputReport.invalid || context.inputs.problems.length > 0)
-    return { plans: [], changes: [], isAdHoc, emitted: [], report: maskReport(inputReport, mask), sources, status: 2 };
+  if (hasPolicyErrors || inputReport.invalid || context.inputs.problems.length > 0) {
+    const nothing = { plans: mask([]), changes: [], suggestions: [], emitted: mask([]) };
+    return { ...nothing, isAdHoc, report: maskReport(inputReport, mask), sources, status: 2 };
+  }
 
   // The steps of a runbook differ between clusters, so each is fixed separately.
   const keyOf = (pair: Pair): string =>
@@ -131,17 +136,12 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
     .map(({ file, source }, index) => ({ file, before: source.text, after: files.parsed[index]!.source.text }))
     .filter(({ before, after }) => !isAdHoc && before !== after);
   const failure = failureReason(report, { limitOf: (finding) => thresholdOf(context, finding) }, false);
-  // The search ran on the real text, and `changes` keep it. Everything else is only shown.
-  const shown = plans.map(({ runbook, ...fix }) => ({
-    ...mask(fix),
-    ...(runbook && { runbook: { ...mask(runbook), changes: runbook.changes } }),
-  }));
-  const scripts = emitted.map((one) => ({ ...mask(one), isMasked: mask(one.text) !== one.text }));
   return {
-    plans: shown,
+    plans: mask(plans),
     changes,
+    suggestions: plans.flatMap(({ runbook }) => runbook?.changes ?? []),
     isAdHoc,
-    emitted: scripts,
+    emitted: mask(emitted.map((one) => ({ ...one, isMasked: mask(one.text) !== one.text }))),
     report: maskReport(report, mask),
     sources,
     status: failure === undefined ? 0 : 1,

@@ -148,8 +148,8 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, statu
 export const printable = (text: string): string =>
   text.replace(/\r$/, '').split('\t').map(escape).join('\t') + (text.endsWith('\r') ? '\r' : '');
 
-function diffLines({ changes, plans, sources }: ProjectFix, withPlanDiff: boolean): string[] {
-  return [...(withPlanDiff ? changes : []), ...plans.flatMap(({ runbook }) => runbook?.changes ?? [])]
+function diffLines({ changes, suggestions, sources }: ProjectFix, withPlanDiff: boolean): string[] {
+  return [...(withPlanDiff ? changes : []), ...suggestions]
     .flatMap((change) => shownDiff(change, sources))
     .map(({ kind, text }) => (kind === 'file' || kind === '@' ? '' : kind) + printable(text));
 }

@@ -22,7 +22,6 @@ import { compareNames } from '../../model/compare-text.js';
 import { firstOf } from '../../model/list.js';
 import { MAINTENANCE_MARK } from '../../model/maintenance-mark.js';
 import type { NextWave, NodeStage } from '../../model/maintenance.js';
-import { lazy } from '../../model/memoize.js';
 import { shellWord } from '../../model/shell-words.js';
 import { precautionsNamed } from '../../kubernetes/procedure/waves/precautions.js';
 import { controlPlaneSteps, framed, returnSteps, type WaveNodes } from '../../kubernetes/procedure/waves/steps.js';
@@ -37,6 +36,8 @@ import { type Forecast, timeLeft } from './forecast.js';
 import { decideNextWave, NO_WAVE, nodesAt } from './next-wave.js';
 import { versionOfWaves } from '../upgrade/target-version.js';
 import type { WavesRequest } from './waves.js';
+import type { Masked } from '../../model/masked.js';
+import { NOTHING_TO_MASK } from '../../source/secrets/masker.js';
 
 export interface RolloutRequest extends Omit<WavesRequest, 'nodes' | 'window'>, Pick<Evidence, 'isMarked' | 'maintenance'> {
   /** The operator continues a maintenance that has stalled, or whose first snapshot is lost. */
@@ -56,7 +57,7 @@ export interface Rollout {
   /** Whether the last observation has a node that must be finished first. Pods may be Pending until then, so the gate cannot pass. */
   readonly resumesAtOnce: (verdict: Verdict) => boolean;
   /** The answer for the last observation of `gate`. */
-  readonly decide: (verdict: Verdict, observation: () => Observation) => Promise<NextWaveAnswer>;
+  readonly decide: (verdict: Masked<Verdict>, observation: () => Observation) => Promise<Masked<NextWaveAnswer>>;
 }
 
 /** The selection applies to the earlier snapshot, so that it stays the same whatever the work does to labels. */
@@ -148,9 +149,8 @@ export function createRollout(
     };
   }
 
-  async function nextWave(verdict: Verdict, observation: () => Observation): Promise<NextWave> {
+  async function nextWave(verdict: Verdict, open: () => Promise<Cluster>): Promise<NextWave> {
     if (verdict.unreadable !== undefined) return { ...NO_WAVE, status: 'not yet' };
-    const open = lazy(() => clusterOf(observation()));
     if (returnedNodes().length > 0) return resume(returnedNodes(), open);
     // The script asks the host whether its reboot is under way, so once the wait is over, it may resume a node before its reboot too.
     const drained = drainedNodes(verdict, maintenance === undefined ? ['started'] : ['started', 'rebooting']);
@@ -166,19 +166,22 @@ export function createRollout(
     const { restarts, time } = verdict;
     const own = drained.length > 0 ? new Map([...stages].filter(([name]) => drained.includes(name))) : stages;
     const wave = { ...request, work: { ...work, upgradesTo }, stages: own, progress: progressOn(remaining), forecast, restarts, time };
-    return cluster.sources.mask(decideNextWave(cluster, wave));
+    return decideNextWave(cluster, wave);
+  }
+
+  async function decide(verdict: Masked<Verdict>, observation: () => Observation): Promise<Masked<NextWaveAnswer>> {
+    let cluster: Cluster | undefined;
+    const wave = await nextWave(verdict, async () => (cluster ??= await clusterOf(observation())));
+    const joined = [...(now?.nodes.keys() ?? [])].filter((name) => !before.nodes.has(name));
+    const left = forecast && request.pace * timeLeft(forecast, nodesAt(stages, 'pending', 'interrupted'));
+    // An answer for which the input was not read has only the verdict and the names of nodes.
+    const mask = cluster?.sources.mask ?? NOTHING_TO_MASK;
+    return mask({ ...wave, question, verdict, stages, joined, timeLeft: left });
   }
 
   return {
     gate: { ...opened, compare },
     resumesAtOnce: (verdict) => returnedNodes().length + drainedNodes(verdict, ['started']).length > 0,
-    decide: async (verdict, observation) => ({
-      ...(await nextWave(verdict, observation)),
-      question,
-      verdict,
-      stages,
-      joined: [...(now?.nodes.keys() ?? [])].filter((name) => !before.nodes.has(name)),
-      timeLeft: forecast && request.pace * timeLeft(forecast, nodesAt(stages, 'pending', 'interrupted')),
-    }),
+    decide,
   };
 }

@@ -3,6 +3,7 @@ import type { Gap } from '../../kubernetes/dependencies/gaps.js';
 import type { ImpactTree } from '../../kubernetes/dependencies/impact.js';
 import type { Locate } from '../../source/source.js';
 import { escapeJson } from '../../model/escape.js';
+import type { Masked } from '../../model/masked.js';
 
 /** What relies on the named object in one cluster. */
 export interface ClusterImpact {
@@ -20,7 +21,7 @@ function treeJson({ id, edges, share, repeated, dependents }: ImpactTree, locate
 }
 
 /** The fields are described in docs/reference/dependencies.md. */
-export function impactJson(impacts: readonly ClusterImpact[], locate: Locate): string {
+export function impactJson(impacts: Masked<readonly ClusterImpact[]>, locate: Locate): string {
   const clusters = impacts.map(({ cluster, trees, gaps }) => ({
     cluster,
     objects: trees.map((tree) => treeJson(tree, locate)),

@@ -5,6 +5,7 @@ import type { ImpactTree } from '../../kubernetes/dependencies/impact.js';
 import type { Locate } from '../../source/source.js';
 import { cells } from '../text/escape.js';
 import { type Line, line } from '../text/paint.js';
+import type { Masked } from '../../model/masked.js';
 
 export interface TreeOptions {
   readonly width: number;
@@ -50,7 +51,7 @@ function branchLines(tree: ImpactTree, indent: string, isLast: boolean, locate: 
   return [...own, ...dependents.flatMap((one, index) => branchLines(one, below, index === dependents.length - 1, locate, options))];
 }
 
-export function impactLines(tree: ImpactTree, locate: Locate, options: TreeOptions): Line[] {
+export function impactLines(tree: Masked<ImpactTree>, locate: Locate, options: TreeOptions): Line[] {
   const { id, dependents } = tree;
   if (dependents.length === 0) return [line(`Nothing in the input relies on ${id}`, 'bold')];
   return [line(id, 'bold'), ...dependents.flatMap((one, index) => branchLines(one, '', index === dependents.length - 1, locate, options))];

@@ -15,6 +15,7 @@ import { decisionJson, describeHarms, howToTolerate, howToTolerateBriefly, isOnl
 import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } from './layout.js';
 import { preparationJson } from './preparation.js';
 import { styled, type Table, tableLines } from '../text/table.js';
+import type { Masked } from '../../model/masked.js';
 
 export const RESULT_STYLES: Readonly<Record<Result, Style | undefined>> = {
   'data loss': 'error',
@@ -118,7 +119,7 @@ function remarksOf(answer: Drainable, most: number): string[] {
 const detailed = ({ nodes, details }: Drainable) =>
   nodes.flatMap((node) => (details.has(node.name) ? { node, detail: details.get(node.name)! } : []));
 
-export function drainableLines(answer: Drainable, { columns, verbose }: Pick<DisplayOptions, 'columns' | 'verbose'>): Line[] {
+export function drainableLines(answer: Masked<Drainable>, { columns, verbose }: Pick<DisplayOptions, 'columns' | 'verbose'>): Line[] {
   const { nodes, details } = answer;
   const isWhole = verbose === true || details.size > 0;
   const { shown, omitted } = firstRows(nodes, isWhole || nodes.length <= MAX_ROWS ? nodes.length : FIRST_ROWS);
@@ -133,7 +134,7 @@ export function drainableLines(answer: Drainable, { columns, verbose }: Pick<Dis
   ]);
 }
 
-export function drainableMarkdown(answer: Drainable, verbose: boolean): string {
+export function drainableMarkdown(answer: Masked<Drainable>, verbose: boolean): string {
   const { shown, omitted } = firstRows(answer.nodes, verbose ? answer.nodes.length : MAX_MARKDOWN_ROWS);
   const count = answer.nodes.flatMap(({ nodes }) => nodes).length;
   const sections = [
@@ -146,7 +147,8 @@ export function drainableMarkdown(answer: Drainable, verbose: boolean): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-export function drainableJson({ cluster, nodes, details, isThorough, notes, alreadyBroken, assumed, notChecked }: Drainable): string {
+export function drainableJson(answer: Masked<Drainable>): string {
+  const { cluster, nodes, details, isThorough, notes, alreadyBroken, assumed, notChecked } = answer;
   function nodeJson(node: NodeResult): Record<string, unknown> {
     const { name, result, pods, takes, jobs, harms } = node;
     const detail = details.get(name);

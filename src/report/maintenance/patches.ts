@@ -13,6 +13,7 @@ import { rankOf } from '../../model/decision.js';
 import { DECLARING_ANNOTATIONS } from '../../model/declaration.js';
 import { questionAbout, scalableOption } from '../../engine/judge/findings/only-pod.js';
 import type { ClusterIdentity } from '../../model/site.js';
+import type { Masked } from '../../model/masked.js';
 
 const COLUMNS = 100;
 const MAX_NAMES = 3;
@@ -140,7 +141,7 @@ function questionLines(remaining: readonly RemainingHarm[]): string[] {
 }
 
 /** `kubectl` adds the user's flags to a command. */
-export function clusterFixText(fix: ClusterFix, verbose: boolean, kubectl: (command: string) => string): string {
+export function clusterFixText(fix: Masked<ClusterFix>, verbose: boolean, kubectl: (command: string) => string): string {
   const { changes, remaining, diff, isThorough, notes } = fix;
   const most = verbose ? Number.POSITIVE_INFINITY : MAX_NAMES;
   const usage = `Changes for ${fix.cluster}. Read them, check the context of kubectl, and run them with bash -e.`;
@@ -193,7 +194,7 @@ export function patchScript(
   return `${sections.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }
 
-export function clusterFixJson(fix: ClusterFix): string {
+export function clusterFixJson(fix: Masked<ClusterFix>): string {
   const { cluster, changes, remaining, diff, nodes, safeBefore, safeAfter, isThorough, notes, alreadyBroken, assumed, notChecked } = fix;
   return printJson({
     version: 1,

@@ -146,6 +146,12 @@ export function maskerFor(parsed: readonly Parsed[], pairs: readonly Pair[]): Ma
   return createMasker([...secrets, ...uses], isName);
 }
 
+/** Masks the credentials of commands that premortem runs for the user, because their output may repeat them. */
+export function maskerOfChecks(commands: readonly string[]): Masker {
+  const secrets = commands.flatMap((text) => secretsAt(text, findSecrets(text, TEXT).spans));
+  return createMasker(secrets, () => false);
+}
+
 const searched = (text: string, dialect: Dialect): { text: string; dialect: Dialect; found: Found } => ({
   text,
   dialect,

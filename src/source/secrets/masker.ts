@@ -71,11 +71,18 @@ export function maskingStrings(maskText: (text: string) => string): Masker {
 
   function copyOf(data: string | object): unknown {
     if (typeof data === 'string') return maskText(data);
+    if (data instanceof Map) return copyOfMap(data);
     if (!Array.isArray(data) && Object.getPrototypeOf(data) !== Object.prototype) return data;
     const entries = Object.entries(data);
     const masked = entries.map(([key, value]) => (KEYS.has(key) && typeof value === 'string' ? value : visit(value)));
     if (masked.every((value, index) => Object.is(value, entries[index]![1]))) return data;
     return Array.isArray(data) ? masked : Object.fromEntries(entries.map(([key], index) => [key, masked[index]]));
+  }
+
+  function copyOfMap(map: ReadonlyMap<unknown, unknown>): unknown {
+    const entries = [...map];
+    const masked = copyOf(entries) as typeof entries;
+    return masked === entries ? map : new Map(masked);
   }
 
   function visit(data: unknown): unknown {

@@ -243,6 +243,12 @@ test('--check must exit with 0, and gets the node', () => {
   assert.equal([failed.status, passed.status], [1, 0]);
 });
 
+test('a credential of a check is masked where the output of the check repeats it alone', () => {
+  const check = ['--check', 'API_TOKEN=Zx81kq0aa72; echo "$API_TOKEN was refused"; exit 1'];
+  assert.match(gate(check, states()).text, /exited with status 1: \*+ was refused/);
+  assert.not.match(gate([...check, '-f', 'json'], states()).text, 'Zx81kq0aa72');
+});
+
 test('a configuration file cannot name a check', () => {
   const { text, status } = gate('worker-3', { ...states(), 'premortem.yaml': 'check: [touch ran]\n' });
   assert.match(text, /premortem.yaml:1:1.*check/);

@@ -99,6 +99,14 @@ spec: { steps: [{ id: play, action: run, command: 'ansible-playbook -i cp-1, rol
   assert.match(JSON.stringify(maskedCheck(files, [], OPTIONS).report), './bmc.sh *******');
 });
 
+test('the keys and values of a map are masked, and a map without a credential stays the same object', () => {
+  const mask = createMasker([{ value: 'Zx81kq0aa72' }], () => false);
+  const [[key, { text }]] = mask({ details: new Map([['a Zx81kq0aa72', { text: 'b Zx81kq0aa72' }]]) }).details;
+  assert.match(`${key} ${text}`, /^a \*+ b \*+$/);
+  const clean = new Map([['a', 'b']]);
+  assert.is(mask(clean), clean);
+});
+
 test('a finding whose identity holds a credential keeps its fingerprint', () => {
   const one: Finding = finding('plan/x', 'step run-hunter2 passes hunter2', [{ place: { file: 'a', pointer: '' }, label: '' }], {
     steps: ['run-hunter2'],

@@ -7,6 +7,7 @@ import { acceptPatternOf } from '../accept.js';
 import { blocks } from '../recovery/difference.js';
 import { hasRecovered, passes, type Question, type Verdict } from '../verdict.js';
 import { isExcusedFault, obstaclesOf, timestamp, warningsOf } from './phrases.js';
+import type { Masked } from '../../../model/masked.js';
 
 const NO_REPORT = {
   version: 1,
@@ -19,7 +20,7 @@ const NO_REPORT = {
 } as const;
 
 /** The field `gate` of the report. */
-export function verdictFields(question: Question, verdict: Verdict): Record<string, unknown> {
+export function verdictFields(question: Question, verdict: Masked<Verdict>): Record<string, unknown> {
   const { step, time, differences, restarts, returned = [], compared = [], unseen = [], settleRestarts = [] } = verdict;
   const excused = differences.filter((one) => !blocks(one) && one.outcome !== 'listed');
   return {
@@ -56,7 +57,7 @@ export function verdictFields(question: Question, verdict: Verdict): Record<stri
 }
 
 /** The JSON report of `lint` for the next step, with the verdict under `gate`. */
-export function gateJson(question: Question, verdict: Verdict, look: DisplayOptions): string {
+export function gateJson(question: Question, verdict: Masked<Verdict>, look: DisplayOptions): string {
   const { step } = verdict;
   const sources = step?.sources ?? {
     locate: ({ file }) => ({ file, line: 1, column: 1, endLine: 1, endColumn: 1 }),

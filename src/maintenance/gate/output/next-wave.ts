@@ -14,10 +14,11 @@ import { blocks, isSetAside } from '../recovery/difference.js';
 import { passes, type Question, type Verdict } from '../verdict.js';
 import { verdictFields } from './json.js';
 import { gateText } from './text.js';
+import type { Masked } from '../../../model/masked.js';
 
 export interface NextWaveAnswer extends NextWave {
   readonly question: Question;
-  readonly verdict: Verdict;
+  readonly verdict: Masked<Verdict>;
   /** Empty if the cluster could not be read. */
   readonly stages: ReadonlyMap<string, NodeStage>;
   /** The nodes that have joined since the earlier snapshot, and take no part. */
@@ -33,7 +34,7 @@ const namesAt = ({ stages }: NextWaveAnswer, ...wanted: readonly NodeStage[]): s
   [...stages].flatMap(([name, stage]) => (wanted.includes(stage) ? name : []));
 
 /** A step on each line, or else the nodes on the first line and a command on each further one. Empty unless the status is `go`. */
-export const nextWaveLines = ({ status, nodes, commands, steps }: NextWave): string =>
+export const nextWaveLines = ({ status, nodes, commands, steps }: Masked<NextWave>): string =>
   status === 'go' ? [...(steps?.map(stepLine) ?? [nodes.join(' '), ...commands]), ''].join('\n') : '';
 
 function conclusionOf(answer: NextWaveAnswer): string {
@@ -50,7 +51,7 @@ function conclusionOf(answer: NextWaveAnswer): string {
   return `NEXT: ${next}; ${progress}${estimate}`;
 }
 
-export function nextWaveText(answer: NextWaveAnswer, look: DisplayOptions, isRecord = false): string {
+export function nextWaveText(answer: Masked<NextWaveAnswer>, look: DisplayOptions, isRecord = false): string {
   const { question, verdict, status, harms, refused, notChecked, joined } = answer;
   const shown = look.verbose ? refused : refused.slice(0, MOST_NAMED);
   const again = namesAt(answer, 'interrupted').filter((name) => answer.nodes.includes(name));
@@ -79,13 +80,13 @@ export function nextWaveText(answer: NextWaveAnswer, look: DisplayOptions, isRec
 }
 
 /** An entry of the record of a maintenance. `checks` are the user's own, without credentials. */
-export function nextWaveRecord(answer: NextWaveAnswer, checks: readonly string[], look: DisplayOptions): string {
+export function nextWaveRecord(answer: Masked<NextWaveAnswer>, checks: readonly string[], look: DisplayOptions): string {
   const time = new Date(answer.verdict.time).toISOString().replace(/\.\d+/, '');
   const text = checks.map((check) => `Check: ${escape(check)}\n`).join('') + nextWaveText(answer, look, true);
   return `${time} The gate:\n${text.replace(/^(?=.)/gm, '  ')}`;
 }
 
-export function nextWaveJson(answer: NextWaveAnswer): string {
+export function nextWaveJson(answer: Masked<NextWaveAnswer>): string {
   const { question, verdict, status, nodes, commands, harms, refused, notChecked, joined, timeLeft, stages } = answer;
   return printJson({
     version: 1,

@@ -15,6 +15,7 @@ import { describeRestart } from '../restarts.js';
 import { hasNextStep, hasRecovered, passes, type Question, type Verdict } from '../verdict.js';
 import { type Cause, causesOf } from './faults.js';
 import { describeProof, describeSafeTime, isExcusedFault, obstaclesOf, timeOfDay, warningsOf } from './phrases.js';
+import type { Masked } from '../../../model/masked.js';
 
 /** Without `--verbose`. */
 const MOST_SHOWN = 6;
@@ -25,7 +26,12 @@ const describePast = (restart: PastRestart): string =>
   `${describeRestart(restart)} ${restart.isExact ? `at ${timeOfDay(restart.time)}` : `at an unknown time, assumed to be ${timeOfDay(restart.time)}`}`;
 
 /** `conclusion` replaces the last line. */
-export function gateText(question: Question, verdict: Verdict, look: DisplayOptions, conclusion = conclusionOf(question, verdict)): string {
+export function gateText(
+  question: Question,
+  verdict: Masked<Verdict>,
+  look: DisplayOptions,
+  conclusion = conclusionOf(question, verdict),
+): string {
   const { differences, step, returned = [], unseen = [], settleRestarts = [] } = verdict;
   const columns = columnsOf(look.columns);
   const entry = (lead: string, text: string, style?: Style, indent = 2): Line[] =>

@@ -10,6 +10,7 @@ import { type Conclusion, describeRecovery } from '../output/text.js';
 import type { Question } from '../verdict.js';
 import { isFinished, isInProgress, isNew } from './node-progress.js';
 import { formerNodesOf, type Rollout, subjectOf, timeLeft, type WatchedFault, type WatchedNode } from './rollout.js';
+import type { Masked } from '../../../model/masked.js';
 
 /** One line of a log, or one JSON event. */
 export interface WatchEvent {
@@ -47,7 +48,7 @@ function describeSettling({ verdict: { settling }, settling: { restarts } }: Rol
 }
 
 /** What has changed since the last poll. */
-export function eventsBetween(earlier: Rollout | undefined, rollout: Rollout): WatchEvent[] {
+export function eventsBetween(earlier: Masked<Rollout> | undefined, rollout: Masked<Rollout>): WatchEvent[] {
   const time = timestamp(rollout.verdict.time);
   const formerNodes = new Map(earlier?.nodes.map((node) => [node.name, node]));
   // The number of pods on a returned node keeps growing.
@@ -91,7 +92,7 @@ export function eventsBetween(earlier: Rollout | undefined, rollout: Rollout): W
   ].map(({ type, ...rest }) => ({ type, time, ...rest }));
 }
 
-export function conclusionOf(question: Question, rollout: Rollout, wait: number): Conclusion {
+export function conclusionOf(question: Question, rollout: Masked<Rollout>, wait: number): Conclusion {
   const { result, faults, verdict, nodes } = rollout;
   if (result === 'passed') return { word: 'PASSED', text: [describeCounts(nodes), ...describeRecovery(question, verdict)].join(', and ') };
   const oldest = faults.find(({ isOverdue }) => isOverdue);
@@ -102,7 +103,7 @@ export function conclusionOf(question: Question, rollout: Rollout, wait: number)
 const MOST_POOLS = 3;
 
 /** Fits the size. Faults get up to half of the rows, and the nodes that changed last get the rest. */
-export function screenOf(rollout: Rollout, { columns, rows }: Size, wait: number, now: number): Line[] {
+export function screenOf(rollout: Masked<Rollout>, { columns, rows }: Size, wait: number, now: number): Line[] {
   const { nodes, verdict } = rollout;
   const wrapped = (lead: string, text: string, style?: Parameters<typeof line>[1]): Line[] =>
     hang(lead, text, columns, 2).map((part) => line(part, style));
