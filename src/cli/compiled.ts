@@ -13,11 +13,11 @@ export function bytecodePath(chunk: string, source: Buffer): string {
   return path.join(path.dirname(chunk), `code-${process.versions.v8}-${process.arch}`, `${path.basename(chunk)}.${checksum}.bin`);
 }
 
-/** Compiles from source if the cache is missing or V8 rejects it. */
+/** Compiles from source if the cache is missing or V8 rejects it. The build writes chunks in ASCII. */
 export function compileChunk(chunk: string): Script {
   const source = fs.readFileSync(chunk);
   const cache = bytecodePath(chunk, source);
-  const wrapped = `(function(exports,require,module,__filename,__dirname){${source.toString()}\n})`;
+  const wrapped = `(function(exports,require,module,__filename,__dirname){${source.toString('latin1')}\n})`;
   const vm = process.getBuiltinModule('node:vm');
   return new vm.Script(wrapped, { filename: chunk, cachedData: fs.existsSync(cache) ? fs.readFileSync(cache) : undefined });
 }

@@ -15,6 +15,9 @@ const COMMANDS = [
   ['simulate', 'examples/master-reboot/plan.yaml'],
   ['drainable', 'examples/shop'],
   ['upgradable', 'examples/shop'],
+  ['fix', 'examples/shop'],
+  ['impact', 'worker-1', 'examples/shop'],
+  ['gate', '--since', 'examples/gate/before.json', '--current', 'examples/gate/after.json'],
   ['explain', 'kube-proxy/dead-watch'],
   ['import', 'examples/runbooks/shell/reboot-control-plane.sh', 'examples/runbooks/shell/cluster.yaml'],
 ];

@@ -1,7 +1,4 @@
-/**
- * Builds the chunks of the command line. `lint` and each report format are self-contained bundles, because one file loads faster than
- * thirty. The other commands and the workers share chunks.
- */
+/** Builds the chunks of the command line. The commands and the workers share chunks, and each report format is a bundle of its own. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { type BuildOptions, build, type Plugin, transform } from 'esbuild';
@@ -68,28 +65,35 @@ async function buildSelfContained(options: BuildOptions): Promise<void> {
   for (const { path, text } of outputFiles) writeFileSync(path, path.endsWith('.cjs') ? toAscii(text) : text);
 }
 
-/** The conversion puts two getters before each export. No export is ever reassigned, so one that has its value needs none. */
-const PLAIN_EXPORTS = ';module.exports={__proto__:module.exports,...Object.fromEntries(Object.entries(module.exports).filter(([,v])=>v))};';
+const CHUNK_IMPORT = /import(?:\{([^}]*)\}from)?("\.\/[^"]+");/gy;
+const EXPORTS = /export\{([^}]*)\};(?=\s*(?:\/\*![^]*)?$)/;
+
+/**
+ * Lets chunks pass each other plain values. esbuild's own conversion keeps bindings live, with two getters for each of some thousand
+ * exports and a lookup for each use. No export is ever reassigned, unless esbuild has deferred the evaluation of its module.
+ */
+function withPlainBindings(code: string): string {
+  if (code.includes('__esm')) throw new Error('a shared chunk has a deferred module: do not require() an ES module');
+  const asRequire = (_: string, names = '', path: string): string => `const{${names.replaceAll(' as ', ':')}}=require(${path});`;
+  const asAssignment = (_: string, names: string): string =>
+    `module.exports={__esModule:true,${names.replace(/([\w$]+) as ([\w$]+)/g, '$2:$1')}};`;
+  return code.replace(CHUNK_IMPORT, asRequire).replace(EXPORTS, asAssignment);
+}
 
 /** esbuild can only split ES modules, and only scripts have a bytecode cache, so the output is converted. */
 async function buildShared(options: BuildOptions): Promise<void> {
   const { outputFiles } = await build({ ...options, write: false, splitting: true, chunkNames: '[name]-[hash]' });
-  await Promise.all(
-    outputFiles.map(async ({ path, text }) =>
-      writeFileSync(path, path.endsWith('.cjs') ? (await transform(text, COMMON_JS)).code + PLAIN_EXPORTS : text),
-    ),
-  );
+  const asScript = async (text: string): Promise<string> => toAscii((await transform(withPlainBindings(text), COMMON_JS)).code);
+  await Promise.all(outputFiles.map(async ({ path, text }) => writeFileSync(path, path.endsWith('.cjs') ? await asScript(text) : text)));
 }
 
 export async function buildChunks(common: BuildOptions, outdir: string): Promise<void> {
-  const { lint, review, ...commands } = byName(dynamicImports(COMMANDS));
+  const commands = byName(dynamicImports(COMMANDS));
   const plugins = [onDemand, withTraits, embedded, lazyModules('chunks')];
   const options = { ...common, outdir, outExtension: { '.js': '.cjs' }, plugins };
   const selfContained = {
     run: findSource('run.ts', 'cli'),
     thread: findSource('thread.ts'),
-    lint: lint!,
-    review: review!,
     ...byName(dynamicImports(REPORTERS), 'format-'),
     page: 'premortem:page',
     examples: 'premortem:examples',
@@ -105,7 +109,6 @@ export async function buildChunks(common: BuildOptions, outdir: string): Promise
       plugins: [...plugins, withoutDevtools],
       banner: { js: COMMON_JS_BANNER },
     }),
-    // A process that runs many commands, as in the tests, takes `lint-shared`, so that it compiles the simulation only once.
-    buildShared({ ...options, entryPoints: { ...commands, 'lint-shared': lint!, ...WORKERS }, plugins: [...plugins, screensAsModule] }),
+    buildShared({ ...options, entryPoints: { ...commands, ...WORKERS }, plugins: [...plugins, screensAsModule] }),
   ]);
 }

@@ -37,7 +37,9 @@ export const embedded: Plugin = {
   name: 'embedded',
   setup(bundle) {
     bundle.onResolve({ filter: /^premortem:/ }, ({ path }) => (path in MODULES ? { path, namespace: 'premortem' } : undefined));
-    // CommonJS, because the module may be a chunk by itself.
-    bundle.onLoad({ filter: /./, namespace: 'premortem' }, ({ path }) => ({ contents: `module.exports=${JSON.stringify(MODULES[path])}` }));
+    // CommonJS, because the module may be a chunk by itself. JSON loads faster than a literal of this size.
+    bundle.onLoad({ filter: /./, namespace: 'premortem' }, ({ path }) => ({
+      contents: `module.exports=JSON.parse(${JSON.stringify(JSON.stringify(MODULES[path]))})`,
+    }));
   },
 };

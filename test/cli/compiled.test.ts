@@ -20,8 +20,8 @@ compiled('V8 accepts the cache that the build wrote', () => {
   assert.is(rejected, 'false,false\n');
 });
 
-compiled('the lint bundle is pure ASCII, and its regular expressions still match non-ASCII characters', () => {
-  assert.ok(isAscii(readFileSync(join(chunks, 'lint.cjs'))));
+compiled('the chunks are pure ASCII, and their regular expressions still match non-ASCII characters', () => {
+  for (const name of readdirSync(chunks).filter((one) => one.endsWith('.cjs'))) assert.ok(isAscii(readFileSync(join(chunks, name))), name);
   const input = `❯ kubectl get nodes -o json\n${JSON.stringify({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'w-1' } })}\n`;
   assert.is(premortem(['lint', '-'], { input }).status, 0);
 });
@@ -30,8 +30,10 @@ compiled("the bytecode cache is not used after an edit that keeps the bundle's l
   const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
   try {
     cpSync(dirname(entry), folder, { recursive: true });
-    const chunk = join(folder, 'cli/lint.cjs');
-    writeFileSync(chunk, readFileSync(chunk, 'utf8').replaceAll('DO NOT START', 'DO NOT BEGIN'));
+    for (const name of readdirSync(chunks).filter((one) => one.endsWith('.cjs'))) {
+      const chunk = join(folder, 'cli', name);
+      writeFileSync(chunk, readFileSync(chunk, 'utf8').replaceAll('DO NOT START', 'DO NOT BEGIN'));
+    }
     assert.match(premortem(['lint', 'examples/master-reboot'], { script: join(folder, 'cli.cjs') }).stdout, 'DO NOT BEGIN');
   } finally {
     rmSync(folder, { recursive: true, force: true });

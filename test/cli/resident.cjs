@@ -1,7 +1,6 @@
 /** Runs commands of the built command line in turn, for `resident.ts`. In JavaScript, so that its worker threads start without tsx. */
-const { existsSync, readSync, writeSync } = require('node:fs');
+const { readSync, writeSync } = require('node:fs');
 const os = require('node:os');
-const { dirname, join } = require('node:path');
 
 /** The descriptors for commands, one per line, and for their exit statuses. */
 const [COMMANDS, STATUS] = [3, 4];
@@ -20,17 +19,8 @@ function readLine() {
   }
 }
 
-/** Lets `lint` use the same copy of the simulation as the other commands. The build of the mutation tests has only one anyway. */
-function shareLint(folder) {
-  const shared = join(folder, 'lint-shared.cjs');
-  if (!existsSync(shared)) return;
-  require(shared);
-  require.cache[join(folder, 'lint.cjs')] = require.cache[shared];
-}
-
 async function serve() {
   const { run } = require(process.argv[2]);
-  shareLint(dirname(process.argv[2]));
   for (let line = readLine(); line !== undefined; line = readLine()) {
     const { args, cwd, env } = JSON.parse(line);
     process.chdir(cwd);

@@ -64,10 +64,11 @@ review('lint loads neither the review interface nor React', () => {
     const loaded = readFileSync(list, 'utf8')
       .split('\n')
       .filter((file) => !file.endsWith('spy.cjs'));
+    const names = loaded.map((file) => basename(file));
+    assert.ok(names.includes('lint.cjs'));
     assert.equal(
-      loaded.map((file) => basename(file)),
-      ['run.cjs', 'lint.cjs'],
-      'what a lint needs is one file',
+      names.filter((name) => /^(?:review|mount)\./.test(name)),
+      [],
     );
     const chunks = readdirSync(join(root, 'dist/cli')).filter((name) => /\.[cm]js$/.test(name));
     const reacts = chunks.filter(

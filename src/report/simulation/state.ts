@@ -8,6 +8,7 @@ import type { Line } from '../text/paint.js';
 import { amount, formatOffset } from '../text/phrases.js';
 import { clockTimes, type Times } from './impact-text.js';
 import type { Row } from './rows.js';
+import { lazy } from '../../model/memoize.js';
 
 /** When the screen is full, rows go in this order: causes, what is healthy, what is not. */
 const [CAUSE, HEALTHY, UNHEALTHY] = [0, 1, 3];
@@ -64,12 +65,12 @@ function describeBalancer({ name, members }: State['balancers'][number]): string
   return `${name}: ${[...groups].map(([how, same]) => `${list(same.map((member) => member.name))} ${how}`).join('; ')}`;
 }
 
-const NATURAL = new Intl.Collator('en', { numeric: true });
+const naturalOrder = lazy(() => new Intl.Collator('en', { numeric: true }));
 
 function describeHosts({ hosts }: State, { at }: Times, most: number): string {
   if (hosts.length === 0) return 'all are up';
   const groups = groupBy(
-    hosts.toSorted((a, b) => NATURAL.compare(a.name, b.name)),
+    hosts.toSorted((a, b) => naturalOrder().compare(a.name, b.name)),
     ({ up, since }) => `${up ? 'up, but its API server is down' : 'down'}${since === undefined ? '' : ` since ${at(since)}`}`,
   );
   const clauses = [...groups].map(

@@ -8,6 +8,7 @@ import type { NodeState } from '../node-state.js';
 import type { ClusterState } from '../state.js';
 import { meaningOf, NOT_UNDERSTOOD } from './condition-meaning.js';
 import type { Comparison, Difference } from './difference.js';
+import { compareNumbersIn } from '../../../model/compare-text.js';
 
 interface PropertyChange extends Pick<Difference, 'aspect' | 'outcome'> {
   readonly predicate: string;
@@ -107,7 +108,7 @@ const allocatable: Property = (node, earlier) =>
 /** Compares the numbers of two versions of one product, as in `containerd://1.7.2` or `6.8.0-45-generic`. A build's hash is no number. */
 export function isOlderVersion(version: string, other: string): boolean {
   const [one, two] = [version, other].map((text) => /^(\D*)(\d+(?:\.\d+)+(?:-\d+(?![a-f\d]))?)/.exec(text));
-  return !!one && !!two && one[1] === two[1] && one[2]!.localeCompare(two[2]!, 'en', { numeric: true }) < 0;
+  return !!one && !!two && one[1] === two[1] && compareNumbersIn(one[2]!, two[2]!) < 0;
 }
 
 const VERSIONS: Readonly<Record<string, string>> = {

@@ -7,6 +7,7 @@ import { isRecord, type Json, textAt } from '../../../model/values.js';
 import { openText } from '../../../source/open.js';
 import { ADDONS, SECTIONS } from './pod-specs.js';
 import { KUBEADM_CONFIG_MAP } from './platform.js';
+import { compareNumbersIn } from '../../../model/compare-text.js';
 
 const isSystem = (object: Json): boolean => textAt(object, 'metadata.namespace') === 'kube-system';
 
@@ -61,6 +62,6 @@ export const clusterConfigurationOf = memoize((inventory: Inventory) =>
 /** Up to 1.23, each minor version has a ConfigMap of its own, and kubeadm leaves the earlier ones behind. */
 export function kubeletConfigurationOf(inventory: Inventory): StoredDocument | undefined {
   const all = matching(inventory, KUBELET_CONFIG);
-  const newest = all.toSorted((a, b) => b.name.localeCompare(a.name, 'en', { numeric: true }))[0];
+  const newest = all.toSorted((a, b) => compareNumbersIn(b.name, a.name))[0];
   return documentIn(all.find(({ name }) => name === 'kubelet-config') ?? newest, 'kubelet');
 }
