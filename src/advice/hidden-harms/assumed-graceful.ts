@@ -1,6 +1,6 @@
 /** `mode: graceful` is a claim about the hosts. A plan that relies on that claim may start only if the claim holds. */
 import { decide } from '../../engine/decision/decide.js';
-import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { type SimulationTask, withRunOptions } from '../../engine/simulate/explore/work.js';
 import { unusedInput } from '../../input/read/explain/problem.js';
 import { rewriteActions } from '../../input/runbooks/commands/resolve/rewrite.js';
 import { hasTrait } from '../../model/actions.js';
@@ -88,7 +88,13 @@ export function* assumedGracefulStops(
   const roles = new Set(declared.flatMap(hostsOf).map((host) => roleOf(inventory, host)));
   // The unknown facts that matter to an abrupt stop are those of the API path.
   const isOnlyWorkers = !roles.has('server') && !roles.has('other');
-  const abrupt = yield* lint({ plan: withBothModes(plan), inventory }, isOnlyWorkers ? 1 : undefined);
+  const lintAbrupt = (): SimulationTask<Linted> => lint({ plan: withBothModes(plan), inventory }, isOnlyWorkers ? 1 : undefined);
+  // Screening treats an undeclared mode in the same way: all workloads are simulated only if the mode harms the sample.
+  if (isOnlyWorkers && written.timeline.scope.screened !== undefined) {
+    const sample = yield* withRunOptions(lintAbrupt(), { subset: 'timing' });
+    if (findingsOfAbruptStop(written, sample, declared).length === 0) return [];
+  }
+  const abrupt = yield* lintAbrupt();
   const hidden = findingsOfAbruptStop(written, abrupt, declared);
   const outages = hidden.filter(({ impacts }) => impacts);
   const worst = outages.find(({ severity }) => severity === 'error') ?? outages[0] ?? hidden[0];

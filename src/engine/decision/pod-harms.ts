@@ -4,8 +4,8 @@ import { workloadRole } from '../../kubernetes/dependencies/workload-role.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import type { Harm } from '../../model/decision.js';
 import { callsOf } from '../../model/effects.js';
-import { groupBy } from '../../model/collections.js';
-import { type Inventory, isDns, type Workload } from '../../model/inventory.js';
+import { groupBy, append } from '../../model/collections.js';
+import { type Inventory, isDns, type Workload, type Pod } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
@@ -74,14 +74,12 @@ function harmsOfStoppedPods(inventory: Inventory, timeline: Timeline): PodHarm[]
 }
 
 /** A drain leaves the pods of DaemonSets alone. */
-const protectedPodsByNode = memoize(({ workloads }: Inventory) =>
-  groupBy(
-    workloads.flatMap((workload) =>
-      workload.kind === 'DaemonSet' ? [] : (workload.pods ?? []).flatMap((pod) => (pod.protectedBy ? { workload, pod } : [])),
-    ),
-    ({ pod }) => pod.node,
-  ),
-);
+const protectedPodsByNode = memoize(({ workloads }: Inventory) => {
+  const byNode = new Map<string | undefined, { readonly workload: Workload; readonly pod: Pod }[]>();
+  for (const workload of workloads.filter(({ kind }) => kind !== 'DaemonSet'))
+    for (const pod of workload.pods ?? []) if (pod.protectedBy) append(byNode, pod.node, { workload, pod });
+  return byNode;
+});
 
 /** Whether a step has waited for the completion of a Job by this time. */
 const isAwaited = ({ kind, namespace = 'default', name }: Workload, steps: Timeline['steps'], time: number): boolean =>

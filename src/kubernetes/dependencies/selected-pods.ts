@@ -36,10 +36,12 @@ const byNamespace = memoize((workloads: readonly Workload[]) => groupBy(workload
 export const workloadsIn = ({ workloads }: Inventory, namespace = 'default'): readonly Workload[] =>
   byNamespace(workloads).get(namespace) ?? [];
 
+const byQualifiedName = memoize((workloads: readonly Workload[]) => groupBy(workloads, qualifiedName));
+
 /** The workloads with this namespace/name. An inventory may leave out the namespace. */
-export function workloadsNamed(inventory: Inventory, label: string): Workload[] {
+export function workloadsNamed(inventory: Inventory, label: string): readonly Workload[] {
   const namespace = label.includes('/') ? label.slice(0, label.indexOf('/')) : undefined;
-  return workloadsIn(inventory, namespace).filter((workload) => qualifiedName(workload) === label);
+  return byQualifiedName(workloadsIn(inventory, namespace)).get(label) ?? [];
 }
 
 /** The workloads behind a Service, each with the pods that the selector or the listed endpoints include. */

@@ -18,7 +18,7 @@ import {
   type Workload,
   type Pod,
 } from '../../model/inventory.js';
-import { cached } from '../../model/memoize.js';
+import { cached, lazy } from '../../model/memoize.js';
 
 /** What one pod of a workload takes from its node. */
 export const podRequests = ({ requests = {} }: Pick<Pod, 'requests'>): Record<string, number> => ({ ...amountsOf(requests), pods: 1 });
@@ -40,7 +40,7 @@ export class RolloutScheduler {
   private readonly hosts = new Map<string, Host>();
   private readonly inventory: Inventory;
   private readonly view: ClusterView;
-  /** The node of each pod, by workload. */
+  /** The nodes of the pods that were placed, by workload. */
   private readonly bound = new Map<PodTemplate, string[]>();
   private readonly listeners = new Map<PodTemplate, PodListener[]>();
 
@@ -49,15 +49,16 @@ export class RolloutScheduler {
     this.inventory = inventory;
     for (const node of inventory.nodes.toSorted((a, b) => (a.name < b.name ? -1 : 1)))
       for (const host of hostsOf(node)) this.hosts.set(host.name, host);
-    const hostsOfPods = ({ pods = [] }: Workload): Host[] => pods.flatMap(({ node = '' }) => this.hosts.get(node) ?? []);
-    for (const workload of inventory.workloads)
-      for (const host of hostsOfPods(workload)) this.add(workload, host, host.node.requested === undefined);
-    for (const workload of released) for (const host of hostsOfPods(workload)) account(host, workload, -1, true);
+    for (const workload of inventory.workloads) this.visitHosts(workload, (host) => account(host, workload, 1, !host.node.requested));
+    for (const workload of released) this.visitHosts(workload, (host) => account(host, workload, -1, true));
+    const running = lazy(() => new Map<PodTemplate, Workload>(inventory.workloads.map((workload) => [workload, workload])));
     const noNodes = new Set<string>();
     this.view = {
       nodes: [...this.hosts.values()],
       workloads: [...inventory.workloads.filter((workload) => workload.pods && !released.has(workload)), ...incoming],
       countPods: createPodCounters((workload, listener) => {
+        const listed = running().get(workload);
+        if (listed) this.visitHosts(listed, ({ name }) => listener(name, 1, false));
         for (const node of this.bound.get(workload) ?? []) listener(node, 1, false);
         cached(this.listeners, workload, (): PodListener[] => []).push(listener);
       }),
@@ -70,8 +71,16 @@ export class RolloutScheduler {
     const cordoned = new Set(this.view.nodes.filter(this.view.isCordoned).map(({ name }) => name));
   }
 
-  private add(workload: Workload, host: Host, withResources: boolean): void {
-    account(host, workload, 1, withResources);
+  /** Visits the host of each listed pod. */
+  private visitHosts({ pods = [] }: Workload, visit: (host: Host) => void): void {
+    for (const { node = '' } of pods) {
+      const host = this.hosts.get(node);
+      if (host) visit(host);
+    }
+  }
+
+  private add(workload: Workload, host: Host): void {
+    account(host, workload, 1, true);
     cached(this.bound, workload, (): string[] => []).push(host.name);
     for (const listener of this.listeners.get(workload) ?? []) listener(host.name, 1, false);
   }
@@ -93,7 +102,7 @@ export class RolloutScheduler {
     const bind = (node: string): Placement => {
       const host = this.hosts.get(node);
       if (!host) return { node };
-      this.add(workload, host, true);
+      this.add(workload, host);
       increment(spread.byHost, host, 1);
       increment(spread.byZone, host.zone, 1);
       return { node };

@@ -1,6 +1,6 @@
 /** Reads the names by which the program of a container can be recognized. The values of flags and variables are left out. */
 import type { ProgramSigns } from '../../model/cluster-object.js';
-import { type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
+import { isRecord, type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
 
 /** Words that precede the executable of a command: shells, wrappers, and assignments. */
 const WRAPPER = /^(?:(?:ba|a|da)?sh|exec|env|tini|dumb-init|then|else|do|[\w-]*entrypoint(?:\.sh)?|\w+=.*)$/;
@@ -36,12 +36,13 @@ export function namesIn(commandLine: unknown): string[] {
 }
 
 export function signsOf({ image, command, args, env, envFrom, readinessProbe, livenessProbe }: Json): ProgramSigns {
-  const probes = [readinessProbe, livenessProbe].map(recordOf);
+  const probes = [readinessProbe, livenessProbe].filter(isRecord);
+  const commands = probes.map(({ exec }) => recordOf(exec).command).filter(Boolean);
   return {
     image: stringOf(image),
-    arguments: namesIn([command, args]),
+    arguments: (command ?? args) == null ? [] : namesIn([command, args]),
     variables: recordsOf(env).map(({ name }) => stringOf(name)),
-    probes: probes.flatMap(({ exec }) => namesIn(recordOf(exec).command)).filter((name) => !name.startsWith('-')),
+    probes: commands.flatMap(namesIn).filter((name) => !name.startsWith('-')),
     mayBeClient: probes.some(({ httpGet }) => httpGet != null) || recordsOf(envFrom).some(({ configMapRef }) => configMapRef != null),
   };
 }

@@ -71,8 +71,9 @@ function editedInventory(cluster: Cluster, edits: readonly ObjectEdit[], namespa
   const files = withObjectEdits(context.inputs.parsed, edits);
   const read = (parsed: Parsed[]): Inventory | undefined => readFiles(context, parsed).read.inventories.find((one) => one.name === name);
   const unrelated = new Set<unknown>();
-  for (const { kind, namespace, value } of ownFiles(cluster).flatMap(objectsInFile))
-    if (NUMEROUS_KINDS.has(kind) && !namespaces.has(namespace)) unrelated.add(value);
+  for (const file of ownFiles(cluster))
+    for (const { kind, namespace, value } of objectsInFile(file))
+      if (NUMEROUS_KINDS.has(kind) && !namespaces.has(namespace)) unrelated.add(value);
   const reduced = files.map((file) => (inventory.files.includes(file.file) ? withoutItems(file, unrelated) : file));
   // The facts about cluster DNS come from several namespaces.
   const editsDns = dns && workloads.some((one) => namespaces.has(one.namespace ?? 'default') && isDns(one, dns));

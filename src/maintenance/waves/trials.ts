@@ -2,7 +2,7 @@ import { createAddedTest, type Extent } from '../../advice/compare.js';
 import { workloadsNamed } from '../../kubernetes/dependencies/selected-pods.js';
 import { type Harm, isTolerated } from '../../model/decision.js';
 import { type Inventory, isControlPlaneNode } from '../../model/inventory.js';
-import { cached, lazy } from '../../model/memoize.js';
+import { cached, lazy, memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { NodeMaintenance } from '../../model/work.js';
 import { mapSteps } from '../../advice/catalogue/recovery.js';
@@ -15,11 +15,12 @@ import { type WaveLayout, buildWaveSteps, parseWaveIndex } from './wave-steps.js
 import { outcomeOf, type QuickOutcome } from '../what-if.js';
 
 /** How many pods may be down at once. A workload whose downtime the user tolerates is limited only by its disruption budget. */
-export const limitsUnderPolicy = ({ inventory, toleratesAnyDowntime }: ClusterWithPolicy): Limit[] =>
+export const limitsUnderPolicy = memoize(({ inventory, toleratesAnyDowntime }: ClusterWithPolicy): readonly Limit[] =>
   [...limitsOf(inventory), ...limitsOfAlternatives(inventory)].filter(({ isBudget, workload }) => {
     const own = isBudget || !workload ? [] : workloadsNamed(inventory, workload.label);
     return own.length === 0 || !own.every(toleratesAnyDowntime);
-  });
+  }),
+);
 
 /** A plan that maintains one node at a time. Workers go first, so that a bad patch shows before it reaches the control plane. */
 export function serialPlan(inventory: Inventory, work: NodeMaintenance, nodes: readonly string[]): Plan {

@@ -3,7 +3,7 @@ import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import type { ObjectName } from '../../../model/patches.js';
 import { type Place, tokens } from '../../../model/place.js';
-import { isRecord, type Json, recordOf, recordsOf, textAt } from '../../../model/values.js';
+import { isRecord, type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
 import type { Parsed } from '../../../input/read/fragment.js';
 import { Remarks } from '../../../model/remarks.js';
 import { placeAt } from '../../../model/cursor.js';
@@ -29,13 +29,10 @@ export const objectsInFile = memoize((parsed: Parsed): readonly InputObject[] =>
   const found = parsed.documents.flatMap((document, index) =>
     kubectl.accepts(document, parsed) ? objectsOf(document, { file: parsed.file, pointer: `/${index}`, remarks: new Remarks() }) : [],
   );
-  return found.map(({ kind, cursor }) => ({
-    kind,
-    namespace: textAt(cursor.value, 'metadata.namespace') ?? 'default',
-    name: textAt(cursor.value, 'metadata.name') ?? '',
-    value: cursor.value,
-    place: placeAt(cursor),
-  }));
+  return found.map(({ kind, cursor }) => {
+    const { namespace, name } = recordOf(cursor.value.metadata);
+    return { kind, namespace: stringOf(namespace) || 'default', name: stringOf(name), value: cursor.value, place: placeAt(cursor) };
+  });
 });
 
 export function indexObjects(files: readonly Parsed[]): Objects {

@@ -4,6 +4,7 @@ import { placeOf } from '../../../model/place.js';
 import { relation } from '../relation.js';
 import { nodesOfPods } from '../facts/pods.js';
 import { groupBy } from '../../../model/collections.js';
+import { memoize } from '../../../model/memoize.js';
 
 export const budget = relation({
   name: 'budget',
@@ -65,7 +66,7 @@ export interface ProtectedWorkload {
 }
 
 /** The workloads with a disruption budget, and the cluster's DNS where it has one. */
-export function protectedWorkloads(inventory: Inventory): readonly ProtectedWorkload[] {
+export const protectedWorkloads = memoize((inventory: Inventory): readonly ProtectedWorkload[] => {
   const workloads = inventory.workloads.flatMap(({ name, namespace, kind, replicas, pods, budget: own }): ProtectedWorkload[] =>
     own ? [{ name: namespace === undefined ? name : `${namespace}/${name}`, kind, replicas, pods, budget: own }] : [],
   );
@@ -73,4 +74,4 @@ export function protectedWorkloads(inventory: Inventory): readonly ProtectedWork
   if (!dns?.budget || workloads.some(({ budget: own }) => own === dns.budget)) return workloads;
   const { workload, provider, replicas, pods } = dns;
   return [...workloads, { name: workload ?? provider ?? 'dns', kind: workload?.split('/')[1], replicas, pods, budget: dns.budget }];
-}
+});

@@ -9,6 +9,7 @@ import type { TimelineStep } from '../../../model/timeline.js';
 import { relation } from '../relation.js';
 import { partsOf } from '../facts/targets.js';
 import { type ProtectedWorkload, protectedWorkloads } from './budget.js';
+import { append } from '../../../model/collections.js';
 
 const namesOf = memoize((workloads: readonly { readonly name: string }[]) => workloads.map(({ name }) => name));
 
@@ -29,15 +30,23 @@ function notReady(drain: TimelineStep, steps: readonly TimelineStep[], inventory
   });
 }
 
+const protectedByNode = memoize((workloads: readonly ProtectedWorkload[]) => {
+  const byNode = new Map<string, ProtectedWorkload[]>();
+  for (const workload of workloads) for (const { node } of workload.pods ?? []) if (node !== undefined) append(byNode, node, workload);
+  return byNode;
+});
+
 /** The workloads with a budget and pods on a drain step's nodes. Undefined if none is found but some pods are not listed. */
 function guardedOf(
   executions: readonly TimelineStep[],
   inventory: Inventory,
 ): (step: ActionStep) => readonly ProtectedWorkload[] | undefined {
   const all = protectedWorkloads(inventory);
+  const byNode = protectedByNode(all);
   return memoize((step) => {
     const nodes = new NodeSet(executions.flatMap((execution) => (execution.step === step ? partsOf(execution, inventory) : [])));
-    const found = all.filter(({ pods }) => pods?.some(({ node }) => node !== undefined && nodes.hasName(inventory, node)));
+    const onNodes = new Set([...byNode].flatMap(([name, own]) => (nodes.hasName(inventory, name) ? own : [])));
+    const found = all.filter((workload) => onNodes.has(workload));
     return found.length === 0 && all.some(({ pods }) => pods === undefined) ? undefined : found;
   });
 }

@@ -36,7 +36,7 @@ export const gate = relation({
             since: (here?.since ?? 0) / 1000,
             certainty: here?.certainty ?? '',
           },
-          identity: { gate: withoutSecrets(text), ...(here && { why: reasonIdentity(here) }) },
+          identity: { gate: typeof condition === 'string' ? text : withoutSecrets(text), ...(here && { why: reasonIdentity(here) }) },
           place: placeOf(step, 'gate'),
           of: step.id,
           steps: [step.id],

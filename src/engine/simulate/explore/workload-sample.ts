@@ -93,12 +93,15 @@ function workloadSimilarityKey(facts: WorkloadFacts, services: readonly ServiceF
     startRisksOf(inventory).get(facts.key),
     [isEtcdCluster(facts), Math.ceil((facts.observedStart?.longest ?? 0) / POD_START_TIME.most)],
   ];
-  const ownNames = [facts.key, facts.label, facts.name, facts.namespace, budget?.name, ...Object.values(facts.labels ?? {})];
-  let profile = JSON.stringify(summary);
-  for (const [field, value] of Object.entries(facts))
-    if (value !== undefined && !SUMMARIZED_FIELDS.has(field)) profile += ` ${field}=${anonymizeSetting(value, ownNames)}`;
-  return profile;
+  return JSON.stringify(summary) + anonymizedSettingsOf(facts);
 }
+
+/** The same for all variants of a plan. */
+const anonymizedSettingsOf = memoize((facts: WorkloadFacts): string => {
+  const ownNames = [facts.key, facts.label, facts.name, facts.namespace, facts.budget?.name, ...Object.values(facts.labels ?? {})];
+  const settings = Object.entries(facts).filter(([field, value]) => value !== undefined && !SUMMARIZED_FIELDS.has(field));
+  return settings.map(([field, value]) => ` ${field}=${anonymizeSetting(value, ownNames)}`).join('');
+});
 
 /** A setting as text, without source positions and without the names by which a workload refers to itself. */
 function anonymizeSetting(value: unknown, ownNames: readonly unknown[]): string {

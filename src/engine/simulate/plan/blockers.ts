@@ -44,8 +44,8 @@ export const waitTime = ({ choices }: World, course: Plan['course'], step: Step,
 /** `stop` is called instead of continuing after the execution `course.until`. */
 export function createBlockers(world: World, course: Plan['course'], stop: () => void): Blockers {
   const { clock } = world;
-  const waiting: (Condition & { readonly since: number; why: Wording })[] = [];
-  const add = (condition: Condition): void => void waiting.push({ ...condition, why: '', since: clock.now });
+  const waiting: { readonly condition: Condition; readonly since: number; why: Wording }[] = [];
+  const add = (condition: Condition): void => void waiting.push({ condition, why: '', since: clock.now });
 
   return {
     add,
@@ -69,16 +69,17 @@ export function createBlockers(world: World, course: Plan['course'], stop: () =>
     },
     first() {
       if (!waiting[0]) return undefined;
-      const { step, gate, why, since, place, failedAt } = waiting[0];
+      const { condition, why, since } = waiting[0];
+      const { step, gate, place, failedAt } = condition;
       const failure = failedAt?.();
       return { step, gate, why, since: failure ?? since, place, ...(failure !== undefined && { failed: true as const }) };
     },
     isEmpty: () => waiting.length === 0,
     update() {
       for (const entry of [...waiting]) {
-        const why = entry.test();
+        const why = entry.condition.test();
         if (why !== undefined) entry.why = why;
-        else waiting.splice(waiting.indexOf(entry), 1)[0]!.then();
+        else waiting.splice(waiting.indexOf(entry), 1)[0]!.condition.then();
       }
     },
   };

@@ -90,5 +90,10 @@ function fieldOrigins(at: Origin, added: readonly string[], facts: Readonly<Reco
 type ListField = { [K in keyof Fragment]-?: NonNullable<Fragment[K]> extends readonly unknown[] ? K : never }[keyof Fragment];
 
 /** The items of a list field of all fragments, in input order. */
-export const listed = <K extends ListField>(cluster: Cluster, field: K): NonNullable<Fragment[K]>[number][] =>
-  cluster.fragments.flatMap((fragment) => (fragment[field] ?? []) as NonNullable<Fragment[K]>[number][]);
+export function listed<K extends ListField>({ fragments }: Cluster, field: K): readonly NonNullable<Fragment[K]>[number][] {
+  const lists = fragments
+    .map((fragment) => (fragment[field] ?? []) as NonNullable<Fragment[K]>[number][])
+    .filter(({ length }) => length > 0);
+  // A dump is usually the only source, and its lists are long.
+  return lists.length === 1 ? lists[0]! : lists.flat();
+}

@@ -57,8 +57,6 @@ function unknownNameGaps(given: string, step: ActionStep, field: string, invento
 }
 
 function knownNameGaps({ pods, before }: World, given: string, step: ActionStep, field: string): SimulationGap[] {
-  if (step.action === 'gate' || step.action === 'surge' || step.unwritten) return [];
-  if (step.action === 'run' && step.mode === undefined && stopsNoWorkload(step)) return [];
   const set = pods.findSet(given);
   if (step.replicas !== undefined && set?.kind === 'DaemonSet')
     return [gapAt(step, field, 'scales-daemon-set', `cannot work: ${given} is a DaemonSet, which has no replicas`, 'correct the step')];
@@ -71,21 +69,42 @@ function knownNameGaps({ pods, before }: World, given: string, step: ActionStep,
   return [gapAt(step, field, `unlisted-pods/${given}`, problem, howToAddPods(before))];
 }
 
-/** Names that match no workload or pod, and workloads whose pods are unknown. */
-export const workloadGaps: Account = (world, step) => {
+interface Reference {
+  readonly name: string;
+  readonly field: string;
+  /** Set if the name matches no workload or pod. */
+  readonly gaps?: readonly SimulationGap[];
+}
+
+/** These steps work without the pods of a workload that they name. */
+function needsNoPods(step: ActionStep): boolean {
+  if (step.action === 'gate' || step.action === 'surge' || step.unwritten) return true;
+  return step.action === 'run' && step.mode === undefined && stopsNoWorkload(step);
+}
+
+/** The names of a step that may have a gap. */
+function findReferences(step: ActionStep, inventory: Inventory): readonly Reference[] {
   const { namespaces, workloads: deleted } = deletesOf(step);
   const fields = {
     workload: [step.workload ?? []].flat(),
     pods: step.pods,
     'affects/workloads': step.affects?.workloads,
-    command: lacksWorkloads(world.before) ? [...deleted, ...namespaces] : deleted,
+    command: lacksWorkloads(inventory) ? [...deleted, ...namespaces] : deleted,
   };
   return Object.entries(fields).flatMap(([field, names = []]) =>
-    names.flatMap((name) =>
-      isKnown(name, world.before) ? knownNameGaps(world, name, step, field) : unknownNameGaps(name, step, field, world.before),
-    ),
+    names.flatMap((name): Reference[] => {
+      if (!isKnown(name, inventory)) return [{ name, field, gaps: unknownNameGaps(name, step, field, inventory) }];
+      return needsNoPods(step) ? [] : [{ name, field }];
+    }),
   );
-};
+}
+
+/** A step in a loop runs once for each batch, and may name hundreds of workloads. */
+const referencesIn = memoize((inventory: Inventory) => memoize((step: ActionStep) => findReferences(step, inventory)));
+
+/** Names that match no workload or pod, and workloads whose pods are unknown. */
+export const workloadGaps: Account = (world, step) =>
+  referencesIn(world.before)(step).flatMap(({ name, field, gaps }) => gaps ?? knownNameGaps(world, name, step, field));
 
 export const rolloutGaps: Account = (world, step, batch) => {
   const gaps = workloadGaps(world, step, batch);
