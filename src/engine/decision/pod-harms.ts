@@ -4,7 +4,7 @@ import { workloadRole } from '../../kubernetes/dependencies/workload-role.js';
 import { matchesSelectorString } from '../../kubernetes/selector.js';
 import type { Harm } from '../../model/decision.js';
 import { callsOf } from '../../model/effects.js';
-import { groupBy, append } from '../../model/collections.js';
+import { append } from '../../model/collections.js';
 import { type Inventory, isDns, type Workload, type Pod } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { namesOfPart } from '../../model/node-set.js';
