@@ -1,6 +1,7 @@
 /** `premortem waves --next`: waits like the gate, and prints the nodes that may go now. */
 import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { maskedResult } from '../maintenance/gate/output/masking.js';
 import { type NextWaveAnswer, nextWaveJson, nextWaveLines, nextWaveRecord, nextWaveText } from '../maintenance/gate/output/next-wave.js';
 import type { NextWave } from '../model/maintenance.js';
 import { type OpenedGate, openGate } from '../project/maintenance/open-gate.js';
@@ -10,7 +11,7 @@ import { withoutSecrets } from '../source/secrets/find.js';
 import { CommandError } from './command.js';
 import { optionsOf } from './flags/options.js';
 import { liveCluster } from './gate/live-cluster.js';
-import { type GateValues, timingOf, maskedFor } from './gate/options.js';
+import { type GateValues, timingOf } from './gate/options.js';
 import { type OwnChecks, ownChecksOf } from './gate/own-checks.js';
 import { pollGate, type Timing } from './gate/poll.js';
 import { limitedKubectl, waitingNotes } from './gate/waiting.js';
@@ -47,7 +48,7 @@ async function decideOnce(gate: OpenedGate, rollout: Rollout, ownChecks: OwnChec
   const { state, parsed } = gate.current!;
   const verdict = (await ownChecks(gate.question))(rollout.gate.compare(state).verdict);
   // The forecast of a maintenance is for the live cluster, wherever its snapshot is.
-  return rollout.decide(maskedFor(values, verdict), () => ({
+  return rollout.decide(maskedResult(verdict, values.check), () => ({
     state,
     parsed: values.maintenance === undefined ? parsed : storedSnapshot(values.current!),
   }));
@@ -72,7 +73,7 @@ async function decideLive(
       onWaiting,
       resumesAtOnce,
     );
-    const answer = await rollout.decide(maskedFor(values, verdict), cluster.snapshot);
+    const answer = await rollout.decide(maskedResult(verdict, values.check), cluster.snapshot);
     if (EXIT_STATUS[answer.status] === 0 || answer.isFinal || Date.now() >= deadline) return answer;
     const [first] = answer.refused;
     const reason = first ? `${first.node} may not go, because ${first.reason}` : reported;

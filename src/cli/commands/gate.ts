@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { maskedResult } from '../../maintenance/gate/output/masking.js';
 import { gateJson, verdictFields } from '../../maintenance/gate/output/json.js';
 import { timestamp } from '../../maintenance/gate/output/phrases.js';
 import { type Conclusion, gateText } from '../../maintenance/gate/output/text.js';
@@ -13,7 +14,7 @@ import type { Target } from '../command.js';
 import { optionsOf } from '../flags/options.js';
 import { outputTargets } from '../flags/targets.js';
 import { liveCluster } from '../gate/live-cluster.js';
-import { checkUsage, type GateValues, timingOf, maskedFor } from '../gate/options.js';
+import { checkUsage, type GateValues, timingOf } from '../gate/options.js';
 import { ownChecksOf } from '../gate/own-checks.js';
 import { type Polling, pollGate } from '../gate/poll.js';
 import { limitedKubectl, waitingNotes } from '../gate/waiting.js';
@@ -40,7 +41,7 @@ export async function run([word, ...paths]: readonly string[], values: GateValue
   if (values.watch) return watch(gate, loop, values, progress).finally(progress.end);
 
   const checking = gate.current ? checkSnapshot(gate, loop) : poll(gate, loop, values, progress);
-  const verdict = maskedFor(values, await checking.finally(progress.end));
+  const verdict = maskedResult(await checking.finally(progress.end), values.check);
   for (const target of targets) writeVerdict(gate.question, verdict, target, values);
   return passes(gate.question, verdict) ? 0 : 1;
 }
@@ -93,12 +94,12 @@ async function watch(opened: OpenedGate, loop: Loop, values: GateValues, progres
   const look = outputCapabilities({ color: values.color } as GateValues);
   const display = values.quiet ? undefined : hasScreen ? await screenDisplay(loop.timing.wait, look) : eventDisplay(isJson, look);
   const show = (latest: Rollout, earlier: Rollout | undefined): void =>
-    display?.show(maskedFor(values, latest), earlier && maskedFor(values, earlier));
+    display?.show(maskedResult(latest, values.check), earlier && maskedResult(earlier, values.check));
   const polling = { ...loop, gate, cluster: liveCluster(kubectl, gate, Date.now, NO_PROGRESS) };
   const rollout = await watchRollout(polling, values.selector, show).finally(display?.close);
 
-  const verdict = maskedFor(values, rollout.verdict);
-  const conclusion = conclusionOf(gate.question, maskedFor(values, rollout), loop.timing.wait);
+  const verdict = maskedResult(rollout.verdict, values.check);
+  const conclusion = conclusionOf(gate.question, maskedResult(rollout, values.check), loop.timing.wait);
   for (const target of targets) {
     if (target === shown && !isJson && display && !hasScreen) writeOutput('\n', undefined);
     if (target === shown && isJson) writeResultEvent(gate.question, verdict, conclusion);

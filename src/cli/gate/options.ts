@@ -5,8 +5,6 @@ import type { KubectlTarget } from '../collect/kubectl.js';
 import { CommandError, type Values } from '../command.js';
 import { checkSelector } from '../node-name.js';
 import type { Timing } from './poll.js';
-import type { Masked } from '../../model/masked.js';
-import { maskerOfChecks } from '../../report/masking/secrets.js';
 
 export interface GateValues extends Values, KubectlTarget {
   readonly since?: string;
@@ -37,9 +35,6 @@ export function checkUsage(node: string | undefined, values: GateValues): void {
   if ([node, run, since, check, alerts, watch].every((value) => value === undefined))
     throw new CommandError('gate has nothing to check', 'give a NODE, --run, --since or --watch');
 }
-
-/** A verdict, or data with one, without the credentials of `--check`. Each call has a new masker, because a masker keeps its results. */
-export const maskedFor = <T extends object>({ check = [] }: GateValues, data: T): Masked<T> => maskerOfChecks(check)(data) as Masked<T>;
 
 export function timingOf(values: GateValues): Timing {
   const duration = (name: keyof Timing, otherwise: number): number => {

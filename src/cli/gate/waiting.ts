@@ -1,10 +1,11 @@
 /** What `gate` and `waves --next` share when they poll the live cluster. */
+import { maskedResult } from '../../maintenance/gate/output/masking.js';
 import { describeSafeTime, obstaclesOf } from '../../maintenance/gate/output/phrases.js';
 import type { Verdict } from '../../maintenance/gate/verdict.js';
 import type { Progress } from '../../model/progress.js';
 import { type Kubectl, kubectlFor } from '../collect/kubectl.js';
 import { note } from '../output.js';
-import { type GateValues, maskedFor } from './options.js';
+import type { GateValues } from './options.js';
 
 /** The project's own choices: the time for the first request of a poll, and for any other. */
 const VERSION_TIMEOUT = 30_000;
@@ -20,7 +21,7 @@ export function limitedKubectl(values: GateValues): Kubectl {
 export function waitingNotes(values: GateValues, progress: Progress): (verdict: Verdict) => void {
   let said = '';
   return (unmasked) => {
-    const verdict = maskedFor(values, unmasked);
+    const verdict = maskedResult(unmasked, values.check);
     const obstacles = obstaclesOf(verdict);
     const restart = verdict.settling === undefined ? undefined : verdict.settleRestarts?.at(-1);
     // The times in a message change with every poll.
