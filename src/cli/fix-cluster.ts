@@ -27,21 +27,22 @@ export async function runOnCluster(
     manifests.map(({ file }) => file),
   );
   const { cluster, nodes } = await selectFromArguments(words, values, progress, withoutRepository(inputs)).finally(progress.end);
-  const work = fixCluster(cluster, { nodes, manifests, withNotes: values.notes === true });
+  const kubectl = (command: string): string => withKubectlFlags(command, values);
+  const work = fixCluster(cluster, { nodes, manifests, kubectl, withNotes: values.notes === true });
   let step = work.next();
   for (let drains = 1; !step.done; step = work.next()) progress.stage(`simulating: ${drains++} drains`);
   progress.end();
-  const { fix: found, files } = step.value;
-  const flags = (['kubeconfig', 'context'] as const).flatMap((name) =>
-    values[name] === undefined ? [] : shellWord(`--${name}=${values[name]}`),
-  );
-  const kubectl = (command: string): string => command.replace(/^kubectl/, () => ['kubectl', ...flags].join(' '));
-  const changes = found.changes.map((change) => ({ ...change, commands: change.commands.map(kubectl) }));
-  const fix = cluster.sources.mask({ ...found, changes });
+  const { fix, files } = step.value;
   const refusal = values.write ? writeChanges(files, replaceFile) : undefined;
   if (refusal !== undefined) throw new CommandError(refusal);
   writeOutput(values.format === 'json' ? clusterFixJson(fix) : clusterFixText(fix, values.verbose === true, kubectl), values.output);
   if (files.length > 0 && !values.quiet)
     note(values.write ? `wrote ${files.map(({ file }) => file).join(', ')}` : 'nothing was written: add --write to apply the diff');
   return fix.remaining.length === 0 ? 0 : 1;
+}
+
+function withKubectlFlags(command: string, values: ClusterFixValues): string {
+  const given = (['kubeconfig', 'context'] as const).filter((name) => values[name] !== undefined);
+  const flags = given.map((name) => shellWord(`--${name}=${values[name]}`));
+  return command.replace(/^kubectl/, () => ['kubectl', ...flags].join(' '));
 }

@@ -1,20 +1,15 @@
 import '../../plugins/registry/all.js';
 import { readInputs } from '../../check.js';
-import { findEntities } from '../../kubernetes/dependencies/find-entity.js';
-import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
-import { graphOf } from '../../kubernetes/dependencies/graph.js';
-import { impactOf } from '../../kubernetes/dependencies/impact.js';
-import type { Inventory } from '../../model/inventory.js';
+import { findImpacts } from '../../maintenance/impact.js';
+import type { Masked } from '../../model/masked.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { glob, isGlob } from '../../project/discovery/glob.js';
-import { quoted } from '../../model/command-error.js';
 import { type MaskedSources, reportSources } from '../../report/masking/sources.js';
 import { type ClusterImpact, impactJson } from '../../report/impact/json.js';
 import { gapLines, impactLines } from '../../report/impact/tree.js';
 import { joinSections, line, paint } from '../../report/text/paint.js';
-import { didYouMean } from '../../source/nearest.js';
-import { CommandError, type Values } from '../command.js';
+import type { Values } from '../command.js';
 import { outputCapabilities, refuseOverwriting, writeOutput } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { namedClusterPaths } from '../../project/discovery/inventories.js';
@@ -35,7 +30,7 @@ export async function run([object = '', ...paths]: readonly string[], values: Va
   printInputProblems([...unreadable, ...read.findings], sources, values.quiet ? 'error' : 'warning');
   if (read.invalid || unreadable.length > 0) return 2;
 
-  const impacts = impactsOf(read.inventories, object);
+  const impacts = findImpacts(read.inventories, object, sources.mask);
   refuseOverwriting(values.output, inputPaths(parsed, config));
   writeOutput(formatImpacts(impacts, sources, read.inventories.length, values), values.output);
   return 0;
@@ -52,34 +47,13 @@ function clusterPaths(paths: readonly string[], values: Values, config: Configur
 const asFacts = (files: readonly Parsed[]): Parsed[] =>
   files.filter(({ runbook }) => !runbook).map((file) => ({ ...file, factsOnly: true }));
 
-function formatImpacts(impacts: readonly ClusterImpact[], { locate, mask }: MaskedSources, clusters: number, values: Values): string {
-  if (values.format === 'json') return impactJson(mask(impacts), locate);
+function formatImpacts(impacts: Masked<readonly ClusterImpact[]>, { locate }: MaskedSources, clusters: number, values: Values): string {
+  if (values.format === 'json') return impactJson(impacts, locate);
   const { colour, columns, unicode } = outputCapabilities(values);
   const sections = impacts.flatMap(({ cluster, trees, gaps }) => [
     clusters > 1 ? [line(`Cluster ${cluster}`, 'bold')] : [],
-    ...trees.map((tree) => impactLines(mask(tree), locate, { width: columns, unicode, verbose: values.verbose })),
+    ...trees.map((tree) => impactLines(tree, locate, { width: columns, unicode, verbose: values.verbose })),
     gapLines(gaps),
   ]);
   return paint(joinSections(sections), colour);
-}
-
-const MOST_NAMED = 5;
-
-function impactsOf(inventories: readonly Inventory[], object: string): ClusterImpact[] {
-  if (inventories.length === 0) throw new CommandError('the input describes no cluster', 'name a snapshot, a dump or an inventory');
-  const impacts = inventories.flatMap((inventory) => {
-    const ids = findEntities(inventory, object);
-    if (new Set(ids.map((id) => nameOfEntity(id).namespace)).size > 1) {
-      const examples = ids.slice(0, MOST_NAMED).map((id) => id.replace(' ', '/'));
-      throw new CommandError(`${quoted(object)} matches ${ids.length} objects`, `name one, such as ${examples.join(', ')}`);
-    }
-    const trees = ids.map((id) => impactOf(inventory, id));
-    return ids.length === 0 ? [] : [{ cluster: inventory.name, trees, gaps: graphOf(inventory).gaps }];
-  });
-  if (impacts.length > 0) return impacts;
-  const names = inventories.flatMap((inventory) => [...graphOf(inventory).entities.values()].map(({ name }) => name));
-  throw new CommandError(
-    `${quoted(object)} is not in the input${didYouMean(object.slice(object.lastIndexOf('/') + 1), new Set(names))}`,
-    'name a node, an address, or KIND/NAMESPACE/NAME',
-  );
 }

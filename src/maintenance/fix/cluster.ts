@@ -21,6 +21,7 @@ import { type DecidedDrain, findPatches } from '../drainable/patches.js';
 import { redactedLines } from '../../report/masking/redact.js';
 import { printable } from './summary.js';
 import { objectsOfCluster } from '../drainable/edited-cluster.js';
+import type { Masked } from '../../model/masked.js';
 
 /** Also matches a plan with a syntax error, which must be reported as one. */
 const PLAN = /\bkind["']?\s*:\s*["']?(?:ChangePlan|Drill)\b/;
@@ -61,13 +62,15 @@ export interface FixRequest {
   readonly manifests: readonly Parsed[];
   /** Also remove the notes about probes and preStop sleeps. */
   readonly withNotes: boolean;
+  /** Adds the user's flags to a command of kubectl. */
+  readonly kubectl: (command: string) => string;
 }
 
 /** Yields after each drain that it decides. */
 export function* fixCluster(
   cluster: Cluster,
-  { nodes, manifests, withNotes }: FixRequest,
-): Generator<void, { fix: ClusterFix; files: readonly Change[] }> {
+  { nodes, manifests, withNotes, kubectl }: FixRequest,
+): Generator<void, { fix: Masked<ClusterFix>; files: readonly Change[] }> {
   const { inventory } = cluster;
   const isThorough = canAffordThorough(inventory, nodes.length);
   const results: DecidedDrain[] = [];
@@ -84,7 +87,8 @@ export function* fixCluster(
   const fix = {
     ...about,
     notes: notes.filter((note) => note.workloads.length > 0),
-    changes: changes.map((change, index) => {
+    changes: changes.map((found, index) => {
+      const change = { ...found, commands: found.commands.map(kubectl) };
       const outcome = outcomes[index] ?? [];
       return isRefusal(outcome) ? { ...change, files: [], notInFiles: outcome.reason } : { ...change, files: outcome };
     }),
@@ -98,5 +102,5 @@ export function* fixCluster(
     withNotes,
     listsBudgets: listsBudgets(inventory),
   };
-  return { fix, files };
+  return { fix: cluster.sources.mask(fix), files };
 }

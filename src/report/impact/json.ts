@@ -8,7 +8,7 @@ import type { Masked } from '../../model/masked.js';
 /** What relies on the named object in one cluster. */
 export interface ClusterImpact {
   readonly cluster: string;
-  readonly trees: readonly ImpactTree[];
+  readonly trees: readonly Masked<ImpactTree>[];
   readonly gaps: readonly Gap[];
 }
 
