@@ -18,22 +18,19 @@ function withBriefGap(impact: Impact): Impact {
 }
 
 /** The timeline has the steps, impacts and pods of the run, and the impacts of `others` as possible ones. It has no lanes or fixes. */
-export function likelyTimeline(
-  plan: Plan,
-  { run, world: { before, population }, pods }: WatchedRun,
-  others: readonly Run[] = [],
-): Timeline {
+export function likelyTimeline(plan: Plan, { run, population, pods }: WatchedRun, others: readonly Run[] = []): Timeline {
+  const { inventory } = population;
   const runs = [run, ...others];
   const uncertainties = new Map(others.length === 0 ? [] : runs.flatMap(({ asked }) => asked.map((one) => [one.key, one] as const)));
   const sample = { likely: run, runs, uncertainties, covers: () => false, depends: () => undefined };
   return {
     plan: plan.name,
-    cluster: before.name,
+    cluster: inventory.name,
     planFile: plan.at.file,
     nodes: population.total,
     steps: run.steps,
     duration: { least: run.end, likely: run.end, most: run.end },
-    impacts: aggregateImpacts(sample, population.total).map((impact) => withAudience(before, withBriefGap(impact))),
+    impacts: aggregateImpacts(sample, population.total).map((impact) => withAudience(inventory, withBriefGap(impact))),
     pods,
     lanes: [],
     counterfactuals: [],

@@ -1,6 +1,6 @@
 /** What relies on what in one cluster. See docs/reference/dependencies.md. */
 import { groupBy } from '../../model/collections.js';
-import type { Inventory } from '../../model/inventory.js';
+import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Edge } from '../../model/edge.js';
 import { definedEntities, entityOf } from './entities.js';
@@ -52,6 +52,12 @@ export type Extractor = keyof typeof EXTRACTORS;
 
 /** The edges of one extractor, computed once for each inventory. The others do not run. */
 export const edgesOf = (inventory: Inventory, name: Extractor): readonly Edge[] => EXTRACTORS[name](inventory);
+
+/** The edges of the graph, without those from other workloads than `placed` to their nodes. Those make up most of a large graph. */
+export function edgesWithPlacementOf(inventory: Inventory, placed: readonly Workload[]): Edge[] {
+  const extractors = { ...EXTRACTORS, placement: (): Edge[] => placementEdges(inventory, placed) };
+  return distinct(Object.values(extractors).flatMap((extract) => extract(inventory)));
+}
 
 /** The whole graph, built on first use. */
 export const graphOf = memoize((inventory: Inventory): Graph => {

@@ -1,6 +1,6 @@
 /** Keeps one of each group of alternatives in the dependency graph out of a wave, whether or not the simulation follows that dependency. */
 import { nameOfEntity, nodeId, workloadId } from '../../kubernetes/dependencies/entity.js';
-import { graphOf } from '../../kubernetes/dependencies/graph.js';
+import { edgesWithPlacementOf } from '../../kubernetes/dependencies/graph.js';
 import { groupBy } from '../../model/collections.js';
 import type { Edge } from '../../model/edge.js';
 import { individualNodes, type Inventory, namesOfNode } from '../../model/inventory.js';
@@ -18,7 +18,9 @@ export const limitsOfAlternatives = memoize((inventory: Inventory): Limit[] => {
   const isMovable = (id: string): boolean => workloads.has(id) && workloads.get(id)!.kind !== 'DaemonSet';
   const nodesBehind = ({ to }: Edge): readonly string[] =>
     named.get(to) ?? (workloads.get(to)?.pods ?? []).flatMap(({ node, ready: isReady }) => (isReady === false ? [] : (node ?? [])));
-  const edges = graphOf(inventory).edges.filter(({ anyOf, when, from }) => anyOf !== undefined && when === 'run' && !isMovable(from));
+  const isAlternative = ({ anyOf, when, from }: Edge): boolean => anyOf !== undefined && when === 'run' && !isMovable(from);
+  const daemonSets = inventory.workloads.filter(({ kind }) => kind === 'DaemonSet');
+  const edges = edgesWithPlacementOf(inventory, daemonSets).filter(isAlternative);
   const limits = new Map<string, Limit>();
   for (const group of groupBy(edges, ({ from, anyOf }) => `${from} ${anyOf}`).values()) {
     const { from, to } = group[0]!;

@@ -43,9 +43,12 @@ export function findRepeats(inventory: Inventory, { waves, unavoidable }: Order)
     return !isControlPlane(node) || node.taints?.every(({ effect }) => effect === 'PreferNoSchedule') === true;
   };
   const ofMovedPods = unavoidable.filter((harm) => (counts(harm) || harm.accepted) && typeof harm.lasts === 'number');
+  const topicsByWave = waves.map(({ harms }) => new Set(harms.map(topicOf)));
+  const wavesTakePods = waves.map(({ nodes }) => nodes.some(takesPods));
   return ofMovedPods.flatMap((harm) => {
-    const first = waves.findIndex(({ harms }) => harms.some((other) => topicOf(other) === topicOf(harm)));
-    const later = waves.slice(first + 1).filter(({ nodes }) => nodes.some(takesPods)).length;
+    const topic = topicOf(harm);
+    const first = topicsByWave.findIndex((topics) => topics.has(topic));
+    const later = wavesTakePods.slice(first + 1).filter(Boolean).length;
     const canMove = subjectOf(inventory, harm)?.workloads.some(({ kind }) => kind !== 'DaemonSet' && kind !== 'Pod');
     return first >= 0 && later > 0 && canMove ? [{ target: harm.target, times: later + 1 }] : [];
   });

@@ -18,9 +18,9 @@ import { groupBy } from '../../../model/collections.js';
  */
 export function observeInsufficientResources({ before: inventory, population, pods, nodeState, services, clock, ledger }: World): Observer {
   const single = population.total === 1;
-  const served = servicesOf(services);
   const isReported = ({ set, shortage }: UnschedulablePod) =>
-    shortage !== undefined || (!single && set.healthy() === 0 && !set.facts.dns && !served.has(set) && !isPinnedToNode(set.facts));
+    shortage !== undefined ||
+    (!single && set.healthy() === 0 && !set.facts.dns && !servicesOf(services).has(set) && !isPinnedToNode(set.facts));
   let seen: readonly UnschedulablePod[] = [];
   /** The causes from the start of each impact. They are kept, so that changing free resources do not start a new interval. */
   const open = new Map<PodSet, readonly Cause[]>();

@@ -35,7 +35,6 @@ export function watchStaleServiceRules(
 ): StaleServiceRules {
   const seen = new Map<StaleEpisode, Evaluated>();
   const reported = new Map<StaleEpisode, Set<RunningService>>();
-  const served = servicesOf(services);
   const laneOf = (episode: StaleEpisode, { facts }: RunningService) => `${of.keyOf(episode)} ${facts.key}`;
 
   /** DNS results by endpoint view, which many episodes share. An unchanged result keeps its object identity. */
@@ -114,7 +113,7 @@ export function watchStaleServiceRules(
         last.weight = episode.weight;
         if (changed) ledger.state('service-routing-stale', of.keyOf(episode), harm(episode, 0, false, episode.causes));
         lookups(episode, last, changed);
-        const concerned = changed ? services : new Set(changes.slice(since).flatMap((set) => served.get(set) ?? []));
+        const concerned = changed ? services : new Set(changes.slice(since).flatMap((set) => servicesOf(services).get(set) ?? []));
         for (const service of concerned) connectionsTo(episode, service);
       }
     },

@@ -149,8 +149,8 @@ function isAsBrokenAsBefore(set: PodSet): boolean {
 
 /** `workloads` limits the check to their pods. */
 function podsNotReady({ pods }: World, workloads?: readonly string[]): Worded | undefined {
-  const checked = workloads?.map((workload) => pods.findSet(workload));
-  const waiting = pods.pending().filter((set) => checked?.includes(set) ?? !isAsBrokenAsBefore(set));
+  const checked = workloads && new Set(workloads.map((workload) => pods.findSet(workload)));
+  const waiting = pods.pending().filter((set) => checked?.has(set) ?? !isAsBrokenAsBefore(set));
   if (waiting.length === 0) return undefined;
   const [first, ...others] = new Set(waiting.map(({ facts }) => facts.label));
   const named = others.length === 0 ? first : `${first} and ${others.length} more`;

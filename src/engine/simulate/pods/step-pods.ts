@@ -48,10 +48,13 @@ export function withoutLongPodList(timeline: Timeline): Timeline {
   return pods && !isSingleDrain(timeline.steps) ? { ...rest, stoppedWorkloads: stoppedWorkloadsOf(pods) } : timeline;
 }
 
-/** A run of the likely scenario, the world at its end, and the steps that stop pods or block on them, in their order. */
+/**
+ * A run of the likely scenario, and the steps that stop pods or block on them, in their order.
+ * Callers keep this result during later runs, so it must not refer to the world, which is as large as the cluster.
+ */
 export interface WatchedRun {
   readonly run: Run;
-  readonly world: World;
+  readonly population: Population;
   readonly pods: StepPods[];
 }
 
@@ -69,7 +72,8 @@ export function simulateWithPods(
     return watched.watch.update;
   });
   const isRanked = isShown?.(run.steps) ? () => true : needsAttention;
-  return { run, world: watched!.world, pods: describeSteps(run, watched!.world, watched!.watch, isRanked) };
+  const { world, watch } = watched!;
+  return { run, population: world.population, pods: describeSteps(run, world, watch, isRanked) };
 }
 
 export const podsOfSteps = (inventory: Inventory, plan: Plan): StepPods[] => simulateWithPods(inventory, plan, undefined, () => true).pods;
@@ -106,10 +110,9 @@ const stopsDrain = ({ kind, to, endedBy, exposure }: ImpactInterval): boolean =>
 
 /** Ranks a workload like an outage of its Services. */
 function feltRanks({ before, services }: World): (set: PodSet) => number {
-  const served = servicesOf(services);
   return (set) => {
     if (set.facts.dns) return feltRank([{ kind: 'dns-resolution' }]);
-    const audiences = (served.get(set) ?? []).flatMap(({ facts }) => serviceAudience(before, facts.key) ?? []);
+    const audiences = (servicesOf(services).get(set) ?? []).flatMap(({ facts }) => serviceAudience(before, facts.key) ?? []);
     return feltRank(audiences.map((audience) => ({ kind: 'service-unreachable', audience })));
   };
 }

@@ -1,6 +1,6 @@
-import { groupBy } from '../../../model/collections.js';
+import { append, groupBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import type { Population } from '../nodes/population.js';
 import { isBoundToOneNode } from '../scheduler/single-node.js';
@@ -34,11 +34,11 @@ const workloadIndexes = memoize(({ services, workloads }: Population): readonly 
   return services.map(({ behind }) => [...new Set(behind)].flatMap((key) => byKey.get(key) ?? []).sort((a, b) => a - b));
 });
 
-export function servicesOf(services: readonly RunningService[]): ReadonlyMap<PodSet, readonly RunningService[]> {
+export const servicesOf = memoize((services: readonly RunningService[]): ReadonlyMap<PodSet, readonly RunningService[]> => {
   const bySet = new Map<PodSet, RunningService[]>();
-  for (const service of services) for (const set of service.sets) cached(bySet, set, (): RunningService[] => []).push(service);
+  for (const service of services) for (const set of service.sets) append(bySet, set, service);
   return bySet;
-}
+});
 
 /**
  * Marks an outage that no plan avoids: the Service's only pod is evicted, or can run on only one node. A pod that goes down with

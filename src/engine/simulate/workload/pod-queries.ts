@@ -76,7 +76,8 @@ export function createPodQueries(parts: LifecycleParts): PodQueries {
     presentOn(batch, sets) {
       const rescheduled = drained.hasBatch(batch) ? () => [] : locate(batch);
       const isOnHost = (set: PodSet): boolean => batch.hosts.some((host) => set.podsOn(host).some(({ terminating }) => !terminating));
-      return [...sets].filter((set) => rescheduled(set).length > 0 || isOnHost(set));
+      const candidates = new Set([...batch.hosts, UNKNOWN_HOST].flatMap(workloads.on));
+      return [...sets].filter((set) => candidates.has(set) && (rescheduled(set).length > 0 || isOnHost(set)));
     },
     podsByDrainRound(batch) {
       const fromLast: (readonly SelectedPod[])[][] = [];

@@ -9,7 +9,8 @@ import { objectsOfKind, workloadsById } from '../objects.js';
 
 const STATED = { type: 'placement', basis: 'stated' } as const;
 
-export function placementEdges(inventory: Inventory): Edge[] {
+/** Only the workloads in `placed` get edges to the nodes of their pods. */
+export function placementEdges(inventory: Inventory, placed: readonly Workload[] = inventory.workloads): Edge[] {
   const staticPods = objectsOfKind(inventory, 'Pod').flatMap((pod): Edge[] =>
     pod.node === undefined || workloadsById(inventory).has(pod.id)
       ? []
@@ -19,7 +20,7 @@ export function placementEdges(inventory: Inventory): Edge[] {
   const ofVolumes = objectsOfKind(inventory, 'PersistentVolume').flatMap(({ references }) => references.map(({ target }) => target));
   const labels = new Set([...required.map(({ to }) => to), ...ofVolumes].filter((id) => id.startsWith('NodeLabel ')));
   return [
-    ...inventory.workloads.flatMap((workload) => nodeEdges(workloadId(workload), workload.pods)),
+    ...placed.flatMap((workload) => nodeEdges(workloadId(workload), workload.pods)),
     ...staticPods,
     ...dnsEdges(inventory),
     ...required,
