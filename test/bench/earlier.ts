@@ -1,5 +1,6 @@
 /** The CPU time of each command against that of an earlier build. Medians of alternating runs. */
 import { resolve } from 'node:path';
+import { sumOf } from '../../src/model/collections.js';
 import { diffCommands } from './checks.js';
 import { largeCommands, measure } from './production.js';
 
@@ -23,15 +24,25 @@ const exampleCommands = () => ({
 
 const median = (numbers: number[]) => numbers.sort((a, b) => a - b)[numbers.length >> 1];
 
+/** Short commands vary most, so each command is repeated until both builds together have taken this much CPU time. */
+const MIN_SECONDS = 30;
+
+function measurePairs(builds: string[], args: readonly string[], folder: string, rounds: number): number[][] {
+  const pairs: number[][] = [];
+  while (pairs.length < rounds || sumOf(pairs.flat(), Number) < MIN_SECONDS)
+    pairs.push(builds.map((build) => measure(folder, [build, ...args]).cpu));
+  return pairs;
+}
+
 /** Runs the commands whose name matches `pattern`. */
-export function againstEarlier(cli: string, earlier: string, folder: string, pattern = '', rounds = 3): void {
+export function againstEarlier(cli: string, earlier: string, folder: string, pattern = '', rounds = 7): void {
   const commands = { ...exampleCommands(), ...diffCommands(folder), ...largeCommands(folder, 500) };
   for (const [name, args] of Object.entries(commands)) {
     if (!new RegExp(pattern).test(name)) continue;
-    const pairs = Array.from({ length: rounds }, () => [cli, earlier].map((one) => measure(folder, [one, ...args]).cpu));
+    const pairs = measurePairs([cli, earlier], args, folder, rounds);
     const [now, before] = [0, 1].map((index) => median(pairs.map((pair) => pair[index])));
     const limit = TARGETS[name] ?? LIMIT;
-    const figures = `${(now / before).toFixed(2)}  (${now.toFixed(1)} s / ${before.toFixed(1)} s of CPU)`;
+    const figures = `${(now / before).toFixed(2)}  (${now.toFixed(2)} s / ${before.toFixed(2)} s of CPU)`;
     console.log(`${name.padEnd(34)} ${figures}  at most ${limit}: ${now / before <= limit ? 'ok' : 'TOO MUCH'}`);
   }
 }
