@@ -19,7 +19,9 @@ export function compileChunk(chunk: string): Script {
   const cache = bytecodePath(chunk, source);
   const wrapped = `(function(exports,require,module,__filename,__dirname){${source.toString('latin1')}\n})`;
   const vm = process.getBuiltinModule('node:vm');
-  return new vm.Script(wrapped, { filename: chunk, cachedData: fs.existsSync(cache) ? fs.readFileSync(cache) : undefined });
+  // The cache stores this name for stack traces, so a full path would be that of the machine that made the build.
+  const filename = `premortem/dist/cli/${path.basename(chunk)}`;
+  return new vm.Script(wrapped, { filename, cachedData: fs.existsSync(cache) ? fs.readFileSync(cache) : undefined });
 }
 
 /** A `require` for the file `from` that loads relative paths as chunks and leaves the rest to Node. An ES module gives a promise. */
