@@ -252,7 +252,7 @@ export interface Pivot {
 }
 
 /** How much was explored: an answer without its scope is no evidence. */
-export interface Scope {
+export interface ExploredScope {
   readonly assignments: number;
   readonly timings: number;
   readonly exhaustive: boolean;
@@ -358,7 +358,7 @@ export interface Timeline {
   /** How the simulation understood the cluster: what a person should check first. */
   readonly premises: readonly InferredFact[];
   readonly varied: readonly VariedFact[];
-  readonly scope: Scope;
+  readonly scope: ExploredScope;
   /** What was asked besides: how long services stand on their last copy, safe waits, one more fault, where to stop. */
   readonly answers?: Answers;
   /** Set if the plan makes many kubelets reconnect. */

@@ -29,13 +29,13 @@ import { title } from './views/title.js';
 export function view(state: State): Line[] {
   const { size, look } = state;
   const mark = look.unicode ? '…' : '...';
-  const said = saying(state);
+  const status = statusLines(state);
   // A notice of several lines covers the end of the body until the next key.
   const rows = bodyRows(size);
   const lines = [
     title(state),
-    ...filled(body(state, screenOf(state)), rows).slice(0, Math.max(1, rows + 1 - said.length)),
-    ...said,
+    ...filled(body(state, screenOf(state)), rows).slice(0, Math.max(1, rows + 1 - status.length)),
+    ...status,
     keys(state),
   ];
   return lines.slice(0, size.rows).map((one) => exactly(one, size.columns, mark));
@@ -95,10 +95,10 @@ const PROMPTS: Readonly<Record<Prompt['asks'], { readonly lead: string; readonly
 const NOTICE_ROWS = 6;
 
 /** The prompt, the notice or the progress line. A notice is wrapped instead of cut. */
-function saying(state: State): Line[] {
+function statusLines(state: State): Line[] {
   const { prompt, notice, size } = state;
-  const said = notice?.text ?? prompt?.proposal?.summary;
-  const wrapped = said ? wrap(said, size.columns).slice(0, NOTICE_ROWS) : [];
+  const message = notice?.text ?? prompt?.proposal?.summary;
+  const wrapped = message ? wrap(message, size.columns).slice(0, NOTICE_ROWS) : [];
   if (notice && !prompt) return wrapped.map((text) => line(text, notice.bad ? 'warning' : 'bold'));
   const decided = state.busy?.with === 'nodes' && { far: `${state.maintenance.rows.size} of ${selectedCluster(state)?.nodes ?? '?'}` };
   if (!prompt) return [line(state.busy ? busyWords({ ...state.busy, ...decided }) : '', 'dim')];

@@ -22,7 +22,7 @@ import {
 } from './objects.js';
 
 /** Which of the optional requests to make. */
-export interface Scope {
+export interface CollectionScope {
   /** Selects the nodes whose kubelets are asked for their configuration. */
   readonly kubelets: (node: string) => boolean;
   readonly secretNames: boolean;
@@ -62,7 +62,7 @@ export async function collectDetails(
   kubectl: Kubectl,
   serverVersion: string,
   lists: readonly Source[],
-  scope: Scope,
+  scope: CollectionScope,
   progress: Progress,
 ): Promise<Details> {
   progress.stage('collecting ConfigMaps and metrics');
@@ -97,7 +97,7 @@ export async function collectDetails(
 export async function collectSnapshot(
   kubectl: Kubectl,
   resources: readonly Resource[],
-  scope: Scope,
+  scope: CollectionScope,
   progress: Progress,
 ): Promise<Snapshot> {
   const collectedAt = formatTime(Date.now());

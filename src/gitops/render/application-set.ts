@@ -7,7 +7,7 @@ import { type RenderContext, skip } from './context.js';
 import { RESOURCES_FINALIZER } from '../policies.js';
 import { EVERY_CLUSTER, EXCEPTIONS, existsOnlyElsewhere, LISTED_AS } from './generators/clusters.js';
 import { expand } from './generators/expand.js';
-import { generateParameters, hasClusters, type Scope } from './generators/generate.js';
+import { generateParameters, hasClusters, type GeneratorScope } from './generators/generate.js';
 import { fill, NotExpanded } from './generators/parameters.js';
 import { sourcesOf } from './argo.js';
 
@@ -19,7 +19,7 @@ interface Filled {
 }
 
 /** The template for each set of parameters. Labels and annotations may keep a parameter that is not known. */
-function fillTemplates(scope: Scope, generator: unknown, templatePatch = ''): Filled[] {
+function fillTemplates(scope: GeneratorScope, generator: unknown, templatePatch = ''): Filled[] {
   const sets = generateParameters(scope, generator);
   const essential = { metadata: pick(recordAt(scope.template, 'metadata'), ['name', 'finalizers']), spec: scope.template.spec };
   return expand(scope, { essential, templatePatch }, sets).map((parts, index) => {

@@ -12,7 +12,7 @@ import type { Schema } from './schema.js';
 /** For one rule and value. The project's own limit. */
 const MAX_STEPS = 100_000;
 
-interface Scope {
+interface ValidationScope {
   readonly variables: ReadonlyMap<string, unknown>;
   readonly budget: { left: number };
 }
@@ -40,7 +40,7 @@ const select = (owner: unknown, name: string): unknown =>
     name.replace(/__([a-z]+)__/g, (_, word: string) => (fieldOf(ESCAPES, word) as string | undefined) ?? word),
   );
 
-function evaluate(node: ASTNode, scope: Scope): unknown {
+function evaluate(node: ASTNode, scope: ValidationScope): unknown {
   if (--scope.budget.left < 0) return UNKNOWN;
   const of = (operand: ASTNode): unknown => evaluate(operand, scope);
   if (node.op === 'value') return typeof node.args === 'bigint' ? Number(node.args) : typeof node.args === 'object' ? UNKNOWN : node.args;
@@ -113,7 +113,7 @@ function operate(operator: string, left: unknown, right: unknown): unknown {
   return fieldOf(results, operator) ?? UNKNOWN;
 }
 
-function call(name: string, [first, ...others]: readonly ASTNode[], scope: Scope): unknown {
+function call(name: string, [first, ...others]: readonly ASTNode[], scope: ValidationScope): unknown {
   if (!first) return UNKNOWN;
   if (name === 'has') {
     const owner = first.op === '.' && evaluate(first.args[0], scope);
@@ -131,7 +131,13 @@ function call(name: string, [first, ...others]: readonly ASTNode[], scope: Scope
   return unlessThrows(() => (name === 'matches' ? goPattern(argument).test(subject) : UNKNOWN)) ?? UNKNOWN;
 }
 
-function comprehend(name: string, items: readonly unknown[], variable: string, body: ASTNode, { variables, budget }: Scope): unknown {
+function comprehend(
+  name: string,
+  items: readonly unknown[],
+  variable: string,
+  body: ASTNode,
+  { variables, budget }: ValidationScope,
+): unknown {
   if (items.length > budget.left) return UNKNOWN;
   const results = items.map((item) => evaluate(body, { variables: new Map(variables).set(variable, item), budget }));
   if (name === 'all' || name === 'exists') return combine(results, name === 'exists');

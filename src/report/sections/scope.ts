@@ -1,4 +1,4 @@
-import type { Scope, Timeline } from '../../model/timeline.js';
+import type { ExploredScope, Timeline } from '../../model/timeline.js';
 import { plural } from '../../model/list.js';
 
 /** Whether all scenarios were simulated, short enough for a verdict. */
@@ -12,11 +12,11 @@ export function scenarioCount({ steps, scope }: Timeline): string {
 }
 
 /** How much was explored: `9 assignments, 32 timings, all scenarios simulated`. */
-export const describeScope = (scope: Scope): string => `${explored(scope)}${fixesTried(scope)}`;
+export const describeScope = (scope: ExploredScope): string => `${explored(scope)}${fixesTried(scope)}`;
 
-const fixesTried = ({ changes }: Scope): string => (changes ? `; ${changes.tried} of ${changes.of} candidate fixes tried` : '');
+const fixesTried = ({ changes }: ExploredScope): string => (changes ? `; ${changes.tried} of ${changes.of} candidate fixes tried` : '');
 
-function explored({ assignments, timings, exhaustive, bound, factorised, runs, unknowns, ranges }: Scope): string {
+function explored({ assignments, timings, exhaustive, bound, factorised, runs, unknowns, ranges }: ExploredScope): string {
   const between = ranges
     ? `; ${plural(ranges.count, 'duration range')} at minimum, likely and maximum${ranges.turned ? ', and where the outcome changes' : ' only'}`
     : '';

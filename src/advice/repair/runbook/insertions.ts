@@ -45,13 +45,13 @@ export interface InsertionPlace {
   readonly insertion: (line: { usesSsh: boolean; isAwaited?: boolean }) => Insertion;
 }
 
-interface Scope {
+interface InsertionScope {
   readonly step: ActionStep;
   readonly nodes: readonly string[];
   readonly isInLoop: boolean;
 }
 
-function scopesOf(steps: readonly Step[], inventory: Inventory, site: Site, batch?: readonly string[]): Scope[] {
+function scopesOf(steps: readonly Step[], inventory: Inventory, site: Site, batch?: readonly string[]): InsertionScope[] {
   return steps.flatMap((step) =>
     step.kind === 'action'
       ? { step, nodes: defaultNodes(step, inventory, site, batch), isInLoop: batch !== undefined }

@@ -1,14 +1,18 @@
 import { type ASTNode, Environment, ParseError, TypeError as CelTypeError } from '@marcbachmann/cel-js';
 import { didYouMean } from '../../../source/nearest.js';
 import { FUNCTIONS } from './functions.js';
-import { inspect, type Problem, type Scope } from './inspect.js';
+import { inspect, type Problem, type RuleVariables } from './inspect.js';
 import type { Relation } from '../relation.js';
 import type { Syntax } from './syntax.js';
 
 /** Parses and type-checks expressions over the rows that a rule binds. */
 export interface Language {
   /** Returns the syntax tree or the first problem, with offsets relative to `text`. `wanted` lists the permitted result types. */
-  readonly check: (text: string, scope: Scope, wanted: readonly string[]) => { readonly syntax: Syntax } | { readonly problem: Problem };
+  readonly check: (
+    text: string,
+    scope: RuleVariables,
+    wanted: readonly string[],
+  ) => { readonly syntax: Syntax } | { readonly problem: Problem };
 }
 
 /**
@@ -66,7 +70,7 @@ const OPERATORS: Readonly<Record<string, string>> = { and: '&&', or: '||', not: 
 
 const aType = (type: string): string => (type.startsWith('int') ? `an ${type}` : `a ${type}`);
 
-function toProblem(error: ParseError | CelTypeError | undefined, text: string, scope: Scope): Problem {
+function toProblem(error: ParseError | CelTypeError | undefined, text: string, scope: RuleVariables): Problem {
   const { start, end } = error?.range ?? { start: 0, end: text.length };
   return {
     message: reword(error, text, scope),
@@ -76,7 +80,7 @@ function toProblem(error: ParseError | CelTypeError | undefined, text: string, s
 }
 
 /** Keeps the messages of cel-js that are clear, and rewrites the others with a suggestion where possible. */
-function reword(error: ParseError | CelTypeError | undefined, text: string, scope: Scope): string {
+function reword(error: ParseError | CelTypeError | undefined, text: string, scope: RuleVariables): string {
   if (!error) return 'not a CEL expression';
   const summary = error.summary;
   const missing = /^No such key: (.+)$/.exec(summary)?.[1];

@@ -11,14 +11,14 @@ export interface Problem {
 }
 
 /** The variables of an expression, each with its relation. */
-export type Scope = Readonly<Record<string, Relation>>;
+export type RuleVariables = Readonly<Record<string, Relation>>;
 
 export const MACROS = ['exists', 'all', 'exists_one', 'filter', 'map'] as const;
 
 const NAMES = [...FUNCTIONS.map(({ name }) => name), ...Object.keys(BUILT_IN), ...MACROS, 'has'];
 
 /** Finds the first unsupported construct or unknown name, and suggests a correction. */
-export function inspect(node: Syntax, scope: Scope, loops: readonly string[] = []): Problem | undefined {
+export function inspect(node: Syntax, scope: RuleVariables, loops: readonly string[] = []): Problem | undefined {
   const at = (message: string, { start, end }: { start: number; end: number } = node): Problem => ({ message, start, end });
   const each = (nodes: readonly Syntax[], names = loops): Problem | undefined => {
     for (const child of nodes) {

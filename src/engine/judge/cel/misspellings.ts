@@ -1,10 +1,10 @@
 /** Finds the strings that an expression looks for in a list of enumerated values, such as `step.effects`, although no such value exists. */
 import { didYouMean } from '../../../source/nearest.js';
-import type { Scope } from './inspect.js';
+import type { RuleVariables } from './inspect.js';
 import { nodesInTree, type Syntax } from './syntax.js';
 
 /** The values that a list can have. Undefined if the node is no enumerated field. */
-function valuesOf(list: Syntax, scope: Scope): readonly string[] | undefined {
+function valuesOf(list: Syntax, scope: RuleVariables): readonly string[] | undefined {
   if (list.op === '+') return valuesOf(list.args[0], scope) && valuesOf(list.args[1], scope);
   if (list.op !== '.') return undefined;
   const [row, field] = list.args;
@@ -40,7 +40,7 @@ export interface Misspelling {
   readonly message: string;
 }
 
-export function misspellingsIn(syntax: Syntax, scope: Scope): Misspelling[] {
+export function misspellingsIn(syntax: Syntax, scope: RuleVariables): Misspelling[] {
   const searches = nodesInTree(syntax).flatMap(searchesIn);
   return searches.flatMap(([sought, list]) => {
     const known = valuesOf(list, scope);

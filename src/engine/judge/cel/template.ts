@@ -1,6 +1,6 @@
 import { compile, type Budget, type Evaluate } from './evaluate.js';
 import type { Language } from './expression.js';
-import type { Problem, Scope } from './inspect.js';
+import type { Problem, RuleVariables } from './inspect.js';
 import type { Bound } from '../relation.js';
 import { print } from './value.js';
 
@@ -10,7 +10,11 @@ export type Template = (rows: Readonly<Record<string, Bound>>, budget: Budget) =
 const PRINTABLE = ['string', 'int', 'double', 'bool', 'list<string>'];
 
 /** Parses a template. Problem offsets are relative to `text`. Rendering collapses white space. */
-export function template(text: string, language: Language, scope: Scope): { readonly template: Template } | { readonly problem: Problem } {
+export function template(
+  text: string,
+  language: Language,
+  scope: RuleVariables,
+): { readonly template: Template } | { readonly problem: Problem } {
   const parts: (string | Evaluate)[] = [];
   let at = 0;
   for (;;) {

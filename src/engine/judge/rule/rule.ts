@@ -11,7 +11,7 @@ import { compile, type Evaluate } from '../cel/evaluate.js';
 import type { Syntax } from '../cel/syntax.js';
 import { defectsIn } from './defects.js';
 import type { Language } from '../cel/expression.js';
-import type { Scope } from '../cel/inspect.js';
+import type { RuleVariables } from '../cel/inspect.js';
 import type { Binding } from '../join.js';
 import type { Relation } from '../relation.js';
 import { type Template, template } from '../cel/template.js';
@@ -122,7 +122,7 @@ function readRule(
   for (const key of REQUIRED) if (document[key] === undefined || document[key] === null) report(`"${key}" is missing`, '/0');
 
   const { stringAt, enumAt, stringsAt, kindsAt } = fieldReaders(document, report);
-  const filled = (value: string | undefined, pointer: string, scope: Scope): Template | undefined => {
+  const filled = (value: string | undefined, pointer: string, scope: RuleVariables): Template | undefined => {
     if (value === undefined) return undefined;
     const read = template(value, language, scope);
     return 'problem' in read ? reportAt(pointer, value, read.problem) : read.template;
@@ -141,7 +141,7 @@ function readRule(
   if (document.fixFirst === true && !explains) report('"fixFirst" requires "explains"', '/0/fixFirst');
   const bindings = readBindings(document.for, relations, report);
   if (!bindings) return undefined;
-  const scope: Scope = Object.fromEntries(bindings.map(({ name, relation }) => [name, relation]));
+  const scope: RuleVariables = Object.fromEntries(bindings.map(({ name, relation }) => [name, relation]));
   const severityText = stringAt('severity');
   const severity = severityText === undefined ? undefined : readSeverity(severityText);
   const condition = stringAt('when');
@@ -199,7 +199,7 @@ function readRule(
     return use(result.syntax);
   }
 
-  function readBlame(value: unknown, bound: Scope): readonly Blame[] | undefined {
+  function readBlame(value: unknown, bound: RuleVariables): readonly Blame[] | undefined {
     if (value === undefined || value === null) return bindings!.map(({ name }) => ({ name, label: () => '' }));
     if (!isRecord(value) || Object.keys(value).length === 0)
       return report('"blame" must map rows or fields to labels, such as stop: stops abruptly', '/0/blame');

@@ -18,7 +18,7 @@ import { expand, type Expansion } from './expand.js';
 import { gitParameters } from './git.js';
 import { fill, NotExpanded, parameterOf } from './parameters.js';
 
-export interface Scope extends Expansion {
+export interface GeneratorScope extends Expansion {
   readonly template: Json;
   /** The clusters that an enclosing merge has overrides for. Each is taken to be registered. */
   readonly clusters: readonly Json[];
@@ -34,7 +34,7 @@ const kindsOf = (generator: unknown): string[] =>
 const isUnknownKey = (key: string): boolean => /^(?:metadata\.|project$)/.test(key);
 
 /** Throws NotExpanded for a generator that is not supported, and a RenderError for one that Argo CD refuses. */
-export function generateParameters(scope: Scope, generator: unknown): Json[] {
+export function generateParameters(scope: GeneratorScope, generator: unknown): Json[] {
   const sets = generate(scope, generator);
   const labels = Object.entries(recordAt(generator, 'selector.matchLabels'));
   const requirements = [
@@ -53,7 +53,7 @@ export function generateParameters(scope: Scope, generator: unknown): Json[] {
   return sets.filter((parameters) => requirements.every((requirement) => meets(parameters, requirement)));
 }
 
-function generate(scope: Scope, generator: unknown): Json[] {
+function generate(scope: GeneratorScope, generator: unknown): Json[] {
   const has = (path: string): boolean => valueAt(generator, path) !== undefined;
   if (kindsOf(generator).length > 1) throw new NotExpanded('has several generators in one item, which is not supported');
   function withValues(key: string, sets: Json[]): Json[] {
@@ -70,7 +70,7 @@ function generate(scope: Scope, generator: unknown): Json[] {
   throw new NotExpanded(`uses the generator ${kindsOf(generator)[0] ?? '{}'}, which is not supported`);
 }
 
-function listSets({ isGo }: Scope, options: Json): Json[] {
+function listSets({ isGo }: GeneratorScope, options: Json): Json[] {
   const elements = recordsOf(options.elements);
   const entries = isGo ? [] : elements.flatMap(({ values, ...others }) => Object.entries({ ...others, ...recordOf(values) }));
   const [key] = entries.find(([, value]) => typeof value !== 'string') ?? [];
@@ -82,7 +82,7 @@ function listSets({ isGo }: Scope, options: Json): Json[] {
   return [...elements, ...recordsOf(more)];
 }
 
-function clusterSets(scope: Scope, options: Json): Json[] {
+function clusterSets(scope: GeneratorScope, options: Json): Json[] {
   const { context, template, clusters, selectors } = scope;
   const exceptions = clusters.map((cluster) => (cluster[EVERY_CLUSTER] ? `those with ${String(cluster[EVERY_CLUSTER])}` : cluster.name));
   const own = clustersByPath(context.tree, template, recordAt(options, 'values'), scope) ?? [
@@ -92,7 +92,7 @@ function clusterSets(scope: Scope, options: Json): Json[] {
 }
 
 /** The second generator can use the parameters of the first. */
-function multiplySets(scope: Scope, generators: readonly unknown[]): Json[] {
+function multiplySets(scope: GeneratorScope, generators: readonly unknown[]): Json[] {
   if (generators.length !== 2) throw new RenderError('a matrix generator needs exactly two generators');
   const sets = generateParameters(scope, generators[0]);
   const [git, list] = [recordAt(generators[1], 'git'), recordAt(generators[1], 'list')];
@@ -107,7 +107,7 @@ function multiplySets(scope: Scope, generators: readonly unknown[]): Json[] {
 }
 
 /** Later generators override the sets of the first that have the same keys. */
-function mergeSets(scope: Scope, [first, ...others]: readonly unknown[], keys: readonly string[]): Json[] {
+function mergeSets(scope: GeneratorScope, [first, ...others]: readonly unknown[], keys: readonly string[]): Json[] {
   if (others.length === 0 || keys.length === 0) throw new RenderError('a merge generator needs two generators and a merge key');
   const overrides = others.map((generator) => generateParameters(scope, generator));
   const clusterKey = hasClusters(first) ? keys.find((key) => IDENTITY_KEYS.includes(key)) : undefined;

@@ -24,7 +24,7 @@ import { isRetried } from './modules/shell.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
-import { type HostState, report, type Scope, type Target, type Run } from './state.js';
+import { type HostState, report, type TaskScope, type Target, type Run } from './state.js';
 import { argumentsOf, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
 import { stopsHost } from '../shell/steps.js';
@@ -126,7 +126,7 @@ function setFact({ facts, revisions }: HostState, name: string, value: unknown):
 }
 
 /** `sharing`: the hosts that get the results. */
-function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly Target[]): { steps: RunbookStep[]; throttle: number } {
+function runOnHost(task: Task, scope: TaskScope, target: Target, sharing: readonly Target[]): { steps: RunbookStep[]; throttle: number } {
   const { run, notified } = scope.batch;
   const steps: RunbookStep[] = [];
   const results: OpenMapping[] = [];
@@ -166,7 +166,7 @@ function runOnHost(task: Task, scope: Scope, target: Target, sharing: readonly T
   return { steps, throttle };
 }
 
-export function runAction(task: Task, scope: Scope, targets: readonly Target[]): void {
+export function runAction(task: Task, scope: TaskScope, targets: readonly Target[]): void {
   const { run, tasks } = scope.batch;
   noteFailingCheck(task, scope, targets[0]!);
   requireTaskOperands(task, scope, targets[0]!);

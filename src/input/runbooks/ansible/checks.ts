@@ -6,7 +6,7 @@ import { isUnset } from './inputs.js';
 import { type Iteration, iterationsOf } from './iterations.js';
 import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { inputsOf, settingFor } from './settings.js';
-import { report, type Scope, type Target } from './state.js';
+import { report, type TaskScope, type Target } from './state.js';
 import { COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
 
@@ -24,7 +24,7 @@ function causesOf({ task, scope, target, environment }: Iteration): readonly unk
 /**
  * A check is assumed to pass, so the variables that it finds empty are unknown from here on. In a play, so is a switch that it finds off.
  */
-export function noteFailingCheck(task: Task, scope: Scope, first: Target): void {
+export function noteFailingCheck(task: Task, scope: TaskScope, first: Target): void {
   if (task.module !== 'assert' && task.module !== 'fail') return;
   const { run } = scope.batch;
   const isInPlay = scope.roles.length === 0;
@@ -62,13 +62,13 @@ const VARIABLE = /\{\{ *(\w+) *(?:\| *default\((?:''|"")\) *)?\}\}/;
 const operandPattern = lazyRegexWith('g')`(?:^|\b(?:drain|cordon|delete node|upgrade apply) +['"]?v?|\b${kubeletPackages}[=-])${VARIABLE}`;
 
 /** A variable that stands for a node, a version or the hosts of a play cannot be empty. `template` starts with it, or is a command. */
-export function requireOperands(template: string, scope: Scope, target: Target, at: FileSpan): void {
+export function requireOperands(template: string, scope: TaskScope, target: Target, at: FileSpan): void {
   for (const [, name = ''] of template.includes('{{') ? template.matchAll(operandPattern()) : [])
     if (isUnset(environmentOf(scope, target, at).variable(name)) && inputsOf(name, scope, target).length > 0)
       scope.batch.run.required.add(name);
 }
 
-export function requireTaskOperands({ module, args, at }: Task, scope: Scope, target: Target): void {
+export function requireTaskOperands({ module, args, at }: Task, scope: TaskScope, target: Target): void {
   const templates = [
     ...(COMMAND_MODULES.has(module) || /^(?:apt|yum|dnf|package)$/.test(module) ? [` ${textOf(args)}`] : []),
     module === 'k8s_drain' && mappingOf(args)['name'],

@@ -4,12 +4,12 @@ import { assumeConditions } from './assumptions.js';
 import { type Located, spanOf } from './documents.js';
 import { render } from './jinja/evaluate.js';
 import { listOf, mappingOf, textOf } from './jinja/values.js';
-import { type Batch, type Scope, type Target, targetOf } from './state.js';
+import { type Batch, type TaskScope, type Target, targetOf } from './state.js';
 import { environmentOf } from './variables.js';
 
 interface Handler {
   readonly node: Located;
-  readonly scope: Scope;
+  readonly scope: TaskScope;
   readonly name: string;
   readonly topics: readonly string[];
   readonly pending: Map<string, Target>;
@@ -40,7 +40,10 @@ function dispatch({ notified }: Batch, handlers: readonly Handler[], hosts: read
 }
 
 /** In the order of their definition, including those that handlers notify meanwhile. Each runs once per host. */
-export function* notifiedHandlers(batch: Batch, hosts: readonly string[]): Generator<{ node: Located; scope: Scope; targets: Target[] }> {
+export function* notifiedHandlers(
+  batch: Batch,
+  hosts: readonly string[],
+): Generator<{ node: Located; scope: TaskScope; targets: Target[] }> {
   const handlers = batch.notified.size > 0 ? handlersOf(batch) : [];
   const before = batch.tasks.length;
   while (true) {

@@ -17,18 +17,18 @@ import {
   textOf,
   unknownFrom,
 } from './jinja/values.js';
-import type { Scope, Target } from './state.js';
+import type { TaskScope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
 
 export interface Iteration {
   readonly task: Task;
-  readonly scope: Scope;
+  readonly scope: TaskScope;
   readonly target: Target;
   readonly environment: Environment;
 }
 
-export function matchesTags({ batch, tags: written }: Scope): boolean {
+export function matchesTags({ batch, tags: written }: TaskScope): boolean {
   const tags = namesOf(written);
   const [only = [], skipped = []] = ['tags', 'skip-tags'].map((option) => namesOf(batch.run.options.all(option)));
   const implied = tags.includes('never') ? [] : ['all', tags.length > 0 ? 'tagged' : 'untagged'];
@@ -46,7 +46,7 @@ const positionOf = ({ length }: readonly unknown[], index: number): OpenMapping 
   partlyKnown('ansible_loop', { index: index + 1, index0: index, first: index === 0, last: index === length - 1, length });
 
 /** A loop over an unknown list has one iteration, with an unknown item. One over a selection has an iteration for each candidate. */
-function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
+function loopTargetsOf(task: Task, scope: TaskScope, target: Target): Target[] {
   const key = loopKeyOf(task);
   if (key === undefined) return [target];
   const environment = environmentOf(scope, target, task.at);
@@ -75,7 +75,7 @@ function loopTargetsOf(task: Task, scope: Scope, target: Target): Target[] {
 }
 
 /** The iterations that are not skipped. Each condition is evaluated after the previous iteration has run. */
-export function* iterationsOf(task: Task, scope: Scope, outer: Target): Generator<Iteration> {
+export function* iterationsOf(task: Task, scope: TaskScope, outer: Target): Generator<Iteration> {
   for (const target of loopTargetsOf(task, scope, outer)) {
     scope.batch.run.context.spend(task.at, 0.25);
     const environment = environmentOf(scope, target, task.at);

@@ -13,7 +13,7 @@ import { adviceFor } from './modules/call.js';
 import { loadVariables } from './modules/variables.js';
 import { dirName } from '../../../source/paths.js';
 import { addHandlers, loadReference, type Role } from './roles.js';
-import { type Batch, report, type Run, type Scope, targetOf } from './state.js';
+import { type Batch, report, type Run, type TaskScope, targetOf } from './state.js';
 import { enter, KEYWORDS, shortName } from './task.js';
 import { flushHandlers, runRoles, runTasks } from './tasks.js';
 import { emptyScope, environmentOf, OMIT } from './variables.js';
@@ -55,7 +55,7 @@ function answerOf(prompt: unknown): [string, unknown] {
   return [textOf(name), /^(?:|y|n|yes|no|true|false)$/i.test(textOf(proposed)) ? unknownValue(textOf(name)) : proposed];
 }
 
-function openPlay(play: Located, imports: readonly Mapping[], batch: Batch): Scope {
+function openPlay(play: Located, imports: readonly Mapping[], batch: Batch): TaskScope {
   const fields = mappingOf(play.value);
   const prompts = listOf(fields['vars_prompt']).map(answerOf);
   for (const host of batch.hosts) for (const [name] of prompts) batch.run.host(host).tentative.add(name);
@@ -72,13 +72,13 @@ function openPlay(play: Located, imports: readonly Mapping[], batch: Batch): Sco
   return scope;
 }
 
-function loadRoles(play: Located, scope: Scope): Role[] {
+function loadRoles(play: Located, scope: TaskScope): Role[] {
   const roles = children(child(play, 'roles'), 'roles').flatMap((node) => loadReference(node, scope));
   for (const { folder } of roles) scope.batch.publicRoles.add(folder);
   return roles;
 }
 
-function runSections(play: Located, scope: Scope): void {
+function runSections(play: Located, scope: TaskScope): void {
   const { batch } = scope;
   const targets = batch.hosts.map(targetOf);
   const roles = loadRoles(play, scope);

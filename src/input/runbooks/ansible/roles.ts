@@ -7,19 +7,19 @@ import { matchesTags } from './iterations.js';
 import { render } from './jinja/evaluate.js';
 import { type Mapping, mappingOf, textOf } from './jinja/values.js';
 import { findFiles, findRole } from './search.js';
-import { report, type Scope, targetOf } from './state.js';
+import { report, type TaskScope, targetOf } from './state.js';
 import { argumentsOf, enter, KEYWORDS, parseTask } from './task.js';
 import { environmentOf } from './variables.js';
 
 export interface Role {
   readonly folder: string;
-  readonly scope: Scope;
+  readonly scope: TaskScope;
   readonly tasks: readonly Located[];
   /** Roles with the same identity run once in a play. Undefined if duplicates are allowed. */
   readonly identity: string | undefined;
 }
 
-export function addHandlers(list: Located, scope: Scope): void {
+export function addHandlers(list: Located, scope: TaskScope): void {
   const { handlers, run, hosts } = scope.batch;
   for (const node of children(list, 'handlers')) {
     run.context.spend(spanOf(node), 0.25);
@@ -36,7 +36,7 @@ export function addHandlers(list: Located, scope: Scope): void {
 }
 
 /** A role's dependencies and the role itself, in the order in which they run. `from` has options such as `tasks_from`. */
-export function loadRole(name: string, outer: Scope, at: FileSpan, from: Mapping, reference?: Mapping): Role[] {
+export function loadRole(name: string, outer: TaskScope, at: FileSpan, from: Mapping, reference?: Mapping): Role[] {
   const { run } = outer.batch;
   run.context.spend(at, 5);
   const folder = findRole(name, outer);
@@ -70,7 +70,7 @@ export function loadRole(name: string, outer: Scope, at: FileSpan, from: Mapping
 }
 
 /** An entry of `roles` or `dependencies`. */
-export function loadReference(node: Located, outer: Scope): Role[] {
+export function loadReference(node: Located, outer: TaskScope): Role[] {
   const at = spanOf(node);
   const { role, name, ...fields } = mappingOf(node.value);
   const parameters = Object.fromEntries(Object.entries(fields).filter(([key]) => !KEYWORDS.has(key)));

@@ -7,10 +7,15 @@ import { type Environment, render } from './jinja/evaluate.js';
 import { textOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
 import { dirName, baseName } from '../../../source/paths.js';
-import type { Scope } from './state.js';
+import type { TaskScope } from './state.js';
 
 /** The file that a name refers to. For a name with an unknown part, every file that it may refer to. */
-export function findFiles(name: string, kind: 'tasks' | 'vars' | 'files' | 'templates', { batch, roles }: Scope, at: FileSpan): string[] {
+export function findFiles(
+  name: string,
+  kind: 'tasks' | 'vars' | 'files' | 'templates',
+  { batch, roles }: TaskScope,
+  at: FileSpan,
+): string[] {
   const { files } = batch.run.context;
   const inRoles = roles.toReversed().flatMap((role) => [joinPath(role, kind), role]);
   const beside = [dirName(at.file)];
@@ -45,7 +50,7 @@ export function findFiles(name: string, kind: 'tasks' | 'vars' | 'files' | 'temp
 }
 
 /** The `file` and `fileglob` lookups. Undefined unless every term finds a file: it may exist only outside the repository. */
-export function fileLookup(plugin: 'file' | 'fileglob', terms: readonly string[], scope: Scope, at: FileSpan): string[] | undefined {
+export function fileLookup(plugin: 'file' | 'fileglob', terms: readonly string[], scope: TaskScope, at: FileSpan): string[] | undefined {
   const { files } = scope.batch.run.context;
   const matching = (term: string): string[] => {
     if (plugin === 'file') return findFiles(term, 'files', scope, at).map((file) => files.read(file)!.trimEnd());
@@ -58,7 +63,7 @@ export function fileLookup(plugin: 'file' | 'fileglob', terms: readonly string[]
   return found.some((matches) => matches.length === 0) ? undefined : found.flat();
 }
 
-export function findRole(name: string, { batch, roles }: Scope): string | undefined {
+export function findRole(name: string, { batch, roles }: TaskScope): string | undefined {
   const folders = [
     joinPath(batch.folder, 'roles'),
     ...batch.run.roleFolders,
@@ -78,7 +83,7 @@ export function findRole(name: string, { batch, roles }: Scope): string | undefi
 }
 
 /** Undefined unless every template is in the repository. */
-export function templateLookup(terms: readonly string[], scope: Scope, at: FileSpan, environment: Environment): string[] | undefined {
+export function templateLookup(terms: readonly string[], scope: TaskScope, at: FileSpan, environment: Environment): string[] | undefined {
   const { context } = scope.batch.run;
   const texts = terms.flatMap((term) => findFiles(term, 'templates', scope, at).map((file) => context.files.read(file)!));
   return texts.length === terms.length ? texts.map((text) => context.nested(at, () => textOf(render(text, environment)))) : undefined;

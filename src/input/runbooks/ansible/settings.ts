@@ -6,7 +6,7 @@ import { loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
 import { isUnknown, Missing, textOf, truthOf, wordSet } from './jinja/values.js';
 import type { Advice } from '../shell/state.js';
-import { asking, type Scope, type Target } from './state.js';
+import { asking, type TaskScope, type Target } from './state.js';
 import type { Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
 
@@ -16,7 +16,7 @@ const SYNTAX = wordSet('and or not in is if else true false True False none None
 const SPECIAL = /^(?:ansible_|inventory_|group_names$|groups$|hostvars$|item$|play_hosts$|role_)/;
 
 /** The variables in an expression that the operator can set: no filters, tests, attributes, facts or results. */
-export function inputsOf(expression: unknown, { batch }: Scope, { host, loopVariables }: Target): string[] {
+export function inputsOf(expression: unknown, { batch }: TaskScope, { host, loopVariables }: Target): string[] {
   const tokens = textOf(expression).matchAll(/'[^']*'|"[^"]*"|(?:[|.]|\bis(?: not)?\b) *\w+|([A-Za-z_]\w*)|\w+/g);
   const names = [...tokens].flatMap(([, name]) => (name && !SYNTAX.has(name) && !SPECIAL.test(name) ? name : []));
   const isInput = (name: string): boolean => !batch.run.host(host).facts.has(name) && !Object.hasOwn(loopVariables, name);
@@ -24,14 +24,14 @@ export function inputsOf(expression: unknown, { batch }: Scope, { host, loopVari
 }
 
 /** The settings that fill the empty or undefined groups of an expression. */
-export const emptyGroupsOf = (expression: unknown, { batch: { run } }: Scope): string[] =>
+export const emptyGroupsOf = (expression: unknown, { batch: { run } }: TaskScope): string[] =>
   [...textOf(expression).matchAll(/\bgroups(?:\.get\(['"]|\.|\[['"])([\w-]+)/g)]
     .map(([, name]) => name!)
     .filter((name) => !run.inventory.groups.has(name) || run.inventory.membersOf(name).length === 0)
     .map((name) => `groups.${name}=HOST,HOST`);
 
 /** `NAME=VALUE` for one variable that makes a false condition true or unknown. Undefined if there is none. */
-export function settingFor(condition: string, scope: Scope, target: Target, at: FileSpan): string | undefined {
+export function settingFor(condition: string, scope: TaskScope, target: Target, at: FileSpan): string | undefined {
   const environment = environmentOf(scope, target, at);
   const literals = [...condition.matchAll(/'([\w.+-]+)'|"([\w.+-]+)"/g)].map(([, single, double]) => single ?? double!);
   for (const name of inputsOf(condition, scope, target)) {
@@ -45,7 +45,7 @@ export function settingFor(condition: string, scope: Scope, target: Target, at: 
   return emptyGroupsOf(condition, scope)[0];
 }
 
-function failingConditions(scope: Scope, target: Target, at: FileSpan): string[] {
+function failingConditions(scope: TaskScope, target: Target, at: FileSpan): string[] {
   const environment = environmentOf(scope, target, at);
   return scope.conditions
     .flatMap((condition) => conjunctsOf(textOf(condition)))
@@ -53,7 +53,7 @@ function failingConditions(scope: Scope, target: Target, at: FileSpan): string[]
 }
 
 /** Whether a task is skipped only because of the name or groups of its host, or of variables that nothing defines. */
-export function failsForLackOfInventory(scope: Scope, target: Target, at: FileSpan): boolean {
+export function failsForLackOfInventory(scope: TaskScope, target: Target, at: FileSpan): boolean {
   const { variable } = environmentOf(scope, target, at);
   const failing = failingConditions(scope, target, at);
   const isAboutInventory = (condition: string): boolean =>
@@ -63,7 +63,7 @@ export function failsForLackOfInventory(scope: Scope, target: Target, at: FileSp
 }
 
 /** The settings that a task needs in order to run on a host. Empty if it runs, or if no variable can make it run. */
-export function settingsFor(task: Task, scope: Scope, target: Target): string[] {
+export function settingsFor(task: Task, scope: TaskScope, target: Target): string[] {
   const environment = environmentOf(scope, target, task.at);
   const settings = failingConditions(scope, target, task.at).map((condition) => settingFor(condition, scope, target, task.at));
   if (settings.includes(undefined)) return [];
@@ -77,7 +77,7 @@ export function settingsFor(task: Task, scope: Scope, target: Target): string[] 
  * The settings for undefined variables and groups that conditions compare with a host or a word. Ansible would fail without them, so the
  * operator sets them.
  */
-export function choicesIn(conditions: readonly string[], scope: Scope, target: Target, at: FileSpan): string[] {
+export function choicesIn(conditions: readonly string[], scope: TaskScope, target: Target, at: FileSpan): string[] {
   const environment = environmentOf(scope, target, at);
   const isChoice = (name: string, condition: string): boolean => {
     const value = environment.variable(name);

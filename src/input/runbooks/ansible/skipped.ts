@@ -8,7 +8,7 @@ import { listOf, namesOf, textOf } from './jinja/values.js';
 import { dirName } from '../../../source/paths.js';
 import { findFiles, findRole } from './search.js';
 import { emptyGroupsOf, failsForLackOfInventory, settingFor, settingsFor } from './settings.js';
-import { asking, report, type Run, type Scope, type Target } from './state.js';
+import { asking, report, type Run, type TaskScope, type Target } from './state.js';
 import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf } from './variables.js';
 
@@ -52,7 +52,7 @@ function changesNode({ module, args }: Task): boolean {
 }
 
 /** The files of an include that does not run are only searched, because they need not be valid. */
-function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
+function includesDisruption(task: Task, scope: TaskScope, target: Target): boolean {
   const { files } = scope.batch.run.context;
   const args = argumentsOf(task, scope, environmentOf(scope, target, task.at));
   const role = task.module === 'include_role' ? findRole(textOf(args['name']), scope) : undefined;
@@ -72,13 +72,13 @@ function includesDisruption(task: Task, scope: Scope, target: Target): boolean {
 }
 
 /** Later tasks may loop over its results. */
-function noteEmptyLoop(task: Task, scope: Scope): void {
+function noteEmptyLoop(task: Task, scope: TaskScope): void {
   const settings = task.fields['register'] ? emptyGroupsOf(task.fields[loopKeyOf(task) ?? ''], scope) : [];
   if (settings.length > 0) scope.batch.run.omissions.push({ at: task.at, what: 'this loop', settings });
 }
 
 /** Call before a task is run or skipped. `isInclude`: it includes tasks at run time. */
-export function noteTask(task: Task, scope: Scope, target: Target, isInclude: boolean): void {
+export function noteTask(task: Task, scope: TaskScope, target: Target, isInclude: boolean): void {
   const { skippedTasks, options } = scope.batch.run;
   const known = skippedTasks.get(keyOf(task));
   if (task.directive || known?.hasRun || known?.settings.length) return;
@@ -127,7 +127,7 @@ export function reportSkipped(run: Run, isIdle: boolean): void {
 }
 
 /** For `meta: end_play` and the like, if a variable would let the play continue. */
-export function noteEarlyEnd({ at, fields }: Task, scope: Scope, target: Target): void {
+export function noteEarlyEnd({ at, fields }: Task, scope: TaskScope, target: Target): void {
   const settings = listOf(fields['when'] ?? scope.conditions).flatMap(
     (condition) => settingFor(`not (${textOf(condition)})`, scope, target, at) ?? [],
   );

@@ -114,7 +114,7 @@ export interface Batch {
   /** Roles whose variables the whole play sees, by folder. */
   readonly publicRoles: Set<string>;
   readonly completedRoles: Set<string>;
-  readonly handlers: Map<string, { readonly node: Located; readonly scope: Scope }>;
+  readonly handlers: Map<string, { readonly node: Located; readonly scope: TaskScope }>;
   /** The hosts that have notified each handler or topic, and whether that is certain. */
   readonly notified: Map<string, Map<string, boolean>>;
   readonly ended: Set<string>;
@@ -124,7 +124,7 @@ export interface Batch {
 }
 
 /** What a task inherits from the plays, roles, blocks and includes around it. Lists are ordered from the outside in. */
-export interface Scope {
+export interface TaskScope {
   readonly batch: Batch;
   readonly keywords: Mapping;
   readonly conditions: readonly unknown[];

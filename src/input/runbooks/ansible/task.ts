@@ -4,7 +4,7 @@ import { child, type Located, spanOf } from './documents.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { isMapping, listOf, type Mapping, mappingOf, textOf, wordSet } from './jinja/values.js';
 import { keyValues } from './key-values.js';
-import type { Scope } from './state.js';
+import type { TaskScope } from './state.js';
 import { OMIT } from './variables.js';
 
 export interface Task {
@@ -65,7 +65,7 @@ export function parseTask(node: Located): Task {
 }
 
 /** Rendered arguments. A free-form argument has the name `_raw`. */
-export function argumentsOf({ module, args, fields }: Task, { keywords }: Scope, environment: Environment): Mapping {
+export function argumentsOf({ module, args, fields }: Task, { keywords }: TaskScope, environment: Environment): Mapping {
   const { pairs, rest } = isMapping(args)
     ? { pairs: args, rest: '' }
     : keyValues(textOf(args), COMMAND_MODULES.has(module) ? COMMAND_OPTIONS : undefined);
@@ -80,7 +80,7 @@ export function argumentsOf({ module, args, fields }: Task, { keywords }: Scope,
 }
 
 /** The scope inside a play, role, block or task with these keywords. */
-export const enter = (scope: Scope, fields: Mapping): Scope => ({
+export const enter = (scope: TaskScope, fields: Mapping): TaskScope => ({
   ...scope,
   keywords: {
     ...scope.keywords,

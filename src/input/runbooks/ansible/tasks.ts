@@ -12,7 +12,7 @@ import { loadRole, type Role } from './roles.js';
 import { findFiles } from './search.js';
 import { adviceToSet, choicesIn } from './settings.js';
 import { noteEarlyEnd, noteTask, noteTaskRun } from './skipped.js';
-import { type Batch, report, type Scope, type Target } from './state.js';
+import { type Batch, report, type TaskScope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task.js';
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
@@ -23,11 +23,11 @@ const INCLUDES = wordSet('include include_tasks include_role');
 /** A block that only checks this fails if a reboot is needed, which is no error. */
 const REBOOT_CHECK = /needs-restarting|needs-rebooting|needrestart|reboot-required/;
 
-export function runTasks(list: Located, scope: Scope, targets: readonly Target[]): void {
+export function runTasks(list: Located, scope: TaskScope, targets: readonly Target[]): void {
   for (const node of children(list, 'tasks')) runNode(node, scope, targets);
 }
 
-function runNode(node: Located, outer: Scope, candidates: readonly Target[]): void {
+function runNode(node: Located, outer: TaskScope, candidates: readonly Target[]): void {
   const { ended, run } = outer.batch;
   const targets = candidates.filter(({ host }) => !ended.has(host));
   if (targets.length === 0) return;
@@ -49,7 +49,7 @@ function runNode(node: Located, outer: Scope, candidates: readonly Target[]): vo
   else runInclude(task, task.module === 'include' ? scope : outer, isYes(scope.keywords['run_once']) ? iterations.slice(0, 1) : iterations);
 }
 
-function runBlock(node: Located, scope: Scope, targets: readonly Target[]): void {
+function runBlock(node: Located, scope: TaskScope, targets: readonly Target[]): void {
   const [block, rescue] = [child(node, 'block'), child(node, 'rescue')];
   const stray = Object.keys(mappingOf(node.value)).find((key) => !isBlockKeyword(key));
   if (stray !== undefined) throw new RunbookError(spanOf(child(node, stray), true), `${stray} is not a keyword of a block`);
@@ -75,7 +75,7 @@ function runBlock(node: Located, scope: Scope, targets: readonly Target[]): void
 }
 
 /** Hosts that include the same file with the same loop item run it together. The include's own keywords are not inherited. */
-function runInclude(task: Task, outer: Scope, iterationsByHost: readonly (readonly Iteration[])[]): void {
+function runInclude(task: Task, outer: TaskScope, iterationsByHost: readonly (readonly Iteration[])[]): void {
   const groups = new Map<string, { args: Mapping; targets: Target[] }>();
   for (const iterations of iterationsByHost)
     for (const { scope, environment, target } of iterations) {
@@ -90,7 +90,7 @@ function runInclude(task: Task, outer: Scope, iterationsByHost: readonly (readon
   }
 }
 
-function runIncluded({ module, at }: Task, args: Mapping, scope: Scope, targets: readonly Target[]): void {
+function runIncluded({ module, at }: Task, args: Mapping, scope: TaskScope, targets: readonly Target[]): void {
   const { run, publicRoles } = scope.batch;
   if (module.endsWith('_role')) {
     const roles = loadRole(textOf(args['name'] ?? args['role']), scope, at, args);

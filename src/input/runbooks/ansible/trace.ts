@@ -3,7 +3,7 @@ import { simpleCommands } from '../../../source/shell.js';
 import { callOf } from '../shell/trace.js';
 import { mappingOf, wordSet } from './jinja/values.js';
 import type { Call } from './modules/call.js';
-import type { Scope } from './state.js';
+import type { TaskScope } from './state.js';
 import type { Task } from './task.js';
 
 const COMMANDS = wordSet('command shell raw');
@@ -12,7 +12,7 @@ const LEAVES_NO_TRACE = wordSet('debug set_fact include_vars include include_tas
 /** The keywords whose effect the steps of a plan have. */
 const TRANSLATED = wordSet('name become delegate_to run_once throttle loop with_items loop_control vars tags register changed_when args');
 
-function obstacleOf({ module, args, fields, directive }: Task, { conditions, environments, keywords }: Scope): string | undefined {
+function obstacleOf({ module, args, fields, directive }: Task, { conditions, environments, keywords }: TaskScope): string | undefined {
   if (directive) return 'a task that a premortem: comment stands for';
   if (LEAVES_NO_TRACE.has(module)) return undefined;
   if (conditions.length > 0) return 'a condition';
@@ -25,7 +25,7 @@ function obstacleOf({ module, args, fields, directive }: Task, { conditions, env
   return isPlain || COMMANDS.has(module) ? undefined : `the module ${module}`;
 }
 
-export function traceTask(task: Task, scope: Scope): void {
+export function traceTask(task: Task, scope: TaskScope): void {
   const { trace } = scope.batch.run.context;
   const obstacle = trace && obstacleOf(task, scope);
   if (obstacle) trace({ at: task.at, obstacle });

@@ -16,14 +16,14 @@ import { nodeByAlias } from './node-names.js';
 import type { Project } from './project.js';
 import { clusterLookup } from './queries.js';
 import { fileLookup, templateLookup } from './search.js';
-import { type Batch, type Scope, type Target, targetOf } from './state.js';
+import { type Batch, type TaskScope, type Target, targetOf } from './state.js';
 import { bindArguments, LOOKUP_SIGNATURES } from './jinja/signatures.js';
 
 /** The value of `omit`: an argument that has it is left out. */
 export const OMIT = '\uFDD3';
 const MAX_HOSTVARS_DEPTH = 5;
 
-export const emptyScope = (batch: Batch): Scope => ({
+export const emptyScope = (batch: Batch): TaskScope => ({
   batch,
   keywords: {},
   conditions: [],
@@ -52,7 +52,7 @@ export function inventoryLayers({ inventory, documents }: Project, folder: strin
 }
 
 /** The layers that facts override, in rising precedence. */
-function lowerLayers({ batch, roles, variables }: Scope, host: string): Mapping[] {
+function lowerLayers({ batch, roles, variables }: TaskScope, host: string): Mapping[] {
   const visible = [...batch.publicRoles, ...roles].map(batch.run.roleVariables);
   return [
     ...visible.map((role) => role.defaults),
@@ -95,7 +95,7 @@ function fact(name: string, batch: Batch, host: string, { variable }: Environmen
   return factOf(name, nodeOf(batch, host), batch.run.context.inventory, variable) ?? unknownValue(name);
 }
 
-function specialVariable(name: string, { batch, roles }: Scope, host: string): unknown {
+function specialVariable(name: string, { batch, roles }: TaskScope, host: string): unknown {
   const { inventory, options } = batch.run;
   switch (name) {
     case 'inventory_hostname':
@@ -147,7 +147,7 @@ function withOutput(result: OpenMapping, stdout: string): OpenMapping {
 }
 
 /** The variables of a host at this moment. Values are cached, so each task needs its own. */
-export function environmentOf(scope: Scope, { host, loopVariables }: Target, at: FileSpan, depth = 0): Environment {
+export function environmentOf(scope: TaskScope, { host, loopVariables }: Target, at: FileSpan, depth = 0): Environment {
   const { batch } = scope;
   const { run } = batch;
   const values = new Map(Object.entries(loopVariables));

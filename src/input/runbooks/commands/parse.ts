@@ -44,7 +44,7 @@ const CONTROL_FLOW: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
 ]);
 const EXECUTES_INPUT = /^(?:ssh|sudo|su|at|socat|nc)$/;
 
-interface Scope {
+interface CommandScope {
   readonly host: string | undefined;
   readonly depth: number;
   readonly result: { flow: CommandEffects['flow']; nested: number; connections: number };
@@ -57,7 +57,7 @@ const cache = new Map<string, CommandEffects>();
 export function parseCommand(text: string): CommandEffects {
   const cached = cache.get(text);
   if (cached) return cached;
-  const result: Scope['result'] = { flow: 'sequential', nested: 0, connections: 0 };
+  const result: CommandScope['result'] = { flow: 'sequential', nested: 0, connections: 0 };
   const script = simulatedCommand(text).replaceAll(TEMPLATE_VARIABLE, (_, jinja?: string, plain?: string) =>
     unknownValue((jinja ?? plain)!),
   );
@@ -81,13 +81,13 @@ export function isNodeVariable(word: string): boolean {
 }
 
 /** Text that cannot be parsed is judged by its words alone. */
-function unparsed(text: string, { result }: Scope): Call {
+function unparsed(text: string, { result }: CommandScope): Call {
   result.flow = 'complex';
   const clauses = text.split(/[\n;&|]/).map((clause) => clause.match(/[^\s"'`()<>]+/g) ?? []);
   return { ...UNKNOWN, program: '', looksDisruptive: clauses.some((words) => suggestsDisruption(words, () => false)) };
 }
 
-function readText(text: string, scope: Scope): Call[] {
+function readText(text: string, scope: CommandScope): Call[] {
   const script = parseShell(text);
   if (script.problems.length > 0) return [unparsed(text, scope)];
   const { writes, inputs, loops } = inspect(script.statements, text, scope.result);
@@ -145,7 +145,7 @@ const withGeneratedCommands = (commands: readonly SimpleCommand[]): SimpleComman
   });
 
 /** Records the control flow, and collects redirected files and here-documents. */
-function inspect(statements: readonly Syntax.Statement[], text: string, result: Scope['result']) {
+function inspect(statements: readonly Syntax.Statement[], text: string, result: CommandScope['result']) {
   const found = { writes: [] as string[], inputs: [] as string[], loops: false };
   for (const statement of statements) {
     const ignoresResult = (isAtEnd: boolean): void => {
@@ -167,7 +167,7 @@ function inspect(statements: readonly Syntax.Statement[], text: string, result: 
   return found;
 }
 
-function readNested(command: string | SimpleCommand, outer: Scope, previous?: Call): Call[] {
+function readNested(command: string | SimpleCommand, outer: CommandScope, previous?: Call): Call[] {
   const scope = { ...outer, depth: outer.depth + 1 };
   if (scope.depth > MAX_DEPTH || ++scope.result.nested > MAX_NESTED)
     return [unparsed(typeof command === 'string' ? command : command.words.join(' '), scope)];
@@ -194,7 +194,7 @@ function withRemoteInput(text: string, { words, input = '' }: SimpleCommand): Si
   return client && readBalancerCommand(client) && client;
 }
 
-function readCommand(command: SimpleCommand, scope: Scope, previous: Call | undefined): Call[] {
+function readCommand(command: SimpleCommand, scope: CommandScope, previous: Call | undefined): Call[] {
   const { host } = scope;
   const own = readOwnScript(command);
   if (own) return [{ ...own, program: 'kubectl', host }];

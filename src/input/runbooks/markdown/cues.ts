@@ -7,12 +7,12 @@ import { isSameNodes } from './outline.js';
 import { roleOfPlaceholders } from './placeholders.js';
 import { namedTarget, paceOf, targetOf, withoutPace } from './prose/targets.js';
 import { isFiller, withoutNumber } from './prose/vocabulary.js';
-import type { Scope } from './schedule.js';
+import type { InstructionScope } from './schedule.js';
 import { type Excerpt, type Session, textOf } from './session.js';
 import { hasDisruptiveLine, isDisruptiveLine, LOGIN, splitCommands } from './transcript.js';
 import { pattern } from './words/words.js';
 
-export interface Cue extends Scope {
+export interface Cue extends InstructionScope {
   readonly source: 'comment' | 'placeholder' | 'service';
   /** The comment names these nodes, and not their role. */
   readonly isByName?: boolean;

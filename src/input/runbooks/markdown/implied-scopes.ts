@@ -6,7 +6,7 @@ import type { Cue } from './cues.js';
 import { givenPart, isGiven, isSameNodes } from './outline.js';
 import { hasNodePlaceholder } from './placeholders.js';
 import { targetOf } from './prose/targets.js';
-import { type Instruction, nodesIn, REACH, runsOf, type Scope } from './schedule.js';
+import { type Instruction, nodesIn, REACH, runsOf, type InstructionScope } from './schedule.js';
 import { type Session, textOf } from './session.js';
 
 const commandsOf = (instructions: readonly Instruction[]): string => textOf(instructions).replaceAll(/--delete-\S+|#.*/g, '');
@@ -56,7 +56,7 @@ function passageOf(session: Session, instructions: readonly Instruction[], cue: 
   return own.filter(({ section }, index) => index <= last || section === own[last]!.section);
 }
 
-function scopeOf(session: Session, passage: readonly Instruction[], cue: Cue): Scope | undefined {
+function scopeOf(session: Session, passage: readonly Instruction[], cue: Cue): InstructionScope | undefined {
   if (nodesIn(session, passage).some((node) => cue.nodes.includes(node))) return undefined;
   const part = givenPart(passage[0]!.scope, cue);
   if (part || cue.kind !== 'any' || cue.batch !== undefined || cue.nodes.length < 2) return part ?? cue;
@@ -88,7 +88,7 @@ function withCues(session: Session, group: readonly Instruction[]): Instruction[
 }
 
 /** An upgrade of "the control plane", or of one node of a section, is one of all its nodes, unless the others have steps of their own. */
-function widened(session: Session, group: readonly Instruction[], all: readonly Instruction[]): Scope | undefined {
+function widened(session: Session, group: readonly Instruction[], all: readonly Instruction[]): InstructionScope | undefined {
   const { scope } = group[0]!;
   if (!scope || scope.original || !(scope.peers ?? (scope.nodes.length > 1 && /plural|named/.test(scope.kind))) || !restoresNode(group))
     return undefined;
@@ -106,7 +106,7 @@ function withListedNodes(session: Session, group: readonly Instruction[], nodes:
   const open = group.map(({ text }) => hasNodePlaceholder(text));
   const passage = group.slice(open.indexOf(true), open.lastIndexOf(true) + 1);
   if (nodes.length === 0 || passage.length === 0 || group[0]!.scope || nodesIn(session, passage).length > 0) return group;
-  const scope: Scope = { nodes, kind: 'each', at: passage[0]!.at };
+  const scope: InstructionScope = { nodes, kind: 'each', at: passage[0]!.at };
   return group.map((one) => (passage.includes(one) ? { ...one, scope } : one));
 }
 

@@ -5,7 +5,7 @@ import type { Exclusion, Role } from './exclusions.js';
 import { inEnglish } from './languages.js';
 import { nodeNamed, paceOf, type Target, targetOf, unknownHost, withoutPace } from './prose/targets.js';
 import { isFiller, VERBS } from './prose/vocabulary.js';
-import type { Instruction, Scope } from './schedule.js';
+import type { Instruction, InstructionScope } from './schedule.js';
 import type { Sentence } from './sentences.js';
 import { type Excerpt, openSession, report, type Session, setAside } from './session.js';
 import { pattern, says, sourceOf } from './words/words.js';
@@ -18,8 +18,8 @@ export interface Frame {
   readonly start: number;
   readonly number?: number | undefined;
   /** The scope that a lead-in for one host does not end. */
-  inherited?: Scope | undefined;
-  scope?: Scope | undefined;
+  inherited?: InstructionScope | undefined;
+  scope?: InstructionScope | undefined;
   host?: string | undefined;
   /** A sentence that states a pace before any nodes are named. */
   pace?: string;
@@ -91,10 +91,10 @@ function hasUnknownRole(phrase: string, { scope }: Frame): boolean {
 }
 
 /** Whether its nodes are from `--var NODE`. */
-export const isGiven = ({ at }: Scope): boolean => at.end === 0;
+export const isGiven = ({ at }: InstructionScope): boolean => at.end === 0;
 
 /** Those nodes of `--var NODE` that have a role, if there are any. */
-export function givenPart(given: Scope | undefined, { nodes: role }: Pick<Target, 'nodes'>): Scope | undefined {
+export function givenPart(given: InstructionScope | undefined, { nodes: role }: Pick<Target, 'nodes'>): InstructionScope | undefined {
   const nodes = given?.nodes.filter((node) => role.includes(node)) ?? [];
   return nodes.length > 0 ? { ...given!, nodes } : undefined;
 }
@@ -172,6 +172,6 @@ export function openOutline(context: RunbookContext, file: string, decisions: Se
     variables.get('HOSTNAME') ??
     [...variables].find(([name, value]) => /^node_?name$/i.test(name) && value.includes(','))?.[1];
   const nodes = given?.match(/[^\s,]+/g)?.map((name) => nodeNamed(session.inventory, name) ?? name);
-  const scope: Scope | undefined = nodes && { nodes, kind: 'each', at: { file, start: 0, end: 0 } };
+  const scope: InstructionScope | undefined = nodes && { nodes, kind: 'each', at: { file, start: 0, end: 0 } };
   return { session, frames: [{ level: 0, start: 0, scope }], instructions: [], visited: [], deferred: [] };
 }

@@ -4,7 +4,7 @@ import { inEnglish } from './languages.js';
 import { applyLeadIn, frameOf, isSameNodes, type Outline } from './outline.js';
 import { paceOf, targetOf, unknownHost, withoutPace } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
-import { type Instruction, nodesIn, type Scope } from './schedule.js';
+import { type Instruction, nodesIn, type InstructionScope } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import { report } from './session.js';
 import { hasDisruptiveLine } from './transcript.js';
@@ -70,9 +70,9 @@ export function applyRepeat(outline: Outline, { words: written, at }: Pick<Sente
   const batch = paceOf(words, target.nodes.length) ?? (/\bthen\b/.test(words) ? 1 : undefined);
   const original = done.length === 1 ? done[0] : undefined;
   const kind = target.kind === 'each' ? 'each' : 'plural';
-  const scope: Scope = { nodes: target.nodes.filter((node) => !done.includes(node)), kind, batch, at, original };
+  const scope: InstructionScope = { nodes: target.nodes.filter((node) => !done.includes(node)), kind, batch, at, original };
   // A template has not been done for any node yet.
-  const own: Scope = done.length === 0 ? scope : { nodes: done, kind: 'named', at };
+  const own: InstructionScope = done.length === 0 ? scope : { nodes: done, kind: 'named', at };
   for (const one of body)
     if (done.length === 0 || (original && one.scope && one.scope.nodes.length > 1))
       instructions[instructions.indexOf(one)] = { ...one, scope: own };

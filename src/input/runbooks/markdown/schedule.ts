@@ -18,7 +18,7 @@ import { infer, keyOf, remember, report, type Session, setAside, textOf } from '
 import { hasDisruptiveLine, headOf } from './transcript.js';
 
 /** Consecutive instructions with the same scope are completed for one batch before the next begins. */
-export interface Scope extends Pick<Target, 'nodes' | 'kind'> {
+export interface InstructionScope extends Pick<Target, 'nodes' | 'kind'> {
   readonly at: FileSpan;
   batch?: number | undefined;
   /** The node for which the instructions are written, if they are repeated for others. */
@@ -32,7 +32,7 @@ export interface Scope extends Pick<Target, 'nodes' | 'kind'> {
 export interface Instruction {
   readonly text: string;
   readonly at: FileSpan;
-  readonly scope: Scope | undefined;
+  readonly scope: InstructionScope | undefined;
   /** Where it is typed, if a prompt or lead-in says so. */
   readonly host: string | undefined;
   readonly isPrompted?: boolean;
@@ -60,7 +60,12 @@ function isLeftOut(session: Session, { at, only }: Instruction, node: string | u
   return true;
 }
 
-function runFor(session: Session, instructions: readonly Instruction[], { nodes, original }: Scope, node: string): RunbookStep[] {
+function runFor(
+  session: Session,
+  instructions: readonly Instruction[],
+  { nodes, original }: InstructionScope,
+  node: string,
+): RunbookStep[] {
   const rename = (text: string): string =>
     original ? text.replaceAll(HOST_WORD, (word) => (nodeNamed(session.inventory, word) === original ? node : word)) : text;
   session.login = undefined;
@@ -74,7 +79,7 @@ function runFor(session: Session, instructions: readonly Instruction[], { nodes,
   });
 }
 
-function runLoop(session: Session, instructions: readonly Instruction[], scope: Scope): RunbookStep[] {
+function runLoop(session: Session, instructions: readonly Instruction[], scope: InstructionScope): RunbookStep[] {
   const { at, kind } = scope;
   const nodes = kind === 'named' || isGiven(scope) ? scope.nodes : inOrder(scope.nodes, session.order);
   const iterations = withoutRepetitions(nodes.map((node) => runFor(session, instructions, scope, node)));
@@ -120,7 +125,7 @@ function runOnce(session: Session, instructions: readonly Instruction[], run: (o
 }
 
 /** Instructions that name their nodes run as written. One that names none continues with the nodes named last. */
-function runAsWritten(session: Session, instructions: readonly Instruction[], scope: Scope): RunbookStep[] {
+function runAsWritten(session: Session, instructions: readonly Instruction[], scope: InstructionScope): RunbookStep[] {
   let { nodes } = scope;
   return runOnce(session, instructions, (instruction) => {
     const named = nodesIn(session, [instruction]);

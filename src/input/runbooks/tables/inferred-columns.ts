@@ -57,17 +57,23 @@ function carriesOut({ texts }: Sample, action: Sample, inventory: Inventory): bo
   return matches.length === 0 ? texts.some(hasDisruptiveCommand) : matches.filter(Boolean).length * 2 > matches.length;
 }
 
+/** The column with the title of actions, unless its cells are labels: "Step" may head the numbers of steps, and "Task" a ticket number. */
+function titledActionColumn({ action, step, description }: Columns, samples: readonly Sample[]): number | undefined {
+  if (action === undefined) return undefined;
+  const sample = samples[action];
+  if (!sample || countOf(sample, 'instruction', 'command') > 0) return action;
+  if (action === step || action === description) return undefined;
+  const holdsLabels = sample.texts.every((text) => /^(?:[a-z]*-?[\d.]+)?$/i.test(text));
+  return holdsLabels ? undefined : action;
+}
+
 /** The columns that the titles leave open. */
 export function inferColumns(titled: Columns, samples: readonly Sample[], inventory: Inventory): Columns {
   const found: Partial<Record<Column, number>> = {};
-  const { description, step, action: titledAction, number: titledNumber, ...definite } = titled;
-  const named = samples[titledAction ?? -1];
-  // "Step" may head the actions or their numbers, and "Task" a ticket number.
-  const holdsLabels =
-    named !== undefined &&
-    countOf(named, 'instruction', 'command') === 0 &&
-    (titledAction === step || titledAction === description || named.texts.every((text) => /^(?:[a-z]*-?[\d.]+)?$/i.test(text)));
-  const taken = new Set([...Object.values(definite), holdsLabels ? -1 : titledAction, titledNumber === step ? -1 : titledNumber]);
+  const { description: _description, action: _action, step, number, ...definite } = titled;
+  const titledAction = titledActionColumn(titled, samples);
+  const titledNumber = number === step ? undefined : number;
+  const taken = new Set([...Object.values(definite), titledAction, titledNumber]);
   const free = (): Sample[] => samples.filter(({ index }) => !taken.has(index));
   const assign = (column: Column, sample: Sample | undefined): void => {
     if (sample) taken.add((found[column] = sample.index));
@@ -75,11 +81,11 @@ export function inferColumns(titled: Columns, samples: readonly Sample[], invent
   const infer = (column: Column, fits: (sample: Sample) => boolean): void =>
     assign(column, titled[column] === undefined ? free().find(fits) : undefined);
 
-  if (titledAction === undefined || holdsLabels) {
+  if (titledAction === undefined) {
     const hasWords = (sample: Sample): boolean => countOf(sample, 'instruction') * 4 >= countOf(sample, 'command');
     assign('action', actionColumn(free().filter(hasWords), samples[titled.command ?? -1], inventory));
   }
-  const action = samples[found.action ?? (holdsLabels ? -1 : (titledAction ?? -1))];
+  const action = samples[found.action ?? titledAction ?? -1];
   infer(
     'command',
     (sample) => isMostly(sample, 'command') && (action ? carriesOut(sample, action, inventory) : sample.texts.some(hasDisruptiveCommand)),

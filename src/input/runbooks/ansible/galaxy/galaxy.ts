@@ -8,7 +8,7 @@ import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
 import { containsUnknown, listOf, type Mapping } from '../jinja/values.js';
 import type { Role } from '../roles.js';
-import { report, type Run, type Scope, targetOf } from '../state.js';
+import { report, type Run, type TaskScope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
 import type { PlaybookModel, RoleModel } from './model.js';
 
@@ -34,7 +34,7 @@ export const modelledDefaults = (folder: string): Mapping | undefined =>
   folder.startsWith(FOLDER) ? roleModels()[folder.slice(FOLDER.length)]?.defaults : undefined;
 
 /** Undefined if there is no model, or if the variables of a host select tasks that it lacks. */
-export function modelledRole(name: string, outer: Scope, at: FileSpan): Role | undefined {
+export function modelledRole(name: string, outer: TaskScope, at: FileSpan): Role | undefined {
   const model = lookUp(roleModels(), name);
   if (!model) return undefined;
   const { run, hosts } = outer.batch;

@@ -6,14 +6,14 @@ import { render } from '../jinja/evaluate.js';
 import { either, isUnknown, isYes, type Mapping, mappingOf, Missing, namesOf, textOf } from '../jinja/values.js';
 import { ALTERNATIVE } from '../lookups.js';
 import { findFiles } from '../search.js';
-import { report, type Run, type Scope } from '../state.js';
+import { report, type Run, type TaskScope } from '../state.js';
 import type { Task } from '../task.js';
 import { type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 
 const allUnknown = (variables: Mapping): Mapping => Object.fromEntries(Object.keys(variables).map((name) => [name, unknownValue(name)]));
 
 /** If it is unknown which file is meant, the variables of all candidates are unknown. */
-export function loadVariables(name: string, scope: Scope, at: FileSpan): Mapping {
+export function loadVariables(name: string, scope: TaskScope, at: FileSpan): Mapping {
   const { run } = scope.batch;
   const found = findFiles(name, 'vars', scope, at).map((file) => mappingOf(run.documents.read(file)?.value));
   if (hasUnknown(name)) return allUnknown(merge(found));

@@ -8,7 +8,7 @@ import { addInstruction, isSameNodes, type Outline } from '../outline.js';
 import { DRAIN } from '../prose/clauses.js';
 import { stepsOn } from '../prose/steps.js';
 import { nodeNamed } from '../prose/targets.js';
-import type { Instruction, Scope } from '../schedule.js';
+import type { Instruction, InstructionScope } from '../schedule.js';
 import { type Excerpt, keyOf, type Session, setAside } from '../session.js';
 import { headOf } from '../transcript.js';
 
@@ -51,7 +51,7 @@ export interface Decision {
   readonly answer: Answer;
   /** Replaces the steps. A component follows after a space, as in `restart kubelet`. */
   readonly action?: string | undefined;
-  readonly scope?: Scope | undefined;
+  readonly scope?: InstructionScope | undefined;
   /** Present for text that was set aside. */
   readonly commands?: readonly Excerpt[] | undefined;
 }
@@ -63,7 +63,7 @@ export function decisionOf({ inventory }: Session, guessed: Reading, answer: Ans
   const nodes = given?.nodes?.map((name) => nodeNamed(inventory, name) ?? name) ?? (commands?.length ? [] : guessed.nodes);
   const batch = given?.batch === 'all' ? nodes.length : (given?.batch ?? guessed.batch);
   const original = guessed.nodes.length === 1 ? guessed.nodes[0] : undefined;
-  const scope: Scope | undefined = nodes.length > 0 ? { nodes, batch, at, original, kind: 'named' } : undefined;
+  const scope: InstructionScope | undefined = nodes.length > 0 ? { nodes, batch, at, original, kind: 'named' } : undefined;
   return { at, answer, scope, commands, action: given?.action ?? (commands?.length === 0 ? guessed.actions[0] : undefined) };
 }
 

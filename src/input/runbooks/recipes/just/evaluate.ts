@@ -9,7 +9,7 @@ import { singleQuoted } from '../../../../model/shell-words.js';
 import { isSet, type Module } from './modules.js';
 import type { Expression } from './syntax.js';
 
-export interface Scope {
+export interface JustScope {
   readonly host: Host;
   readonly module: Module;
   readonly parameters: ReadonlyMap<string, string>;
@@ -17,14 +17,14 @@ export interface Scope {
 }
 
 type Call = Extract<Expression, { kind: 'call' }>;
-type Implementation = (args: readonly string[], scope: Scope, at: FileSpan) => string | undefined;
+type Implementation = (args: readonly string[], scope: JustScope, at: FileSpan) => string | undefined;
 
 /** Terminal styles, which are left out. */
 const STYLE =
   /^(?:CLEAR|NORMAL|BOLD|ITALIC|UNDERLINE|INVERT|HIDE|STRIKETHROUGH|(?:BG_)?(?:BLACK|RED|GREEN|YELLOW|BLUE|MAGENTA|CYAN|WHITE))$/;
 
 const rootOf = (module: Module): Module => (module.parent ? rootOf(module.parent) : module);
-const absoluteFolder = ({ host }: Scope, file: string): string => host.absolutePath(parentOf(host, file));
+const absoluteFolder = ({ host }: JustScope, file: string): string => host.absolutePath(parentOf(host, file));
 
 const environmentVariable: Implementation = ([name = '', fallback], scope) =>
   dotenvOf(scope).get(name) ?? scope.host.inherited(name) ?? fallback ?? unknownValue(name);
@@ -95,7 +95,7 @@ function compared(host: Host, operator: string, left: string, right: string): st
   return holds === undefined ? unknownFrom(left, right) : holds === operator.startsWith('=') ? 'true' : '';
 }
 
-function conditional(scope: Scope, { args: [condition, consequent, alternative], at }: Call): string {
+function conditional(scope: JustScope, { args: [condition, consequent, alternative], at }: Call): string {
   const holds = evaluate(scope, condition!);
   if (!hasUnknown(holds)) return evaluate(scope, holds === '' ? alternative! : consequent!);
   const outcomes = [consequent!, alternative!]
@@ -106,7 +106,7 @@ function conditional(scope: Scope, { args: [condition, consequent, alternative],
   return holds;
 }
 
-function call(scope: Scope, expression: Call): string {
+function call(scope: JustScope, expression: Call): string {
   const { name, at } = expression;
   const argument = (index: number): string => evaluate(scope, expression.args[index] ?? { kind: 'text', text: '' });
   if (name === 'if') return expression.args.length === 3 ? conditional(scope, expression) : unknownFrom();
@@ -121,7 +121,7 @@ function call(scope: Scope, expression: Call): string {
   return implementation?.(args, scope, at) ?? unknownFrom(...args);
 }
 
-export function variable(scope: Scope, name: string, at: FileSpan): string {
+export function variable(scope: JustScope, name: string, at: FileSpan): string {
   const { host, module, parameters } = scope;
   const known = parameters.get(name) ?? module.values.get(name) ?? module.overrides.get(name);
   if (known !== undefined) return known;
@@ -138,7 +138,7 @@ export function variable(scope: Scope, name: string, at: FileSpan): string {
 const MAX_DEPTH = 400;
 let depth = 0;
 
-export function evaluate(scope: Scope, expression: Expression): string {
+export function evaluate(scope: JustScope, expression: Expression): string {
   scope.host.spend(0.1);
   if (expression.kind === 'text') return expression.text;
   if (depth >= MAX_DEPTH) scope.host.refuse(expression.at, 'this expression is nested too deeply');
@@ -154,14 +154,14 @@ export function evaluate(scope: Scope, expression: Expression): string {
 }
 
 /** The words of a setting; undefined if it is not set. */
-export function settingOf(scope: Scope, name: string): string[] | undefined {
+export function settingOf(scope: JustScope, name: string): string[] | undefined {
   const value = scope.module.settings.get(name)?.value;
   if (!value) return undefined;
   const items = value.kind === 'call' && value.name === '[' ? value.args : [value];
   return scope.host.context.nested(scope.host.at, () => items.map((item) => evaluate(scope, item)));
 }
 
-export const directoryOf = (scope: Scope): string =>
+export const directoryOf = (scope: JustScope): string =>
   scope.host.pathIn(parentOf(scope.host, scope.module.file), settingOf(scope, 'working-directory')?.[0] ?? '.');
 
 /** The options of a shell that is started with these words. Any other interpreter is refused. */
@@ -172,7 +172,7 @@ export function shellOptions(host: Host, words: readonly string[], at: FileSpan)
   return [...(stops ? ['errexit'] : []), ...flags.filter((flag) => flag === 'pipefail')];
 }
 
-function dotenvOf(scope: Scope): Map<string, string> {
+function dotenvOf(scope: JustScope): Map<string, string> {
   const { host, module } = scope;
   const values = module.parent ? dotenvOf({ ...scope, module: module.parent }) : new Map<string, string>();
   if (![...module.settings.keys()].some((name) => name.startsWith('dotenv-') && isSet(module, name))) return values;
@@ -185,7 +185,7 @@ function dotenvOf(scope: Scope): Map<string, string> {
 }
 
 /** The `.env` file, and the exported variables of a module and its parents that have been evaluated. */
-export function environmentOf(scope: Scope): Map<string, string> {
+export function environmentOf(scope: JustScope): Map<string, string> {
   const environment = dotenvOf(scope);
   const add = (module: Module): void => {
     if (module.parent) add(module.parent);
@@ -199,7 +199,7 @@ export function environmentOf(scope: Scope): Map<string, string> {
   return environment;
 }
 
-function outputOf(scope: Scope, text: string, at: FileSpan, args: readonly string[] = []): string {
+function outputOf(scope: JustScope, text: string, at: FileSpan, args: readonly string[] = []): string {
   const command: Command = {
     pieces: [{ text, start: at.start, end: at.end }],
     locate: () => at,

@@ -3,7 +3,7 @@ import type { TextSpan, Span } from '../../../../source/source.js';
 import type { FileSpan } from '../../runbook.js';
 import { splitWords } from '../../text/evaluation.js';
 import type { Command, Host } from '../host.js';
-import { directoryOf, environmentOf, evaluate, type Scope, settingOf, shellOptions, variable } from './evaluate.js';
+import { directoryOf, environmentOf, evaluate, type JustScope, settingOf, shellOptions, variable } from './evaluate.js';
 import type { Dependency, Line, Recipe } from './justfile.js';
 import { hasAttribute, isSet, type Module, PLATFORM, takeTarget } from './modules.js';
 
@@ -36,7 +36,7 @@ function evaluateVariables(host: Host, module: Module): void {
     if (isExported || isSet(module, 'export') || !isSet(module, 'lazy')) variable({ host, module, parameters: new Map() }, name, at);
 }
 
-function bind(host: Host, { module, recipe, args }: Invocation): Scope {
+function bind(host: Host, { module, recipe, args }: Invocation): JustScope {
   const parameters = new Map<string, string>();
   const scope = { host, module, parameters, recipeName: recipe.name };
   for (const [index, { name, variadic, fallback }] of recipe.parameters.entries()) {
@@ -47,7 +47,7 @@ function bind(host: Host, { module, recipe, args }: Invocation): Scope {
   return scope;
 }
 
-const expand = (scope: Scope, line: Line): TextSpan[] =>
+const expand = (scope: JustScope, line: Line): TextSpan[] =>
   line.map((part) => ('text' in part ? part : { text: evaluate(scope, part.expression), start: part.start, end: part.end }));
 const textOf = (line: Line | undefined): string => (line?.[0] && 'text' in line[0] ? line[0].text : '');
 const newlineAfter = (pieces: readonly TextSpan[], { end }: Span = pieces.at(-1) ?? { start: 0, end: 0 }): TextSpan => ({
@@ -84,7 +84,7 @@ function logicalLines(body: readonly Line[]): { readonly line: Line; readonly ig
   return lines;
 }
 
-function runBody(scope: Scope, { module, recipe, args }: Invocation, isLast: boolean): void {
+function runBody(scope: JustScope, { module, recipe, args }: Invocation, isLast: boolean): void {
   const { host, parameters } = scope;
   const { body, at } = recipe;
   const attributes = (name: string): string[][] =>
@@ -124,7 +124,7 @@ function runBody(scope: Scope, { module, recipe, args }: Invocation, isLast: boo
   }
 }
 
-function runDependencies(run: Run, scope: Scope, recipe: Recipe, dependencies: readonly Dependency[]): void {
+function runDependencies(run: Run, scope: JustScope, recipe: Recipe, dependencies: readonly Dependency[]): void {
   const { host } = run;
   if (run.skipsDependencies) return;
   const branches = dependencies.map(({ path, args }) => {

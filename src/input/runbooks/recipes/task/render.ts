@@ -9,7 +9,7 @@ import type { Host } from '../host.js';
 import { mayHideCommand, unknownFrom } from '../values.js';
 import { callFunction, isMapping, isTrue, member, show, sortedEntries, Unset } from './functions.js';
 
-export interface Scope {
+export interface TaskfileScope {
   readonly host: Host;
   readonly variables: ReadonlyMap<string, unknown>;
 }
@@ -19,10 +19,10 @@ type Place = () => FileSpan;
 /** The initial value of `.`: the variables of the task. */
 const ROOT = Symbol('variables');
 
-export const variableOf = ({ host, variables }: Scope, name: string): unknown =>
+export const variableOf = ({ host, variables }: TaskfileScope, name: string): unknown =>
   variables.get(name) ?? host.inherited(name) ?? new Unset(name, false);
 
-function dialectOf(scope: Scope, at: Place): Dialect {
+function dialectOf(scope: TaskfileScope, at: Place): Dialect {
   const { host } = scope;
   return {
     root: ROOT,
@@ -45,15 +45,15 @@ function dialectOf(scope: Scope, at: Place): Dialect {
   };
 }
 
-function parsed<T>({ host }: Scope, text: string, at: Place, parse: (text: string) => T): T {
+function parsed<T>({ host }: TaskfileScope, text: string, at: Place, parse: (text: string) => T): T {
   host.spend(text.length / 100);
   return attempt(() => parse(text)) ?? host.refuse(at(), 'this template is not supported');
 }
 
-export const render = (scope: Scope, text: string, at: Place): TextSpan[] =>
+export const render = (scope: TaskfileScope, text: string, at: Place): TextSpan[] =>
   renderTemplate(dialectOf(scope, at), text, parsed(scope, text, at, parseTemplate));
 
-export const renderText = (scope: Scope, text: string, at: Place): string =>
+export const renderText = (scope: TaskfileScope, text: string, at: Place): string =>
   scope.host.bounded(
     render(scope, text, at)
       .map((piece) => piece.text)
@@ -61,5 +61,5 @@ export const renderText = (scope: Scope, text: string, at: Place): string =>
   );
 
 /** The value of a pipeline without braces. */
-export const referencedValue = (scope: Scope, text: string, at: Place): unknown =>
+export const referencedValue = (scope: TaskfileScope, text: string, at: Place): unknown =>
   evaluatePipeline(dialectOf(scope, at), parsed(scope, text, at, parseReference));

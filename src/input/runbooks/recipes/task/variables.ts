@@ -5,7 +5,7 @@ import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
 import { child, entriesOf, type Entry, isPresent, itemsOf, locatorOf, spanOf, textOf } from './document.js';
 import { isMapping, show, Unset } from './functions.js';
-import { referencedValue, render, renderText, type Scope, variableOf } from './render.js';
+import { referencedValue, render, renderText, type TaskfileScope, variableOf } from './render.js';
 import type { Definitions, Task, Taskfile } from './taskfile.js';
 
 /** One call of the program. */
@@ -24,12 +24,12 @@ export interface Run {
   readonly done: Set<string>;
 }
 
-export interface TaskScope extends Scope {
+export interface TaskScope extends TaskfileScope {
   readonly directory: string;
   readonly environment: ReadonlyMap<string, string>;
 }
 
-export const rendered = (scope: Scope, entry: Entry): string => renderText(scope, textOf(scope.host, entry), () => spanOf(entry));
+export const rendered = (scope: TaskfileScope, entry: Entry): string => renderText(scope, textOf(scope.host, entry), () => spanOf(entry));
 
 /** Task runs every command with `set -e` (internal/execext/exec.go). */
 export function commandOf(scope: TaskScope, entry: Entry): Command {
@@ -39,7 +39,7 @@ export function commandOf(scope: TaskScope, entry: Entry): Command {
 }
 
 /** Expands the templates in a value of any type. */
-export function expanded(scope: Scope, entry: Entry): unknown {
+export function expanded(scope: TaskfileScope, entry: Entry): unknown {
   const { value } = entry;
   const nested = (item: Entry): unknown => scope.host.context.nested(scope.host.at, () => expanded(scope, item));
   scope.host.spend(0.05);
@@ -52,7 +52,7 @@ export function expanded(scope: Scope, entry: Entry): unknown {
   return passed instanceof Unset ? new Unset(passed.name, true) : rendered(scope, entry);
 }
 
-export function evaluated(run: Run, scope: Scope, name: string, entry: Entry, directory: string): unknown {
+export function evaluated(run: Run, scope: TaskfileScope, name: string, entry: Entry, directory: string): unknown {
   const { host, outputs } = run;
   const [sh, ref, map, plain] = ['sh', 'ref', 'map', 'value'].map((key) => child(entry, key)) as [Entry, Entry, Entry, Entry];
   if (isPresent(ref)) return referencedValue(scope, textOf(host, ref), () => spanOf(ref));
@@ -69,7 +69,7 @@ export function evaluated(run: Run, scope: Scope, name: string, entry: Entry, di
 }
 
 /** The first file that sets a variable takes precedence. */
-function dotenvOf(scope: Scope, owner: Entry, directory: string): [string, string][] {
+function dotenvOf(scope: TaskfileScope, owner: Entry, directory: string): [string, string][] {
   const { host } = scope;
   const files = itemsOf(child(owner, 'dotenv')).flatMap((path) => firstFile(host, directory, [rendered(scope, path)]) ?? []);
   return files.reverse().flatMap((file) => [...readDotenv(host, file, unknownValue)]);

@@ -5,19 +5,19 @@ import { compare, giveUp, known, type Spend } from '../evaluation.js';
 import { asText, fieldOf, itemsOf } from '../fields.js';
 import { regexFor } from '../patterns.js';
 
-export interface Scope {
+export interface JqScope {
   readonly variables: ReadonlyMap<string, unknown>;
   readonly environment: (name: string) => string;
   readonly spend: Spend;
   /** `fieldOf` for Kubernetes objects, which lack most fields, and a plain look-up for other data. */
   readonly field: typeof fieldOf;
 }
-export type Query = (input: unknown, scope: Scope) => unknown[];
-type Builtin = (input: unknown, args: readonly Query[], scope: Scope) => unknown[];
+export type Query = (input: unknown, scope: JqScope) => unknown[];
+type Builtin = (input: unknown, args: readonly Query[], scope: JqScope) => unknown[];
 
 export const isTrue = (value: unknown): boolean => known(value) !== null && value !== false;
 /** Kubernetes objects have no null values: there, null marks a field that is known to be absent. */
-const hasNull = (input: unknown, key: string, field: Scope['field']): boolean =>
+const hasNull = (input: unknown, key: string, field: JqScope['field']): boolean =>
   field !== fieldOf && isRecord(input) && Object.hasOwn(input, key);
 export const string = (value: unknown): string => (typeof value === 'string' ? known(value) : giveUp());
 const typeOf = (value: unknown): string => (known(value) === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
@@ -56,12 +56,12 @@ const plain =
   (apply: (input: unknown) => unknown): Builtin =>
   (input, args) => [args.length === 0 ? apply(input) : giveUp()];
 const withValues =
-  (count: number, apply: (input: unknown, values: unknown[], scope: Scope) => unknown): Builtin =>
+  (count: number, apply: (input: unknown, values: unknown[], scope: JqScope) => unknown): Builtin =>
   (input, args, scope) => {
     const values = args.flatMap((arg) => arg(input, scope));
     return [args.length === count && values.length === count ? apply(input, values, scope) : giveUp()];
   };
-const onStrings = (apply: (text: string, argument: string, scope: Scope) => unknown): Builtin =>
+const onStrings = (apply: (text: string, argument: string, scope: JqScope) => unknown): Builtin =>
   withValues(1, (input, [argument], scope) => apply(string(input), string(argument), scope));
 const substitute = (flags: string): Builtin =>
   withValues(2, (input, [pattern, replacement], { spend }) =>

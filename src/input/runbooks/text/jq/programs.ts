@@ -4,7 +4,7 @@ import { parseYaml } from '../../../../source/yaml/parse.js';
 import { type Filter, giveUp, joinLines, type Output, type Spend, knownArguments } from '../evaluation.js';
 import { asText, fieldOf } from '../fields.js';
 import { type Arguments } from '../../commands/flags.js';
-import { isTrue, type Scope } from './builtins.js';
+import { isTrue, type JqScope } from './builtins.js';
 import { compile } from './parse.js';
 
 /** Documents follow each other, and each starts a line. */
@@ -25,9 +25,9 @@ function withVariables(args: readonly string[]): { rest: string[]; variables: Ma
   return { rest, variables };
 }
 
-const plainField: Scope['field'] = (value, key) => (isRecord(value) && !Object.hasOwn(value, key) ? null : fieldOf(value, key));
+const plainField: JqScope['field'] = (value, key) => (isRecord(value) && !Object.hasOwn(value, key) ? null : fieldOf(value, key));
 
-function evaluate(query: string, documents: readonly unknown[], scope: Omit<Scope, 'field'>): unknown[] {
+function evaluate(query: string, documents: readonly unknown[], scope: Omit<JqScope, 'field'>): unknown[] {
   const compiled = compile(query);
   const field = JSON.stringify(documents).includes('"metadata"') ? fieldOf : plainField;
   return documents.flatMap((document) => compiled(document, { ...scope, field }));
