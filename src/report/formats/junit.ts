@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import { type Finding, UNREADABLE_RULES } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { attribute, markup } from '../text/escape.js';
@@ -32,9 +32,6 @@ interface Counts {
   readonly skipped: number;
 }
 
-/** Rules for documents that could not be checked. They are JUnit errors, not failures. */
-const UNREAD: readonly string[] = ['input/file', 'input/syntax', 'input/schema', 'input/kind'];
-
 function suite(group: Group, report: Report, sources: Sources): { readonly counts: Counts; readonly xml: string } {
   const { timeline, outages, unknown, broken, others } = group;
   const name = timeline ? `${timeline.plan} on ${timeline.cluster}` : 'premortem';
@@ -58,7 +55,8 @@ function testCase({ finding, outage }: ReportEntry, timeline: Timeline | undefin
   const { rule, severity, evidence, missing } = finding;
   const { file, line } = sources.locate(evidence[0].place);
   const { headline } = outage ? describeOutage(outage, timeline, false) : describeFinding(finding);
-  const outcome = missing !== undefined ? 'skipped' : UNREAD.includes(rule) ? 'error' : severity === 'info' ? 'passed' : 'failure';
+  const outcome =
+    missing !== undefined ? 'skipped' : UNREADABLE_RULES.includes(rule) ? 'error' : severity === 'info' ? 'passed' : 'failure';
   const body = text(finding, outage, timeline, sources);
   const inner =
     outcome === 'passed'

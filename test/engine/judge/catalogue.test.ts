@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { references } from '../../../src/engine/judge/rule/reference.js';
@@ -66,6 +67,18 @@ catalogue('input findings have explanations too', () => {
     assert.is(firstSentence(what), what);
     assert.ok(fix!.length > 20, id);
   }
+});
+
+catalogue('every id of an input finding in the source has an explanation', () => {
+  const folder = new URL('../../../src/', import.meta.url);
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  const used = files.flatMap((name) => readFileSync(new URL(name, folder), 'utf8').match(/(?<=')input\/[a-z-]+(?=')/g) ?? []);
+  const described = new Set(INPUT_RULES.map(({ id }) => id));
+  assert.ok(used.includes('input/file'));
+  assert.equal(
+    used.filter((id) => !described.has(id)),
+    [],
+  );
 });
 
 catalogue('the reference names every relation, field and function', () => {

@@ -45,6 +45,13 @@ export const INPUT_RULES: readonly Description[] = [
     'Make the change renderable, for example with --allow-remote. Otherwise review it yourself, and accept the doubt with a reason.',
   ),
   rule(
+    'input/file',
+    'error',
+    'A file or folder could not be used',
+    'The path is missing, unreadable or too large, or it holds no usable input. A skipped file that may describe the cluster gives a warning, and one that cannot change the result gives a note.',
+    'Correct the path or its permissions, or supply the content in a format that premortem reads.',
+  ),
+  rule(
     'input/syntax',
     'error',
     'A file is not valid YAML, JSON or configuration text',
