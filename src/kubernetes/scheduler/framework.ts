@@ -29,6 +29,16 @@ export interface IncomingPod {
   readonly isNewRevision: boolean;
 }
 
+/** The fields of a template that a static filter may read. Pods that agree in these fields share their verdicts. */
+export const STATIC_FIELDS = ['nodeSelector', 'requiredLabels', 'nodeAffinity', 'tolerations'] as const;
+export type StaticField = (typeof STATIC_FIELDS)[number];
+export type StaticTemplate = Pick<PodTemplate, StaticField>;
+
+/** What a static filter knows about the incoming pod. */
+export interface StaticConstraints extends Pick<IncomingPod, 'selectorIsKnown' | 'onControlPlane'> {
+  readonly template: StaticTemplate;
+}
+
 /** The current state of a cluster, as one incoming pod sees it. */
 export interface ClusterView {
   /** Both lists are indexed on first use and must not change. */
@@ -51,6 +61,9 @@ export type NodeCheck = (node: NamedNode) => Verdict;
 /** `prepare` builds the check for one pod, as PreFilter does. It returns undefined if the filter does not apply to the pod. */
 export type Filter =
   /** Reads only the pod's template and the node's inventory entry, so its verdict is cached. Added taints are checked separately. */
-  | { readonly kind: 'static'; readonly prepare: (pod: IncomingPod, cluster: Pick<ClusterView, 'addedTaint'>) => NodeCheck | undefined }
+  | {
+      readonly kind: 'static';
+      readonly prepare: (pod: StaticConstraints, cluster: Pick<ClusterView, 'addedTaint'>) => NodeCheck | undefined;
+    }
   /** `node` filters read the state of one node or the pod's volumes. `topology` filters count the pods on other nodes too. */
   | { readonly kind: 'node' | 'topology'; readonly prepare: (pod: IncomingPod, cluster: ClusterView) => NodeCheck | undefined };

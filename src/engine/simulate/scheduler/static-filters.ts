@@ -1,13 +1,14 @@
 import { FILTERS } from '../../../kubernetes/scheduler/run-filters.js';
-import type { IncomingPod, NodeCheck } from '../../../kubernetes/scheduler/framework.js';
+import { type NodeCheck, STATIC_FIELDS, type StaticConstraints } from '../../../kubernetes/scheduler/framework.js';
 import type { Node } from '../../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../../model/memoize.js';
 import type { SchedulingConstraints } from '../workload/facts.js';
 
 export const UNCONSTRAINED_POD: SchedulingConstraints = { selectorIsKnown: false };
 
-const keysOf = memoize(({ nodeSelector, selectorIsKnown, requiredLabels, nodeAffinity, tolerations, daemons }: SchedulingConstraints) => {
-  return sharedKeys(JSON.stringify([nodeSelector, selectorIsKnown, requiredLabels, nodeAffinity, tolerations, daemons]));
+const keysOf = memoize((constraints: SchedulingConstraints) => {
+  const values = STATIC_FIELDS.map((field) => constraints[field]);
+  return sharedKeys(JSON.stringify([values, constraints.selectorIsKnown, constraints.daemons]));
 });
 /** Most workloads have the same constraints, and a map finds an identical string without comparing it. */
 const sharedKeys = memoizeRecent((key) => [key, `${key} on the control plane`] as const);
@@ -21,7 +22,7 @@ const CACHED_VERDICTS = 32;
 
 function prepare(template: SchedulingConstraints, onControlPlane: boolean): readonly NodeCheck[] {
   const { selectorIsKnown } = template;
-  const pod: IncomingPod = { template, selectorIsKnown, onControlPlane, requests: undefined, volumes: undefined, isNewRevision: false };
+  const pod: StaticConstraints = { template, selectorIsKnown, onControlPlane };
   return FILTERS.flatMap((filter) => (filter.kind === 'static' && filter.prepare(pod, { addedTaint: () => undefined })) || []);
 }
 

@@ -20,6 +20,7 @@ import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE_PERIOD } from '../engine/timing.js';
 import { runsOnce } from '../../../kubernetes/pod-owners.js';
 import { servicesSelecting } from '../../../kubernetes/dependencies/selected-pods.js';
+import type { StaticField } from '../../../kubernetes/scheduler/framework.js';
 
 /** The facts of a pod, except those that have another form here. */
 const FROM_PODS = POD_FACT_NAMES.filter((name) => name !== 'priority' && name !== 'terminationGracePeriodSeconds');
@@ -86,8 +87,7 @@ export interface WorkloadFacts extends Copied {
 }
 
 /** What the static filters read. */
-export type SchedulingConstraints = Pick<WorkloadFacts, 'selectorIsKnown'> &
-  Partial<Pick<WorkloadFacts, 'nodeSelector' | 'requiredLabels' | 'nodeAffinity' | 'tolerations' | 'daemons'>>;
+export type SchedulingConstraints = Pick<WorkloadFacts, 'selectorIsKnown'> & Partial<Pick<WorkloadFacts, StaticField | 'daemons'>>;
 
 type Daemon = SchedulingConstraints & Pick<WorkloadFacts, 'label' | 'hostPorts'>;
 

@@ -1,4 +1,4 @@
-import type { Filter, PodTemplate } from '../framework.js';
+import type { Filter, StaticTemplate } from '../framework.js';
 import { HOSTNAME } from '../topology.js';
 import { matchesExtendedRequirement, type Requirement } from '../../selector.js';
 import { labelOf, type Node, type Workload } from '../../../model/inventory.js';
@@ -29,7 +29,7 @@ export const matchesNodeAffinity = (node: Node, terms: Workload['nodeAffinity'],
 /** Whether a node matches a nodeSelector and required node affinity. See `IncomingPod` for `selectorIsKnown`. */
 export function matchesNodeSelection(
   node: Node,
-  { nodeSelector, requiredLabels, nodeAffinity }: PodTemplate,
+  { nodeSelector, requiredLabels, nodeAffinity }: StaticTemplate,
   selectorIsKnown: boolean,
 ): boolean {
   for (const key in nodeSelector) {
@@ -42,7 +42,7 @@ export function matchesNodeSelection(
 }
 
 /** The node labels that a pod's nodeSelector and required node affinity read. */
-export const selectedLabelKeys = ({ nodeSelector = {}, requiredLabels = [], nodeAffinity = [] }: PodTemplate): string[] => [
+export const selectedLabelKeys = ({ nodeSelector = {}, requiredLabels = [], nodeAffinity = [] }: StaticTemplate): string[] => [
   ...Object.keys(nodeSelector),
   ...requiredLabels,
   ...nodeAffinity.flat().map(({ key }) => key),

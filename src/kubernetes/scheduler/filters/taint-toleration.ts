@@ -1,5 +1,5 @@
 import { isControlPlane, type Node, type Workload } from '../../../model/inventory.js';
-import type { Filter, PodTemplate, Taint } from '../framework.js';
+import type { Filter, StaticTemplate, Taint } from '../framework.js';
 import { compareIntegers } from '../../selector.js';
 
 export type Toleration = NonNullable<Workload['tolerations']>[number];
@@ -31,7 +31,7 @@ export const toleratesControlPlane = (toleration: Toleration): boolean =>
 const isHard = ({ key, effect }: Taint): boolean => effect !== 'PreferNoSchedule' && key !== CORDON.key;
 
 /** The first taint in the inventory that keeps a pod off a node. A control-plane node with unknown taints is assumed to have kubeadm's. */
-export function untoleratedTaint(node: Node, { tolerations }: PodTemplate, onControlPlane: boolean): Taint | undefined {
+export function untoleratedTaint(node: Node, { tolerations }: StaticTemplate, onControlPlane: boolean): Taint | undefined {
   if (node.taints === undefined) return onControlPlane || !isControlPlane(node) ? undefined : CONTROL_PLANE;
   if (tolerations === undefined && onControlPlane && isControlPlane(node)) return undefined;
   return node.taints.find((taint) => isHard(taint) && !tolerations?.some((toleration) => tolerates(toleration, taint)));
