@@ -46,7 +46,8 @@ test('there are at least eight incidents, and the docs give the right counts of 
     assert.match(row, new RegExp(`\\| ${reached} of ${facts.length} \\|$`), `${name}: ${reached} of ${facts.length}`);
     assert.ok(existsSync(join(root, 'examples', name, 'README.md')), name);
   }
-  assert.ok(readme.includes(`${sum.reached} of ${sum.facts} observed facts of ${names.length} published incidents`));
+  const totals = `${sum.reached} of ${sum.facts} observed facts of ${names.length} published incidents`;
+  assert.ok(readme.includes(totals), `README.md must say: ${totals}`);
 });
 
 for (const name of names) {

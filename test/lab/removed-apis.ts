@@ -16,7 +16,10 @@ import { parseYaml } from '../../src/source/yaml/parse.js';
 import { upstreamApis } from '../../src/tooling/upstream.js';
 
 const [pluto, ...checkouts] = process.argv.slice(2);
-if (pluto === undefined || checkouts.length === 0) throw new Error("give pluto's versions.yaml and checkouts of kubernetes/api");
+if (pluto === undefined || checkouts.length === 0) {
+  console.error('usage: npm run oracle:apis -- PLUTO_VERSIONS_YAML API_CHECKOUT...');
+  process.exit(2);
+}
 
 const ours = new Map(removedApis(BUILT_IN_TABLES).map((api) => [api.name, api.in]));
 const newest = parseVersion(newestMinor(BUILT_IN_TABLES, 'kubernetes'))!;
