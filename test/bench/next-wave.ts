@@ -29,7 +29,7 @@ async function poll(kubectl: Kubectl, node?: string) {
 /** A first poll, and the choice of the wave that follows it. */
 async function decision(kubectl: Kubectl) {
   const work = { reboots: true, commands: [] };
-  const request = { work, names: [], paths: [], options: {}, isMarked: false, isInPlace: false, prepares: false };
+  const request = { work, names: [], skipped: [], paths: [], options: {}, isMarked: false, isInPlace: false, prepares: false };
   const { gate, decide } = openRollout(await open(SINCE), request as Item, NO_PROGRESS);
   const cluster = liveCluster(kubectl, { ...gate, isSimulated: true }, Date.now, NO_PROGRESS);
   let nodes = 0;
