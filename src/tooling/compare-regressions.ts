@@ -5,12 +5,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { FIXES } from '../kubernetes/versions/defects.js';
+import { fail } from './fail.js';
 
 const files = process.argv.slice(2);
-if (files.length === 0) {
-  console.error('usage: npm run versions:regressions -- CHANGELOG...');
-  process.exit(2);
-}
+if (files.length === 0) fail('usage: npm run versions:regressions -- CHANGELOG...');
 
 const cited = new Set(Object.values(FIXES).flatMap(({ sources }) => sources));
 

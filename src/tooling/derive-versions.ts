@@ -11,13 +11,9 @@ import { BUILT_IN_TABLES } from '../kubernetes/versions/tables.js';
 import { groupBy } from '../model/collections.js';
 import { today } from '../project/system/today.js';
 import { GATE_LIST, upstreamApis, upstreamGates } from './upstream.js';
+import { fail } from './fail.js';
 
 type Entry = Omit<Removal, 'source'> & { readonly value?: boolean };
-
-function fail(message: string): never {
-  console.error(message);
-  process.exit(2);
-}
 
 const [minor = '', checkout, previous] = process.argv.slice(2);
 if (!/^1\.\d+$/.test(minor) || checkout === undefined) fail('usage: npm run versions:derive -- MINOR CHECKOUT [PREVIOUS_CHECKOUT]');
