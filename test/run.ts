@@ -13,7 +13,7 @@ import { expectedSeconds, recordDurations } from './runner/durations.js';
 import { GROUPS, type Group, groupOfFile, mayHaveTests } from './runner/groups.js';
 import { withLock } from './runner/lock.js';
 import { type Result, runJobs } from './runner/pool.js';
-import { buildNeededBy, rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
+import { BUILD_LOCK, buildNeededBy, rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
 import { LAB_SAMPLES } from './runner/slow.js';
 import type { Counts, Job } from './runner/worker.js';
 
@@ -92,11 +92,11 @@ if (!groups.includes('install')) delete process.env.NODE_EXTRA_CA_CERTS;
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop(`stopped by ${signal}`));
 
-const { files, worker } = await withLock(join(root, '.tmp/build-lock'), async () => {
+const { files, worker } = await withLock(BUILD_LOCK, async () => {
   await regenerateIfStale();
   const bundled = await bundleTests(names, folder).catch(() => stop('the tests could not be bundled'));
   const selected = bundled.files.filter(({ name, imports }) => groups.some((group) => mayHaveTests(name, imports, group)));
-  rebuildIfStale(selected);
+  rebuildIfStale(new Set(selected.map(buildNeededBy)));
   return { files: selected, worker: bundled.worker };
 });
 const { verbose, title } = options;

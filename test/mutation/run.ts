@@ -1,5 +1,5 @@
 /**
- * Usage: tsx test/mutation/run.ts [--seed N] [--count N] [--file PART] [AREA ...]
+ * Usage: npm run mutation -- [--seed N] [--count N] [--file PART] [AREA ...]
  *
  * Samples mutants of each area and reports those that its tests do not kill. CONTRIBUTING.md describes the method.
  */

@@ -6,6 +6,9 @@ import { build } from 'esbuild';
 import { writeIndexes } from '../../src/tooling/indexes.js';
 import { type BundledFile, root } from './bundle.js';
 
+/** Processes that share a checkout hold this lock while they build. */
+export const BUILD_LOCK = join(root, '.tmp/build-lock');
+
 const GENERATOR = 'src/tooling/generate.ts';
 const TABLE_COMPILER = 'src/tooling/version-tables.ts';
 const MANIFESTS = ['package.json', 'package-lock.json', 'tsconfig.json'];
@@ -48,8 +51,7 @@ export function buildNeededBy({ imports }: BundledFile): 'all' | 'cli' | undefin
   return texts.some((text) => /^import [^;]*(\*|\bpremortem\b|\bentry\b)[^;]* from '.*\/premortem\.js'/m.test(text)) ? 'cli' : undefined;
 }
 
-export function rebuildIfStale(files: readonly BundledFile[]): void {
-  const needs = new Set(files.map(buildNeededBy));
+export function rebuildIfStale(needs: ReadonlySet<ReturnType<typeof buildNeededBy>>): void {
   if (!needs.has('all') && !needs.has('cli')) return;
   const outputs = needs.has('all') ? ['dist/cli.cjs', 'dist/library.mjs'] : ['dist/cli.cjs'];
   if (isStale(outputs, [...MANIFESTS, ...tree('src'), ...tree('rules')]))

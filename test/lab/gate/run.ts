@@ -10,7 +10,7 @@
  * The lab reads the API itself to confirm that the churn ended well and that the fault persisted. If not, or if the machine delayed a
  * heartbeat, the run is repeated. The logs of a wrong result are kept.
  */
-import { existsSync, mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -47,7 +47,6 @@ if (values.kind !== undefined && !kinds.includes(values.kind)) stop(`--kind must
 const kindFor = (seed: number) => values.kind ?? inTurn[seed % inTurn.length]!;
 const ROUNDS = roundsOf({ kind: kindFor(Number(first)), isCaused: values.caused });
 const cli = resolve(values.cli);
-if (!existsSync(cli)) stop(`${cli} does not exist: run npm run build`);
 const reason = missing();
 if (reason) stop(`the lab cannot run: ${reason}`);
 // Exiting stops the control plane.

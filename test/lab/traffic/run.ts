@@ -11,11 +11,10 @@
  * FOLDER gets workloads.jsonl, with the parameters, prediction and measurement of each workload, and the records of each round. `--again`
  * needs no cluster: it predicts again from the snapshots, or with `--dump` from the dumps, and writes workloads-again.jsonl.
  */
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { missedTargets, VERDICTS } from './judge.js';
-import { CLI } from './premortem.js';
 import { missing } from './programs.js';
 import { writeLines } from './records.js';
 import { judgeFolder, type Result } from './results.js';
@@ -56,7 +55,6 @@ const { values: options, positionals } = parseArgs({
   options: { again: { type: 'boolean' }, dump: { type: 'boolean' }, 'no-advice': { type: 'boolean' } },
 });
 if (positionals.length !== (options.again ? 1 : 3)) stop(USAGE);
-if (!existsSync(CLI)) stop(`${CLI} does not exist: run npm run build`);
 const folder = resolve(positionals.at(-1)!);
 if (!options.again) await runRounds(Number(positionals[0]), Number(positionals[1]), folder, !options['no-advice']);
 

@@ -5,11 +5,10 @@
  * The losses of a real drain are compared with those that were named. In two further drains, 24 stateless single replicas are surged by the
  * printed commands beside four controls, each under up to ten requests a second without retries.
  */
-import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CLI } from '../premortem.js';
 import { missing } from '../programs.js';
 import { runInSandbox } from '../sandbox.js';
 import { missingStores } from './store-images.js';
@@ -23,7 +22,6 @@ function stop(problem: string): never {
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { only: { type: 'string' } } });
 if (!/^\d+$/.test(positionals.join(' ')) || ![undefined, 'stores', 'surges'].includes(values.only)) stop(USAGE);
-if (!existsSync(CLI)) stop(`${CLI} does not exist: run npm run build`);
 const reason = missing() ?? (values.only === 'surges' ? undefined : missingStores());
 if (reason) stop(`the advice lab cannot run here: ${reason}`);
 
