@@ -169,12 +169,14 @@ function reportMismatch(cursor: Cursor, key: string, below: string, value: unkno
       : Array.isArray(value)
         ? 'a list'
         : 'a mapping';
+  // The released fingerprint calls null a mapping.
+  const actual = value === null ? 'null' : shown;
   cursor.base.remarks.add({
     rule: 'input/schema',
     severity: 'warning',
     key: `${path} ${expected}`,
     doubt: {},
-    message: identified(`${path} should be ${expected}, not ${shown}: treated as unknown`, 'wrong-field-type', path, expected, shown),
+    message: identified(`${path} should be ${expected}, not ${actual}: treated as unknown`, 'wrong-field-type', path, expected, shown),
     evidence: [evidence(place, `expected ${expected}`)],
   });
   return undefined;
