@@ -5,9 +5,10 @@ import * as assert from 'uvu/assert';
 import { manifest, UPDATES } from '../gitops/merge/updates.js';
 import { requires } from '../requires.js';
 import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
-import { CONTEXT, mutatedCases } from './validation/cases.js';
+import { CONTEXT, MANIFESTS, mutatedCases } from './validation/cases.js';
 import { compare, describeCase } from './validation/compare.js';
 import { connect, SERVER_FLAGS } from './validation/server.js';
+import { updateCases } from './validation/updates.js';
 
 const test = suite('lab: rejections');
 const reason = missing();
@@ -43,6 +44,13 @@ withServer('diff reports what the API server refuses or warns about in mutated m
   assert.ok(refused.length > 50 && accepted.length > 30);
   assert.equal(falseErrors.map(describeCase), []);
   assert.ok(missed.length <= 0.05 * (refused.length + warned.length), missed.map(describeCase).join('\n'));
+});
+
+withServer('diff reports each refused update of a field of a PersistentVolume, and no error in the others', async () => {
+  const volumes = MANIFESTS.filter(({ kind }) => kind === 'PersistentVolume');
+  const { refused, accepted, missed, falseErrors } = compare(await updateCases(await connect(await controlPlane(), CONTEXT), volumes));
+  assert.ok(refused.length > 20 && accepted.length > 20);
+  assert.equal([...missed, ...falseErrors].map(describeCase), []);
 });
 
 test.run();

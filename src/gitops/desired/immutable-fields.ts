@@ -2,14 +2,17 @@
 import { amountOf } from '../../kubernetes/quantity.js';
 import { parseBase64 } from '../../model/base64.js';
 import { type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
-import { isEqual, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, valueAt } from '../../model/values.js';
+import { isEqual, type Json, listAt, omit, pick, recordOf, textAt, valueAt } from '../../model/values.js';
+import { decodedForm } from '../stored/decoded-form.js';
+import { refusesJobTemplate, refusesPodSpec } from './pod-updates.js';
+import { setValue } from './values.js';
 
 export interface ImmutableField {
   readonly kinds: readonly string[];
   readonly path: string;
   /** The upstream validation. */
   readonly source: string;
-  /** What the server stores for a declared value. */
+  /** What the server compares, if not the value in decoded form. */
   readonly stored?: (value: unknown, object: Json) => unknown;
   /** Narrows the changes that are refused. It gets the stored values and the two objects. */
   readonly refuses?: (before: unknown, after: unknown, objects: readonly [Json, Json]) => boolean;
@@ -25,7 +28,7 @@ type Options = Pick<ImmutableField, 'stored' | 'refuses' | 'reason'>;
 
 const fields = (group: string, kinds: string, paths: string, options: Options = {}): ImmutableField[] =>
   paths
-    .split(' ')
+    .split(/\s+/)
     .map((path) => ({ kinds: kinds.split(' '), path, source: group === 'apiextensions' ? CRD : validation(group), ...options }));
 
 const byDefault = (fallback: unknown): Options => ({ stored: (value) => value ?? fallback });
@@ -35,75 +38,77 @@ const WHILE_IMMUTABLE: Options = { refuses: (_, __, [old]) => old.immutable === 
 
 const storageOf = (claim: unknown): number | undefined => amountOf('storage', valueAt(claim, 'spec.resources.requests.storage'));
 
-const claimTemplate = (claim: unknown): unknown => ({
-  ...pick(recordAt(claim, 'metadata'), ['name', 'labels', 'annotations']),
-  ...pick(recordAt(claim, 'spec'), ['accessModes', 'storageClassName', 'selector', 'dataSource']),
-  volumeMode: textAt(claim, 'spec.volumeMode') ?? 'Filesystem',
-  storage: storageOf(claim),
-});
+/** A Job with neither count has one completion (`SetDefaults_Job`). */
+const completionsOf: Options['stored'] = (count, job) => count ?? (valueAt(job, 'spec.parallelism') === undefined ? 1 : undefined);
 
-const containersIn = (spec: unknown): Json[] =>
-  ['initContainers', 'containers']
-    .flatMap((key) => listAt(spec, key))
-    .map((container) => pick(recordOf(container), ['name', 'image', 'command', 'args', 'env', 'envFrom', 'volumeMounts', 'resources']));
+/** The completions of an indexed Job can change together with its parallelism. A default stays if neither side declares a count. */
+const changesCompletions: Options['refuses'] = (_, after, [old, now]) =>
+  textAt(now, 'spec.completionMode') === 'Indexed'
+    ? after !== (valueAt(now, 'spec.parallelism') ?? 1)
+    : [old, now].some((job) => valueAt(job, 'spec.completions') !== undefined);
 
-/** Leaves out what only spells out a default, as far as a template commonly does. */
-const jobTemplate = (template: unknown): unknown => ({
-  ...pick(recordAt(template, 'metadata'), ['labels', 'annotations']),
-  ...pick(recordAt(template, 'spec'), ['restartPolicy', 'serviceAccountName', 'volumes', 'securityContext']),
-  containers: containersIn(valueAt(template, 'spec')),
-});
+const BESIDE_SOURCE =
+  'accessModes capacity claimRef mountOptions nodeAffinity persistentVolumeReclaimPolicy storageClassName volumeAttributesClassName volumeMode';
 
-/** Only the images and a few fields that are not compared here can change in a pod. A volume or a service account may be injected. */
-const podSpec = (spec: unknown): unknown => ({
-  ...pick(recordOf(spec), ['hostname', 'subdomain', 'nodeSelector', 'volumes', 'securityContext']),
-  restartPolicy: textAt(spec, 'restartPolicy') ?? 'Always',
-  containers: containersIn(spec).map((container) => omit(container, ['image'])),
-});
+/** These have their own rows, so that a snapshot which keeps only part of a volume source can show a revert. */
+const VOLUME_FIELDS = `spec.nfs.server spec.nfs.path spec.hostPath.path spec.local.path
+  spec.csi.driver spec.csi.volumeHandle spec.csi.volumeAttributes spec.csi.nodeStageSecretRef`;
+
+/** The secret for expansion can be added to a CSI volume. */
+function restOfVolumeSource(spec: unknown): Json {
+  const source: Json = { spec: omit(recordOf(spec), BESIDE_SOURCE.split(' ')) };
+  const excluded = [...VOLUME_FIELDS.split(/\s+/), 'spec.csi.controllerExpandSecretRef'];
+  return excluded.reduce((rest, path) => setValue(rest, path, null), source);
+}
 
 const hasType = (objects: readonly Json[], type: string): boolean[] => objects.map((service) => textAt(service, 'spec.type') === type);
 /** An address that was assigned is never None. */
 const changesClusterIP: Options['refuses'] = (before, after, objects) =>
   !hasType(objects, 'ExternalName').includes(true) && after !== undefined && (before !== undefined || after === 'None');
 
-/** `stringData` is merged into `data`. Encrypted values cannot be compared. */
-function secretData(_: unknown, secret: Json): unknown {
+/** Decodes base64, which would hide variables. */
+function secretData(data: unknown): unknown {
   const decode = (value: unknown): unknown =>
     /^(?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?$/.test(String(value)) ? base64(String(value)) : value;
-  const decoded = Object.entries(recordAt(secret, 'data')).map(([key, value]) => [key, decode(value)]);
-  return { ...Object.fromEntries(decoded), ...recordAt(secret, 'stringData') };
+  return Object.fromEntries(Object.entries(recordOf(data)).map(([key, value]) => [key, decode(value)]));
 }
 const base64 = (text: string): string => parseBase64(text.replaceAll('_', '/'));
 
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   ...fields('apps', 'Deployment DaemonSet ReplicaSet StatefulSet', 'spec.selector', ASSIGNED),
   ...fields('apps', 'StatefulSet', 'spec.serviceName'),
-  ...fields('apps', 'StatefulSet', 'spec.podManagementPolicy', byDefault('OrderedReady')),
-  ...fields('apps', 'StatefulSet', 'spec.volumeClaimTemplates', { stored: (claims) => listAt(claims, '').map(claimTemplate) }),
-  ...fields('batch', 'Job', 'spec.template', { stored: jobTemplate }),
-  ...fields('batch', 'Job', 'spec.completionMode', byDefault('NonIndexed')),
-  ...fields('batch', 'Job', 'spec.podFailurePolicy'),
-  ...fields('core', 'Pod', 'spec', { stored: podSpec, reason: 'is immutable, apart from its images' }),
+  ...fields('apps', 'StatefulSet', 'spec.podManagementPolicy'),
+  ...fields('apps', 'StatefulSet', 'spec.volumeClaimTemplates', {
+    stored: (claims) => listAt(claims, '').map((claim) => pick(recordOf(claim), ['metadata', 'spec'])),
+  }),
+  ...fields('batch', 'Job', 'spec.template', {
+    refuses: (before, after, [old]) => refusesJobTemplate(before, after, valueAt(old, 'spec.suspend') === true),
+  }),
+  ...fields('batch', 'Job', 'spec.completionMode spec.podFailurePolicy spec.successPolicy spec.backoffLimitPerIndex spec.managedBy'),
+  ...fields('batch', 'Job', 'spec.completions', { stored: completionsOf, refuses: changesCompletions }),
+  ...fields('core', 'Pod', 'spec', { refuses: refusesPodSpec, reason: 'is immutable, apart from its images' }),
   ...fields('core', 'Service', 'spec.clusterIP', { refuses: changesClusterIP }),
   ...fields('core', 'Service', 'spec.loadBalancerClass', {
     refuses: (before, after, objects) => before !== undefined && after !== undefined && !hasType(objects, 'LoadBalancer').includes(false),
   }),
-  ...fields('core', 'PersistentVolumeClaim', 'spec.accessModes spec.selector'),
-  ...fields('core', 'PersistentVolumeClaim', 'spec.storageClassName spec.volumeName spec.dataSourceRef spec.dataSource.name', ASSIGNED),
+  ...fields('core', 'PersistentVolumeClaim', 'spec.accessModes spec.selector spec.resources.limits'),
+  ...fields('core', 'PersistentVolumeClaim', 'spec.storageClassName', { refuses: (before) => before !== undefined }),
+  ...fields('core', 'PersistentVolumeClaim', 'spec.volumeName spec.dataSourceRef spec.dataSource.name spec.dataSource', ASSIGNED),
   ...fields('core', 'PersistentVolumeClaim', 'spec.resources.requests.storage', {
     stored: (_, claim) => storageOf(claim),
     refuses: (before, after) => Number(after) < Number(before),
     reason: 'cannot be lowered',
   }),
-  ...fields('core', 'PersistentVolumeClaim PersistentVolume', 'spec.volumeMode', byDefault('Filesystem')),
-  ...fields('core', 'PersistentVolume', 'spec.nfs.server spec.nfs.path spec.hostPath.path spec.local.path'),
-  ...fields('core', 'PersistentVolume', 'spec.csi.driver spec.csi.volumeHandle spec.csi.volumeAttributes spec.csi.nodeStageSecretRef'),
+  ...fields('core', 'PersistentVolumeClaim PersistentVolume', 'spec.volumeMode'),
+  ...fields('core', 'PersistentVolume', VOLUME_FIELDS),
   ...fields('core', 'PersistentVolume', 'spec.nodeAffinity', {
     refuses: (before) => before !== undefined && !/beta\./.test(JSON.stringify(before)),
   }),
-  ...fields('core', 'Secret', 'type', byDefault('Opaque')),
+  ...fields('core', 'PersistentVolume', 'spec', { stored: restOfVolumeSource, reason: 'has an immutable volume source' }),
+  ...fields('core', 'Secret', 'type'),
   ...fields('core', 'Secret', 'data', {
     stored: secretData,
+    // Encrypted values cannot be compared.
     refuses: (_, __, [old, now]) => old.immutable === true && !old.sops && !now.sops,
   }),
   ...fields('core', 'ConfigMap', 'data binaryData', WHILE_IMMUTABLE),
@@ -120,21 +125,10 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   ...fields('apiextensions', 'CustomResourceDefinition', 'spec.scope'),
 ];
 
-/** The API does not tell an empty list or map from an absent one. */
-function withoutEmpty(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value ?? undefined;
-  const entries = Object.entries(value).flatMap(([key, item]) => {
-    const kept = withoutEmpty(item);
-    return kept === undefined ? [] : [[key, kept] as const];
-  });
-  if (entries.length === 0) return undefined;
-  return isRecord(value) ? Object.fromEntries(entries) : entries.map(([, item]) => item);
+function storedValue({ path, stored }: ImmutableField, object: Json): unknown {
+  const decoded = decodedForm(object);
+  return stored ? stored(valueAt(decoded, path), decoded) : valueAt(decoded, path);
 }
-
-const storedValue = ({ path, stored }: ImmutableField, object: Json): unknown => {
-  const declared = valueAt(object, path) === '' ? undefined : valueAt(object, path);
-  return withoutEmpty(stored ? stored(declared, object) : declared);
-};
 
 /**
  * The first immutable field that an update changes. `observed` is the object in a snapshot: if it has the new value already, as when a

@@ -9,7 +9,7 @@ type Defaults = Json | ((parent: Json) => Json);
 
 const POD = String.raw`(?:^Pod|\.template)\.spec`;
 const CONTAINER = String.raw`${POD}\.(?:initC|c)ontainers\[\]`;
-const CLAIM = String.raw`(?:^PersistentVolumeClaim|\.volumeClaimTemplates\[\])`;
+const CLAIM = String.raw`(?:^PersistentVolumeClaim|\.volumeClaimTemplates\[\]|\.volumeClaimTemplate)`;
 
 /** An image without a tag or a digest has the tag `latest`. */
 const pullPolicy = (image = ''): string => (/:latest(?:@|$)|(?:^|\/)[^/:@]*$/.test(image) ? 'Always' : 'IfNotPresent');
@@ -17,7 +17,7 @@ const pullPolicy = (image = ''): string => (/:latest(?:@|$)|(?:^|\/)[^/:@]*$/.te
 /** A pattern for the end of a mapping's path, which starts with the kind and has `[]` for a list item, and the defaults of its fields. */
 const TABLE: readonly (readonly [string, Defaults])[] = [
   [String.raw`\.template`, { metadata: {} }],
-  [String.raw`\.jobTemplate`, { metadata: {} }],
+  [String.raw`\.(?:job|volumeClaim)Template`, { metadata: {} }],
   [
     POD,
     {
@@ -45,6 +45,7 @@ const TABLE: readonly (readonly [string, Defaults])[] = [
       tty: false,
     }),
   ],
+  [String.raw`^Pod\.spec`, { enableServiceLinks: true }],
   [String.raw`\.resources`, { limits: {}, requests: {} }],
   [String.raw`\.env\[\]`, { value: '' }],
   [String.raw`\.fieldRef`, { apiVersion: 'v1' }],

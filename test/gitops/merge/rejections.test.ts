@@ -13,6 +13,18 @@ test("predicts which of the lab's sample updates the API server refuses, and the
   assert.equal([wrong.map(({ title }) => title), IMMUTABLE_FIELDS.filter((field) => !fields.includes(field))], [[], []]);
 });
 
+test('a snapshot with part of a volume source shows a revert', () => {
+  const volume = (volumeHandle, fsType) => desired(manifest('PersistentVolume', 'web', { 'spec.csi': { volumeHandle, fsType } }).value);
+  assert.not(changedImmutableField(volume('b', 'xfs'), volume('a', 'xfs'), volume('a', undefined)));
+  assert.ok(changedImmutableField(volume('b', 'ext4'), volume('a', 'xfs'), volume('a', undefined)));
+});
+
+test('removing a misspelt field does not change the template of a Job', () => {
+  const job = (fields) => desired(manifest('Job', 'web', fields).value);
+  assert.not(changedImmutableField(job({ 'spec.template.spec.securityContext.runAsUsr': 1 }), job({})));
+  assert.ok(changedImmutableField(job({ 'spec.template.spec.securityContext.runAsUser': 1 }), job({})));
+});
+
 test('a change of an immutable field is not reported if the cluster has the new value, or if it is an unresolved variable', () => {
   const binding = (role: string) => desired(manifest('RoleBinding', 'web', { 'roleRef.name': role }).value);
   assert.ok(changedImmutableField(binding('edit'), binding('view'), binding('edit')));

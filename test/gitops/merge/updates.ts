@@ -53,6 +53,10 @@ const NFS = { 'spec.nfs': { server: 'a.example.com', path: '/a' } };
 const CSI = { 'spec.csi': { driver: 'a.example.com', volumeHandle: 'a' } };
 const hostname = { key: 'kubernetes.io/hostname', operator: 'In', values: ['a'] };
 const LOCAL = { 'spec.local.path': '/a', 'spec.nodeAffinity.required.nodeSelectorTerms': [{ matchExpressions: [hostname] }] };
+const POD = 'spec.template.spec';
+const INDEXED = { 'spec.completionMode': 'Indexed' };
+const SUSPENDED = { 'spec.suspend': true };
+const tolerations = [{ key: 'dedicated', operator: 'Exists' }];
 const IMMUTABLE = { immutable: true };
 const BALANCER = { 'spec.type': 'LoadBalancer', 'spec.loadBalancerClass': 'example.com/a' };
 
@@ -76,6 +80,30 @@ const REFUSED: Row[] = [
   ['Job', { [`${CONTAINER}.image`]: 'example.com/web:2' }],
   ['Job', { 'spec.completionMode': 'Indexed' }],
   ['Job', { 'spec.podFailurePolicy.rules': [{ action: 'Ignore', onExitCodes: { operator: 'In', values: [3] } }] }],
+  ['Job', { [`${POD}.tolerations`]: tolerations }],
+  ['Job', { [`${POD}.nodeSelector.pool`]: '' }],
+  ['Job', { [`${POD}.serviceAccount`]: 'other' }],
+  ['Job', { [`${CONTAINER}.securityContext`]: {} }],
+  ['Job', { [`${CONTAINER}.securityContext.privileged`]: false }, SUSPENDED],
+  ['Job', { 'spec.completions': 2 }],
+  ['Job', { 'spec.completions': 2 }, INDEXED],
+  ['Job', { 'spec.backoffLimitPerIndex': 0 }, INDEXED],
+  ['Job', { 'spec.successPolicy.rules': [{ succeededCount: 1 }] }, INDEXED],
+  ['Job', { 'spec.managedBy': 'example.com/queue' }],
+  ['Pod', { 'spec.containers[0].workingDir': '/a' }],
+  ['Pod', { 'spec.tolerations': [] }, { 'spec.tolerations': tolerations }],
+  ['Pod', { 'spec.activeDeadlineSeconds': 90 }, { 'spec.activeDeadlineSeconds': 60 }],
+  ['Pod', { 'spec.schedulingGates': [{ name: 'quota' }] }],
+  ['StatefulSet', { 'spec.volumeClaimTemplates[0].spec.volumeAttributesClassName': 'gold' }],
+  ['PersistentVolume', { 'spec.csi.fsType': 'xfs' }, CSI],
+  ['PersistentVolumeClaim', { 'spec.storageClassName': '' }],
+  ['PersistentVolumeClaim', { 'spec.storageClassName': undefined }],
+  ['PersistentVolumeClaim', { 'spec.resources.limits.storage': '9Gi' }],
+  [
+    'PersistentVolumeClaim',
+    { 'spec.dataSource.kind': 'VolumeSnapshot', 'spec.dataSource.apiGroup': 'snapshot.storage.k8s.io' },
+    { 'spec.dataSource': { kind: 'PersistentVolumeClaim', name: 'a' } },
+  ],
   ['Pod', { 'spec.containers[0].args': ['--fast'] }],
   ['Service', { 'spec.clusterIP': 'None' }],
   ['Service', { 'spec.clusterIP': '10.96.0.12' }, { 'spec.clusterIP': '10.96.0.11' }],
@@ -133,6 +161,22 @@ const ACCEPTED: Row[] = [
   ['StatefulSet', { 'spec.volumeClaimTemplates[0].spec.resources.requests.storage': '2048Mi' }],
   ['StatefulSet', { 'spec.volumeClaimTemplates[0].apiVersion': 'v1', 'spec.volumeClaimTemplates[0].kind': 'PersistentVolumeClaim' }],
   ['Job', { 'spec.backoffLimit': 1, [`${CONTAINER}.imagePullPolicy`]: 'IfNotPresent' }],
+  [
+    'Job',
+    { [`${CONTAINER}.resources.requests`]: { cpu: 0.5, memory: 2 ** 30 } },
+    { [`${CONTAINER}.resources.requests`]: { cpu: '500m', memory: '1Gi' } },
+  ],
+  ['Job', { [`${POD}.volumes[0].secret.defaultMode`]: 0o644 }, { [`${POD}.volumes`]: [{ name: 'a', secret: { secretName: 'a' } }] }],
+  ['Job', { [`${POD}.volumes[0].emptyDir`]: {} }, { [`${POD}.volumes`]: [{ name: 'a' }] }],
+  ['Job', { [`${CONTAINER}.workingDir`]: '', [`${CONTAINER}.stdinOnce`]: false }],
+  ['Job', { [`${POD}.tolerations`]: tolerations, [`${POD}.nodeSelector.pool`]: 'a' }, SUSPENDED],
+  ['Job', { 'spec.completions': 2, 'spec.parallelism': 2 }, INDEXED],
+  ['Job', { 'spec.parallelism': 2 }, { 'spec.completions': undefined }],
+  ['Pod', { 'spec.tolerations': tolerations, 'spec.activeDeadlineSeconds': 60, 'spec.enableServiceLinks': true }],
+  ['Pod', { 'spec.containers[0].resources.requests.cpu': 1 }, { 'spec.containers[0].resources.limits.cpu': 1 }],
+  ['Pod', { 'spec.containers[0].image': 'example.com/web:latest' }, { 'spec.containers[0].imagePullPolicy': 'Always' }],
+  ['Pod', { 'spec.schedulingGates': undefined, 'spec.nodeSelector.pool': 'a' }, { 'spec.schedulingGates': [{ name: 'quota' }] }],
+  ['PersistentVolume', { 'spec.csi.controllerExpandSecretRef': { name: 'a', namespace: 'default' }, 'spec.csi.readOnly': false }, CSI],
   ['Pod', { 'spec.containers[0].image': 'example.com/web:2', 'spec.restartPolicy': 'Always' }],
   ['Service', { 'spec.type': 'NodePort' }],
   ['Service', { 'spec.clusterIP': undefined }, { 'spec.clusterIP': '10.96.0.13' }],

@@ -11,7 +11,7 @@ export const CONTEXT = fixture('context');
 export const MANIFESTS = [...fixture('workloads'), ...fixture('others')];
 
 /** These would change the answers to other cases, so they are only tried as new objects. */
-const NEVER_STORED = /^(?:\w+WebhookConfiguration|APIService|ResourceQuota|LimitRange|CustomResourceDefinition)$/;
+export const NEVER_STORED = /^(?:\w+WebhookConfiguration|APIService|ResourceQuota|LimitRange|CustomResourceDefinition)$/;
 
 export interface Case {
   readonly title: string;

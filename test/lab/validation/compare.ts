@@ -40,3 +40,17 @@ export const describeCase = ({ title, reply, findings }) =>
     `server: ${reply.verdict} ${reply.text.slice(0, 300)}`,
     ...findings.map(({ severity, message }) => `${severity}: ${message}`),
   ].join('\n    ');
+
+/** Prints the differences and the totals. Returns whether the targets are met. */
+export function printComparison({ refused, warned, accepted, refusedAsError, missed, falseErrors, falseWarnings }): boolean {
+  for (const [heading, list] of Object.entries({ missed, 'false error': falseErrors, 'false warning': falseWarnings }))
+    for (const one of list) console.log(`${heading}: ${describeCase(one)}`);
+  const expected = refused.length + warned.length;
+  const share = (expected - missed.length) / expected;
+  console.log(`the server refused ${refused.length}, warned about ${warned.length} and accepted ${accepted.length}`);
+  console.log(
+    `reported: ${expected - missed.length} of ${expected} (${(share * 100).toFixed(1)}%); ${refusedAsError.length} refusals are errors`,
+  );
+  console.log(`false errors: ${falseErrors.length}; false warnings: ${falseWarnings.length}`);
+  return share >= 0.95 && falseErrors.length === 0;
+}

@@ -8,6 +8,8 @@ export const SERVER_FLAGS = { 'allow-privileged': 'true' };
 export interface Reply {
   readonly verdict: 'refused' | 'warned' | 'accepted';
   readonly text: string;
+  /** The object with its defaults, if the server has stored it. */
+  readonly stored?: object;
 }
 
 export type Apply = (value, options: { readonly dryRun: boolean }) => Promise<Reply>;
@@ -34,7 +36,11 @@ export async function connect({ ask }: Pick<ControlPlane, 'ask'>, context: reado
     const url = `${prefixOf(value.apiVersion)}${scope}/${resource.name}/${encodeURIComponent(name)}?${query}`;
     const { status, text, warnings } = await ask('PATCH', url, value, 'application/apply-patch+yaml');
     if (status >= 400) return { verdict: 'refused', text: text.startsWith('{') ? JSON.parse(text).message : text };
-    return { verdict: warnings.length > 0 ? 'warned' : 'accepted', text: warnings.join('; ') };
+    return {
+      verdict: warnings.length > 0 ? 'warned' : 'accepted',
+      text: warnings.join('; '),
+      ...(!dryRun && { stored: JSON.parse(text) }),
+    };
   };
   for (const value of context) {
     const { verdict, text } = await apply(value, { dryRun: false });
