@@ -2,7 +2,7 @@
 import { amountOf } from '../../kubernetes/quantity.js';
 import { parseBase64 } from '../../model/base64.js';
 import { type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
-import { isEqual, type Json, listAt, omit, pick, recordOf, textAt, valueAt } from '../../model/values.js';
+import { isEqual, isRecord, type Json, listAt, omit, pick, recordOf, textAt, valueAt } from '../../model/values.js';
 import { decodedForm } from '../stored/decoded-form.js';
 import { refusesJobTemplate, refusesPodSpec } from './pod-updates.js';
 import { setValue } from './values.js';
@@ -130,6 +130,19 @@ function storedValue({ path, stored }: ImmutableField, object: Json): unknown {
   return stored ? stored(valueAt(decoded, path), decoded) : valueAt(decoded, path);
 }
 
+const variablesIn = (value: unknown): string => String(JSON.stringify([value]).match(/\$\{[^}]*\}/g));
+
+/** `after`, with the earlier value of each part whose variables differ, because such a part may resolve to that value. */
+function withoutUnresolvedChanges(before: unknown, after: unknown): unknown {
+  if (variablesIn(before) === variablesIn(after)) return after;
+  if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
+    return after.map((item, index) => withoutUnresolvedChanges(before[index], item));
+  if (!isRecord(before) || !isRecord(after)) return before;
+  if (variablesIn(Object.keys(before)) !== variablesIn(Object.keys(after))) return before;
+  const entries = Object.keys({ ...before, ...after }).map((key) => [key, withoutUnresolvedChanges(before[key], after[key])]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
 /**
  * The first immutable field that an update changes. `observed` is the object in a snapshot: if it has the new value already, as when a
  * refused change is reverted, nothing changes. Values with unresolved variables are not compared.
@@ -139,10 +152,9 @@ export function changedImmutableField(old: DesiredObject, now: DesiredObject, ob
   if (old.partial || now.partial || kindOf(old) !== kind || !keyOf(now).startsWith(`${kind} `)) return undefined;
   return IMMUTABLE_FIELDS.find((field) => {
     if (!field.kinds.includes(kind)) return false;
-    const [before, after] = [storedValue(field, old.value), storedValue(field, now.value)];
+    const before = storedValue(field, old.value);
+    const after = withoutUnresolvedChanges(before, storedValue(field, now.value));
     if (isEqual(before, after) || !(field.refuses?.(before, after, [old.value, now.value]) ?? true)) return false;
-    const variables = (value: unknown): string => String(JSON.stringify([value]).match(/\$\{[^}]*\}/g));
-    if (variables(before) !== variables(after)) return false;
     return valueAt(observed?.value, field.path) === undefined || !isEqual(storedValue(field, observed!.value), after);
   });
 }

@@ -1,5 +1,6 @@
 /** What an update may change in a Pod, and in the template of a Job. Every other field is immutable. All values are in decoded form. */
-import { isEqual, type Json, numberAt, omit, recordAt, recordOf, recordsOf } from '../../model/values.js';
+import { isEqual, type Json, numberAt, omit, recordAt, recordOf, recordsOf, textAt } from '../../model/values.js';
+import { pullPolicy } from '../stored/defaults.js';
 
 const ACCOUNT = ['serviceAccountName', 'serviceAccount'];
 const CONTAINERS = ['initContainers', 'containers'];
@@ -68,7 +69,8 @@ function changesContainers(before: readonly Json[], after: readonly Json[], host
   return before.some((old, index) => {
     const now = after[index]!;
     // The decoded form lacks the pull policy that is the default for its image.
-    const ignored = old.image === now.image ? [] : ['image', 'imagePullPolicy'];
+    const hasSameDefault = pullPolicy(textAt(old, 'image')) === pullPolicy(textAt(now, 'image'));
+    const ignored = hasSameDefault ? ['image'] : ['image', 'imagePullPolicy'];
     const immutablePart = (container: Json): Json => omit(withPodDefaults(container, hostNetwork), ignored);
     return !isEqual(immutablePart(old), immutablePart(now));
   });

@@ -12,7 +12,7 @@ const CONTAINER = String.raw`${POD}\.(?:initC|c)ontainers\[\]`;
 const CLAIM = String.raw`(?:^PersistentVolumeClaim|\.volumeClaimTemplates\[\]|\.volumeClaimTemplate)`;
 
 /** An image without a tag or a digest has the tag `latest`. */
-const pullPolicy = (image = ''): string => (/:latest(?:@|$)|(?:^|\/)[^/:@]*$/.test(image) ? 'Always' : 'IfNotPresent');
+export const pullPolicy = (image = ''): string => (/:latest(?:@|$)|(?:^|\/)[^/:@]*$/.test(image) ? 'Always' : 'IfNotPresent');
 
 /** A pattern for the end of a mapping's path, which starts with the kind and has `[]` for a list item, and the defaults of its fields. */
 const TABLE: readonly (readonly [string, Defaults])[] = [

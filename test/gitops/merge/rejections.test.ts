@@ -19,6 +19,16 @@ test('a snapshot with part of a volume source shows a revert', () => {
   assert.ok(changedImmutableField(volume('b', 'ext4'), volume('a', 'xfs'), volume('a', undefined)));
 });
 
+test('an unresolved variable hides only the change of its own field', () => {
+  const job = (fields) => desired(manifest('Job', 'web', fields).value);
+  const image = { 'spec.template.spec.containers[0].image': 'example.com/web:2' };
+  for (const path of ['nodeSelector.pool', 'containers[0].workingDir']) {
+    const variable = { [`spec.template.spec.${path}`]: `$\{VALUE}` };
+    assert.not(changedImmutableField(job({}), job(variable)), path);
+    assert.ok(changedImmutableField(job({}), job({ ...variable, ...image })), path);
+  }
+});
+
 test('removing a misspelt field does not change the template of a Job', () => {
   const job = (fields) => desired(manifest('Job', 'web', fields).value);
   assert.not(changedImmutableField(job({ 'spec.template.spec.securityContext.runAsUsr': 1 }), job({})));

@@ -90,6 +90,7 @@ const REFUSED: Row[] = [
   ['Job', { 'spec.backoffLimitPerIndex': 0 }, INDEXED],
   ['Job', { 'spec.successPolicy.rules': [{ succeededCount: 1 }] }, INDEXED],
   ['Job', { 'spec.managedBy': 'example.com/queue' }],
+  ['Pod', { 'spec.containers[0].image': 'example.com/web:2', 'spec.containers[0].imagePullPolicy': 'Never' }],
   ['Pod', { 'spec.containers[0].workingDir': '/a' }],
   ['Pod', { 'spec.tolerations': [] }, { 'spec.tolerations': tolerations }],
   ['Pod', { 'spec.activeDeadlineSeconds': 90 }, { 'spec.activeDeadlineSeconds': 60 }],
