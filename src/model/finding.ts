@@ -5,6 +5,12 @@ import type { ImpactKind } from './timeline.js';
 import type { Doubt } from './doubt.js';
 
 export type Severity = 'error' | 'warning' | 'info';
+/**
+ * What a finding says. A harm: the plan breaks, or may break, something in this cluster. A doubt: something that could change the result is
+ * not known. Advice: nothing breaks unless something else fails too.
+ */
+export type Meaning = (typeof MEANINGS)[number];
+export const MEANINGS = ['harm', 'doubt', 'advice'] as const;
 /** How well sourced a rule is, never how likely the event. */
 export type Confidence = 'high' | 'medium' | 'low';
 /** How sure a predicted impact is: in every run, in the likely run, in some run. */
@@ -62,6 +68,8 @@ export interface Finding {
   readonly severity: Severity;
   /** What its rule says, where a configuration gives it another severity. */
   readonly ruled?: Severity;
+  /** What its rule file declares. Use `meaningOf`, which also knows the rules without a file. */
+  readonly meaning?: Meaning;
   readonly confidence: Confidence;
   readonly plan?: string;
   readonly cluster?: string;

@@ -1,3 +1,5 @@
+import type { Meaning } from './finding.js';
+
 /** The versions that have a hazard, in words. */
 export interface AffectedVersions {
   /** The defect, if a rule covers several. */
@@ -11,6 +13,8 @@ export interface RuleDescription {
   readonly id: string;
   /** A severity, or all those that its expression can have. */
   readonly severity: string;
+  /** Only a custom rule may lack it. */
+  readonly meaning?: Meaning;
   readonly confidence: string;
   /** The title: one sentence without a full stop. */
   readonly what: string;

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { stop: stop, balancer: balancer, client: client }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'stop.mayBeAbrupt && has(stop.mode) && !(client.component in stop.thenRestarted) ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { balancer: balancer, stop: stop, client: client }
 when: >-

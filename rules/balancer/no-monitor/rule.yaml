@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: high
 for: { balancer: balancer, stop: stop }
 when: >-

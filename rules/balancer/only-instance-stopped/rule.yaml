@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: medium
 for: { balancer: balancer, step: step }
 when: >-

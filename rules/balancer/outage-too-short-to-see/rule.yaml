@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { balancer: balancer, stop: stop, client: client }
 when: >-

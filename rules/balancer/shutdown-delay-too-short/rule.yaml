@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { balancer: balancer, stop: stop, component: component }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'certificate.days < 0.0 ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { plan: plan, certificate: certificate }
 when: >-

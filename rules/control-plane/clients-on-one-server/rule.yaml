@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: low
 for: { crowd: crowd }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'replacedFlag.unless == "" ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { replacedFlag: replacedFlag }
 when: 'true'

@@ -1,4 +1,5 @@
 severity: 'upgrade.restoresEtcd ? "warning" : "error"'
+meaning: harm
 confidence: medium
 for: { upgrade: upgrade }
 when: >-

@@ -1,4 +1,5 @@
 severity: info
+meaning: advice
 confidence: high
 for: { plan: plan, component: component }
 when: >-

@@ -1,6 +1,7 @@
 severity: >-
   ref.hasAlternative ? "info" : ref.kind == "address" && ref.basis == "stated" && ref.change == "removes" && ref.when ==
   "run" && !ref.mayBeUpdated ? "error" : "warning"
+meaning: harm
 confidence: medium
 for: { ref: staleReference }
 when: ref.step != ""

@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: high
 for: { change: publishedChange, dns: dns }
 when: change.rule == "dns/corefile-plugin-removed"

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { upgrade: upgrade, cluster: cluster }
 when: >-

@@ -1,4 +1,5 @@
 severity: '"ipvs" in cluster.kubeProxyModes ? "warning" : "info"'
+meaning: harm
 confidence: medium
 for: { step: step, cluster: cluster }
 when: >-

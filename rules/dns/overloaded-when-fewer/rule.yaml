@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { loss: dnsLoss }
 when: loss.left * loss.queriesPerSecondPerReplica < loss.peakQueriesPerSecond && loss.left > 0.0

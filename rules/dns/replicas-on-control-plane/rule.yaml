@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: high
 for: { dns: dns, pod: dnsPod, stop: stop, cluster: cluster }
 when: >-

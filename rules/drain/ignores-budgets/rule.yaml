@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { drain: drain }
 when: drain.disableEviction && size(drain.guarded) > 0

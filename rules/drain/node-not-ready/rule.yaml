@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 explains: [drain-blocked, drain-failed]
 for: { drain: drain }

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { harm: podHarm }
 when: harm.kind == "protected-pod"

@@ -1,4 +1,5 @@
 severity: info
+meaning: doubt
 confidence: high
 for: { budget: operatorBudget }
 when: '!budget.known'

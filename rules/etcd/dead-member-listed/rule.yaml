@@ -1,4 +1,5 @@
 severity: 'size(departure.left) * 2 >= cluster.controlPlaneNodes ? "error" : "warning"'
+meaning: harm
 confidence: low
 for: { departure: departure, cluster: cluster }
 when: >-

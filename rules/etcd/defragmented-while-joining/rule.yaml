@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: high
 for: { defrag: step, member: step, etcd: etcd }
 when: >-

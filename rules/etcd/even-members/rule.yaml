@@ -1,4 +1,5 @@
 severity: 'etcd.left == 2 ? "warning" : "info"'
+meaning: advice
 confidence: high
 for: { plan: plan, etcd: etcd }
 when: >-

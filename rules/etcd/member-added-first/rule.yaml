@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: high
 for: { added: step, removed: step, node: node }
 when: >-

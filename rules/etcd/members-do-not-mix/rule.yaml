@@ -1,4 +1,5 @@
 severity: 'upgrade.component == "cluster" && upgrade.etcd.olderThan("3.6") ? "error" : "warning"'
+meaning: harm
 confidence: medium
 for: { upgrade: upgrade, etcd: etcd }
 when: >-

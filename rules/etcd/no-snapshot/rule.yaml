@@ -1,4 +1,5 @@
 severity: 'cluster.nodes > 0 && cluster.controlPlaneNodes == 0 ? "info" : "warning"'
+meaning: advice
 confidence: high
 for: { plan: plan, cluster: cluster }
 when: >-

@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: high
 for: { restore: restore }
 when: size(restore.members) > 0 && size(restore.others) > 0

@@ -1,4 +1,5 @@
 severity: 'affected("etcdLearnerPromotion", upgrade.etcd) && upgrade.from.olderThan("1.34") ? "error" : "warning"'
+meaning: harm
 confidence: medium
 for: { upgrade: upgrade, etcd: etcd }
 when: >-

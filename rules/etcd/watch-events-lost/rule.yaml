@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: high
 for: { etcd: etcd, stop: stop }
 when: >-

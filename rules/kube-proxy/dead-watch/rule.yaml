@@ -1,5 +1,6 @@
 severity: >-
   client.checkMayHang || "kube-proxy" in stop.thenRestarted ? "info" : has(stop.mode) ? "error" : "warning"
+meaning: harm
 confidence: high
 for: { stop: stop, client: client, balancer: balancer }
 when: >-

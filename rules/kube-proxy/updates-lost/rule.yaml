@@ -1,4 +1,5 @@
 severity: '"kube-proxy" in step.thenRestarted || "host" in step.thenRestarted ? "info" : "warning"'
+meaning: harm
 confidence: high
 for: { step: step, node: node }
 when: >-

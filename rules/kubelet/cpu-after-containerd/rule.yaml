@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { step: step, client: reachedComponent }
 when: >-

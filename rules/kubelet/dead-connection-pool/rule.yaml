@@ -1,5 +1,6 @@
 severity: >-
   "kubelet" in stop.thenRestarted ? "info" : client.poolDefect == "affected" ? (has(stop.mode) && "kubelet" in stop.leavesDead ? "error" : "warning") : client.version.atLeast("1.19.0") ? "info" : "warning"
+meaning: harm
 confidence: high
 for: { stop: stop, client: client }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'skew.served ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { skew: skew }
 when: >-

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { misfit: misfit }
 when: misfit.step != ""

@@ -1,4 +1,5 @@
 severity: 'start.how == "restart" ? "warning" : "info"'
+meaning: harm
 confidence: high
 for: { start: kubeletStart }
 when: >-

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { start: kubeletStart }
 when: >-

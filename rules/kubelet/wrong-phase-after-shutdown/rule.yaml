@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: high
 for: { host: host }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'use.served ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { use: manifestApi }
 when: use.removedIn != ""

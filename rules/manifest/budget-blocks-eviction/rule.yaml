@@ -1,4 +1,5 @@
 severity: 'budget.autoscaled && !budget.requiresAll ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { budget: manifestBudget }
 when: budget.evictable && (budget.requiresAll || (budget.replicas > 0 && budget.required >= budget.replicas))

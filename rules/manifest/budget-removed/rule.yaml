@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { workload: manifestWorkload }
 when: workload.lostBudget != "" && workload.kind != "DaemonSet" && workload.replicas >= 2

@@ -1,4 +1,5 @@
 severity: 'dns.replicas == 1 ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { dns: manifestDns }
 when: dns.pinned && !dns.deleted && dns.workers

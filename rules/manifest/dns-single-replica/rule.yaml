@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { dns: manifestDns }
 when: dns.replicas == 1 && dns.others == 0

@@ -1,4 +1,5 @@
 severity: 'dns.deleted && !dns.snapshot ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { dns: manifestDns }
 when: dns.first && !dns.served

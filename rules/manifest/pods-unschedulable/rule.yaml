@@ -1,4 +1,5 @@
 severity: 'workload.nodeAutoscaler || (workload.lacksCapacity && workload.priority > 0) ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { workload: manifestWorkload }
 when: workload.unschedulable > 0

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { workload: manifestWorkload }
 when: workload.stall != "" && (workload.kind == "DaemonSet" || !workload.nodeAutoscaler)

@@ -1,4 +1,5 @@
 severity: 'service.backendState == "running" && service.snapshot ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { service: manifestService }
 when: '!service.served && service.backend != ""'

@@ -1,4 +1,5 @@
 severity: 'webhook.replicas == 1 && !webhook.blocksPods ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { webhook: manifestWebhook }
 when: webhook.failsClosed && (webhook.serviceDeleted || webhook.replicas in [0, 1])

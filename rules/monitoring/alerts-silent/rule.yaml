@@ -1,4 +1,5 @@
 severity: 'size(workload.nodes) == 1 && step.action == "drain" ? "info" : "warning"'
+meaning: harm
 confidence: low
 for: { step: step, workload: workload }
 when: >-

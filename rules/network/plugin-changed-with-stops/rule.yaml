@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: low
 for: { step: step, host: host }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'size(lost.stranded) > 0 && lost.certain ? "error" : size(lost.selectedBy) > 0 ? "warning" : "info"'
+meaning: harm
 confidence: medium
 for: { lost: lostLabel }
 when: lost.kind == "label" && (lost.certain || size(lost.selectedBy) > 0)

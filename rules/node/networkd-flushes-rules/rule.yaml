@@ -1,4 +1,5 @@
 severity: 'cluster.cni == "cilium" && has(cluster.cniVersion) && cluster.cniVersion.atLeast("1.14") ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { step: step, node: reachedNode, cluster: cluster }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'risk.certain ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { risk: bootRisk }
 when: size(risk.nodes) > 0

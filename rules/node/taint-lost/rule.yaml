@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { lost: lostLabel }
 when: lost.kind == "taint"

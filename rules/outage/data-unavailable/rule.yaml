@@ -1,4 +1,5 @@
 severity: outage.severity
+meaning: harm
 confidence: medium
 for: { outage: outage }
 when: outage.kind == "data-unavailable"

@@ -1,4 +1,5 @@
 severity: outage.severity
+meaning: harm
 confidence: high
 for: { outage: outage }
 when: outage.kind == "pod-eviction"

@@ -1,4 +1,5 @@
 severity: info
+meaning: advice
 confidence: low
 for: { step: step, workload: workload }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'gate.certainty == "possible" ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { gate: gate }
 when: gate.never

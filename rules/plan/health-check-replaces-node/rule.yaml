@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: low
 for: { host: host, workload: workload, cluster: cluster }
 when: >-

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { host: host, check: healthCheck }
 when: >-

@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: medium
 for: { roll: roll }
 when: >-

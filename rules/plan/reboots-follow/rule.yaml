@@ -1,4 +1,5 @@
 severity: warning
+meaning: doubt
 confidence: low
 for: { step: step, workload: workload }
 when: >-

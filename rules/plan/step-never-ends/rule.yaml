@@ -1,4 +1,5 @@
 severity: 'halt.certainty == "possible" ? "warning" : "error"'
+meaning: harm
 confidence: high
 for: { halt: halt }
 when: halt.action != "drain"

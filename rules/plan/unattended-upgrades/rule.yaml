@@ -1,4 +1,5 @@
 severity: warning
+meaning: advice
 confidence: high
 for: { host: host }
 when: >-

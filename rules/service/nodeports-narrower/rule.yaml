@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: low
 for: { step: step, node: reachedNode, service: service }
 when: >-

@@ -1,4 +1,5 @@
 severity: info
+meaning: advice
 confidence: high
 for: { addon: retiredAddon }
 when: 'true'

@@ -1,6 +1,7 @@
 severity: >-
   addon.status == "unknown" || addon.preexisting ? "info" : addon.failure == "" || addon.partial ? (addon.temporary ? "info" : "warning") :
   addon.temporary ? "warning" : "error"
+meaning: harm
 confidence: medium
 for: { addon: addonVersion }
 when: addon.status != "supported"

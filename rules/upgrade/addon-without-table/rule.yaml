@@ -1,4 +1,5 @@
 severity: info
+meaning: doubt
 confidence: medium
 for: { controllers: unlistedControllers }
 when: controllers.count > 0 || size(controllers.apiGroups) > 0

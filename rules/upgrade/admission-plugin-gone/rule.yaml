@@ -1,4 +1,5 @@
 severity: error
+meaning: harm
 confidence: high
 for: { upgrade: upgrade, component: reachedComponent }
 when: >-

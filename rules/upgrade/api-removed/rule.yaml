@@ -1,4 +1,5 @@
 severity: 'use.how == "requested" || use.how == "manifest" ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { upgrade: upgrade, use: apiUse }
 when: >-

@@ -1,4 +1,5 @@
 severity: 'hazard.severity == "error" ? "error" : "warning"'
+meaning: harm
 confidence: medium
 for: { hazard: bundledHazard }
 when: '!hazard.upstream'

@@ -1,4 +1,5 @@
 severity: 'kubeletUpgrade.restartsContainers ? "error" : kubeletUpgrade.bundled ? "info" : "warning"'
+meaning: harm
 confidence: high
 for: { kubeletUpgrade: kubeletUpgrade }
 when: '!kubeletUpgrade.drained && kubeletUpgrade.crossesMinor'

@@ -1,4 +1,5 @@
 severity: warning
+meaning: doubt
 confidence: high
 for: { change: publishedChange }
 when: change.rule == "upgrade/notes-not-read"

@@ -1,4 +1,5 @@
 severity: 'use.how == "requested" || use.how == "manifest" ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { upgrade: upgrade, use: apiUse }
 when: size(upgrade.reaches) == 0 && size(removedOperatorApis(upgrade.component, upgrade.to, [use.api])) > 0

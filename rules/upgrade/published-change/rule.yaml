@@ -1,4 +1,5 @@
 severity: 'change.severity == "error" ? "error" : "warning"'
+meaning: harm
 confidence: medium
 for: { change: publishedChange }
 when: change.rule == "upgrade/published-change" && change.isKnown

@@ -1,4 +1,5 @@
 severity: 'selection.what == "route reflectors" ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { removal: removal, selection: selection }
 when: removal.label == selection.label && (!has(removal.applies) || removal.applies)

@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: low
 for: { upgrade: upgrade, node: reachedNode }
 when: >-

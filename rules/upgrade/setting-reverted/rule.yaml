@@ -1,4 +1,5 @@
 severity: 'rewrite.grade == "error" && rewrite.unless != "" ? "warning" : rewrite.grade'
+meaning: harm
 confidence: high
 for: { rewrite: rewrite }
 when: rewrite.kind != "image" && rewrite.setting != ""

@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: medium
 for: { upgrade: upgrade }
 when: size(upgrade.programs) > 0 && size(unfixedRegressions(upgrade.programs, upgrade.from, upgrade.to)) > 0

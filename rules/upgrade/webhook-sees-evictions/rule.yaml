@@ -1,4 +1,5 @@
 severity: info
+meaning: doubt
 confidence: medium
 for: { webhook: upgradeWebhook }
 when: webhook.stopsEvictions

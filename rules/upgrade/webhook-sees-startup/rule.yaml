@@ -1,4 +1,5 @@
 severity: 'size(webhook.newKinds) > 0 ? "warning" : "info"'
+meaning: harm
 confidence: medium
 for: { webhook: upgradeWebhook }
 when: webhook.failsClosed && size(webhook.startupKinds) > 0

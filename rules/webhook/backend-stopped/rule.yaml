@@ -1,4 +1,5 @@
 severity: 'has(webhook.refusesOwnPods) && webhook.refusesOwnPods || has(webhook.refusesLeases) && webhook.refusesLeases ? "error" : "warning"'
+meaning: harm
 confidence: high
 for: { step: step, webhook: webhook }
 when: >-

@@ -1,6 +1,7 @@
 severity: >-
   step.action == "reboot" && !step.drained && has(webhook.nodes) && size(webhook.nodes) > 0 && webhook.nodes.all(node, node in step.nodes) ?
   "error" : "warning"
+meaning: harm
 confidence: medium
 for: { step: step, webhook: webhook }
 when: step.startsServer && size(webhook.startKinds) > 0 && webhook.failurePolicy == "Fail" && webhook.service != ""

@@ -1,4 +1,5 @@
 severity: info
+meaning: harm
 confidence: low
 for: { step: step, workload: workload, cluster: cluster }
 when: >-

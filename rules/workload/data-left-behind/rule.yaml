@@ -1,4 +1,5 @@
 severity: 'data.nodes.all(node, node in step.goneNodes) ? "error" : "warning"'
+meaning: harm
 confidence: medium
 for: { step: step, data: data }
 when: >-

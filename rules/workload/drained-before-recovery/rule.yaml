@@ -1,4 +1,5 @@
 severity: 'update.slowStart == "" ? "info" : "warning"'
+meaning: harm
 confidence: medium
 for: { update: poolWorkload }
 when: update.withinPool && update.nodes > 1 && !update.budgeted && !update.mayShareBatch

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { harm: podHarm }
 when: harm.kind == "no-ready-pod"

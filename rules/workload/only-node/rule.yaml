@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { step: step }
 when: step.action in ["reboot", "shutdown", "disconnect", "replace", "remove"] && !step.drained && size(step.alone) > 0

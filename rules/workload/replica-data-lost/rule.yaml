@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: low
 inferred: The name and the mount path of the volume suggest data. Its content is not known.
 for: { harm: podHarm }

@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { update: poolWorkload }
 when: update.mayShareBatch && !update.budgeted && update.nodes > 1

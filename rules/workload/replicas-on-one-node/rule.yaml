@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: high
 for: { step: step }
 when: step.action == "drain" && size(step.together) > 0

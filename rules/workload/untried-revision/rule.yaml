@@ -1,4 +1,5 @@
 severity: 'pod.tried ? "info" : "warning"'
+meaning: harm
 confidence: medium
 for: { pod: recreation }
 when: 'true'

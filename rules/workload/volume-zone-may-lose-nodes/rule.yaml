@@ -1,4 +1,5 @@
 severity: warning
+meaning: harm
 confidence: medium
 for: { update: poolWorkload }
 when: update.poolSize < update.poolZones && size(update.volumeZones) > 0

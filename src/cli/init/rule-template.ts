@@ -16,7 +16,8 @@ spec:
 /** The files of a new rule: a working example with a bad and a good case that pass. */
 export const RULE_TEMPLATE: Readonly<Record<string, string>> = {
   'rule.yaml': `# List the available relations and fields: premortem rules --relations. Run the cases: premortem test FOLDER
-severity: warning          # error: users are affected; warning: users are affected after one more failure; info: advice
+severity: warning          # error: the plan must not start; warning: the meaning decides; info: a note
+meaning: harm              # harm: something breaks or may break; doubt: something is unknown; advice: the verdict stays
 confidence: low            # high, medium or low: how reliable the sources are
 for: { step: step }
 when: step.action == "drain" && step.atOnce > 1

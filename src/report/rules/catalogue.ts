@@ -6,7 +6,7 @@ import type { DisplayOptions } from '../reporter.js';
 import { columnsOf } from '../text/wrap.js';
 import { styled, type Table, tableLines } from '../text/table.js';
 
-export type CatalogueEntry = Pick<RuleDescription, 'id' | 'severity' | 'confidence' | 'what'>;
+export type CatalogueEntry = Pick<RuleDescription, 'id' | 'severity' | 'meaning' | 'confidence' | 'what'>;
 
 const STYLES: Readonly<Record<string, Style>> = { error: 'error', warning: 'warning', info: 'info' };
 

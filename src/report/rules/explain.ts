@@ -1,3 +1,4 @@
+import type { Meaning } from '../../model/finding.js';
 import type { RuleDescription } from '../../model/rule-description.js';
 import { changes, type Change } from '../text/line-diff.js';
 import { escape } from '../../model/escape.js';
@@ -24,12 +25,20 @@ const MAX_EXAMPLE_LINES = 60;
 const CONTEXT_LINES = 4;
 const MARK = /\s*#\s*<-.*$/;
 
+const MEANING_TEXTS: Readonly<Record<Meaning | 'undeclared', string>> = {
+  harm: 'harm: The change breaks, or may break, something in the cluster. A warning makes the verdict REVIEW FIRST.',
+  doubt: 'doubt: Something is not known. If it could change the result, the verdict is INCOMPLETE.',
+  advice: 'advice: Nothing breaks unless something else fails too. A warning does not change the verdict.',
+  undeclared: 'The rule declares no meaning. Its warning is a harm with failOn: review-first, and advice otherwise.',
+};
+
 /** A rule's description, versions and sources, with its bad example underlined and the diff that fixes it. */
 export function explain(rule: Explained, look: DisplayOptions): string {
   const columns = columnsOf(look.columns);
-  const { id, severity, confidence, what, why, fix, unless, inferred, versions = [], sources, bad, good } = rule;
+  const { id, severity, meaning, confidence, what, why, fix, unless, inferred, versions = [], sources, bad, good } = rule;
   const sections: Line[][] = [
     [...wrap(`${id}: ${severity}, confidence ${confidence}`, columns).map((text) => line(text, 'bold')), ...paragraph(what, 0, columns)],
+    section('MEANING', prose(MEANING_TEXTS[meaning ?? 'undeclared'], columns)),
     section('WHY IT MATTERS', prose(why, columns)),
     section('DOES NOT APPLY', unless === undefined ? [] : prose(unless, columns)),
     section('NOT SOURCED', inferred === undefined ? [] : prose(inferred, columns)),

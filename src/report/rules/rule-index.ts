@@ -7,9 +7,9 @@ export function ruleIndex(rules: readonly CatalogueEntry[]): string {
   const sections = [...areas].map(
     ([area, own]) => `## ${area}
 
-| rule | severity | confidence | finds |
-|---|---|---|---|
-${own.map(({ id, severity, confidence, what }) => `| [${id}](${id}/rule.yaml) | ${severity} | ${confidence} | ${cell(what)} |`).join('\n')}
+| rule | severity | meaning | confidence | finds |
+|---|---|---|---|---|
+${own.map(({ id, severity, meaning, confidence, what }) => `| [${id}](${id}/rule.yaml) | ${severity} | ${meaning} | ${confidence} | ${cell(what)} |`).join('\n')}
 `,
   );
   return `# Rules

@@ -207,6 +207,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
   return {
     rule: rule.id,
     severity,
+    ...(rule.meaning && { meaning: rule.meaning }),
     confidence,
     plan: timeline.plan,
     cluster: timeline.cluster,

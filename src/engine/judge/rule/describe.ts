@@ -13,7 +13,7 @@ export interface Description extends RuleDescription {
 
 /** Describes a rule for `explain` and `rules`. The first sentence of `why` is the summary. */
 export function describe(rule: Rule): Description {
-  const { id, severityText, confidence, why, fix, unless, inferred, since, until, defects, sources } = rule;
+  const { id, severityText, meaning, confidence, why, fix, unless, inferred, since, until, defects, sources } = rule;
   const own = { ...(since !== undefined && { since }), ...(until !== undefined && { until }) };
   const either = severitiesOf(id, severityText);
   const grade = either[0] ?? 'by condition';
@@ -22,6 +22,7 @@ export function describe(rule: Rule): Description {
     id,
     severity: either.length < 2 ? grade : `${either.slice(0, -1).join(', ')} or ${either.at(-1)}`,
     grade,
+    ...(meaning && { meaning }),
     confidence,
     what: firstSentence(why),
     why: rest(why),

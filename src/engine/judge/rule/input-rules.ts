@@ -1,11 +1,20 @@
-import { ALREADY_BROKEN, ASSUMED_GRACEFUL, BEHIND_BLOCK, NODE_IMAGE, UNJUDGED, VERSION_DATA } from '../../../model/finding.js';
+import {
+  ALREADY_BROKEN,
+  ASSUMED_GRACEFUL,
+  BEHIND_BLOCK,
+  type Meaning,
+  NODE_IMAGE,
+  UNJUDGED,
+  VERSION_DATA,
+} from '../../../model/finding.js';
 import type { Description } from './describe.js';
 import { MANIFEST_RULES } from './manifest-rules.js';
 
-const rule = (id: string, grade: string, what: string, why: string, fix: string): Description => ({
+const rule = (id: string, grade: string, meaning: Meaning, what: string, why: string, fix: string): Description => ({
   id,
   severity: grade,
   grade,
+  meaning,
   confidence: 'high',
   what,
   why,
@@ -19,6 +28,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     ALREADY_BROKEN,
     'info',
+    'harm',
     'Something is broken before the plan starts',
     'The input shows NotReady nodes, workloads that lack Ready pods, a webhook without a backend or pods that are stuck in Terminating. The plan does not cause this. It is an error if DNS, the API or etcd is down.',
     'Repair it first, or note it so that the maintenance is not blamed for it.',
@@ -26,6 +36,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     BEHIND_BLOCK,
     'warning',
+    'harm',
     'A blocked drain hides a further harm',
     'A drain fails or never ends, so its other pods and the later steps are not affected yet. The plan is simulated again without the block, and this harm follows.',
     'Deal with this harm before you force the drain, delete the blocking pod or relax its PodDisruptionBudget.',
@@ -33,6 +44,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     ASSUMED_GRACEFUL,
     'warning',
+    'doubt',
     'A plan relies on a graceful stop that no step brings about',
     'The step declares mode: graceful, but a plain reboot may stop a host before its connections are closed. The plan is simulated again without that mode, and then has a further outage.',
     'Add the steps that make the stop graceful, or remove the hazard. Without the mode, the report shows the causes and their verified fixes.',
@@ -40,6 +52,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     UNJUDGED,
     'info',
+    'doubt',
     'A change to a repository was not judged',
     'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and reports them as findings with failOnDoubt.',
     'Make the change renderable, for example with --allow-remote. Otherwise review it yourself, and accept the doubt with a reason.',
@@ -47,6 +60,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/file',
     'error',
+    'doubt',
     'A file or folder could not be used',
     'The path is missing, unreadable or too large, or it holds no usable input. A skipped file that may describe the cluster gives a warning, and one that cannot change the result gives a note.',
     'Correct the path or its permissions, or supply the content in a format that premortem reads.',
@@ -54,6 +68,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/syntax',
     'error',
+    'doubt',
     'A file is not valid YAML, JSON or configuration text',
     'A document with a syntax error cannot be read reliably, so it is skipped and the exit status is 2. Other documents are still checked.',
     'Correct the syntax at the reported location. For duplicate keys, both locations are shown.',
@@ -61,6 +76,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/schema',
     'error',
+    'doubt',
     'A document does not match its schema',
     'A field is unknown, has the wrong type or is out of range. Ignoring a misspelled field would silently lose data. All errors are reported together with suggestions, and the exit status is 2.',
     'Apply the suggestion, or check `premortem schema ClusterInventory` or `premortem schema ChangePlan`.',
@@ -68,6 +84,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/kind',
     'error',
+    'doubt',
     'A document is unrecognized, or the plan or inventory is missing',
     'Unrecognized input cannot be checked, so it must not be reported as safe.',
     'Set apiVersion: premortem.dev/v1alpha1 and a kind, or provide output from a supported tool. Exclude unrelated files.',
@@ -75,6 +92,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/reference',
     'error',
+    'doubt',
     'A plan or inventory refers to an object that does not exist',
     'The node, workload, load balancer or member was not found. A step that refers to it will not work as intended and cannot be simulated.',
     'Correct the name. The closest existing name is suggested.',
@@ -82,6 +100,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/contradiction',
     'warning',
+    'doubt',
     'Two inputs or steps contradict each other',
     'Both locations are shown, because the wrong value would invalidate the prediction. Handwritten values override collected data. Data that appears to come from different clusters is always reported.',
     'Remove or correct one value. Collect all data from the same cluster at the same time.',
@@ -89,6 +108,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/ignored',
     'info',
+    'doubt',
     'Part of a document was not used',
     'Unrecognized configuration is not simulated. It is reported because it could change the result.',
     'If the setting affects the plan, describe its effect in a ClusterInventory, which overrides collected data.',
@@ -96,6 +116,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/unknown',
     'info',
+    'doubt',
     'A rule needs data that is missing',
     'Missing data is not treated as false or as a default. Rules that need it were not checked for these nodes, so risks may remain. Use `--fail-on-unknown` to fail in this case.',
     'Run the suggested command, or add the value to an inventory.',
@@ -103,6 +124,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/rule',
     'warning',
+    'doubt',
     'A rule failed during evaluation, or has a misspelt effect',
     'Possible causes of a failure are division by zero, an invalid list index, the evaluation limit or a bug in premortem. The rule may have missed risks. Its earlier findings are kept, and other rules are unaffected.',
     'Correct the reported line and run `premortem test`. For a built-in rule, report a bug.',
@@ -110,6 +132,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/window',
     'warning',
+    'harm',
     'The plan does not fit its window',
     'The likely or maximum duration, including waits and gates, exceeds the maintenance window. The last steps would run late or be left unfinished.',
     'Extend the window, shorten the waits, or remove steps.',
@@ -117,6 +140,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/plan',
     'warning',
+    'doubt',
     'A plan step cannot run as written',
     'Examples are an uncordon before its cordon, a batch above the availability limit, or a command that cannot be simulated. Such a command makes the verdict INCOMPLETE, and is an error if it looks disruptive.',
     'Correct the step. For a custom command, list its effects under affects, or suppress the finding with a reason.',
@@ -124,6 +148,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/guess',
     'info',
+    'doubt',
     'The reading of a runbook line is a guess',
     'An action, its nodes or its pace was inferred from prose, or disruptive text was not taken for a step. A wrong guess changes the prediction, so the verdict is INCOMPLETE.',
     'Confirm, correct or skip it with `premortem review`, and commit the answers file beside the runbook.',
@@ -131,6 +156,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/malformed',
     'error',
+    'advice',
     'A premortem-ignore comment is invalid',
     'The comment has an unknown rule, an unknown key or an invalid date, so it suppresses nothing.',
     'Write it as premortem-ignore: RULE[, RULE] [until=DATE] [owner=NAME] [ticket=ID] -- reason',
@@ -138,6 +164,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/no-reason',
     'warning',
+    'advice',
     'A suppression has no reason',
     'Without a reason, reviewers cannot decide whether it is still valid, so it is not applied.',
     'Add a reason after -- in the comment, or set reason in the ignores entry.',
@@ -145,6 +172,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/expired',
     'warning',
+    'advice',
     'A suppression has expired',
     'The risk was accepted until a given date. Its findings are reported again from the following day.',
     'Fix the finding, or review the risk and set a new date and reason.',
@@ -152,6 +180,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/unused',
     'warning',
+    'advice',
     'A suppression is unused',
     'The finding was fixed, or the suppression is in the wrong place. It could hide a future finding of the same rule.',
     'Remove it. For baseline entries, run `premortem baseline prune`.',
@@ -159,6 +188,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/loose',
     'info',
+    'advice',
     'A baseline accepts more than is found',
     'The finding has improved, or its accepted limits were raised. A regression up to those limits would go unreported.',
     'Run `premortem baseline prune` to lower the limits to the current values.',
@@ -166,6 +196,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/locked',
     'error',
+    'advice',
     'A suppression targets a locked rule',
     'Rules listed under locked cannot be suppressed, disabled or downgraded by comments, configuration or baselines. The finding is still reported.',
     'Fix the finding, or contact the owner of the configuration.',
@@ -173,6 +204,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/grown',
     'error',
+    'advice',
     'A baseline or toleration accepts more than it did before the change',
     'A baseline records findings that existed when checks were introduced. Adding new ones hides them without a reason or expiry date. A new or wider toleration turns downtime or data loss into a note for every later plan.',
     'Fix the new finding, or add a premortem-ignore comment with a reason and date. Have the owner of the workload approve a toleration.',
@@ -180,6 +212,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'suppression/lowered',
     'error',
+    'advice',
     'A change fails under the previous configuration',
     'The change relaxes a limit, severity, rule, drill or configured inventory and also introduces a finding that would have failed. Plans and inventories are checked under both configurations.',
     'Fix the finding, add a premortem-ignore comment with a reason, or change the configuration separately first.',
@@ -187,6 +220,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/stale',
     'info',
+    'advice',
     'Inventory data is out of date',
     'The provenance date is older than staleFactsAfter (default: 90 days). The cluster may have changed, which would invalidate the prediction.',
     'Verify the data and update its date.',
@@ -194,6 +228,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     VERSION_DATA,
     'warning',
+    'doubt',
     'The version data does not cover an upgrade',
     'The target is newer than the version tables, so its removals and defects were not checked. It is a note if the tables cover only a pre-release of the target, or are older than two release cycles.',
     'Read the release notes, and update premortem or add version tables of your own.',
@@ -201,6 +236,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     NODE_IMAGE,
     'info',
+    'doubt',
     'The contents of the new node image are unknown',
     'The upgrade replaces the node image or the distribution, and with it the container runtime. Only upgradable reports this, as an unknown row.',
     'Read its release notes, and try your workloads on one upgraded node. Then ignore this rule with a reason.',
@@ -208,6 +244,7 @@ export const INPUT_RULES: readonly Description[] = [
   rule(
     'input/drill',
     'info',
+    'doubt',
     'A drill is not run on a cluster',
     'The drill is configured, but the inventory contains no target for it. The risk that it covers was not checked.',
     'Collect the required data, or configure the drill only for the clusters that it applies to.',

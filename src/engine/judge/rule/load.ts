@@ -1,7 +1,7 @@
 import { compareText } from '../../../model/compare-text.js';
 import { language } from '../cel/expression.js';
 import { RELATIONS } from '../relations.js';
-import { loadRule, type Rule, type RuleProblem } from './rule.js';
+import { loadRule, problemOfFile, type Rule, type RuleProblem } from './rule.js';
 
 /** A rule's source. `id` is its folder below `rules/`, and `file` is the path shown in errors. */
 export interface RuleText {
@@ -25,8 +25,7 @@ export function loadRules(
   for (const { id, file, text } of texts.toSorted((a, b) => compareText(a.id, b.id))) {
     const other = seen.get(id);
     if (other !== undefined) {
-      const location = { file, line: 1, column: 1, endLine: 1, endColumn: 1 };
-      problems.push({ rule: id, message: `rule "${id}" is already defined in ${other}`, location });
+      problems.push(problemOfFile(id, file, `rule "${id}" is already defined in ${other}`));
       continue;
     }
     seen.set(id, file);

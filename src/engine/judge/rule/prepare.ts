@@ -4,12 +4,12 @@ import type { RuleText } from './load.js';
 import { partsOf } from '../cel/condition.js';
 import type { Condition, Prepared, PreparedRule, RuleTexts } from './prepared.js';
 import { RELATIONS } from '../relations.js';
-import { loadRule, type RuleProblem } from './rule.js';
+import { loadRule, problemOfFile, type RuleProblem } from './rule.js';
 import type { Syntax } from '../cel/syntax.js';
 
 /** The content of a valid `rule.yaml`. */
 type Document = Omit<RuleTexts, 'expressions'> &
-  Pick<PreparedRule, 'severity' | 'confidence' | 'for'> & {
+  Pick<PreparedRule, 'severity' | 'meaning' | 'confidence' | 'for'> & {
     readonly when?: string | null;
     readonly explains?: PreparedRule['explains'] | null;
     readonly fixFirst?: true | null;
@@ -32,6 +32,7 @@ export function prepare(texts: readonly RuleText[]): { readonly prepared: Prepar
     };
     const loaded = loadRule(id, file, text, RELATIONS, recorder);
     if ('problems' in loaded) problems.push(...loaded.problems);
+    else if (!loaded.rule.meaning) problems.push(problemOfFile(id, file, 'a bundled rule must declare its "meaning"'));
     // The rule is valid, so the cast is safe.
     else
       rules.push(packed(id, parseYaml(file, text).documents[0] as Document, expressions, (data) => lines.push(JSON.stringify(data)) - 1));
@@ -46,12 +47,13 @@ function packed(
   expressions: Readonly<Record<string, Syntax>>,
   write: (data: unknown) => number,
 ): PreparedRule {
-  const { severity, confidence, for: bindings, when, explains, fixFirst, ...texts } = document;
+  const { severity, meaning, confidence, for: bindings, when, explains, fixFirst, ...texts } = document;
   const { [when ?? '']: condition, ...others } = expressions;
   const words: RuleTexts = { ...texts, expressions: others };
   return {
     id,
     severity,
+    meaning,
     confidence,
     for: bindings,
     ...(explains && { explains }),

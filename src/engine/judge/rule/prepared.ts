@@ -1,4 +1,4 @@
-import { type Confidence, SEVERITIES, type Severity } from '../../../model/finding.js';
+import { type Confidence, type Meaning, SEVERITIES, type Severity } from '../../../model/finding.js';
 import type { ImpactKind } from '../../../model/timeline.js';
 import { fieldsIn, type Part } from '../cel/condition.js';
 import { compile, compileLazily } from '../cel/evaluate.js';
@@ -26,6 +26,7 @@ export interface PreparedRule {
   readonly id: string;
   /** A severity, or an expression that returns one. */
   readonly severity: string;
+  readonly meaning: Meaning;
   readonly confidence: Confidence;
   readonly for: Readonly<Record<string, string | ResourceBinding>>;
   readonly explains?: readonly ImpactKind[];
@@ -76,6 +77,7 @@ export function loadPrepared({ rules, texts }: Prepared): Rule[] {
 class LazyRule implements Rule {
   readonly id: string;
   readonly severityText: string;
+  readonly meaning: Meaning;
   readonly confidence: Confidence;
   readonly for: readonly Binding[];
   readonly explains?: readonly ImpactKind[];
@@ -95,6 +97,7 @@ class LazyRule implements Rule {
     this.#lines = lines;
     this.id = prepared.id;
     this.severityText = prepared.severity;
+    this.meaning = prepared.meaning;
     this.confidence = prepared.confidence;
     this.for = bindings;
     if (prepared.explains) this.explains = prepared.explains;

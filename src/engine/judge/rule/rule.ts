@@ -1,5 +1,5 @@
 import { isRecord, lookUp } from '../../../model/values.js';
-import { type Confidence, SEVERITIES, type Severity } from '../../../model/finding.js';
+import { type Confidence, type Meaning, MEANINGS, SEVERITIES, type Severity } from '../../../model/finding.js';
 import { type Place, token } from '../../../model/place.js';
 import type { ImpactKind } from '../../../model/timeline.js';
 import { locationOf } from '../../../source/location.js';
@@ -36,6 +36,8 @@ export interface Rule {
   readonly id: string;
   readonly severity: Severity | Evaluate;
   readonly severityText: string;
+  /** Only a custom rule may lack it. */
+  readonly meaning?: Meaning | undefined;
   readonly confidence: Confidence;
   readonly for: readonly Binding[];
   readonly when: readonly Conjunct[];
@@ -82,8 +84,27 @@ export interface RuleProblem {
   readonly location: Location;
 }
 
+/** A problem of a rule as a whole, at the start of its file. */
+export const problemOfFile = (rule: string, file: string, message: string): RuleProblem => ({
+  rule,
+  message,
+  location: { file, line: 1, column: 1, endLine: 1, endColumn: 1 },
+});
+
 const REQUIRED = ['severity', 'confidence', 'for', 'say', 'why', 'fix', 'sources'] as const;
-const KEYS: readonly string[] = [...REQUIRED, 'when', 'identity', 'blame', 'explains', 'fixFirst', 'unless', 'inferred', 'since', 'until'];
+const KEYS: readonly string[] = [
+  ...REQUIRED,
+  'meaning',
+  'when',
+  'identity',
+  'blame',
+  'explains',
+  'fixFirst',
+  'unless',
+  'inferred',
+  'since',
+  'until',
+];
 const NAME = /^[a-z][A-Za-z0-9]*$/;
 
 /** Loads one rule, or returns all its problems. Never throws on invalid input. `id` is its folder below `rules/`. */
@@ -129,6 +150,7 @@ function readRule(
   };
 
   const confidence = enumAt('confidence', CONFIDENCES);
+  const meaning = enumAt('meaning', MEANINGS);
   const why = stringAt('why');
   const bindsOutage = isRecord(document.for) && Object.values(document.for).includes('outage');
   const fix = Array.isArray(document.fix) ? readFixList(document.fix, bindsOutage, report) : stringAt('fix');
@@ -161,6 +183,7 @@ function readRule(
     id,
     severity,
     severityText,
+    ...(meaning && { meaning }),
     confidence,
     for: bindings.map((binding) => withFinerRows(binding, document)),
     when: when.conjuncts,
