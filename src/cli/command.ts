@@ -1,3 +1,5 @@
+import type { FailOn } from '../engine/policy/settings.js';
+
 /** A command's option, used both for parsing and for `--help`. */
 export interface Option {
   readonly name: string;
@@ -43,7 +45,7 @@ export interface Values {
   readonly ordered?: readonly (readonly [name: string, value: string])[];
   readonly quiet?: boolean;
   readonly verbose?: boolean;
-  readonly 'fail-on'?: 'error' | 'warning' | 'info' | 'never';
+  readonly 'fail-on'?: FailOn;
   readonly 'fail-on-doubt'?: boolean;
   readonly 'fail-on-unknown'?: boolean;
   readonly gitops?: boolean;

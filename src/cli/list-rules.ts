@@ -1,5 +1,5 @@
-import type { Description } from '../engine/judge/rule/describe.js';
 import { compareText } from '../model/compare-text.js';
+import type { Description } from '../model/rule-description.js';
 import { catalogue } from '../report/rules/catalogue.js';
 import type { Values } from './command.js';
 import { note, writeOutput, outputCapabilities } from './output.js';

@@ -104,5 +104,6 @@ function errorsOf({ head: { tree }, changedFiles }: RepositoryChange, gap: Owned
 
 function notRendered({ owner, reason, place }: OwnedGap, severity: Finding['severity']): Finding {
   const message = identified(`cannot render ${owner}: ${reason}`, 'render-failure', owner);
-  return problem('manifest/not-rendered', place, message, 'not rendered', severity);
+  const finding = problem('manifest/not-rendered', place, message, 'not rendered', severity);
+  return severity === 'warning' ? { ...finding, doubt: { cause: 'rule' } } : finding;
 }

@@ -144,5 +144,5 @@ export const unjudgedDoubts = (entries: readonly Unjudged[]): Finding[] =>
     .filter(({ reason }) => reason !== UNSUPPORTED)
     .map(({ file, reason }) => {
       const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
-      return unusedInput(UNJUDGED, { file, pointer: '/0' }, message, 'not judged', { severity: 'info', doubt: {} });
+      return unusedInput(UNJUDGED, { file, pointer: '/0' }, message, 'not judged', { severity: 'info', doubt: { cause: 'unjudged-edit' } });
     });

@@ -1,5 +1,7 @@
 /** Lints edited versions of a plan in memory, under the project's configuration. */
 import { buildReport, type JudgedPair, judgePair, readInputs } from '../check.js';
+import { reachesThreshold } from '../engine/policy/outcome.js';
+import { thresholdsUnder } from '../engine/policy/thresholds.js';
 import { samePlace } from '../model/place.js';
 import type { Pair, Plan } from '../model/plan.js';
 import type { Parsed } from '../input/read/fragment.js';
@@ -11,7 +13,6 @@ import { type EditFailure, editFailure } from '../advice/repair/edit.js';
 import { assess } from '../advice/plan/assessment.js';
 import type { Version } from '../advice/plan/search.js';
 import type { SimulationTask } from '../engine/simulate/explore/work.js';
-import { isAtLeast, thresholdOf } from '../engine/policy/fail-on.js';
 import type { Project } from '../engine/policy/project-policy.js';
 import { selectRules } from '../engine/judge/rule/ruleset.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
@@ -57,7 +58,12 @@ export function* lintPairs(
   const judged: JudgedPair[] = [];
   for (const pair of pairs) judged.push(yield* judgePair(pair, selectRules(context.ruleset, only), options));
   const { report } = reportOf(context, { files, pairs, judged });
-  return { files, pairs, judged, assessment: assess(report, (finding) => isAtLeast(finding.severity, thresholdOf(context, finding))) };
+  return {
+    files,
+    pairs,
+    judged,
+    assessment: assess(report, (finding) => reachesThreshold(finding, report.timelines, { thresholdsAt: thresholdsUnder(context) })),
+  };
 }
 
 function withChanges(parsed: Parsed, changes: readonly Change[]): Parsed {

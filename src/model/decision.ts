@@ -23,6 +23,8 @@ export interface Harm {
   readonly lasts: number | null;
   /** `lasts` is only the time until a pod without a readiness probe is Ready. */
   readonly isAtLeast?: true;
+  /** The `feltRank` of its impacts. */
+  readonly rank?: number;
   /** The harm rests on an unknown fact or duration. */
   readonly isPossible: boolean;
   /** The target has one pod, or its pods can run on only one node. */
@@ -80,3 +82,6 @@ export const counts = ({ result }: Harm): boolean => result !== 'safe';
 /** Whether a toleration has accepted the harm, as opposed to a suppression of its finding. */
 export const isTolerated = ({ accepted }: Harm): boolean =>
   accepted?.by === 'toleration' || accepted?.by === 'annotation' || accepted?.by === 'option';
+
+/** Whether a harm counts, and has a target of its own instead of standing for the whole finding of a rule. */
+export const isPredicted = (harm: Harm): boolean => counts(harm) && harm.kind !== 'rule';

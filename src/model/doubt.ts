@@ -5,6 +5,12 @@
  * reaches any part of its scope. A doubt without a scope concerns every plan. The finding's remediation says what would settle the doubt.
  */
 export interface Doubt {
+  /**
+   * Why it is unknown, unless a part of the input is not simulated. `unread-text`: prose or a table could not be read. `guess`: its reading
+   * is not confirmed. `condition`: the plan relies on something that the input does not show. `unjudged-edit`: nothing assesses a change to
+   * a repository. `rule`: a rule with the meaning `doubt` has found it.
+   */
+  readonly cause?: 'unread-text' | 'guess' | 'condition' | 'unjudged-edit' | 'rule';
   /** Steps that stop a pod of these workloads, as namespace/name. */
   readonly workloads?: readonly string[];
   /** Steps that stop a pod in these namespaces. */

@@ -59,7 +59,9 @@ export const UNJUDGED = 'input/unjudged';
 /** The errors of these rules mean that a file could not be read. */
 export const UNREADABLE_RULES: readonly string[] = ['input/file', 'input/syntax', 'input/schema', 'input/kind'];
 
-export const asUnread = (finding: Finding): Finding => ({ ...finding, isUnread: true });
+/** Makes a warning or an error the doubt about a text that could not be read. */
+export const asUnread = (finding: Finding): Finding =>
+  finding.severity === 'info' ? finding : { ...finding, doubt: { ...finding.doubt, cause: 'unread-text' } };
 
 /** One kind of finding for everything: hazards, predicted outages, unreadable input. */
 export interface Finding {
@@ -113,7 +115,7 @@ export interface Finding {
   readonly conditions?: readonly string[];
   /** Identifies an unsettled doubt or condition in `ignores`. Set with the policy. */
   readonly doubtId?: string;
-  /** The finding is an error only because of `failOnDoubt`. */
+  /** The finding is an error only because doubts fail the run. */
   readonly isRaised?: true;
   /** The targets whose harm a toleration accepts. If these are all, the severity is `info`. */
   readonly tolerated?: readonly { readonly target: string; readonly acceptance: Acceptance }[];
@@ -123,8 +125,6 @@ export interface Finding {
   readonly isLocked?: true;
   /** The clauses that say how it is worse than its baseline accepts. The message ends with them. */
   readonly beyondBaseline?: readonly string[];
-  /** It is about text of a Markdown runbook or a step table that could not be read. */
-  readonly isUnread?: true;
   /** For `input/guess`: how the text was read. */
   readonly guess?: GuessSummary;
   /**

@@ -24,8 +24,8 @@ export interface ProjectOptions extends RenderOptions {
   readonly today?: string | undefined;
   /** Selects the cases to explore when there are too many: an unsigned 32-bit integer. */
   readonly seed?: number | undefined;
-  /** The lowest severity that fails the run. Default: `failOn` of the configuration, else `error`. */
-  readonly failOn?: Severity | 'never' | undefined;
+  /** The mildest verdict or the lowest severity that fails the run. Default: `failOn` of the configuration, else `error`. */
+  readonly failOn?: 'review-first' | Severity | 'never' | undefined;
   /** Makes each unsettled doubt an error, as `failOnDoubt` in the configuration does. */
   readonly failOnDoubt?: boolean | undefined;
   /** Disregard ignore comments, configured ignores and tolerations, annotations and baselines. */

@@ -30,8 +30,11 @@ export interface Report {
   };
   /** Only for `upgradable`, which has no timelines. */
   readonly readiness?: Readiness;
-  /** What was checked if no plan was asked for: the manifests of a repository, what a change adds to them, or the plans that it affects. */
-  readonly scope?: 'manifests' | 'changed manifests' | 'changed plans';
+  /**
+   * What was checked if no plan was asked for: the manifests of a repository, what a change adds to them, or the plans that it affects.
+   * With `changes`, the report has only the findings that are new or worse.
+   */
+  readonly scope?: 'manifests' | 'changed manifests' | 'changed plans' | 'changes';
   /** An input is unreadable or does not match its schema: exit status 2. */
   readonly invalid: boolean;
 }

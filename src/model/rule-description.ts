@@ -30,6 +30,12 @@ export interface RuleDescription {
   readonly sources: readonly string[];
 }
 
+/** A rule's description, with a one-word severity for lists. */
+export interface Description extends RuleDescription {
+  /** The highest severity that the rule can have. */
+  readonly grade: string;
+}
+
 /** A relation that rules can bind, as documented for rule authors. */
 export interface RelationEntry {
   readonly name: string;

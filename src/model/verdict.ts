@@ -12,10 +12,25 @@ export const HEADLINES = {
 
 export type VerdictCode = keyof typeof HEADLINES;
 
+export const CLEAN = 'no-impact-predicted' satisfies VerdictCode;
+
+/** Replaces the headline of the clean verdict if only acceptances make it clean. */
+export const ONLY_ACCEPTED = 'ONLY ACCEPTED RISKS';
+
+/** `harm` is any harm other than an outage or a loss of data, and `step` is the doubt about a step that was not simulated. */
+export const RISK_KINDS = ['outage', 'data-loss', 'harm', 'step', 'doubt'] as const;
+export type RiskKind = (typeof RISK_KINDS)[number];
+
+/** A risk that would count without its acceptance. Risks with the same topic are counted once. */
+export interface AcceptedRisk {
+  readonly kind: RiskKind;
+  readonly topic: string;
+}
+
 export const VERDICT_CODES = Object.keys(HEADLINES) as readonly VerdictCode[];
 
 /** The clauses that speak for each verdict, the most important first. Untrusted text may stand in them. */
-export type Grounds = Readonly<Partial<Record<VerdictCode, readonly string[]>>>;
+export type Grounds = Readonly<Partial<Record<VerdictCode, readonly string[]>>> & { readonly accepted?: readonly AcceptedRisk[] };
 
 export interface Verdict {
   /** The worst code that has grounds. */

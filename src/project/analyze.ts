@@ -1,6 +1,7 @@
 import type { Checked } from '../engine/judge/checked.js';
 import { buildReport, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../engine/judge/rule/rule.js';
+import type { Touched } from '../engine/policy/outcome.js';
 import type { Pair } from '../model/plan.js';
 import type { Report } from '../model/report.js';
 import type { Read } from '../input/load/read.js';
@@ -9,7 +10,6 @@ import { attributeToChange } from './changes/attribution.js';
 import { judgePairs } from './workers/fleet.js';
 import { selectShard, type ShardSelection } from './workers/shard.js';
 import { type ChangeSet, changedSince } from './changes/git.js';
-import type { Touched } from '../engine/policy/fail-on.js';
 import type { Baseline } from '../engine/policy/baseline.js';
 import type { Parsed } from '../input/read/fragment.js';
 import { CommandError } from '../model/command-error.js';

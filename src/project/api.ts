@@ -15,6 +15,7 @@ export async function lint(paths: readonly string[] = [], options: LintOptions =
   validateOptions(options, LINT_OPTIONS);
   const result = await enqueue(() => lintProject(paths, options, NO_PROGRESS));
   return {
+    verdict: result.verdict,
     status: result.status,
     failure: result.failure,
     report: result.report,

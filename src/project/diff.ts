@@ -1,16 +1,17 @@
 import { existsSync } from 'node:fs';
+import type { Touched } from '../engine/policy/outcome.js';
+import type { Place } from '../model/place.js';
 import { differencesOf } from '../report/compare/difference.js';
 import { withRemovedFacts } from '../report/compare/removed-facts.js';
 import { type ChangedLines, spotIn, touchedLines } from '../report/compare/changed-lines.js';
-import type { Finding } from '../model/finding.js';
 import { cached } from '../model/memoize.js';
 import { isUserFile } from '../input/load/discovered-inputs.js';
 import { analyzeChange, type AnalyzedChange } from './changes/analyze-change.js';
+import { decideChange } from './changes/decide-change.js';
 import { checkOutHead, findJobEdits, jobEditRemarks, repeatInBase } from './changes/job-edits.js';
 import { doubtfulRootRemarks } from '../gitops/doubtful-roots.js';
 import type { Analysis } from './analyze.js';
 import { removedFactsRemark, changedRulesRemarks } from './changes/restore-facts.js';
-import { findRegressions } from './changes/sides.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
 import type { View } from '../gitops/disclosure/publication.js';
 import { isFullyRendered } from '../gitops/unjudged.js';
@@ -62,7 +63,7 @@ function locateSides(baseName: string, headName: string, { committedOnly }: Proj
   return { base, head, names: { base: baseName, head: headName }, jobEdits };
 }
 
-function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, { failOn }: ProjectOptions): DiffResult {
+function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, options: ProjectOptions): DiffResult {
   const { before, after, restored } = change;
   const asWritten = differencesOf(before, after);
   const complete = restored ? withRemovedFacts(asWritten, differencesOf(before, { ...after, ...restored })) : asWritten;
@@ -70,14 +71,16 @@ function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, { failOn }: Pr
 
   const changed = changedLines([...filesOf(before), ...gitops.base.sources], [...filesOf(after), ...gitops.head.sources]);
   // Missing data counts against a change only on lines that it touches.
-  const isTouched = ({ evidence: [{ place }] }: Finding) => changed(place.file)?.has(after.sources.locate(place).line) ?? true;
-  const { failing, remarks } = findRegressions(differences, before, after, failOn, isTouched);
-  const passOrFail = failing.length > 0 ? 1 : 0;
+  const isTouched = (place: Place): boolean => changed(place.file)?.has(after.sources.locate(place).line) ?? true;
+  const touched: Touched = { place: isTouched, finding: ({ evidence }) => isTouched(evidence[0].place) };
+  const { verdict, status, failing, remarks } = decideChange(change, differences, options, touched);
+  const isInvalid = after.isInvalid || change.hidesPlans;
 
   // Built-in drills have no file.
   const spot = spotIn((file) => (isUserFile(file) ? changed(file) : undefined), after.sources.locate);
   return {
-    status: after.isInvalid || change.hidesPlans ? 2 : passOrFail,
+    verdict: isInvalid ? 'no-verdict' : verdict.code,
+    status: isInvalid ? 2 : status,
     differences: differences.map(gitops.attribute),
     unjudged: gitops.unjudged,
     before: { report: before.report, sources: before.sources, unread: before.unread },

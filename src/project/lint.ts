@@ -1,7 +1,7 @@
-import { failureReason, thresholdOf } from '../engine/policy/fail-on.js';
+import { decideRun } from '../engine/policy/outcome.js';
+import { thresholdsUnder } from '../engine/policy/thresholds.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
-import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
@@ -28,7 +28,7 @@ const inViews = (analysis: Analysis, { local, published }: Views): Analysis & Ma
   published: published && { report: maskReport(analysis.report, published.mask), sources: published.sources(withRepairs(analysis)) },
 });
 
-export type LintedProject = Analysis & MaskedLint & Pick<LintResult, 'status' | 'failure'>;
+export type LintedProject = Analysis & MaskedLint & Pick<LintResult, 'verdict' | 'status' | 'failure'>;
 
 /** Analyzes a project and decides whether it passes. Both the command and the library call this. */
 export async function lintProject(
@@ -43,9 +43,11 @@ export async function lintProject(
   const scoped = withScope(checked, options, desired?.hasObjects ?? false);
   const masked = { ...scoped, report: maskReport(scoped.report, scoped.sources.mask) };
   const result = desired ? inViews(masked, desired.views) : masked;
-  if (result.isInvalid) return { ...result, status: 2, failure: undefined };
-  const { report, configuration, touched } = scoped;
-  const limitOf = (finding: Finding) => thresholdOf({ options, config: configuration }, finding);
-  const failure = failureReason(report, { limitOf, touched }, options.failOnUnknown ?? false);
-  return { ...result, status: failure === undefined ? 0 : 1, failure };
+  const { verdict, status, failure } = decideRun(scoped.report, {
+    thresholdsAt: thresholdsUnder({ options, config: scoped.configuration }),
+    failOnUnknown: options.failOnUnknown,
+    touched: scoped.touched,
+    needsNoPlan: options.shard !== undefined,
+  });
+  return { ...result, verdict: verdict.code, ...(result.isInvalid ? { status: 2, failure: undefined } : { status, failure }) };
 }

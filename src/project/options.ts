@@ -21,7 +21,7 @@ const LIST: OptionType = {
 const holdsStrings = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.values(value).every((item) => typeof item === 'string');
 export const TOLERATE_FORMS = '30s, any, data-loss, NAMESPACE=5m or NAMESPACE/NAME=any,data-loss';
-const LEVELS: readonly unknown[] = ['error', 'warning', 'info', 'never'];
+const LEVELS: readonly unknown[] = ['review-first', 'error', 'warning', 'info', 'never'];
 
 export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>> = {
   config: TEXT,

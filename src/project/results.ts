@@ -1,4 +1,5 @@
 import type { Masked } from '../model/masked.js';
+import type { VerdictCode } from '../model/verdict.js';
 import type { Difference } from '../report/compare/difference.js';
 import type { Shown } from '../report/compare/print.js';
 import type { RuleProblem } from '../engine/judge/rule/rule.js';
@@ -9,6 +10,8 @@ import type { Report } from '../model/report.js';
 import type { ToolInfo, Sources } from '../report/reporter.js';
 
 export interface Outcome {
+  /** The code of the verdict. For a comparison, it is that of the findings that are new or worse. */
+  readonly verdict: VerdictCode;
   /** The command's exit status: 0 passed, 1 failed, 2 an input or a rule could not be read. */
   readonly status: 0 | 1 | 2;
   /** Custom rules that did not load and were not applied. */

@@ -2,6 +2,7 @@
 import { checkIncrementally, type Options } from '../check.js';
 import { summarize } from '../engine/judge/findings/order.js';
 import { selectRules } from '../engine/judge/rule/ruleset.js';
+import { thresholdsUnder } from '../engine/policy/thresholds.js';
 import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Masked } from '../model/masked.js';
@@ -63,6 +64,7 @@ export async function simulateProject<Description>(
     configuration: config,
     comments: withIncludes(parsed).flatMap((one) => suppressionsOf(one).suppressions),
     ignores: true,
+    thresholdsAt: thresholdsUnder({ options, config }),
     today: options.today ?? today(),
     baselines: config.loadBaselines(config.all()),
     locate: sources.locate,

@@ -27,7 +27,7 @@ const SUBJECTS = [
     folder: 'addons',
     aliases: 'ceph cnpg',
     exceptions: {
-      'engine/judge/rule/manifest-rules.ts': ['argo-cd', 'the address of a source'],
+      'model/manifest-rules.ts': ['argo-cd', 'the address of a source'],
       'kubernetes/dependencies/extractors/selection.ts': ['traefik', 'an ingress controller'],
       'plugins/platforms/k3s/bundle-source.ts': ['traefik', 'a component of its releases'],
       'plugins/platforms/rke2/bundle-source.ts': ['traefik', 'a component of its releases'],

@@ -13,6 +13,7 @@ identity: >-
   " minors behind kube-apiserver " + skew.newest}} {{clock(skew.at)}}
 blame:
   skew.step: '{{skew.ahead > 0 ? (skew.changed ? "upgraded before the last API server" : "downgrades kube-apiserver") : "upgrades kube-apiserver to " + skew.newest}}'
+blocksUpgrade: true
 why: |
   kube-proxy exceeds the supported version skew. It must not be newer than the API server, or more than three minor
   versions older (two before 1.25). Every node depends on it for Service routing, including during recovery.

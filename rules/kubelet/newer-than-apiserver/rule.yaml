@@ -12,6 +12,7 @@ identity: >-
   + " while kubelets are " + skew.version}}, {{clock(skew.at)}}
 blame:
   skew.step: "{{skew.changed ? 'newer than kube-apiserver ' + skew.oldest : 'older than kubelets ' + skew.version}}"
+blocksUpgrade: true
 why: |
   A kubelet is newer than an API server that it can reach. The version skew policy forbids this. The kubelet may use
   APIs or fields that the server does not support, so pods can fail to start or lose those fields.

@@ -14,6 +14,7 @@ identity: >-
 blame:
   skew.step: 'upgrades kube-apiserver to {{skew.newest}}'
   skew.version: 'not upgraded'
+blocksUpgrade: true
 why: |
   Kubelets are too old for the upgraded API server. The supported skew is three minor versions, or two for kubelets
   before 1.25. Larger differences are untested, and the kubelet may request removed API versions.

@@ -22,6 +22,7 @@ identity: 'addon/{{addon.name}} {{addon.status}} {{addon.version}} {{addon.kuber
 blame:
   addon: 'changes the version'
   addon.version: 'see {{addon.source}}'
+blocksUpgrade: true
 why: |
   An add-on may not support the Kubernetes version. Outside the range that its maintainers test, it can depend on an API
   that was removed or does not exist yet. A release that is too old for one version is too old for all later ones, and older

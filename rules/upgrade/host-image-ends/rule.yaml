@@ -12,6 +12,7 @@ identity: '{{plural(node.count, "node")}} run{{node.count == 1 ? "s" : ""}} {{up
 blame:
   node.osImage: 'images end with 1.32'
   upgrade: 'no image for this version'
+blocksUpgrade: true
 why: |
   EKS has no Amazon Linux 2 image for this version. Images end with 1.32; later versions use Amazon Linux 2023 or
   Bottlerocket. The control-plane upgrade succeeds, but node groups then need an unplanned OS migration, with a new

@@ -121,7 +121,7 @@ export function* assumedGracefulStops(
     identified(text, 'plan/assumed-graceful', list(rules)),
     'taken on trust',
     {
-      doubt: {},
+      doubt: { cause: 'condition' },
       remediation: remediationFor(inventory, onlyConnections),
     },
   );

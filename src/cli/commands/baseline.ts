@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { type Named, entryOf, pruned } from '../../engine/policy/baseline.js';
+import { isAtLeast } from '../../engine/policy/thresholds.js';
 import { baselineText } from '../../report/compare/baseline-text.js';
 import { isNeverHidden } from '../../engine/policy/suppress.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
@@ -8,7 +9,6 @@ import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
 import { CommandError, type Values } from '../command.js';
 import { baselinePath, loadBaselines } from '../../project/config/baselines.js';
-import { isAtLeast } from '../../engine/policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../../project/analyze.js';
 import { prepareLint } from '../../project/gitops/gitops.js';
 import { isManifestRule } from '../../engine/policy/project-policy.js';

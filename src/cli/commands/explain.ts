@@ -1,6 +1,7 @@
 import '../../plugins/registry/all.js';
-import { describe, type Description } from '../../engine/judge/rule/describe.js';
-import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
+import { describe } from '../../engine/judge/rule/describe.js';
+import { INPUT_RULES } from '../../model/input-rules.js';
+import type { Description } from '../../model/rule-description.js';
 import { explain } from '../../report/rules/explain.js';
 import { CommandError, type Values } from '../command.js';
 import { settings } from '../../project/config/settings.js';

@@ -1,8 +1,8 @@
 import '../../plugins/registry/all.js';
+import { decideRun } from '../../engine/policy/outcome.js';
 import type { Masked } from '../../model/masked.js';
 import { mergeShards, mismatch } from '../../report/compare/merge-shards.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
-import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { NOTHING_TO_MASK } from '../../source/secrets/masker.js';
@@ -11,12 +11,11 @@ import { CommandError, type Values } from '../command.js';
 import type { FailOn } from '../../engine/policy/settings.js';
 import { settings } from '../../project/config/settings.js';
 import { signatureMismatch } from '../../project/workers/run-signature.js';
-import { failureReason } from '../../engine/policy/fail-on.js';
 import { readTextFile } from '../../project/discovery/files.js';
 import { outputCapabilities, refuseOverwriting, printFailureReason } from '../output.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
 import { sortSuppressed } from '../../engine/policy/apply-policy.js';
-import { limitIn, type PartialReport, parsePartial, partialSources, touchedIn } from '../../project/workers/shard.js';
+import { type PartialReport, parsePartial, partialSources, touchedIn, thresholdsIn } from '../../project/workers/shard.js';
 import { outputTargets } from '../flags/targets.js';
 import { type Renderer, renderReport, writeReport } from '../print-report.js';
 import { formatReport, type ReportFormat } from '../../project/reporting/format-report.js';
@@ -75,7 +74,9 @@ async function rendererOf(report: Masked<Report>, shards: readonly Shard[], valu
 function failureOf(report: Report, shards: readonly Shard[], values: Values): string | undefined {
   const ofShards = shards[0]?.options ?? {};
   const limit = values['fail-on'] ?? (ofShards['--fail-on'] as FailOn | undefined);
-  const limitOf = (finding: Finding): FailOn => limit ?? limitIn(shards, finding);
-  const failsOnUnknown = values['fail-on-unknown'] ?? '--fail-on-unknown' in ofShards;
-  return failureReason(report, { limitOf, touched: touchedIn(shards) }, failsOnUnknown);
+  return decideRun(report, {
+    thresholdsAt: limit ? () => [limit] : thresholdsIn(shards),
+    failOnUnknown: values['fail-on-unknown'] ?? '--fail-on-unknown' in ofShards,
+    touched: touchedIn(shards),
+  }).failure;
 }

@@ -1,7 +1,7 @@
 import '../../plugins/registry/all.js';
 import { references } from '../../engine/judge/rule/reference.js';
 import { describe } from '../../engine/judge/rule/describe.js';
-import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
+import { INPUT_RULES } from '../../model/input-rules.js';
 import { relations } from '../../report/rules/catalogue.js';
 import type { Values } from '../command.js';
 import { settings } from '../../project/config/settings.js';

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import '../../plugins/registry/all.js';
+import { decideRun } from '../../engine/policy/outcome.js';
+import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { withCurrentVersion } from '../../maintenance/upgrade/current-version.js';
 import { checkUpgrade } from '../../maintenance/upgrade/upgradable.js';
-import { failureReason, thresholdOf } from '../../engine/policy/fail-on.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { formatReport, type PrintableReport, type ReportFormat } from '../../project/reporting/format-report.js';
 import { upgradableLines } from '../../report/maintenance/upgradable.js';
@@ -56,5 +57,5 @@ function fails(report: Report, { context }: Cluster, failsOnUnknown: boolean): b
   const readiness = report.readiness!;
   if (readiness.result === 'unknown' && context.options.failOn !== 'never') return true;
   if (failsOnUnknown && hasUnknown(report, readiness)) return true;
-  return failureReason(report, { limitOf: (finding) => thresholdOf(context, finding) }, failsOnUnknown) !== undefined;
+  return decideRun(report, { thresholdsAt: thresholdsUnder(context), failOnUnknown: failsOnUnknown, needsNoPlan: true }).status === 1;
 }

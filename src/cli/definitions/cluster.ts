@@ -96,7 +96,7 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     { ...inventory, help: 'use this load balancer file or inventory, like a PATH' },
     only,
     today,
-    { ...failOn, choices: ['error', 'warning', 'info'], help: 'judge the next step by severity, as lint does' },
+    { ...failOn, choices: ['review-first', 'error', 'warning', 'info'], help: 'judge the next step by this threshold, as lint does' },
     tolerate,
     scalable,
     noIgnores,

@@ -51,8 +51,8 @@ export const seed: Option = {
 export const failOn: Option = {
   name: 'fail-on',
   value: 'LEVEL',
-  choices: ['error', 'warning', 'info', 'never'],
-  help: 'exit with 1 at this severity or higher (default: error)',
+  choices: ['review-first', 'error', 'warning', 'info', 'never'],
+  help: 'exit with 1 at this verdict or severity, or a worse one (default: error)',
 };
 export const failOnDoubt: Option = {
   name: 'fail-on-doubt',

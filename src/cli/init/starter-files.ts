@@ -8,8 +8,7 @@ export const STARTER_FILES: readonly { readonly file: string; readonly text: str
     text: `# yaml-language-server: $schema=.premortem/config.json
 # premortem settings for this directory and its subdirectories.
 
-failOn: error             # exit status 1 at this severity or higher: error, warning, info or never
-failOnDoubt: true         # what could change the result and was not checked is an error, until you settle or accept it
+failOn: review-first      # exit status 1 for every harm or doubt, until you remove or accept it
 
 # drills:                   # standard plans that every lint simulates beside your own; try one with --drill NAME
 #   - control-plane-reboots # each control-plane node rebooted in turn

@@ -8,7 +8,7 @@ import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import { OUTSIDE, type Timeline } from '../../model/timeline.js';
 import { type Allowance, combineAllowances } from '../../model/toleration.js';
-import { ALWAYS, forAbout, harmsOf, type Period, type RankedHarm } from './harms.js';
+import { ALWAYS, forAbout, harmsOf, type Period } from './harms.js';
 import { podNotes } from './pod-notes.js';
 import { approximateDuration } from '../../model/duration.js';
 import { isAbout } from './doubt-scope.js';
@@ -31,7 +31,7 @@ export function decide(report: Findings, timeline: Timeline, isWithin: Period = 
 }
 
 /** The harms of a finding. Those that `suppression` or a toleration accepts are notes. */
-export function harmsAfterPolicy(finding: Finding, timeline: Timeline, isWithin = ALWAYS, suppression?: Suppression): RankedHarm[] {
+export function harmsAfterPolicy(finding: Finding, timeline: Timeline, isWithin = ALWAYS, suppression?: Suppression): Harm[] {
   const harms = harmsOf(finding, severityWithoutTolerations(finding), timeline, isWithin);
   return harms.map((harm) => underPolicy(harm, finding, suppression));
 }
@@ -41,7 +41,7 @@ const severityWithoutTolerations = ({ severity, ruled = severity, tolerated }: F
   tolerated && severity === 'info' ? ruled : severity;
 
 /** Only a harm that counts, and that a toleration may accept, keeps its `needs`. */
-function underPolicy({ needs, ...harm }: RankedHarm, finding: Finding, suppression: Suppression | undefined): RankedHarm {
+function underPolicy({ needs, ...harm }: Harm, finding: Finding, suppression: Suppression | undefined): Harm {
   const { rule, subjects, isLocked } = finding;
   if (!counts(harm)) return { ...harm, rule };
   const acceptance = acceptanceOf(harm, finding, suppression);
@@ -62,10 +62,10 @@ function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | u
 }
 
 /** The worst harm of a topic stands for the others, and needs a toleration that covers them too. */
-function oneForEachTopic(all: readonly RankedHarm[]): Harm[] {
+function oneForEachTopic(all: readonly Harm[]): Harm[] {
   const topics = groupBy(all.toSorted(worstFirst), topicOf);
   return [...topics.values()].map((harms) => {
-    const { rank: _, needs, ...worst } = harms[0]!;
+    const { needs, ...worst } = harms[0]!;
     const allowances = harms.filter(counts).map((harm) => harm.needs);
     if (!needs || !allowances.every((allowance) => allowance !== undefined)) return worst;
     const combined = combineAllowances(allowances);
@@ -83,13 +83,15 @@ export function topicOf({ kind, target, message, result, accepted, isBehindBlock
 
 /** Sorts a harm without a rank last. */
 const UNRANKED = 100;
-const lengthOf = ({ lasts }: Harm): number => lasts ?? Number.MAX_SAFE_INTEGER;
+export const audienceRankOf = ({ rank = UNRANKED }: Harm): number => rank;
 
-const worstFirst = (a: RankedHarm, b: RankedHarm): number =>
+export const lengthOf = ({ lasts }: Harm): number => lasts ?? Number.MAX_SAFE_INTEGER;
+
+const worstFirst = (a: Harm, b: Harm): number =>
   rankOf(a) - rankOf(b) ||
   rankOf(a.accepted ?? a) - rankOf(b.accepted ?? b) ||
   Number(a.isPossible) - Number(b.isPossible) ||
-  (a.rank ?? UNRANKED) - (b.rank ?? UNRANKED) ||
+  audienceRankOf(a) - audienceRankOf(b) ||
   lengthOf(b) - lengthOf(a) ||
   compareText(a.message, b.message);
 

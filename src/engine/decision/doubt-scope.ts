@@ -20,6 +20,14 @@ export const isAbout = (timeline: Timeline, { plan, cluster, doubt }: Finding): 
   (plan === timeline.plan || (plan === undefined && doubt !== undefined)) &&
   (doubt?.paths?.every((path) => hasFileAt(timeline, path)) ?? true);
 
+const byCluster = memoize((timelines: readonly Timeline[]) => groupBy(timelines, ({ cluster }) => cluster));
+
+/** The timelines that a finding is about. */
+export function timelinesOf(finding: Finding, timelines: readonly Timeline[]): Timeline[] {
+  const candidates = finding.cluster === undefined ? timelines : (byCluster(timelines).get(finding.cluster) ?? []);
+  return candidates.filter((timeline) => isAbout(timeline, finding));
+}
+
 const DISRUPTIVE_ACTIONS = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'targetsPoolMember');
 
 function isDisruptive(step: ActionStep): boolean {
@@ -102,6 +110,6 @@ export function isReached(doubt: Doubt, timeline: Timeline, isWithin: (time: num
 export function asNoteUnlessReached(finding: Finding, timelines: readonly Timeline[]): Finding {
   const { doubt, severity } = finding;
   if (!doubt || severity !== 'warning' || doubt.nodes?.length === 0) return finding;
-  const own = timelines.filter((timeline) => isAbout(timeline, finding));
+  const own = timelinesOf(finding, timelines);
   return own.length === 0 || own.some((timeline) => isReached(doubt, timeline)) ? finding : { ...finding, severity: 'info' };
 }

@@ -20,9 +20,6 @@ import { describeDoubt } from './conditions.js';
 export type Period = (time: number) => boolean;
 export const ALWAYS: Period = () => true;
 
-/** `rank` orders harms of one result, lowest first. */
-export type RankedHarm = Harm & { readonly rank?: number };
-
 /** Whether the plan ends with a node drained, so that what waits for that node ends only with a later uncordon. */
 const endsDrained = memoize(
   ({ steps }: Timeline): boolean =>
@@ -112,7 +109,7 @@ function neededFor({ first, lasts, isAtLeast }: Outage, impacts: readonly Impact
   return { needs: allowanceFor(mayNotEnd ? null : Math.max(lasts, longest)) };
 }
 
-function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline: Timeline): RankedHarm {
+function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline: Timeline): Harm {
   const { told, certainty } = mostCertain(impacts);
   const first = told.find(({ to, endedBy }) => to === null || endedBy !== undefined) ?? told[0]!;
   const lasts = headlineLength(impacts);
@@ -167,7 +164,7 @@ function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWith
 }
 
 /** The result of each harm follows the severity, so an informational finding has only notes, unless it is a doubt. */
-export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): RankedHarm[] {
+export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): Harm[] {
   const { rule, message, impacts, harms, doubt, doubtId, steps } = finding;
   const asNote = (harm: Harm): Harm => (severity === 'info' ? { ...harm, result: 'safe' } : harm);
   if (doubt) {

@@ -2,13 +2,16 @@
 import { uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, rankOf, worstResult } from '../../model/decision.js';
 import type { Waves } from '../../model/maintenance.js';
+import type { ProjectOptions } from '../../model/options.js';
+import { CLEAN } from '../../model/verdict.js';
+import { asAcceptedRisk } from './accepted-risks.js';
 import { topicOf } from './decide.js';
-import { conclude, groundsOfHarms } from './verdict.js';
+import { reasonOfHarm, groundsOf } from './reasons.js';
+import { conclude } from './verdict.js';
 
 type Maintenance = Pick<Waves, 'parts' | 'leftOut' | 'pools'> & {
   readonly likely: readonly Harm[];
-  /** With `--fail-on never`, no harm refuses the maintenance. */
-  readonly acceptsAll: boolean;
+  readonly failOn: ProjectOptions['failOn'];
 };
 
 const worstFirst = (harms: readonly Harm[]): Harm[] => harms.toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -27,21 +30,29 @@ export function decideOrder({
   parts,
   leftOut,
   pools,
-  acceptsAll,
+  failOn,
 }: Maintenance): Pick<Waves, 'result' | 'verdict' | 'failures' | 'doubts' | 'possible'> {
   const linted = parts.flatMap(({ harms }) => harms.filter(counts));
   const all = worstFirst([...likely, ...linted]);
   const distinct = uniqueBy(all, topicOf);
   const errors = parts.flatMap((part) => part.failures);
   const failedTopics = new Set(errors.map(topicOf));
-  const losses = acceptsAll ? [] : distinct.filter((harm) => harm.result === 'data loss' && !failedTopics.has(topicOf(harm)));
-  const failures = worstFirst([...errors, ...losses]);
+  const others = distinct.filter((harm) => counts(harm) && harm.result !== 'unknown' && !failedTopics.has(topicOf(harm)));
+  const isRefusedLoss = ({ result }: Harm): boolean => result === 'data loss' && failOn !== 'never';
+  const failures = worstFirst([...errors, ...(failOn === 'review-first' ? others : others.filter(isRefusedLoss))]);
+  const refused = new Set(parts.flatMap(({ grounds }) => grounds['do-not-start'] ?? []));
+  const refusals = failures.filter((harm) => isRefusedLoss(harm) || refused.has(harm.message));
+  const reasons = [
+    ...refusals.map((harm) => reasonOfHarm('do-not-start', harm)),
+    ...distinct.filter(counts).map((harm) => reasonOfHarm(harm.result === 'unknown' ? 'incomplete' : 'review-first', harm)),
+  ];
+  const accepted = [...likely, ...parts.flatMap(({ harms }) => harms)].filter((harm) => harm.accepted && harm.kind !== 'rule');
   const isEmpty = parts.length + pools.length === 0 && leftOut.length > 0;
-  const ofPlans = parts.map(({ grounds }) => (distinct.some(counts) ? { ...grounds, 'review-first': [] } : grounds));
-  const verdict = conclude(groundsOfHarms(distinct), ...ofPlans, {
-    'do-not-start': isEmpty ? ['no node can be maintained now'] : failures.map(({ message }) => message),
-    'no-impact-predicted': [whatWasChecked({ parts, pools })],
+  const verdict = conclude(groundsOf(reasons), ...parts.map(({ grounds }) => grounds), {
+    'do-not-start': isEmpty ? ['no node can be maintained now'] : [],
     'review-first': [...leftOut.map(({ node }) => `${node} is left out`), ...pools.flatMap(({ warnings }) => warnings)],
+    [CLEAN]: [whatWasChecked({ parts, pools })],
+    accepted: accepted.map(asAcceptedRisk),
   });
   const likelyTopics = new Set(likely.filter(counts).map(topicOf));
   const possible = linted.filter((harm) => harm.kind !== 'rule' && !likelyTopics.has(topicOf(harm)));

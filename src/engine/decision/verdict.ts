@@ -1,132 +1,122 @@
-/** Chooses the verdict from the harms, doubts and conditions that remain after policy. */
-import { counts, type Harm } from '../../model/decision.js';
-import { isGeneral } from '../../model/doubt.js';
-import { ALREADY_BROKEN, type Finding, isLoweredToNote, UNREADABLE_RULES, VERSION_DATA } from '../../model/finding.js';
+/** Chooses the verdict: the worst that any finding gives after the acceptances have been applied. */
+import { uniqueBy, groupBy } from '../../model/collections.js';
+import { isAboutStep, acceptsStep } from '../../model/coverage.js';
+import { type Harm, isPredicted } from '../../model/decision.js';
+import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
-import { type Grounds, type Verdict, VERDICT_CODES } from '../../model/verdict.js';
-import { groupBy } from '../../model/collections.js';
-import { categoryOf } from './category.js';
-import { decide, type Findings } from './decide.js';
-import { isAbout } from './doubt-scope.js';
+import { type AcceptedRisk, type Verdict, type Grounds, type VerdictCode, VERDICT_CODES, CLEAN } from '../../model/verdict.js';
+import { acceptedRisks } from './accepted-risks.js';
+import { type Findings, decide, harmsAfterPolicy } from './decide.js';
+import { isAbout, timelinesOf } from './doubt-scope.js';
+import { verdictCodeOf, isUnreadable } from './meaning.js';
+import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm } from './reasons.js';
+
+type Judged = Findings & Pick<Report, 'invalid' | 'timelines' | 'scope'>;
+
+interface Concerns {
+  readonly open: readonly Reason[];
+  readonly accepted: readonly AcceptedRisk[];
+}
 
 /** The worst verdict of a report, with the grounds of all its plans. */
-export function verdictOfReport(report: Report): Verdict {
-  const verdicts = [...report.timelines.map((timeline) => verdictOfPlan(report, timeline)), verdictWithoutPlan(report)];
-  return conclude(...verdicts.map(({ grounds }) => grounds));
-}
+export const verdictOfReport = (report: Judged): Verdict =>
+  verdictFrom([...report.timelines.map((timeline) => concernsOfPlan(report, timeline)), concernsWithoutPlan(report)]);
 
 /** The verdict on one plan and cluster. */
-export function verdictOfPlan(report: Judged, timeline: Timeline): Verdict {
-  const own = findingsAbout(report, timeline);
-  const { findings } = own;
-  const unconditional = findings.filter((finding) => !finding.doubt || !hasConditions(finding));
-  const { harms } = decide({ ...own, findings: unconditional }, timeline);
-  const ofHarms = groundsOfHarms(harms);
-  const ofInput = groundsOfInput(findings, report.invalid);
-
-  const simulated = report.invalid ? findings.filter(({ plan }) => plan !== undefined) : findings;
-  // A harm is the better reason for a review than the warning that reports the harm.
-  const warnings = ofHarms['review-first']?.length ? [] : unconditional.filter(needsReview);
-  const hasAccepted = own.suppressed.length > 0 || findings.some(isLoweredToNote);
-  return conclude(ofHarms, ofInput, {
-    'do-not-start': refusalsOf(simulated, timeline),
-    'start-only-if': findings.filter(hasConditions).flatMap(({ conditions = [] }) => conditions),
-    'review-first': [...messagesOf(warnings), ...unreportedImpacts(own, timeline)],
-    'no-impact-predicted': hasAccepted ? [ACCEPTED] : [],
-  });
-}
+export const verdictOfPlan = (report: Judged, timeline: Timeline): Verdict => verdictFrom([concernsOfPlan(report, timeline)]);
 
 /** The verdict on the findings that belong to no simulated plan, such as those about manifests. */
-export function verdictWithoutPlan(report: Report): Verdict {
-  const plans = new Set<string | undefined>(report.timelines.map(({ plan }) => plan));
-  const findings = report.findings.filter(({ plan }) => !plans.has(plan));
-  const ofInput = groundsOfInput(findings, report.invalid);
-  if (ofInput['no-verdict']?.length) return conclude(ofInput);
-  const warnings = findings.filter(({ severity, doubt }) => severity === 'warning' && !doubt);
-  return conclude(ofInput, {
-    'do-not-start': messagesOf(findings.filter(isRefusal)),
-    'no-verdict': whyNothingWasChecked(report),
-    incomplete: messagesOf(findings.filter((finding) => finding.doubt && isGeneral(finding.doubt) && !isLoweredToNote(finding))),
-    'review-first': messagesOf(report.scope ? warnings : warnings.filter(needsReview)),
-    'no-impact-predicted': whatIsClean(report),
-  });
-}
+export const verdictWithoutPlan = (report: Judged): Verdict => verdictFrom([concernsWithoutPlan(report)]);
 
 /** The verdict for some grounds. Further grounds never improve a verdict. */
 export function conclude(...all: readonly Grounds[]): Verdict {
-  const clausesOf = (code: Verdict['code']): string[] => [...new Set(all.flatMap((grounds) => grounds[code] ?? []))];
+  const clausesOf = (code: VerdictCode): string[] => [...new Set(all.flatMap((grounds) => grounds[code] ?? []))];
   const codes = VERDICT_CODES.filter((code) => clausesOf(code).length > 0);
-  const [worst = 'no-impact-predicted'] = codes;
-  return { code: worst, grounds: Object.fromEntries(codes.map((code) => [code, clausesOf(code)])) };
+  const clauses = Object.fromEntries(codes.map((code) => [code, clausesOf(code)]));
+  const risks = all.flatMap((grounds) => grounds.accepted ?? []);
+  const accepted = uniqueBy(risks, ({ topic }) => topic);
+  return { code: codes[0] ?? CLEAN, grounds: { ...clauses, ...(accepted.length > 0 && { accepted }) } };
 }
 
-const messagesOf = (all: readonly (Finding | Harm)[]): string[] => all.map(({ message }) => message);
-
-const ACCEPTED = 'none beyond what you have accepted';
-
-/** What harms say about a plan, whether or not they refuse the plan. */
-export function groundsOfHarms(harms: readonly Harm[]): Grounds {
-  return {
-    incomplete: messagesOf(harms.filter(({ result }) => result === 'unknown')),
-    'review-first': messagesOf(harms.filter((harm) => counts(harm) && harm.result !== 'unknown')),
-    'no-impact-predicted': harms.some(({ accepted }) => accepted) ? [ACCEPTED] : [],
-  };
+function verdictFrom(all: readonly Concerns[]): Verdict {
+  const reasons = all.flatMap(({ open }) => open);
+  return conclude(groundsOf(reasons), { accepted: all.flatMap(({ accepted }) => accepted) });
 }
 
-const isOwnError = ({ severity, isRaised }: Finding): boolean => severity === 'error' && !isRaised;
-
-/** Whether a finding says that its file is invalid. */
-export const isUnreadable = (finding: Finding): boolean => isOwnError(finding) && UNREADABLE_RULES.includes(finding.rule);
-
-const isRefusal = (finding: Finding): boolean => isOwnError(finding) && !finding.doubt && !finding.isUnread && !isUnreadable(finding);
-
-/** A warning about a known risk is advice, and leaves the verdict as it is. */
-export function needsReview(finding: Finding): boolean {
-  const { rule, severity, doubtId, isUnread } = finding;
-  // Old version data is only a note, so that the passing of time fails no pipeline.
-  const isWarning = severity === 'warning' || rule === VERSION_DATA;
-  return isWarning && !doubtId && !isUnread && categoryOf(finding) !== 'advice';
-}
-
-function groundsOfInput(findings: readonly Finding[], isInvalid: boolean): Grounds {
-  const invalidFiles = findings.filter(isUnreadable).map(({ evidence }) => `${evidence[0].place.file} is invalid`);
-  const unread = findings.filter(({ isUnread, severity, doubt }) => isUnread && severity !== 'info' && !doubt);
-  return {
-    'no-verdict': isInvalid && invalidFiles.length === 0 ? ['the input is invalid'] : invalidFiles,
-    incomplete: messagesOf(unread),
-  };
-}
-
-/** What is broken already comes first, then the predicted harms, and then the errors that are known risks. */
-function refusalsOf(findings: readonly Finding[], timeline: Timeline): string[] {
-  const errors = findings.filter(isRefusal);
-  if (errors.length === 0) return [];
-  const broken = errors.filter(({ rule }) => rule === ALREADY_BROKEN);
-  const others = errors.filter(({ rule }) => rule !== ALREADY_BROKEN);
-  const hiddenLosses = findings.filter(({ harms }) => harms?.some(({ isBehindBlock, result }) => isBehindBlock && result === 'data loss'));
-  const predicted = decide({ findings: [...others, ...hiddenLosses], suppressed: [] }, timeline).harms.filter(
-    (harm) => counts(harm) && harm.kind !== 'rule',
-  );
-  return [
-    ...messagesOf(broken).map((message) => `the cluster is already broken: ${message}`),
-    ...messagesOf(predicted.length > 0 ? predicted : others),
+function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
+  const own = findingsAbout(report, timeline);
+  const byCode = groupBy(own.findings, (finding) => verdictCodeOf(finding, [timeline]));
+  const having = (code: VerdictCode): readonly Finding[] => byCode.get(code) ?? [];
+  const errors = having('do-not-start').filter(({ plan }) => plan !== undefined || !report.invalid);
+  const conditional = having('start-only-if');
+  const conditions = conditional.flatMap((finding) => finding.conditions!);
+  const harmful = [...having('review-first'), ...conditional.filter(({ doubt }) => !doubt)];
+  const hiddenSteps = own.suppressed.filter(({ finding, suppression }) => isAboutStep(finding) && !acceptsStep(suppression));
+  const doubts = [...having('incomplete'), ...hiddenSteps.map(({ finding }) => finding)];
+  const open = [
+    ...refusals(errors, own.findings, timeline),
+    ...invalidInput(own.findings, report),
+    ...reasonsOf('incomplete', doubts, timeline),
+    ...conditions.map((text) => reasonAboutInput('start-only-if', text)),
+    ...reasonsOf('review-first', harmful, timeline),
+    ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
   ];
+  return { open, accepted: acceptedRisks(own, [timeline]) };
+}
+
+function concernsWithoutPlan(report: Judged): Concerns {
+  const isOutside = (finding: Finding): boolean => finding.plan === undefined || timelinesOf(finding, report.timelines).length === 0;
+  const findings = report.findings.filter(isOutside);
+  const invalid = invalidInput(findings, report);
+  if (invalid.length > 0) return { open: invalid, accepted: [] };
+  const reasons = findings.map((finding) => reasonOfFinding(verdictCodeOf(finding, []), finding));
+  const suppressed = report.suppressed.filter(({ finding }) => isOutside(finding));
+  return {
+    open: [...reasons.filter(({ code }) => code !== CLEAN), ...whatWasChecked(report)],
+    accepted: acceptedRisks({ findings, suppressed }, []),
+  };
+}
+
+const predictedBy = (findings: readonly Finding[], timeline: Timeline): Harm[] =>
+  findings.length === 0 ? [] : decide({ findings, suppressed: [] }, timeline).harms.filter(isPredicted);
+
+/** A predicted harm is a better reason than the finding that reports it, and than its causes. */
+function reasonsOf(code: VerdictCode, findings: readonly Finding[], timeline: Timeline): Reason[] {
+  const harms = predictedBy(findings, timeline);
+  const isNamed = (finding: Finding): boolean => Boolean(finding.causeOf) || harmsAfterPolicy(finding, timeline).some(isPredicted);
+  const others = harms.length === 0 ? findings : findings.filter((finding) => !isNamed(finding));
+  return [...harms.map((harm) => reasonOfHarm(code, harm)), ...others.map((finding) => reasonOfFinding(code, finding))];
+}
+
+const losesDataBehindBlock = ({ harms = [] }: Finding): boolean =>
+  harms.some(({ isBehindBlock, result }) => isBehindBlock && result === 'data loss');
+
+/** A refusal also names the loss that follows if someone forces a blocked drain. */
+function refusals(errors: readonly Finding[], all: readonly Finding[], timeline: Timeline): Reason[] {
+  if (errors.length === 0) return [];
+  const harms = predictedBy([...errors, ...all.filter(losesDataBehindBlock)], timeline);
+  const others = harms.length === 0 ? errors : errors.filter(({ rule }) => rule === ALREADY_BROKEN);
+  return [...harms.map((harm) => reasonOfHarm('do-not-start', harm)), ...others.map((error) => reasonOfFinding('do-not-start', error))];
+}
+
+function invalidInput(findings: readonly Finding[], { invalid }: Judged): Reason[] {
+  const files = findings.filter(isUnreadable).map((finding) => reasonOfFinding('no-verdict', finding));
+  return invalid && files.length === 0 ? [reasonAboutInput('no-verdict', 'the input is invalid')] : files;
 }
 
 /** A rule that is disabled or not selected gives no reason, so its impacts are not accepted. */
-function unreportedImpacts({ findings, suppressed }: Findings, { impacts }: Timeline): string[] {
+function unreportedImpacts({ findings, suppressed }: Findings, { impacts }: Timeline): Reason[] {
   const accepted = suppressed.filter(({ suppression }) => !suppression.disabled).map(({ finding }) => finding);
   const reported = new Set([...findings, ...accepted].map(({ rule }) => rule));
   const rules = impacts.filter(({ covered }) => !covered).map(({ kind }) => `outage/${kind}`);
-  return rules.filter((rule) => !reported.has(rule)).map((rule) => `an impact is predicted, but the rule ${rule} is turned off`);
+  const missing = rules.filter((rule) => !reported.has(rule));
+  return missing.map((rule) => reasonAboutInput('review-first', `an impact is predicted, but the rule ${rule} is turned off`));
 }
 
 /** A fleet has thousands of findings and of timelines. */
 const byCluster = memoize((findings: readonly Finding[]) => groupBy(findings, ({ cluster }) => cluster));
-
-type Judged = Findings & Pick<Report, 'invalid' | 'timelines'>;
 
 /** The findings of a plan and of its cluster. One that names neither counts if it is a doubt, or if there is no other plan. */
 function findingsAbout({ findings, suppressed, timelines }: Judged, timeline: Timeline): Findings {
@@ -140,14 +130,10 @@ function findingsAbout({ findings, suppressed, timelines }: Judged, timeline: Ti
   return { findings: candidates.filter(isOwn), suppressed: suppressed.filter(({ finding }) => isOwn(finding)) };
 }
 
-const hasConditions = ({ conditions, severity }: Finding): boolean => conditions !== undefined && severity !== 'info';
+const NO_PLAN = 'no plan was found (try premortem drainable or premortem waves, or use --run or --drill)';
 
-function whatIsClean({ scope }: Report): string[] {
-  if (!scope) return [];
-  return [scope === 'manifests' ? 'the manifests have no error or warning' : `the ${scope} have no new error or warning`];
-}
-
-function whyNothingWasChecked({ scope, timelines }: Report): string[] {
-  if (scope === 'changed plans') return ['no changed plan was found'];
-  return scope || timelines.length > 0 ? [] : ['no plan was found (try premortem drainable or premortem waves, or use --run or --drill)'];
+function whatWasChecked({ scope, timelines }: Judged): Reason[] {
+  if (!scope) return timelines.length > 0 ? [] : [reasonAboutInput('no-verdict', NO_PLAN)];
+  if (scope === 'changed plans') return [reasonAboutInput('no-verdict', 'no changed plan was found')];
+  return [reasonAboutInput(CLEAN, `the ${scope} have no ${scope === 'manifests' ? 'open' : 'new'} harm or doubt`)];
 }

@@ -90,6 +90,8 @@ export interface Row<F extends Fields = Fields> {
   readonly steps?: readonly string[];
   /** Its cause chain, with the primary location first. Used as the row's evidence. */
   readonly chain?: readonly [Evidence, ...Evidence[]];
+  /** The input does not decide the row's question, so a note about the row has the meaning `doubt`. */
+  readonly isUndecided?: boolean;
   /** Set on the placeholder row for a missing list. */
   readonly unlisted?: true;
   /** Indices of its impacts in the timeline. */

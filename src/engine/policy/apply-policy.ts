@@ -1,4 +1,5 @@
 import type { Findings } from '../decision/decide.js';
+import { declaredMeaning } from '../decision/meaning.js';
 import { tolerate, type Tolerations } from '../decision/tolerate.js';
 import { compareFindings, summarize, orderFindings } from '../judge/findings/order.js';
 import { compareText } from '../../model/compare-text.js';
@@ -18,6 +19,7 @@ import { matchesPath } from '../../source/paths.js';
 import type { Baselines, Configuration, Settings } from './settings.js';
 import { isAbout } from '../decision/doubt-scope.js';
 import { type MaskedLines, withDoubtPolicy } from './doubts.js';
+import { type ThresholdsAt, needsCleanVerdict } from './thresholds.js';
 
 /** Everything that decides which findings are reported, and with which severity. */
 export interface Policy extends MaskedLines {
@@ -34,6 +36,7 @@ export interface Policy extends MaskedLines {
   readonly isFullyChecked: (suppression: Suppression) => boolean;
   /** `--fail-on-doubt` was given. */
   readonly failOnDoubt?: boolean | undefined;
+  readonly thresholdsAt: ThresholdsAt;
   /** Those of `--tolerate`. */
   readonly tolerations: readonly Toleration[];
 }
@@ -85,12 +88,13 @@ export function applyPolicy(
     const severity = configuredSeverity(finding, settings);
     const graded = withTolerations(severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity }, settings);
     // The commands that write their own plans go by the result `unknown`.
-    const failsOnDoubt = !simulated.isGenerated && (policy.failOnDoubt === true || settings.failOnDoubt === true);
+    const isStrict = needsCleanVerdict(finding, report.timelines, policy.thresholdsAt);
+    const failsOnDoubt = !simulated.isGenerated && (isStrict || policy.failOnDoubt === true || settings.failOnDoubt === true);
     const result = withDoubtPolicy(graded, { timelines: report.timelines, sources: policy, fails: failsOnDoubt });
     const mustStay = isNeverHidden(finding.rule) || (failsOnDoubt && result.doubt && result.doubtId);
     if (disabled && !mustStay)
       disabledFindings.push({ finding: { ...finding, ...(result.doubtId && { doubtId: result.doubtId }) }, suppression: disabled });
-    else enabled.push(result);
+    else enabled.push(isStrict && !declaredMeaning(result) ? { ...result, meaning: 'harm' } : result);
   }
   const configured = [...new Set(configuration.all().flatMap(({ ignores }) => ignores))];
   const { kept, suppressed, about } = suppress(enabled, policy.ignores ? [...policy.comments, ...configured] : [], {

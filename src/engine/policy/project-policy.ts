@@ -20,6 +20,7 @@ import type { Source } from '../../source/source.js';
 import type { Report } from '../../model/report.js';
 import type { Baseline } from './baseline.js';
 import type { MaskedLines } from './doubts.js';
+import { thresholdsUnder } from './thresholds.js';
 
 /** What the manifests of a repository add to a report. */
 export interface DesiredManifests {
@@ -115,6 +116,7 @@ export function applyProjectPolicy<Sources extends MaskedLines>(
     comments: comments.filter(namesKnownRule),
     ignores: !options.noIgnores,
     failOnDoubt: options.failOnDoubt,
+    thresholdsAt: thresholdsUnder(project),
     today: day,
     baselines,
     locate: sources.locate,

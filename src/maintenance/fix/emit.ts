@@ -1,4 +1,6 @@
 /** Writes a plan as a new script or playbook, and lints that text as `lint` would. */
+import { reachesThreshold } from '../../engine/policy/outcome.js';
+import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { hasTrait } from '../../model/actions.js';
 import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
@@ -18,7 +20,6 @@ import { shellReader } from '../../input/runbooks/shell/reader.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executions.js';
 import { locationOf } from '../../source/location.js';
-import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import { type Files, type FixContext, lintPairs, readFiles, reportOf } from '../linter.js';
 import { type Obstacle, obstaclesOf, withTypedCommands } from './translation.js';
 import { besideFile, baseName } from '../../source/paths.js';
@@ -122,7 +123,11 @@ export function* emitPlan(context: FixContext, fixed: Files, pair: Pair, fix: Ed
   const done = new Set(pairs.flatMap(hostActions));
   const missing = [...new Set(hostActions(pair))].filter((action) => !done.has(action));
   const failures = report.findings
-    .filter((finding) => (report.invalid && finding.severity === 'error') || isAtLeast(finding.severity, thresholdOf(context, finding)))
+    .filter(
+      (finding) =>
+        (report.invalid && finding.severity === 'error') ||
+        reachesThreshold(finding, report.timelines, { thresholdsAt: thresholdsUnder(context) }),
+    )
     .map(({ severity, rule, message }) => `${severity}[${rule}]: ${message}`);
   return {
     noun,

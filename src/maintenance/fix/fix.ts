@@ -1,4 +1,6 @@
 /** Fixes every plan of a project in memory. Both the command and `review` call this. */
+import { decideRun } from '../../engine/policy/outcome.js';
+import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { groupBy } from '../../model/collections.js';
 import type { Masked } from '../../model/masked.js';
 import type { Pair } from '../../model/plan.js';
@@ -17,7 +19,6 @@ import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { hasAdHocPlans } from '../../model/options.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { CommandError } from '../../model/command-error.js';
-import { failureReason, thresholdOf } from '../../engine/policy/fail-on.js';
 import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from '../linter.js';
@@ -135,7 +136,7 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
   const changes = written.parsed
     .map(({ file, source }, index) => ({ file, before: source.text, after: files.parsed[index]!.source.text }))
     .filter(({ before, after }) => !isAdHoc && before !== after);
-  const failure = failureReason(report, { limitOf: (finding) => thresholdOf(context, finding) }, false);
+  const { status } = decideRun(report, { thresholdsAt: thresholdsUnder(context) });
   return {
     plans: mask(plans),
     changes,
@@ -144,6 +145,6 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
     emitted: mask(emitted.map((one) => ({ ...one, isMasked: mask(one.text) !== one.text }))),
     report: maskReport(report, mask),
     sources,
-    status: failure === undefined ? 0 : 1,
+    status,
   };
 }

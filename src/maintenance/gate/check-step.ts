@@ -1,6 +1,8 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
 import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
+import { reachesThreshold } from '../../engine/policy/outcome.js';
+import { thresholdsOf, thresholdsUnder } from '../../engine/policy/thresholds.js';
 import type { Progress } from '../../model/progress.js';
 import {
   earliestSafeTime,
@@ -24,7 +26,6 @@ import type { Configuration } from '../../engine/policy/settings.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { CommandError, errorWith, severalClusters } from '../../model/command-error.js';
 import type { RunOptions } from '../../model/options.js';
-import { failOnThreshold, isAtLeast, stricter } from '../../engine/policy/fail-on.js';
 import { finalReport } from '../../report/masking/final-report.js';
 import { type Ruleset, selectRules } from '../../engine/judge/rule/ruleset.js';
 import { endedMaintenanceJobs, readyPods, withStatuses } from './assumed-status.js';
@@ -155,13 +156,13 @@ const notUnderstood = (reasons: readonly string[]): CommandError =>
 const rulesOf = ({ blocking }: Outcome): string => blocking.map(({ rule }) => rule).join();
 
 /**
- * A finding blocks if one of its harms counts in the decision. With `--fail-on`, severities decide instead. A configured `failOn` can only
+ * A finding blocks if one of its harms counts in the decision. With `--fail-on`, that threshold decides. A configured `failOn` can only
  * add to what blocks: `never` keeps a pipeline green, and must not open the gate.
  */
 function blocksStep(finding: Finding, timeline: Timeline, { options, config }: StepContext): boolean {
-  const { rule, severity, evidence } = finding;
-  if (options.failOn) return isAtLeast(severity, options.failOn);
-  const threshold = stricter('error', failOnThreshold(config.of(evidence[0].place.file), rule));
-  if (threshold !== 'error' && isAtLeast(severity, threshold)) return true;
-  return isAbout(timeline, finding) ? harmsAfterPolicy(finding, timeline).some(counts) : severity === 'error';
+  const configured = thresholdsOf(finding, thresholdsUnder({ options, config }));
+  const thresholds = options.failOn ? configured : configured.filter((threshold) => threshold !== 'error');
+  if (reachesThreshold(finding, [timeline], { thresholdsAt: () => thresholds })) return true;
+  if (options.failOn) return false;
+  return isAbout(timeline, finding) ? harmsAfterPolicy(finding, timeline).some(counts) : finding.severity === 'error';
 }

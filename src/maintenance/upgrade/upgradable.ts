@@ -28,7 +28,7 @@ import { finalReport, type FinalReport, type MaskedReport } from '../../report/m
 import { withPlan } from '../cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
 import { pathTo } from './target-version.js';
-import { asBlocker, isVersionRule, onceEach, withoutPlan } from './version-findings.js';
+import { isVersionRule, onceEach, withoutPlan, asLastingState } from './version-findings.js';
 import { deriveCheckedTopics, findGaps } from './version-topics.js';
 import { besideFile } from '../../source/paths.js';
 
@@ -122,7 +122,9 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const addons = installedAddons(inventory, path.at(-1)!);
   const supported = addons.filter(({ status }) => status === 'supported').length;
   const planFile = generated.parsed.file;
-  const findings = onceEach(judged.findings, planFile).map((one) => withoutPlan(asBlocker(one, addons), inventory, planFile, path));
+  const findings = onceEach(judged.findings, planFile).map((one) =>
+    withoutPlan(asLastingState(one, rules, addons), inventory, planFile, path),
+  );
   const gaps = findGaps(inventory, [current.version.text, ...path]);
   const files = withPlan(cluster, generated, [
     ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),

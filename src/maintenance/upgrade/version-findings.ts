@@ -34,14 +34,6 @@ export function isVersionRule(rule: Rule): boolean {
   return (id.startsWith('upgrade/') || binds(VERSION_RELATIONS) || readsTarget) && !binds(PROCEDURE_RELATIONS);
 }
 
-export const SKEW_RULES = [
-  'control-plane/outside-skew',
-  'kube-proxy/outside-skew',
-  'kubelet/too-old-for-apiserver',
-  'kubelet/newer-than-apiserver',
-  'control-plane/controllers-newer',
-];
-
 const ADDON_RULE = 'upgrade/addon-unsupported';
 
 const TIME = / from T\+\w+/g;
@@ -83,17 +75,14 @@ export function onceEach(findings: readonly Finding[], planFile: string): Findin
 }
 
 /**
- * A plan may pass through an unsupported combination, so `lint` only warns. A cluster that would stay in one is not ready, and neither is one
- * with a node that cannot be upgraded. Skew at a later minor remains a warning, because it can be avoided on the way. So does an add-on that
- * is merely untested, loses only an optional feature, can only follow the control plane, or is a provider's build.
+ * Makes an error of the warning of a rule with `blocksUpgrade`. Skew at a later minor remains a warning, because it can be avoided on the way.
+ * So does an add-on that is merely untested, loses only an optional feature, can only follow the control plane, or is a provider's build.
  */
-export function asBlocker(finding: Finding, addons: readonly InstalledAddon[]): Finding {
-  const { rule, severity } = finding;
+export function asLastingState(finding: Finding, rules: readonly Rule[], addons: readonly InstalledAddon[]): Finding {
+  const rule = rules.find(({ id }) => id === finding.rule);
+  if (finding.severity !== 'warning' || !rule?.blocksUpgrade) return finding;
   const isLenient = ({ name, version, tested, lockstep, partial, builtBy }: InstalledAddon): boolean =>
     (tested || lockstep || partial || builtBy !== '') && addonOf(finding) === `${name} ${version}`;
-  const blocks =
-    rule === 'upgrade/host-image-ends' ||
-    (SKEW_RULES.includes(rule) && indexOf(finding) === 0) ||
-    (rule === ADDON_RULE && !addons.some(isLenient));
-  return severity === 'warning' && blocks ? { ...finding, severity: 'error' } : finding;
+  const isLaterSkew = indexOf(finding) > 0 && rule.for.some(({ relation }) => relation.name === 'skew');
+  return isLaterSkew || addons.some(isLenient) ? finding : { ...finding, severity: 'error' };
 }

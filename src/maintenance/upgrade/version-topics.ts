@@ -11,11 +11,16 @@ import { type Finding, NODE_IMAGE } from '../../model/finding.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { matches } from '../../model/suppression.js';
-import { SKEW_RULES } from './version-findings.js';
 
 /** The rules of each topic. */
 export const TOPICS = {
-  'version skew': SKEW_RULES,
+  'version skew': [
+    'control-plane/outside-skew',
+    'kube-proxy/outside-skew',
+    'kubelet/too-old-for-apiserver',
+    'kubelet/newer-than-apiserver',
+    'control-plane/controllers-newer',
+  ],
   'removed APIs': ['upgrade/api-removed'],
   flags: ['upgrade/flag-removed', 'upgrade/admission-plugin-gone', 'upgrade/in-tree-cloud-provider'],
   'settings changed by hand': ['upgrade/setting-reverted'],

@@ -1,7 +1,11 @@
 /** Lints a plan that `waves` has generated, as `lint` would. */
 import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
 import { plainHarm } from '../../engine/decision/harms.js';
+import { verdictCodeOf } from '../../engine/decision/meaning.js';
+import { reachesThreshold } from '../../engine/policy/outcome.js';
+import { isAtLeast, thresholdsUnder, thresholdsOf } from '../../engine/policy/thresholds.js';
 import type { Masker } from '../../model/masked.js';
+import type { VerdictCode } from '../../model/verdict.js';
 import type { SimulatedPlan } from './order.js';
 import { loadPlan, planText } from '../plans.js';
 import { whatIf } from '../what-if.js';
@@ -14,10 +18,9 @@ import { typedCommands, type Work } from '../../model/work.js';
 import { type SimulationTask, withLikelyRun, withRunOptions } from '../../engine/simulate/explore/work.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import { reportOf } from '../linter.js';
-import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import { maskerFor } from '../../report/masking/secrets.js';
 import { type Cluster, withPlan } from '../cluster.js';
-import { needsReview, verdictOfPlan } from '../../engine/decision/verdict.js';
+import { verdictOfPlan } from '../../engine/decision/verdict.js';
 import { isGeneral } from '../../model/doubt.js';
 
 export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete' | 'grounds'> {
@@ -27,6 +30,9 @@ export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures
 
 /** Enough for the extreme durations, each fact alone, and some pairs. The project's own figure. */
 const RUNS_WITH_SUBSET = 90;
+
+/** Without a list of pods, every doubt with a scope would count. The waves decide those. */
+const isOfPlan = ({ doubt }: Finding): boolean => !doubt || isGeneral(doubt);
 
 /** The likely scenario of `simulated` is not run again if that is the same plan. With a `subset`, the result is no verdict on the plan. */
 export function* lintPlan(
@@ -49,19 +55,28 @@ export function* lintPlan(
     ({ plan, evidence, severity, rule }) =>
       (plan !== undefined || evidence[0].place.file === generated.parsed.file) && (severity !== 'info' || rule === 'input/plan'),
   );
-  const failing = own.filter((finding) => isAtLeast(finding.severity, thresholdOf(context, finding)));
+  const ofPlan = own.filter(isOfPlan);
+  const codeOf = (finding: Finding): VerdictCode => verdictCodeOf(finding, [timeline]);
+  const settings = { thresholdsAt: thresholdsUnder(context) };
+  const failing = own.filter((finding) => reachesThreshold(finding, isOfPlan(finding) ? [timeline] : [], settings));
+  const isSevere = (finding: Finding): boolean =>
+    finding.severity === 'error' || thresholdsOf(finding, settings.thresholdsAt).some((limit) => isAtLeast(finding.severity, limit));
+  const refusals = failing.filter(isSevere).flatMap(harmsOf);
   function harmsOf(finding: Finding): Harm[] {
     const harms = harmsAfterPolicy(finding, timeline).filter(counts);
     return harms.length > 0 ? harms : [{ ...plainHarm('blocked', 'rule', '', finding.message), rule: finding.rule }];
   }
-  const ofPlan = own.filter(({ doubt }) => !doubt || isGeneral(doubt));
-  const { grounds } = verdictOfPlan({ ...report, findings: ofPlan }, timeline);
+  const suppressed = report.suppressed.filter(({ finding }) => isOfPlan(finding));
+  const { grounds } = verdictOfPlan({ ...report, findings: ofPlan, suppressed }, timeline);
+  const hazards = ofPlan.filter((finding) => codeOf(finding) === 'review-first' && !harmsAfterPolicy(finding, timeline).some(counts));
   return {
     text,
     grounds: {
+      'do-not-start': refusals.map(({ message }) => message),
       incomplete: grounds.incomplete ?? [],
       'start-only-if': grounds['start-only-if'] ?? [],
-      'review-first': ofPlan.filter(needsReview).map(({ message }) => message),
+      'review-first': hazards.map(({ message }) => message),
+      accepted: grounds.accepted ?? [],
     },
     impacts: timeline.impacts,
     findings: own.filter((one) => isCountedSeparately(one, report.findings)),

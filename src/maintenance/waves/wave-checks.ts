@@ -1,6 +1,8 @@
 /** The simulations that decide whether some nodes may be maintained together now. */
 import { decide } from '../../engine/decision/decide.js';
 import { compareHarms } from '../../advice/compare.js';
+import { reachesThreshold } from '../../engine/policy/outcome.js';
+import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { hasAftereffects, type PastRestart, restartsAsSteps } from '../gate/next-step.js';
 import { entrancesOf } from '../../kubernetes/entrances.js';
 import type { WaveCheck } from './choose-wave.js';
@@ -19,7 +21,6 @@ import type { NodeMaintenance, Precautions } from '../../model/work.js';
 import { precautionsNamed } from '../../kubernetes/procedure/waves/precautions.js';
 import type { WaveNodes } from '../../kubernetes/procedure/waves/steps.js';
 import { mapSteps } from '../../advice/catalogue/recovery.js';
-import { isAtLeast, thresholdOf } from '../../engine/policy/fail-on.js';
 import type { ClusterWithPolicy } from '../cluster-with-policy.js';
 import type { Cluster } from '../cluster.js';
 import { type Forecast, unforeseenInAny, unforeseenInLikely } from './forecast.js';
@@ -103,7 +104,7 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterW
   /** The harms of all scenarios that the forecast does not name, and those of them that fail `lint`. */
   function unforeseen(plan: Plan, after: readonly PastRestart[]): Record<'all' | 'failing', Harm[]> {
     const { timeline, findings: report } = outcomeOf(assessor, plan, { scenarios: 'all', after: restartsAsSteps(after, time) });
-    const failing = report.findings.filter((finding) => isAtLeast(finding.severity, thresholdOf(context, finding)));
+    const failing = report.findings.filter((finding) => reachesThreshold(finding, [timeline], { thresholdsAt: thresholdsUnder(context) }));
     // Without a list of pods every doubt would count, so the doubts come from the likely scenario.
     const harmsOf = (findings: typeof report.findings): Harm[] =>
       unforeseenInAny(forecast, decide({ ...report, findings }, timeline).harms).filter(

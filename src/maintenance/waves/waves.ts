@@ -235,16 +235,17 @@ function forecastOf(
   const likelyHarms = [...order.waves, ...pools, ...(controlPlane ? [controlPlane] : [])].flatMap(({ harms }) => harms);
   const nouns = [work.commands.length > 0 && 'your work', work.upgradesTo && `upgrade to ${work.upgradesTo}`, work.reboots && 'reboot'];
   const about = aboutCluster(cluster, selected);
-  const acceptsAll = context.options.failOn === 'never';
+  const isStrict = context.config.of(inventory.at.file).failOn === 'review-first';
+  const failOn = context.options.failOn ?? (isStrict ? 'review-first' : undefined);
   return {
     ...about,
     ...request.about,
     notChecked: [...(request.about?.notChecked ?? []), ...about.notChecked],
     notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
     ...order,
-    ...decideOrder({ likely: likelyHarms, parts, leftOut: order.leftOut, pools, acceptsAll }),
+    ...decideOrder({ likely: likelyHarms, parts, leftOut: order.leftOut, pools, failOn }),
     ...ignoreScopeOf(cluster),
-    acceptsDoubts: acceptsAll,
+    acceptsDoubts: failOn === 'never',
     controlPlane,
     preparation,
     repeats: findRepeats(inventory, order),

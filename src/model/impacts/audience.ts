@@ -54,6 +54,9 @@ const rankOf = ({ kind, audience }: Felt): number => (audience ? BY_AUDIENCE[aud
 /** The rank of the most widely felt impact, lowest first: irreversible loss; external clients, DNS and the API; what others rely on. */
 export const feltRank = (impacts: readonly Felt[]): number => impacts.reduce((best, one) => Math.min(best, rankOf(one)), BACKGROUND);
 
+/** Whether a `feltRank` is that of clients outside the cluster, of DNS or of the API. */
+export const isWidelyFelt = (rank: number): boolean => rank <= PUBLIC;
+
 type Harm = Felt & { readonly fraction: number; readonly alone?: true };
 
 /** A Service that keeps some endpoints comes after those that are relied on and lose all. Among equals, avoidable harm comes first. */

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { grownBaselines } from '../../engine/policy/baseline-growth.js';
+import type { Settings } from '../../engine/policy/settings.js';
 import { grownTolerations } from '../../engine/policy/toleration-growth.js';
 import { grownAnnotations } from '../../gitops/tolerations.js';
 import type { Finding } from '../../model/finding.js';
@@ -14,6 +15,7 @@ import { tolerationsOfFiles } from '../config/tolerations.js';
 import { withMoreFindings, withRolloutPlans } from '../gitops/desired-state.js';
 import type { GitOpsDiff } from '../gitops/gitops.js';
 import { apiPoolFindings } from './api-pool-edits.js';
+import { basePolicyHooks } from './base-policy.js';
 import { plansNoLongerRead } from './hidden-plans.js';
 import { analyzeSide, readSide, type SideLocation } from './load-side.js';
 import { changedRulesAndDrills, findRemovedFacts, restoreRemovedFacts } from './restore-facts.js';
@@ -34,6 +36,8 @@ export interface AnalyzedChange {
   readonly after: AnalyzedSide;
   /** The head with the facts, rules and drills of the base, if the change removes or rewrites any. */
   readonly restored: Side | undefined;
+  /** The head under the configuration of the base, if the change edits what decides about a finding. */
+  readonly underBasePolicy: Side | undefined;
   readonly removedFacts: ReturnType<typeof findRemovedFacts>['facts'];
   readonly rewritten: ReturnType<typeof changedRulesAndDrills>;
   readonly hidesPlans: boolean;
@@ -52,6 +56,8 @@ export async function analyzeChange(request: ChangeRequest, progress: Progress):
   const restoring = rewritten.length > 0 ? withBaseRules(headHooks, before, base) : withBaseFacts(headHooks, before);
   const weakensChecks = removed.pairs.length + rewritten.length > 0;
   const restored = weakensChecks ? await analyzeSide(head, options, progress, restoring) : undefined;
+  const basePolicy = { ...headHooks, ...basePolicyHooks({ settingsOf: before.settingsOf, folder: base.folder }, after) };
+  const underBasePolicy = editsPolicy(before, after) ? await analyzeSide(head, options, progress, basePolicy) : undefined;
 
   const hidden = hiddenPlans(before, after, head);
   const findings = [...after.report.findings, ...grownExceptions(before, after, gitops), ...hidden];
@@ -61,6 +67,7 @@ export async function analyzeChange(request: ChangeRequest, progress: Progress):
     before: { ...before, declares: suppressionMatcher(before, () => after) },
     after: { ...after, declares: suppressionMatcher(after, () => before), unread, report: { ...after.report, findings } },
     restored,
+    underBasePolicy,
     removedFacts: removed.facts,
     rewritten,
     hidesPlans: hidden.length > 0,
@@ -91,6 +98,19 @@ async function selectAffected(
     headHooks: { baseSettings, desired: withMoreFindings(desired, cutOff), selectPairs: (all) => all.filter(isAffected) },
     unaffected: before.pairs.filter((pair) => !isAffected(pair)).length,
   };
+}
+
+function policyKey({ failOn, failOnDoubt, severity, disable, locked }: Settings): string {
+  return JSON.stringify([failOn, failOnDoubt, [severity, disable, locked].map((entries) => entries.map(({ value }) => value))]);
+}
+
+/** Whether the head has a first baseline, or a finding in a file whose settings differ from those of the base. */
+function editsPolicy(before: Side, after: Side): boolean {
+  const { findings, suppressed } = after.report;
+  const all = [...findings, ...suppressed.map(({ finding }) => finding)];
+  const files = new Set(all.map(({ evidence }) => evidence[0].place.file));
+  const differs = (file: string): boolean => policyKey(before.settingsOf(file)) !== policyKey(after.settingsOf(file));
+  return after.baselines.length > before.baselines.length || [...files].some(differs);
 }
 
 const withBaseFacts = (hooks: HeadHooks, before: Side): AnalysisHooks => ({

@@ -1,5 +1,7 @@
 /** For `--changed-since`: which findings the change caused, and the changed lines at which annotations show them. */
 import type { JudgedPair } from '../../check.js';
+import { type Touched, reachesThreshold } from '../../engine/policy/outcome.js';
+import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { type ChangedLines, spotIn, touchedLines } from '../../report/compare/changed-lines.js';
 import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
@@ -10,7 +12,6 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { MaskedSources } from '../../report/masking/sources.js';
 import { relativeToCwd } from '../discovery/files.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
-import { isAtLeast, thresholdOf, type Touched } from '../../engine/policy/fail-on.js';
 import type { Project } from '../../engine/policy/project-policy.js';
 import { type ChangeSet, readFileAtCommit } from './git.js';
 import { lostFacts } from './lost-facts.js';
@@ -27,7 +28,7 @@ export async function attributeToChange(
   const linesOf = changedLines(since, [...inputs.parsed, ...(desired?.sources ?? []), ...config.parsed()]);
   const isChanged = (place: Place): boolean => linesOf(place.file)?.has(sources.locate(place).line) ?? true;
   const canFail = (finding: Finding): boolean =>
-    options.failOnUnknown === true || isAtLeast(finding.severity, thresholdOf(project, finding));
+    options.failOnUnknown === true || reachesThreshold(finding, report.timelines, { thresholdsAt: thresholdsUnder(project) });
   const missingFacts = report.findings.filter((finding) => finding.missing && canFail(finding) && !isChanged(finding.evidence[0].place));
   const isLost = missingFacts.length === 0 ? () => false : await lostFacts(missingFacts, pairs, inputs, since, judge);
   return {

@@ -1,6 +1,9 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { meaningOf } from '../../engine/decision/meaning.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
+import { decideRun } from '../../engine/policy/outcome.js';
+import { LOWERED_RULE, thresholdsUnder } from '../../engine/policy/thresholds.js';
 import type { Finding } from '../../model/finding.js';
 import { cached } from '../../model/memoize.js';
 import { known } from '../../input/read/draft.js';
@@ -12,7 +15,6 @@ import { loadConfiguration } from '../config/settings.js';
 import type { Settings } from '../../engine/policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
 import { drillFiles } from '../discovery/drills.js';
-import { isAtLeast, LOWERED_RULE, thresholdOf } from '../../engine/policy/fail-on.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../analyze.js';
 import type { Progress } from '../../model/progress.js';
 import { inFolder } from './load-side.js';
@@ -20,6 +22,22 @@ import { checkOutRevision } from './checkout.js';
 import { changedFileMatcher } from './affected-inputs.js';
 import type { RunOptions } from '../../model/options.js';
 import { uniqueProblems } from '../results.js';
+
+/** A change cannot relax its own check, so `diff` and `lint --changed-since` analyze its files again with these hooks. */
+export function basePolicyHooks(base: BaseConfiguration, { baselines }: Analysis): AnalysisHooks {
+  const baselineFiles = [...baselines.map(({ file }) => file), baselinePath(base.settingsOf('.'))];
+  return {
+    overrideConfiguration: (current) => withBaseConfiguration(current, base),
+    // A first baseline accepts existing findings, not those that the same change introduces.
+    appliesBaselines: baselineFiles.some((file) => existsSync(resolve(base.folder, file))),
+  };
+}
+
+/** Whether a finding under the previous configuration counts. Errors of that configuration itself do not, and neither do notes on ignores. */
+export function isKeptFromBase({ rule, plan, isRaised }: Finding): boolean {
+  if (rule.startsWith('suppression/')) return rule === 'suppression/grown';
+  return !rule.startsWith('input/') || isRaised === true || plan !== undefined;
+}
 
 /**
  * If a change edits both the configuration and other files, also checks those files under the previous configuration and adds what fails
@@ -43,22 +61,13 @@ export async function enforceBasePolicy(
     const files = others.filter((file) => !drillFiles(baseConfig.settingsOf(file)).includes(file));
     if (files.length === 0) return result;
     const { changedSince: _, ...rest } = options;
-    // A first baseline accepts existing findings, not those that the same change introduces.
-    const baselineFiles = [...result.baselines.map(({ file }) => file), baselinePath(baseConfig.settingsOf('.'))];
     const underBasePolicy = await analyzeProject(paths, rest, progress, {
       ...hooks,
+      ...basePolicyHooks(baseConfig, result),
       since: { ...since, files },
-      overrideConfiguration: (current) => withBaseConfiguration(current, baseConfig),
-      appliesBaselines: baselineFiles.some((file) => existsSync(resolve(checkout.folder, file))),
     });
-    const failing = ({ report: { findings }, configuration: config }: Analysis) =>
-      findings.filter((finding) => {
-        const limit = thresholdOf({ options, config }, finding);
-        return (
-          (!/^(?:input|suppression)\//.test(finding.rule) || finding.rule === 'suppression/grown' || finding.isRaised) &&
-          isAtLeast(finding.severity, limit)
-        );
-      });
+    const failing = ({ report: own, configuration: config }: Analysis): Finding[] =>
+      decideRun(own, { thresholdsAt: thresholdsUnder({ options, config }) }).failing.filter(isKeptFromBase);
     const failingNow = new Set(failing(result).map(keyOf));
     const failingBefore = failing(underBasePolicy).filter((finding) => !failingNow.has(keyOf(finding)));
     const ruleProblems = uniqueProblems([...result.ruleProblems, ...underBasePolicy.ruleProblems]);
@@ -127,6 +136,7 @@ function lowered(finding: Finding): Finding {
   return known<Finding>({
     rule: LOWERED_RULE,
     severity: finding.severity,
+    meaning: meaningOf(finding),
     confidence: finding.confidence,
     message: `${message} [${rule}]: reported under the configuration before this change`,
     identity: `${identity} [${rule}]`,

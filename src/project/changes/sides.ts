@@ -1,8 +1,10 @@
 import { dirname } from 'node:path';
-import { type Finding, type Severity, UNREADABLE_RULES } from '../../model/finding.js';
+import { isRelaxed } from '../../engine/policy/thresholds.js';
+import { UNREADABLE_RULES } from '../../model/finding.js';
 import { append, countBy } from '../../model/collections.js';
+import type { ProjectOptions } from '../../model/options.js';
 import type { Suppression } from '../../model/suppression.js';
-import type { Acceptance, Difference, Side } from '../../report/compare/difference.js';
+import type { Side } from '../../report/compare/difference.js';
 import { plural, firstOf } from '../../model/list.js';
 import { isNative } from '../../input/read/native/kind.js';
 import { mayUseAsInventory } from '../../input/load/inventory-files.js';
@@ -12,9 +14,7 @@ import { relativeToCwd } from '../discovery/files.js';
 import type { Settings } from '../../engine/policy/settings.js';
 import { removedDrills } from '../discovery/drills.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
-import { isAtLeast, failOnThreshold, stricter } from '../../engine/policy/fail-on.js';
 import type { Analysis } from '../analyze.js';
-import { disabledBy, isLocked, configuredSeverity } from '../../engine/policy/apply-policy.js';
 
 /** An analyzed side of a comparison. `settingsOf` also works for files that do not exist there. */
 export type AnalyzedSide = Analysis & Side & { readonly settingsOf: (file: string) => Settings };
@@ -85,55 +85,12 @@ const switchOff = (rule: string): string => JSON.stringify(['disable', rule]);
 const wordsOf = ({ by, rules, reason, until, owner, ticket, paths, doubt, place }: Suppression): string =>
   JSON.stringify([by, rules, reason, until, owner, ticket, paths, doubt, by === 'comment' && place.file]);
 
-/** Why a change fails. */
-export interface Regressions {
-  /** New or worse findings at or above the threshold. */
-  readonly failing: readonly Finding[];
-  /** Sentences about changes to the policy itself. */
-  readonly remarks: readonly string[];
-}
-
-/**
- * Finds new or worse findings that reach the threshold of either side, so that a change cannot relax its own checks. A suppression with a
- * reason is respected, unless the previous configuration locks the rule. Disabling, downgrading or baselining in the same change has no
- * effect.
- */
-export function findRegressions(
-  differences: readonly Difference[],
-  old: AnalyzedSide,
-  now: AnalyzedSide,
-  failOn: 'error' | 'warning' | 'info' | 'never' | undefined,
-  isTouched: (finding: Finding) => boolean,
-): Regressions {
-  let kept = 0;
-  const reaches = (finding: Finding, { suppression, known }: Partial<Pick<Acceptance, 'suppression' | 'known'>> = {}): boolean => {
-    const { rule, severity, ruled = severity, evidence } = finding;
-    const [was, is] = [old, now].map((side) => side.settingsOf(evidence[0].place.file)) as [Settings, Settings];
-    if (suppression && (known || isAllowed(suppression, was, rule))) return false;
-    const failedAsDoubt = was.failOnDoubt === true && finding.doubtId !== undefined;
-    if (rule === 'input/unknown' && !finding.isRaised && !failedAsDoubt && !isTouched(finding)) return false;
-    const before: Severity = failedAsDoubt ? 'error' : configuredSeverity({ rule, severity: ruled }, was);
-    const limit = failOn ?? failOnThreshold(is, rule);
-    const strict = failOn ?? stricter(failOnThreshold(was, rule), limit);
-    if (!suppression && isAtLeast(severity, limit)) return true;
-    const counts = isAtLeast(severity, strict) || isAtLeast(before, strict);
-    if (counts) kept++;
-    return counts;
-  };
-  const harm = differences.flatMap(({ fresh, worse, open, accepted }) => [
-    ...[...fresh, ...open, ...worse.map(({ after }) => after)].filter((one) => reaches(one)),
-    ...accepted.flatMap((one) => ((one.before === undefined || one.how.length > 0) && reaches(one.after, one) ? [one.after] : [])),
-  ]);
-  const lowered = failOn === undefined ? loweredLimits(old, now) : [];
-  const remarks = [...lowered, ...droppedDrills(old, now), ...droppedInventories(old, now)];
-  const [fail, count] = kept === 1 ? ['fails', 'counts'] : ['fail', 'count'];
-  if (kept > 0) remarks.push(`${plural(kept, 'finding')} that ${fail} under the configuration before this change still ${count}.`);
-  return { failing: harm, remarks };
-}
-
-/** Whether the previous settings permit a suppression. It needs a reason, which a baseline does not give. */
-const isAllowed = ({ by, disabled }: Suppression, was: Settings, rule: string): boolean =>
-  disabled ? disabledBy(was, rule) !== undefined : by !== 'baseline' && !isLocked(was, rule);
+/** Sentences about the settings that a change weakens. */
+export const weakenedSettings = (old: AnalyzedSide, now: AnalyzedSide, { failOn }: ProjectOptions): string[] => [
+  ...(failOn === undefined ? loweredLimits(old, now) : []),
+  ...droppedDrills(old, now),
+  ...droppedInventories(old, now),
+];
 
 /** Reports the drills that a change removes from the configuration. They are still run. */
 function droppedDrills(old: AnalyzedSide, now: AnalyzedSide): string[] {
@@ -168,7 +125,7 @@ function loweredLimits(old: AnalyzedSide, now: AnalyzedSide): string[] {
   const lowered = new Map<string, string[]>();
   for (const { file } of now.parsed) {
     const [was, is] = [old.settingsOf(file).failOn, now.settingsOf(file).failOn];
-    if (was === is || stricter(is, was) === is) continue;
+    if (!isRelaxed(was, is)) continue;
     append(lowered, `failOn goes from ${was} to ${is}`, file);
   }
   return [...lowered].map(

@@ -1,4 +1,5 @@
 /** The entry points of the GitOps check, for `diff` and for `lint --gitops`. */
+import { failsOnDoubt } from '../../engine/policy/thresholds.js';
 import type { Difference } from '../../report/compare/difference.js';
 import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
@@ -79,9 +80,7 @@ export function prepareDiff(
     views: createViews(change, derived.bumps),
   }));
   // Without the setting, the remarks name these changes.
-  const doubts = unjudgedDoubts(
-    unjudged.filter(({ file }) => options.failOnDoubt || before.failsOnDoubt(file) || after.failsOnDoubt(file)),
-  );
+  const doubts = unjudgedDoubts(unjudged.filter(({ file }) => before.failsOnDoubt(file) || after.failsOnDoubt(file)));
   return {
     change,
     base: baseState,
@@ -148,7 +147,7 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): O
     const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored, side.workingTree);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
-      failsOnDoubt: (file) => inFolder(side.folder, () => config.of(file).failOnDoubt === true),
+      failsOnDoubt: (file) => inFolder(side.folder, () => failsOnDoubt(config.of(file), options)),
       ...openRepository(tree, side.paths, options.inventory, config),
     };
   });

@@ -1,6 +1,6 @@
 import { describe } from '../../engine/judge/rule/describe.js';
-import { INPUT_RULES } from '../../engine/judge/rule/input-rules.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
+import { INPUT_RULES } from '../../model/input-rules.js';
 import type { ToolInfo } from '../../report/reporter.js';
 import { VERSION } from '../version.js';
 

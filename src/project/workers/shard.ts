@@ -1,10 +1,12 @@
+import { opaquePlaces, type Touched } from '../../engine/policy/outcome.js';
+import { configuredThresholds, type ThresholdsAt } from '../../engine/policy/thresholds.js';
+import type { Report } from '../../model/report.js';
 import type { ShardResult } from '../../report/compare/merge-shards.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { mismatches } from '../../input/read/explain/mismatch.js';
 import type { Read } from '../../input/load/read.js';
 import { parseInput } from '../../input/read/parse.js';
-import { opaquePlaces, failOnThreshold, type Touched } from '../../engine/policy/fail-on.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { printJson } from '../../report/formats/json.js';
 import { pretty } from '../../report/formats/pretty.js';
@@ -14,7 +16,7 @@ import type { Location } from '../../source/source.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { MaskedLint } from '../results.js';
 import type { RunSignature } from './run-signature.js';
-import type { FailOn } from '../../engine/policy/settings.js';
+import type { FailOn, Configuration } from '../../engine/policy/settings.js';
 import type { Analysis } from '../analyze.js';
 import { VERSION } from '../version.js';
 
@@ -34,8 +36,8 @@ export interface PartialReport extends ShardResult, RunSignature {
   readonly spots?: Readonly<Record<string, Location>>;
   /** The edits of each mitigation, by plan, cluster and change. */
   readonly repairs: Readonly<Record<string, readonly Replacement[]>>;
-  /** The failOn threshold of each file with a finding. */
-  readonly limits: Readonly<Record<string, FailOn>>;
+  /** The failOn thresholds of each plan's file, and of each file and rule with a finding. */
+  readonly limits: Readonly<Record<string, readonly FailOn[]>>;
   /** With `--changed-since`: the missing facts and unrecognized commands that the change introduced. */
   readonly touched?: readonly string[];
   readonly broken: boolean;
@@ -76,13 +78,19 @@ const keyOf = ({ file, pointer, key }: Place): string => JSON.stringify([file, p
 
 const spotKey = (evidence: Finding['evidence']): string => fnv1a(evidence.map(({ place }) => keyOf(place)).join());
 
-/** The key for a locked rule's threshold, if it differs from the file's. */
-const lockedKey = (file: string, rule: string): string => JSON.stringify([file, rule]);
+const limitKey = (file: string, rule: string | undefined): string => JSON.stringify([file, rule]);
 
-/** The failOn threshold for a finding, as its shard recorded it. */
-export function limitIn(partials: readonly PartialReport[], { rule, evidence: [{ place }] }: Finding): FailOn {
-  const recorded = (key: string) => partials.find(({ limits }) => Object.hasOwn(limits, key))?.limits[key];
-  return recorded(lockedKey(place.file, rule)) ?? recorded(place.file) ?? 'error';
+function limitsOf({ findings, timelines }: Report, config: Configuration): PartialReport['limits'] {
+  const entry = (file: string, rule?: string): [string, FailOn[]] => [limitKey(file, rule), configuredThresholds(config.of(file), rule)];
+  const ofPlans = timelines.map(({ planFile }) => entry(planFile));
+  const ofFindings = findings.map(({ evidence, rule }) => entry(evidence[0].place.file, rule));
+  return Object.fromEntries([entry('.'), ...ofPlans, ...ofFindings]);
+}
+
+/** The configured thresholds, as the shards recorded them. */
+export function thresholdsIn(partials: readonly PartialReport[]): ThresholdsAt {
+  const recorded = new Map(partials.flatMap(({ limits }) => Object.entries(limits)));
+  return (file, rule) => recorded.get(limitKey(file, rule)) ?? ['error'];
 }
 
 const factKey = ({ plan, cluster, message, evidence: [{ place }] }: Finding): string =>
@@ -132,7 +140,6 @@ export async function serializePartial(result: Omit<Analysis, keyof MaskedLint> 
   pretty(report, recording, look);
   pretty(report, recording, { ...look, verbose: true });
   for (const load of Object.values(reporters)) (await load())(report, recording, look, about);
-  const files = new Set(report.findings.map(({ evidence }) => evidence[0].place.file));
   const partial: Omit<PartialReport, 'digest'> = {
     premortem: 'partial',
     version: VERSION,
@@ -146,14 +153,7 @@ export async function serializePartial(result: Omit<Analysis, keyof MaskedLint> 
     lines: Object.fromEntries([...lines].sort(([a], [b]) => (a < b ? -1 : 1)).map(([file, texts]) => [file, Object.fromEntries(texts)])),
     repairs: Object.fromEntries([...repairs].filter(([, edits]) => edits.length > 0).sort(([a], [b]) => (a < b ? -1 : 1))),
     ...(sources.spot && { spots: Object.fromEntries([...spots].sort(([a], [b]) => (a < b ? -1 : 1))) }),
-    limits: Object.fromEntries([
-      ...[...files].sort().map((file) => [file, result.configuration.of(file).failOn] as const),
-      ...report.findings.flatMap(({ rule, evidence: [{ place }] }) => {
-        const settings = result.configuration.of(place.file);
-        const limit = failOnThreshold(settings, rule);
-        return limit === settings.failOn ? [] : [[lockedKey(place.file, rule), limit] as const];
-      }),
-    ]),
+    limits: limitsOf(report, result.configuration),
     ...(touched && {
       touched: [
         ...new Set([

@@ -7,7 +7,10 @@ import { impactsOf, sizeOf } from '../../engine/policy/impact-size.js';
 import { acceptedOf, summaryOf } from './verdict.js';
 import { countSteps } from '../../model/coverage.js';
 
-export function differenceJson(differences: readonly Difference[], { before, after, remarks, unjudged = [], effects = [] }: Shown): string {
+export function differenceJson(
+  differences: readonly Difference[],
+  { verdict, before, after, remarks, unjudged = [], effects = [] }: Shown,
+): string {
   const finding = (one: Finding, { report, sources }: Shown['after']) => ({
     rule: one.rule,
     severity: one.severity,
@@ -34,6 +37,7 @@ export function differenceJson(differences: readonly Difference[], { before, aft
   );
   return printJson({
     version: 1,
+    verdict: { code: verdict },
     summary: summaryOf(differences),
     stepCounts: countSteps(after.report.timelines, after.report.suppressed),
     ...(effects.length > 0 && { effects }),

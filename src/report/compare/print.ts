@@ -3,6 +3,7 @@ import type { Finding } from '../../model/finding.js';
 import type { MergeEffect } from '../../model/merge.js';
 import type { Report } from '../../model/report.js';
 import { escape, inert } from '../../model/escape.js';
+import type { VerdictCode } from '../../model/verdict.js';
 import type { Sources } from '../reporter.js';
 import type { Difference } from './difference.js';
 import { mergeLines, mergeSections } from './merge-summary.js';
@@ -24,6 +25,8 @@ export interface ShownSide {
 export interface Shown {
   readonly before: ShownSide;
   readonly after: ShownSide;
+  /** The verdict on the findings that are new or worse. */
+  readonly verdict: VerdictCode;
   /** The exit status, from which every format takes its verdict. */
   readonly status: 0 | 1 | 2;
   /** Custom rules that did not load. */

@@ -1,11 +1,23 @@
-import type { Category } from '../../engine/decision/category.js';
+import { meaningOf } from '../../engine/decision/meaning.js';
+import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
 import { type Group, inReadingOrder, type ReportEntry } from './grouping.js';
+
+/** A problem with the input, a fault that precedes the plan, something that this plan breaks on this cluster, or a general risk. */
+export type Category = 'input' | 'broken' | 'impact' | 'advice';
+
+/** The section of a report that shows a finding. An error is never advice. */
+export function categoryOf(finding: Finding): Category {
+  const { rule, severity } = finding;
+  if (rule.startsWith('input/')) return 'input';
+  if (rule === ALREADY_BROKEN) return 'broken';
+  return severity === 'error' || meaningOf(finding) !== 'advice' ? 'impact' : 'advice';
+}
 
 export const CATEGORY_TITLES: Readonly<Record<Category, string>> = {
   input: 'Input problems',
   broken: 'Already broken (not caused by the plan)',
   impact: 'Predicted impact',
-  advice: 'Advice (known risks, not predicted by the simulation)',
+  advice: 'Advice (nothing breaks unless something else fails too)',
 };
 
 /** The findings that get a heading and count in the verdict, apart from `Group.broken` and including causes that are more severe than their outage. */

@@ -1,8 +1,8 @@
 import type { Timeline } from '../../model/timeline.js';
+import { categoryOf } from './category.js';
 import { causeChain } from './cause-chain.js';
 import { describeFinding, describeOutage, type FindingDescription } from './description.js';
 import type { ReportEntry } from './grouping.js';
-import { categoryOf } from '../../engine/decision/category.js';
 
 const MAX_CAUSES = 12;
 

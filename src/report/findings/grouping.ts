@@ -85,11 +85,11 @@ export function inReadingOrder({ outages, others, timeline }: Pick<Group, 'outag
 }
 
 /** Whether a finding is an input error, which makes every other result unreliable. */
-export const isInputError = ({ rule, severity, isUnread }: Finding): boolean =>
-  rule.startsWith('input/') && severity === 'error' && !isUnread;
+export const isInputError = ({ rule, severity, doubt }: Finding): boolean =>
+  rule.startsWith('input/') && severity === 'error' && doubt?.cause !== 'unread-text';
 
 /** Whether a finding is an error or a warning about prose that could not be read. */
-export const isUnreadText = ({ isUnread, severity }: Finding): boolean => isUnread === true && severity !== 'info';
+export const isUnreadText = ({ doubt, severity }: Finding): boolean => doubt?.cause === 'unread-text' && severity !== 'info';
 
 /** The suppressed findings of one plan on one cluster, in the report's order. */
 export const acceptedIn = ({ suppressed, timelines }: Report, timeline: Timeline): readonly Suppressed[] =>

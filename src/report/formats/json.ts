@@ -1,4 +1,5 @@
 import { decide } from '../../engine/decision/decide.js';
+import { meaningOf } from '../../engine/decision/meaning.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
@@ -63,6 +64,7 @@ function findingJson(finding: Finding, fingerprint: string, sources: Sources): R
   return {
     rule,
     severity,
+    meaning: meaningOf(finding),
     confidence,
     plan,
     cluster,

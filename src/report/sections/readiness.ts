@@ -28,21 +28,9 @@ export function versionSourceText(version: string, source: VersionSource): strin
 /** Of all sources, only a kubelet leaves the API server's version in doubt. */
 const isReliableSource = (identity = ''): boolean => identity.startsWith(VERSION_SOURCE) && identity !== `${VERSION_SOURCE} kubelet`;
 
-/** The rules whose notes name something that could not be checked. */
-const UNDECIDED_RULES: ReadonlySet<string> = new Set([
-  'input/unknown',
-  'upgrade/addon-without-table',
-  'upgrade/webhook-sees-evictions',
-  'upgrade/webhook-sees-startup',
-]);
-
-/** The identity of a finding about an add-on holds the code `addon.status`, and never changes. */
-const hasUnknownSupport = (identity = ''): boolean => identity.split(' ').includes('unknown');
-
-const isUnknown = ({ rule, severity, identity }: Finding): boolean =>
-  severity === 'info' &&
-  !isReliableSource(identity) &&
-  (rule === 'upgrade/addon-unsupported' ? hasUnknownSupport(identity) : UNDECIDED_RULES.has(rule));
+/** Whether a note names something that could not be checked. */
+const isUnknown = ({ rule, severity, meaning, identity }: Finding): boolean =>
+  severity === 'info' && !isReliableSource(identity) && (meaning === 'doubt' || rule === 'input/unknown');
 
 export const standingOf = (finding: Finding): Standing =>
   finding.severity === 'error' ? 'blocks' : finding.severity === 'warning' ? 'warning' : isUnknown(finding) ? 'unknown' : 'note';

@@ -1,13 +1,12 @@
 import type { Finding } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
-import { CATEGORY_TITLES } from '../findings/category.js';
+import { CATEGORY_TITLES, type Category, categoryOf } from '../findings/category.js';
 import { isInputError, type ReportEntry } from '../findings/grouping.js';
 import { headlineImpacts } from '../findings/description.js';
 import { paragraph } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { type Context, renderFinding, type Renderings } from './finding.js';
 import { groupByRule, isSameOutage } from './similar.js';
-import { type Category, categoryOf } from '../../engine/decision/category.js';
 
 /** Lines per plan up to which optional detail is added. */
 const TARGET_LINES = 60;

@@ -1,6 +1,16 @@
 /** A verdict in words and in JSON, the same for every command. */
-import { firstOf } from '../../model/list.js';
-import { HEADLINES, type Verdict, type VerdictCode } from '../../model/verdict.js';
+import { countBy } from '../../model/collections.js';
+import { firstOf, list } from '../../model/list.js';
+import {
+  HEADLINES,
+  type Verdict,
+  type VerdictCode,
+  type RiskKind,
+  type AcceptedRisk,
+  RISK_KINDS,
+  CLEAN,
+  ONLY_ACCEPTED,
+} from '../../model/verdict.js';
 import { shorten } from './escape.js';
 
 /** A verdict in parts: the headline, its severity, and the text that follows the headline. */
@@ -32,8 +42,29 @@ const MAX_CONDITIONS = 5;
 /** In cells. The finding itself has the whole message. */
 const MAX_REASON = 200;
 
-function reasonFor(code: VerdictCode, { grounds }: Verdict): string {
+const RISK_NOUNS: Readonly<Record<RiskKind, readonly [one: string, many: string]>> = {
+  outage: ['outage', 'outages'],
+  'data-loss': ['loss of data', 'losses of data'],
+  harm: ['known hazard', 'known hazards'],
+  step: ['step that was not simulated', 'steps that were not simulated'],
+  doubt: ['doubt', 'doubts'],
+};
+
+function countsOf(risks: readonly AcceptedRisk[]): (readonly [RiskKind, number])[] {
+  const counts = countBy(risks, ({ kind }) => kind);
+  return RISK_KINDS.filter((kind) => counts.has(kind)).map((kind) => [kind, counts.get(kind)!]);
+}
+
+/** The clauses of a clean verdict begin with the counts of its accepted risks. */
+function clausesFor(code: VerdictCode, { grounds }: Verdict): readonly string[] {
   const clauses = grounds[code] ?? [];
+  if (code !== CLEAN || !grounds.accepted) return clauses;
+  const counts = countsOf(grounds.accepted).map(([kind, count]) => `${count} ${RISK_NOUNS[kind][count === 1 ? 0 : 1]}`);
+  return [list(counts), ...clauses];
+}
+
+function reasonFor(code: VerdictCode, verdict: Verdict): string {
+  const clauses = clausesFor(code, verdict);
   if (code === 'start-only-if') return firstOf(clauses, MAX_CONDITIONS);
   if (code === 'no-impact-predicted') return clauses.join('; ');
   return `${shorten(clauses[0] ?? '', MAX_REASON, '...')}${clauses.length > 1 ? ` (and ${clauses.length - 1} more)` : ''}`;
@@ -51,7 +82,8 @@ export function headlineOf(verdict: Verdict, details: readonly string[] = []): H
   const grade = GRADES[code];
   if (code === 'start-only-if') return { words: `${HEADLINES[code]} ${reason}`, grade, more: '.', details: sentences };
   const [first, ...rest] = reason === '' ? sentences : [asSentence(reason), ...sentences];
-  return { words: HEADLINES[code], grade, more: first === undefined ? '.' : `: ${first}`, details: rest };
+  const words = code === CLEAN && grounds.accepted ? ONLY_ACCEPTED : HEADLINES[code];
+  return { words, grade, more: first === undefined ? '.' : `: ${first}`, details: rest };
 }
 
 export const headlineParagraphs = ({ words, more, details = [] }: Headline): string[] => [`${words}${more}`, ...details];
@@ -61,4 +93,7 @@ export const headlineText = (headline: Headline): string => headlineParagraphs(h
 /** The text after the headline, as a paragraph of its own. */
 export const belowHeadline = ({ more, details = [] }: Headline): string => [more, ...details].join(' ').replace(/^[:,.] /, '');
 
-export const verdictJson = ({ code, grounds }: Verdict): Record<string, unknown> => ({ code, reasons: grounds[code] ?? [] });
+export function verdictJson(verdict: Verdict): Record<string, unknown> {
+  const { code, grounds } = verdict;
+  return { code, reasons: clausesFor(code, verdict), accepted: grounds.accepted && Object.fromEntries(countsOf(grounds.accepted)) };
+}

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { references } from '../../../src/engine/judge/rule/reference.js';
 import { describe, firstSentence } from '../../../src/engine/judge/rule/describe.js';
 import { commandForFact, fieldForFact } from '../../../src/engine/judge/findings/fact-commands.js';
-import { INPUT_RULES } from '../../../src/engine/judge/rule/input-rules.js';
+import { INPUT_RULES } from '../../../src/model/input-rules.js';
 import { loadRules } from '../../../src/engine/judge/rule/load.js';
 import { RELATIONS } from '../../../src/engine/judge/relations.js';
 import { FIXES } from '../../../src/kubernetes/versions/defects.js';

@@ -99,6 +99,7 @@ export interface Draft {
   /** If it stands for several drafts: the impacts of the one whose message it has. */
   readonly leadImpacts?: readonly number[];
   readonly standsAlone: boolean;
+  readonly isUndecided: boolean;
   readonly remedy: string | undefined;
   readonly references: readonly string[];
   /** The items of the rule's fix that fit any of its matches. */
@@ -134,6 +135,7 @@ export function collectInto(
     impacts: new Set(),
     harms: new Set(),
     standsAlone: bound.some(({ standsAlone }) => standsAlone),
+    isUndecided: bound.some(({ isUndecided }) => isUndecided),
     remedy: bound[0]!.remedies?.[rule.id],
     references: bound[0]!.references ?? rule.sources,
     fixItems: new Set(),
@@ -202,12 +204,14 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
     operatorRemedies(outages, inventory) ?? specificRemedy(rule.id, outages, world) ?? draft.remedy ?? adviceOf(rule, draft.fixItems);
   const remediation = outages.length > 0 ? withoutFollowedAdvice(advice, world, outages) : advice;
   const count = [...primaries.values()].reduce((sum, one) => sum + one.count, 0);
+  const meaning = severity === 'info' && draft.isUndecided ? 'doubt' : rule.meaning;
   const order = stepOrder(timeline);
   const all = (impacts.size > 0 ? evidence : evidence.slice(0, MAX_EVIDENCE)) as unknown as [Evidence, ...Evidence[]];
   return {
     rule: rule.id,
     severity,
-    ...(rule.meaning && { meaning: rule.meaning }),
+    ...(meaning && { meaning }),
+    ...(meaning === 'doubt' && severity !== 'info' && { doubt: { cause: 'rule' as const } }),
     confidence,
     plan: timeline.plan,
     cluster: timeline.cluster,

@@ -121,6 +121,7 @@ function rowsOf(addon: AddonSupport, allChanges: readonly VersionChange[], world
         place,
         places: { version: at },
         remedies: { 'upgrade/addon-unsupported': remedyFor(support, builtBy) },
+        isUndecided: support.status === 'unknown',
         of: name,
         steps: [execution.id],
       };

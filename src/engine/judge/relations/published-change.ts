@@ -1,7 +1,6 @@
 import { type Evidence, PUBLISHED_CHANGE } from '../../../model/finding.js';
 import { memoize } from '../../../model/memoize.js';
 import { type Place, placeOf } from '../../../model/place.js';
-import { plainHarm } from '../../decision/harms.js';
 import { type Assessment, assess } from '../changes/assess.js';
 import { describeHazard, describeTarget, mergeHazards } from '../changes/hazard.js';
 import { commandsUpTo, componentUpgrades, type PlannedUpgrade } from '../facts/component-upgrades.js';
@@ -61,11 +60,10 @@ function rowsOf(upgrade: PlannedUpgrade & Assessment): Row<typeof fields>[] {
     };
   });
   const message = `step ${execution.id} brings ${describeTarget(upgrade)}, whose changes are unknown: ${doubt}`;
-  const harms = [plainHarm('unknown', 'unknown', NOT_READ, message, execution.from)];
   return [
     ...found,
     ...unchecked.map((reason) => ({ ...row, values: { ...base, isKnown: undefined }, unusable: { isKnown: reason } })),
-    ...(doubt === undefined ? [] : [{ ...row, values: { ...base, rule: NOT_READ, message }, harms }]),
+    ...(doubt === undefined ? [] : [{ ...row, values: { ...base, rule: NOT_READ, message } }]),
   ];
 }
 

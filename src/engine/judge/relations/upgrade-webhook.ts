@@ -51,6 +51,7 @@ export const upgradeWebhook = relation({
         },
         place: placeOf(execution.step, 'to'),
         places: { name: placeOf(webhook, 'name') },
+        isUndecided: true,
         of: webhook.name,
         steps: [execution.id],
       };

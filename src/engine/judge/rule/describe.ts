@@ -1,15 +1,9 @@
 import { SEVERITIES, type Severity } from '../../../model/finding.js';
-import type { RuleDescription } from '../../../model/rule-description.js';
+import type { Description } from '../../../model/rule-description.js';
 import { IMPACT_KINDS } from '../../../model/timeline.js';
 import { possibleSeverities } from '../../../model/impacts/severity.js';
 import { versionsOf } from './defects.js';
 import type { Rule } from './rule.js';
-
-/** A rule's description, with a one-word severity for lists. */
-export interface Description extends RuleDescription {
-  /** The highest severity that the rule can have. */
-  readonly grade: string;
-}
 
 /** Describes a rule for `explain` and `rules`. The first sentence of `why` is the summary. */
 export function describe(rule: Rule): Description {

@@ -47,6 +47,7 @@ export interface RuleTexts {
   readonly say: string;
   readonly identity?: string | null;
   readonly blame?: Readonly<Record<string, string>> | null;
+  readonly blocksUpgrade?: true;
   readonly why: string;
   readonly unless?: string | null;
   readonly inferred?: string | null;
@@ -159,6 +160,10 @@ class LazyRule implements Rule {
           return { name, ...(field !== undefined && { field }), label: this.#filled(label) };
         })
       : this.for.map(({ name }): Blame => ({ name, label: () => '' })));
+  }
+
+  get blocksUpgrade(): true | undefined {
+    return this.texts.blocksUpgrade;
   }
 
   get why(): string {

@@ -50,6 +50,8 @@ export interface Rule {
   readonly explains?: readonly ImpactKind[];
   /** Its fix takes precedence over the general advice of an outage that it explains. */
   readonly fixFirst?: true;
+  /** A plan may pass through the state that its warning reports, but `upgradable` refuses a cluster that would stay in it. */
+  readonly blocksUpgrade?: true | undefined;
   readonly why: string;
   /** Describes when it does not apply. */
   readonly unless?: string | undefined;
@@ -100,6 +102,7 @@ const KEYS: readonly string[] = [
   'blame',
   'explains',
   'fixFirst',
+  'blocksUpgrade',
   'unless',
   'inferred',
   'since',
@@ -159,7 +162,8 @@ function readRule(
   if (inferred !== undefined && confidence !== undefined && confidence !== 'low')
     report('a rule with "inferred" must have confidence low', '/0/confidence');
   const explains = kindsAt('explains');
-  if (document.fixFirst !== undefined && document.fixFirst !== true) report('"fixFirst" must be true or omitted', '/0/fixFirst');
+  for (const key of ['fixFirst', 'blocksUpgrade'])
+    if (document[key] !== undefined && document[key] !== true) report(`"${key}" must be true or omitted`, `/0/${key}`);
   if (document.fixFirst === true && !explains) report('"fixFirst" requires "explains"', '/0/fixFirst');
   const bindings = readBindings(document.for, relations, report);
   if (!bindings) return undefined;
@@ -199,6 +203,7 @@ function readRule(
     ...(warnings.length > 0 && { warnings }),
     ...(explains && { explains }),
     ...(document.fixFirst === true && { fixFirst: true as const }),
+    ...(document.blocksUpgrade === true && { blocksUpgrade: true as const }),
     ...(unless && { unless }),
     ...(inferred && { inferred }),
     ...(since && { since }),

@@ -1,6 +1,6 @@
 /** The rules of a run, and the selection of `--only`. */
+import { INPUT_RULES } from '../../../model/input-rules.js';
 import { isManifestRule } from '../manifests/judge.js';
-import { INPUT_RULES } from './input-rules.js';
 import type { Rule, RuleProblem } from './rule.js';
 import { CommandError, quoted } from '../../../model/command-error.js';
 import { matches } from '../../../model/suppression.js';

@@ -31,6 +31,13 @@ const coverageGap = (step: ActionStep, message: Wording, label: string, account:
   remediation: 'read the release notes, and update premortem or add version tables of your own',
 });
 
+/** False only if the input shows that everything runs the step's version already. */
+function mayChangeVersion(step: ActionStep, { kubernetesVersion, nodes, etcd }: Inventory): boolean {
+  const ofNodes = nodes.flatMap(({ kubeletVersion, kubeProxyVersion = kubeletVersion }) => [kubeletVersion, kubeProxyVersion]);
+  const current = upgradedProgram(step) === 'etcd' ? [etcd?.version] : [kubernetesVersion, ...ofNodes];
+  return current.some((version) => version === undefined || version.replace(/^v/, '') !== step.to?.replace(/^v/, ''));
+}
+
 /** Reports the upgrades that the version tables do not fully cover, once for each target. */
 export function versionDataProblems(plan: Plan, inventory: Inventory, today: string | undefined): Finding[] {
   const upgrades = actionsOf(plan.steps).filter((step) => step.action === 'upgrade' && upgradedProgram(step) !== undefined);
@@ -54,7 +61,8 @@ export function versionDataProblems(plan: Plan, inventory: Inventory, today: str
       doubt: {},
     });
   });
-  if (today === undefined || !isDataStale(tables, today)) return found;
+  const change = upgrades.find((step) => mayChangeVersion(step, inventory));
+  if (!change || today === undefined || !isDataStale(tables, today)) return found;
   const text = `the version data is of ${dataDate(tables, 'kubernetes')}, more than two release cycles ago: defects found since are unknown`;
-  return [...found, coverageGap(upgrades[0]!, identified(text, 'versions/stale'), 'the version data is out of date', ONLY_OLD)];
+  return [...found, coverageGap(change, identified(text, 'versions/stale'), 'the version data is out of date', ONLY_OLD)];
 }

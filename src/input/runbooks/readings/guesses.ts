@@ -29,7 +29,7 @@ export const summaryOf = ({ action, nodes, pace, reason, setAside }: GuessSummar
 export function guessFinding(guess: GuessSummary & Partial<Pick<Guess, 'steps'>>, place: Place, advice: string): Finding {
   const message = identified(describeGuess(guess), guess.setAside ? 'guess-set-aside' : 'guessed-step', releasedAction(guess.action));
   return {
-    ...unusedInput(GUESS_RULE, place, message, advice, { severity: 'info', doubt: {}, remediation: advice }),
+    ...unusedInput(GUESS_RULE, place, message, advice, { severity: 'info', doubt: { cause: 'guess' }, remediation: advice }),
     guess: summaryOf(guess),
     ...(guess.steps?.length && { steps: guess.steps }),
   };

@@ -45,9 +45,9 @@ test('the verdict is INCOMPLETE for a table, for a runbook without steps and for
 });
 
 test('only the findings of prose count as unread text', () => {
-  const isUnread = (file, text) => lintRunbook(file, text).findings.find(({ rule }) => rule === 'input/plan').isUnread;
+  const isUnread = (file, text) => lintRunbook(file, text).findings.find(({ rule }) => rule === 'input/plan').doubt.cause === 'unread-text';
   assert.is(isUnread('a.md', fence('./reboot-all.sh')), true);
-  assert.is(isUnread('a.sh', './reboot-all.sh'), undefined);
+  assert.is(isUnread('a.sh', './reboot-all.sh'), false);
 });
 
 test('nodes in a further column of a table are reported', () => {

@@ -1,13 +1,5 @@
-import {
-  ALREADY_BROKEN,
-  ASSUMED_GRACEFUL,
-  BEHIND_BLOCK,
-  type Meaning,
-  NODE_IMAGE,
-  UNJUDGED,
-  VERSION_DATA,
-} from '../../../model/finding.js';
-import type { Description } from './describe.js';
+import { ALREADY_BROKEN, ASSUMED_GRACEFUL, BEHIND_BLOCK, type Meaning, NODE_IMAGE, UNJUDGED, VERSION_DATA } from './finding.js';
+import type { Description } from './rule-description.js';
 import { MANIFEST_RULES } from './manifest-rules.js';
 
 const rule = (id: string, grade: string, meaning: Meaning, what: string, why: string, fix: string): Description => ({

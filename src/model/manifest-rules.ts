@@ -1,4 +1,4 @@
-import type { Description } from './describe.js';
+import type { Description } from './rule-description.js';
 
 const DOCS = 'https://kubernetes.io/docs';
 const SOURCES: readonly (readonly [rules: RegExp, source: string])[] = [

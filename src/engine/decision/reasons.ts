@@ -1,0 +1,65 @@
+/** The clauses with which a verdict names its concerns, and their order. */
+import { groupBy } from '../../model/collections.js';
+import type { Harm } from '../../model/decision.js';
+import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
+import { isWidelyFelt } from '../../model/impacts/audience.js';
+import type { VerdictCode, Grounds } from '../../model/verdict.js';
+import { audienceRankOf, lengthOf } from './decide.js';
+
+export interface Reason {
+  readonly code: VerdictCode;
+  readonly text: string;
+  readonly tier: (typeof TIERS)[number];
+  readonly harm?: Harm;
+}
+
+/** Worst first. A wide outage is felt by clients outside the cluster, or by all pods. */
+const TIERS = [
+  'already broken',
+  'certain loss',
+  'blocked drain',
+  'long and wide outage',
+  'possible loss',
+  'outage',
+  'other harm',
+  'protected pod',
+  'input',
+] as const;
+
+/** In milliseconds. The project's own threshold. */
+const LONG_OUTAGE = 60_000;
+
+function tierOf(harm: Harm): Reason['tier'] {
+  const { kind, result, isPossible } = harm;
+  if (result === 'unknown') return 'input';
+  if (kind === 'rule') return 'other harm';
+  if (kind === 'protected-pod') return 'protected pod';
+  if (result === 'data loss') return isPossible ? 'possible loss' : 'certain loss';
+  if (result === 'blocked') return 'blocked drain';
+  return isWidelyFelt(audienceRankOf(harm)) && lengthOf(harm) >= LONG_OUTAGE ? 'long and wide outage' : 'outage';
+}
+
+export const reasonOfHarm = (code: VerdictCode, harm: Harm): Reason => ({ code, text: harm.message, tier: tierOf(harm), harm });
+
+export const reasonAboutInput = (code: VerdictCode, text: string): Reason => ({ code, text, tier: 'input' });
+
+/** For a finding whose harms the simulation does not show. */
+export function reasonOfFinding(code: VerdictCode, finding: Finding): Reason {
+  const { rule, message, evidence } = finding;
+  if (code === 'no-verdict') return reasonAboutInput(code, `${evidence[0].place.file} is invalid`);
+  if (rule === ALREADY_BROKEN) return { code, text: `the cluster is already broken: ${message}`, tier: 'already broken' };
+  return { code, text: message, tier: rule.startsWith('input/') ? 'input' : 'other harm' };
+}
+
+function compareReasons(a: Reason, b: Reason): number {
+  if (a.tier !== b.tier) return TIERS.indexOf(a.tier) - TIERS.indexOf(b.tier);
+  if (!a.harm || !b.harm) return Number(!a.harm) - Number(!b.harm);
+  const byAudience = audienceRankOf(a.harm) - audienceRankOf(b.harm);
+  return byAudience || Number(a.harm.isPossible) - Number(b.harm.isPossible) || lengthOf(b.harm) - lengthOf(a.harm);
+}
+
+/** The clauses for each verdict, with the worst concern first. */
+export function groundsOf(reasons: readonly Reason[]): Grounds {
+  const byCode = groupBy(reasons.toSorted(compareReasons), ({ code }) => code);
+  return Object.fromEntries([...byCode].map(([code, own]) => [code, own.map(({ text }) => text)]));
+}
