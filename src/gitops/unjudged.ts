@@ -1,16 +1,21 @@
 /** Says what a change touches that was not judged. */
 import { posix } from 'node:path';
+import { yamlLines } from '../advice/repair/write.js';
+import type { Doubt } from '../model/doubt.js';
+import type { Masker } from '../model/masked.js';
+import { memoize } from '../model/memoize.js';
 import { NOT_JUDGED, UNDEPLOYED } from '../report/compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
-import { isEqual, textAt, valueAt } from '../model/values.js';
+import { isEqual, textAt, valueAt, type Json, recordOf } from '../model/values.js';
 import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object.js';
+import { significantContent } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
 import { shortName, storedChanges } from './merge/sides.js';
 import { DEPLOYER_GROUP } from './render/units.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy, uniqueBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
-import { matchesPath } from '../source/paths.js';
+import { matchesPath, baseName } from '../source/paths.js';
 import { whyUnjudged } from './merge/merge.js';
 import { changedPlace } from './blame.js';
 import type { RepositoryChange } from './change.js';
@@ -52,7 +57,7 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
     return reason === undefined ? [] : [{ file, reason: reason === UNDEPLOYED ? whyUndeployed(head.deployments, file) : reason }];
   });
   const firstOfEachFile = [...groupBy([...unread, ...unrendered], ({ file }) => file).values()].map(([first]) => first!);
-  const all = [...firstOfEachFile, ...unjudgedObjects(change)];
+  const all = [...firstOfEachFile, ...unjudgedObjects(change).map(({ file, reason }) => ({ file, reason }))];
   return uniqueBy(all, (one) => `${one.file}\n${one.reason}`);
 }
 
@@ -91,15 +96,20 @@ function whyUndeployed({ tree, renderings }: Deployments, file: string): string 
   return UNDEPLOYED;
 }
 
-function unjudgedObjects(change: RepositoryChange): Unjudged[] {
-  return change.clusters.flatMap((cluster) =>
+/** `object` is undefined if the change deletes it. */
+type UnjudgedObject = Unjudged & { readonly key: string; readonly object: DesiredObject | undefined };
+
+const unjudgedObjects = memoize((change: RepositoryChange): UnjudgedObject[] =>
+  change.clusters.flatMap((cluster) =>
     cluster.changed.flatMap((key) => {
       const object = cluster.head.get(key) ?? cluster.base.get(key)!;
       const reason = whyNotJudged(cluster, key, object);
-      return reason === undefined ? [] : [{ file: (changedPlace(change, cluster, key) ?? object.place).file, reason }];
+      if (reason === undefined) return [];
+      const { file } = changedPlace(change, cluster, key) ?? object.place;
+      return { file, reason, key, object: cluster.head.get(key) };
     }),
-  );
-}
+  ),
+);
 
 /** Whether only the revision of a source changes, and only releases that were rendered use the source. */
 function isRenderedBump(cluster: ClusterChange, key: string): boolean {
@@ -138,11 +148,25 @@ export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
   ];
 }
 
-/** The changes that may affect a cluster and were not judged, as doubts. */
-export const unjudgedDoubts = (entries: readonly Unjudged[]): Finding[] =>
+/** The new content of what was not judged: of the objects that give the reason, or else of the whole file. */
+function editedTexts({ file, reason }: Unjudged, change: RepositoryChange): string[] {
+  const objects = unjudgedObjects(change).filter((one) => one.file === file && one.reason === reason);
+  if (objects.length === 0) return [significantContent(baseName(file), change.head.tree.text(file) ?? '')];
+  return objects.map(({ key, object }) => `${key}\n${object ? yamlLines(withoutSecretValues(object)).join('\n') : ''}`);
+}
+
+function withoutSecretValues(object: DesiredObject): Json {
+  const { data, stringData, ...rest } = object.value;
+  return kindOf(object) === 'Secret' ? { ...rest, names: Object.keys({ ...recordOf(data), ...recordOf(stringData) }) } : object.value;
+}
+
+/** The changes that may affect a cluster and were not judged, as doubts. `mask` hides the values that come from Secrets. */
+export const unjudgedDoubts = (entries: readonly Unjudged[], change: RepositoryChange, mask: Masker): Finding[] =>
   entries
     .filter(({ reason }) => reason !== UNSUPPORTED)
-    .map(({ file, reason }) => {
+    .map((entry) => {
+      const { file, reason } = entry;
       const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
-      return unusedInput(UNJUDGED, { file, pointer: '/0' }, message, 'not judged', { severity: 'info', doubt: { cause: 'unjudged-edit' } });
+      const doubt: Doubt = { cause: 'unjudged-edit', content: { subject: file, texts: mask(editedTexts(entry, change)) } };
+      return unusedInput(UNJUDGED, { file, pointer: '/0' }, message, 'not judged', { severity: 'info', doubt });
     });

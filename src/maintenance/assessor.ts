@@ -1,11 +1,11 @@
-import { toleratesAnyDowntime } from '../engine/decision/tolerate.js';
 import { isManifestRule } from '../engine/judge/manifests/judge.js';
+import { toleratesAnyDowntime, tolerationsFor } from '../engine/policy/acceptances/tolerations.js';
 import { memoize } from '../model/memoize.js';
 import type { ClusterWithPolicy } from './cluster-with-policy.js';
 import { planDrain } from './drains.js';
 import { namesOfNode } from '../model/inventory.js';
 import { podDoubts } from '../input/load/validate/pod-doubts.js';
-import { applyPolicy, tolerationsFor } from '../engine/policy/apply-policy.js';
+import { applyPolicy } from '../engine/policy/apply-policy.js';
 import type { Cluster } from './cluster.js';
 
 const rulesForPlans = memoize((rules: ClusterWithPolicy['rules']) => rules.filter((rule) => !isManifestRule(rule)));
@@ -20,7 +20,7 @@ export const assessorOf = memoize(({ context, inventory, doubts: ofInput, policy
     const about = { plan: timeline.plan, cluster: timeline.cluster };
     const own = doubts.map((doubt) => (ofInput.includes(doubt) ? doubt : { ...doubt, ...about }));
     const report = { findings: [...own, ...findings], timelines: [timeline] };
-    return applyPolicy(report, [], policy, { inventories: [inventory], isGenerated: true });
+    return applyPolicy(report, [], policy, { pairs: [{ inventory }], isGenerated: true });
   };
   return {
     inventory,

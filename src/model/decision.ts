@@ -1,4 +1,5 @@
 /** The decision about one plan on one cluster. Untrusted text may stand in every string. Durations are in milliseconds. */
+import type { NarrowEntry } from './concern.js';
 import type { Place } from './place.js';
 import type { Suppression } from './suppression.js';
 import type { ImpactKind } from './timeline.js';
@@ -45,18 +46,18 @@ export interface Harm {
   readonly rule?: string;
   /** What a toleration must allow. Absent if no toleration can accept the harm. */
   readonly needs?: Allowance;
-  /** See `Finding.doubtId`. */
-  readonly doubtId?: string;
+  /** The entries of `ignores` that accept this harm, and nothing more. */
+  readonly entries?: readonly NarrowEntry[];
   /** The harm occurs only once a blocked drain proceeds. */
   readonly isBehindBlock?: true;
   /** The rule is `locked`, so nothing can accept the harm. */
   readonly isLocked?: true;
   /** Set if policy has turned the harm into a note. `result` is what the harm would be otherwise. */
-  readonly accepted?: Acceptance & { readonly result: Result };
+  readonly accepted?: AcceptedBy & { readonly result: Result };
 }
 
 /** The entry, comment, annotation or option that accepts a harm. */
-export interface Acceptance {
+export interface AcceptedBy {
   readonly by: Suppression['by'] | Toleration['by'];
   readonly reason: string;
   /** Absent for an option. */

@@ -1,4 +1,6 @@
 /** How each stage accounts for its input: a part is used, is irrelevant for a reason, or leaves a doubt. */
+import type { Place } from './place.js';
+import type { Use } from './use.js';
 
 /**
  * The scope of something that could change the result, and that was not seen or not simulated. A doubt counts only if a step of the plan
@@ -11,6 +13,8 @@ export interface Doubt {
    * a repository. `rule`: a rule with the meaning `doubt` has found it.
    */
   readonly cause?: 'unread-text' | 'guess' | 'condition' | 'unjudged-edit' | 'rule';
+  /** For a part of a plan, or an edit of a repository: what an acceptance of the doubt is bound to. */
+  readonly content?: DoubtContent;
   /** Steps that stop a pod of these workloads, as namespace/name. */
   readonly workloads?: readonly string[];
   /** Steps that stop a pod in these namespaces. */
@@ -35,6 +39,18 @@ export interface Doubt {
   readonly downtime?: readonly [before: string, after: string];
   /** As `downtime`, where the worst outcome is lost data or lost work. */
   readonly dataLoss?: readonly [before: string, after: string];
+}
+
+export interface DoubtContent {
+  /** What stays the same when the content is edited, such as the name of a program or of a file. */
+  readonly subject: string;
+  /** The commands, input and files, without comments. The policy masks and hashes them, and leaves this list empty. */
+  readonly texts: readonly string[];
+  readonly use?: Use;
+  /** The local files among the texts. */
+  readonly files?: readonly string[];
+  /** The tasks for which a merged doubt stands. */
+  readonly members?: readonly { readonly name: string; readonly place: Place }[];
 }
 
 /** Why a part of the input is not used. `irrelevant` is the reason why that part cannot change the result. */

@@ -1,4 +1,5 @@
-import type { Acceptance, Harm } from './decision.js';
+import type { Concern, NarrowEntry } from './concern.js';
+import type { AcceptedBy, Harm } from './decision.js';
 import type { Place } from './place.js';
 import type { GuessSummary } from './reading.js';
 import type { ImpactKind } from './timeline.js';
@@ -115,10 +116,14 @@ export interface Finding {
   readonly conditions?: readonly string[];
   /** Identifies an unsettled doubt or condition in `ignores`. Set with the policy. */
   readonly doubtId?: string;
+  /** What can be accepted of it. Set with the policy. */
+  readonly concerns?: readonly Concern[];
+  /** The identities of the batches that it merges. */
+  readonly mergedIdentities?: readonly string[];
   /** The finding is an error only because doubts fail the run. */
   readonly isRaised?: true;
-  /** The targets whose harm a toleration accepts. If these are all, the severity is `info`. */
-  readonly tolerated?: readonly { readonly target: string; readonly acceptance: Acceptance }[];
+  /** The targets whose harm is accepted. If tolerations accept all, the severity is `info`. */
+  readonly tolerated?: readonly { readonly target: string; readonly acceptance: AcceptedBy }[];
   /** For each target, the namespace/name under which a toleration applies. Set with the policy. */
   readonly subjects?: readonly { readonly target: string; readonly name: string }[];
   /** Its rule is `locked`, so nothing can accept the finding. */
@@ -156,3 +161,15 @@ export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
 
 /** Whether the configuration or a toleration has made a note of a finding. */
 export const isLoweredToNote = ({ severity, ruled = severity }: Finding): boolean => severity === 'info' && ruled !== 'info';
+
+/** The local files that the unknown commands of a plan use. */
+export const filesOfUnknownWork = (findings: readonly Finding[], plan: string): string[] =>
+  findings.flatMap((finding) => (finding.plan === plan ? (finding.doubt?.content?.files ?? []) : []));
+
+/** The concerns of a reported finding that nothing accepts. */
+export const openConcerns = ({ concerns = [], tolerated = [] }: Finding): Concern[] =>
+  concerns.filter((concern) => !tolerated.some(({ target }) => target === concern.target));
+
+/** The entries of `ignores` that accept those concerns. */
+export const openEntries = (finding: Finding): NarrowEntry[] =>
+  openConcerns(finding).map(({ bounds }) => ({ rule: finding.rule, ...bounds }));

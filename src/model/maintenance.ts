@@ -194,8 +194,6 @@ export interface Waves extends ClusterAnswer, Order {
   readonly failures: readonly Harm[];
   /** What could change the order, and was not seen or not simulated. */
   readonly doubts: readonly Harm[];
-  /** The globs for the files of the input that raise those doubts, by rule. */
-  readonly ignoredPaths: Readonly<Record<string, readonly string[]>>;
   /** When a suggested entry of `ignores` expires, as YYYY-MM-DD. */
   readonly ignoredUntil: string;
   /** With `--fail-on never`, the doubts fail nothing. */

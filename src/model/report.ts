@@ -35,6 +35,14 @@ export interface Report {
    * With `changes`, the report has only the findings that are new or worse.
    */
   readonly scope?: 'manifests' | 'changed manifests' | 'changed plans' | 'changes';
+  /** A finding has the threshold `review-first`, so the report lists every open concern. */
+  readonly listsAllConcerns?: true;
   /** An input is unreadable or does not match its schema: exit status 2. */
   readonly invalid: boolean;
 }
+
+/** The findings of a report, followed by the suppressed ones. */
+export const allFindings = ({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): Finding[] => [
+  ...findings,
+  ...suppressed.map(({ finding }) => finding),
+];

@@ -1,5 +1,6 @@
 /** What an operator chooses in `review` to prepare a maintenance. Plain data, which crosses threads. Untrusted text may stand in every string. */
-import { groupBy } from './collections.js';
+import { groupBy, uniqueBy } from './collections.js';
+import type { NarrowEntry } from './concern.js';
 import { type Harm, rankOf } from './decision.js';
 import type { Declared } from './declaration.js';
 import type { NodeResult } from './maintenance.js';
@@ -7,8 +8,14 @@ import { type Allowance, combineAllowances } from './toleration.js';
 
 /** A choice that is saved in `premortem.yaml`. Workloads are named as namespace/name. */
 export type Setting =
-  | { readonly kind: 'tolerate'; readonly name: string; readonly allowance: Allowance; readonly reason: string }
-  | { readonly kind: 'ignore'; readonly rule: string; readonly paths: readonly string[]; readonly until: string; readonly reason: string }
+  | {
+      readonly kind: 'tolerate';
+      readonly name: string;
+      readonly allowance: Allowance;
+      readonly entries?: readonly NarrowEntry[];
+      readonly reason: string;
+    }
+  | { readonly kind: 'ignore'; readonly entries: readonly NarrowEntry[]; readonly until: string; readonly reason: string }
   | { readonly kind: 'declare'; readonly workload: string; readonly fact: keyof Declared; readonly answer: boolean }
   | { readonly kind: 'prepare'; readonly workloads: readonly string[] }
   | { readonly kind: 'delete'; readonly workload: string; readonly reason: string };
@@ -46,8 +53,17 @@ export function mergeObstacles(all: readonly Obstacle[]): Obstacle[] {
   return [...groupBy(worstFirst, ({ workload, topic }) => `${workload} ${topic}`).values()].map((own) => {
     const { harm } = own[0]!;
     const needs = harm.needs && combineAllowances(own.flatMap((one) => one.harm.needs ?? []));
+    const entries = uniqueBy(
+      own.flatMap((one) => one.harm.entries ?? []),
+      JSON.stringify,
+    );
     const isCritical = own.some((one) => one.isCritical);
-    return { ...own[0]!, isCritical, harm: { ...harm, ...(needs && { needs }) }, nodes: [...new Set(own.flatMap(({ nodes }) => nodes))] };
+    return {
+      ...own[0]!,
+      isCritical,
+      harm: { ...harm, entries, ...(needs && { needs }) },
+      nodes: [...new Set(own.flatMap(({ nodes }) => nodes))],
+    };
   });
 }
 

@@ -1,14 +1,13 @@
 import type { SuppressionDocument } from '../generated/documents.js';
+import type { Bounds } from './concern.js';
 import type { Finding } from './finding.js';
 import type { Place } from './place.js';
 
 /** Accepts findings, through a comment in a document, an entry in the configuration, or a baseline. */
-export interface Suppression {
+export interface Suppression extends Bounds {
   readonly by: 'comment' | 'config' | 'baseline';
   /** `area/hazard`, or `area/*` for a whole area. */
   readonly rules: readonly string[];
-  /** For a configuration entry: only the doubt with this id. */
-  readonly doubt?: string;
   /** Without a reason, it suppresses nothing. */
   readonly reason?: string;
   /** The last day on which it applies, such as `2027-01-31`. */
@@ -29,6 +28,8 @@ export interface Suppression {
 export interface Suppressed {
   readonly finding: Finding;
   readonly suppression: Suppression;
+  /** The suppression is bound to no content, so it would not satisfy `review-first`. */
+  readonly isUnbound?: true;
 }
 
 /** Offsets within a comment's text. */
@@ -84,10 +85,12 @@ export function parseSuppression(comment: string): SuppressionComment | undefine
 }
 
 /** The inverse of `parseSuppression`. Line breaks, quotes and `#` in values become spaces. */
-export function printSuppression({ rules, until, owner, ticket, reason }: SuppressionDocument): string {
+export function printSuppression({ rules, until, owner, ticket, reason, ...bounds }: SuppressionDocument): string {
   const plain = (text: string) => text.replace(/\s*[\r\n#"]\s*/g, ' ').trim();
   const word = (text: string) => (/[\s,]/.test(plain(text)) ? `"${plain(text)}"` : plain(text));
-  const named = Object.entries({ until, owner, ticket }).flatMap(([key, value]) => (value === undefined ? [] : [`${key}=${word(value)}`]));
+  const named = Object.entries({ ...bounds, until, owner, ticket }).flatMap(([key, value]) =>
+    value === undefined ? [] : [`${key}=${word(value)}`],
+  );
   return `premortem-ignore: ${[rules.join(', '), ...named].join(' ')}${reason === undefined ? '' : ` -- ${plain(reason)}`}`;
 }
 

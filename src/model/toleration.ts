@@ -5,9 +5,16 @@ import type { Place } from './place.js';
 /** On a workload, its pod template or its namespace. */
 export const TOLERATE_ANNOTATION = 'premortem.dev/tolerate';
 
+export const UNTIL_NODE_RETURNS = 'until-node-returns';
+
+/** In milliseconds. `any` includes an outage that does not end. */
+export type Downtime = number | typeof UNTIL_NODE_RETURNS | 'any';
+
 export interface Allowance {
-  /** The longest single outage, in milliseconds. `any` includes an outage that does not end. */
-  readonly downtime?: number | 'any';
+  /** The longest single outage. */
+  readonly downtime?: Downtime;
+  /** Of what a harm needs: the absence of a node causes the outage, so `until-node-returns` allows it too. */
+  readonly isOfNode?: true;
   readonly dataLoss?: true;
 }
 
@@ -29,33 +36,60 @@ export interface Toleration extends Allowance {
   readonly place?: Place;
 }
 
-const limitOf = ({ downtime }: Allowance): number => (downtime === 'any' ? Number.POSITIVE_INFINITY : (downtime ?? -1));
+const LIMITS = { any: Number.POSITIVE_INFINITY, [UNTIL_NODE_RETURNS]: Number.MAX_SAFE_INTEGER };
+
+const limitOf = ({ downtime = -1 }: Allowance): number => (typeof downtime === 'number' ? downtime : LIMITS[downtime]);
+
+const hasOtherCause = ({ downtime, isOfNode }: Allowance): boolean => typeof downtime === 'number' && !isOfNode;
 
 /** Whether `given` allows all that `needed` asks for. */
-export const allows = (given: Allowance, needed: Allowance): boolean =>
-  limitOf(given) >= limitOf(needed) && (given.dataLoss === true || needed.dataLoss !== true);
+export function allows(given: Allowance, needed: Allowance): boolean {
+  if (needed.dataLoss && !given.dataLoss) return false;
+  if (given.downtime === UNTIL_NODE_RETURNS && hasOtherCause(needed)) return false;
+  return limitOf(given) >= limitOf(needed);
+}
 
 /** The least allowance that includes all of these. */
 export function combineAllowances(all: readonly Allowance[]): Allowance {
   const { downtime } = all.reduce((longest, one) => (limitOf(one) > limitOf(longest) ? one : longest), {});
-  return { ...(downtime !== undefined && { downtime }), ...(all.some(({ dataLoss }) => dataLoss) && { dataLoss: true }) };
+  const isOfNode = typeof downtime === 'number' && !all.some(hasOtherCause);
+  return {
+    ...(downtime !== undefined && { downtime }),
+    ...(isOfNode && { isOfNode }),
+    ...(all.some(({ dataLoss }) => dataLoss) && { dataLoss: true }),
+  };
 }
 
 /** The forms that `parseAllowance` reads, as the end of a sentence that begins with "must be". */
-export const ALLOWANCE_FORMS = 'a duration such as 30s, any, data-loss, or a list such as 5m,data-loss';
+export const ALLOWANCE_FORMS = 'a duration such as 30s, until-node-returns, any, data-loss, or a list such as 5m,data-loss';
 
 /** Undefined unless the text has one of the `ALLOWANCE_FORMS`. */
 export function parseAllowance(text: string): Allowance | undefined {
   const parts = text.split(',').map((part): Allowance | undefined => {
     const word = part.trim();
     if (word === 'data-loss') return { dataLoss: true };
-    const downtime = word === 'any' ? word : milliseconds(word);
+    const downtime = parseDowntime(word);
     return downtime === undefined || Number(downtime) > MAX_DURATION ? undefined : { downtime };
   });
   return parts.every((part) => part !== undefined) ? combineAllowances(parts) : undefined;
 }
 
-export const formatDowntime = (downtime: number | 'any'): string => (downtime === 'any' ? downtime : formatDuration(downtime));
+export const formatDowntime = (downtime: Downtime): string => (typeof downtime === 'number' ? formatDuration(downtime) : downtime);
+
+export const parseDowntime = (text: string): Downtime | undefined =>
+  text === 'any' || text === UNTIL_NODE_RETURNS ? text : milliseconds(text);
+
+const MINUTE = 60_000;
+
+export const toWholeMinutes = (length: number): number => Math.max(1, Math.ceil(length / MINUTE)) * MINUTE;
+
+const DOWNTIME_PHRASES = { any: 'any downtime', [UNTIL_NODE_RETURNS]: 'downtime until its node returns' };
+
+/** An allowance as a noun phrase. */
+export function describeAllowance({ downtime, dataLoss }: Allowance): string {
+  const outage = typeof downtime === 'number' ? `${formatDuration(downtime)} of downtime` : downtime && DOWNTIME_PHRASES[downtime];
+  return [outage, dataLoss && 'data loss'].filter(Boolean).join(' and ');
+}
 
 /** The inverse of `parseAllowance`. */
 export const formatAllowance = ({ downtime, dataLoss }: Allowance): string =>

@@ -7,6 +7,7 @@ import type { Report } from '../model/report.js';
 import type { Read } from '../input/load/read.js';
 import type { MaskedSources } from '../report/masking/sources.js';
 import { attributeToChange } from './changes/attribution.js';
+import { policyBefore } from './changes/policy-before.js';
 import { judgePairs } from './workers/fleet.js';
 import { selectShard, type ShardSelection } from './workers/shard.js';
 import { type ChangeSet, changedSince } from './changes/git.js';
@@ -26,7 +27,6 @@ import type { DesiredState } from './gitops/desired-state.js';
 import { finalReport } from '../report/masking/final-report.js';
 import type { Project } from '../engine/policy/project-policy.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
-import { policyGrowthSince } from './config/tolerations.js';
 import { withToday } from './system/today.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
@@ -71,6 +71,8 @@ export interface AnalysisHooks {
   readonly appliesBaselines?: boolean | undefined;
   /** The change under check. A baseline that it makes accept more is reported. */
   readonly since?: ChangeSet | undefined;
+  /** The same with its edits of the configuration, if `since` leaves them out. */
+  readonly wholeChange?: ChangeSet;
   readonly overrideConfiguration?: (loaded: Configuration) => Configuration;
   /** The folder above which no configuration is looked for. */
   readonly root?: string | undefined;
@@ -106,7 +108,11 @@ export async function analyzeProject(
 
   const selection = planRules(ruleset, options.only);
   const checked = buildReport(shardInputs, await judgePairs(shardInputs.pairs, selection, checkOptions, progress), selection.rules);
-  const { report, sources, hasPolicyErrors, baselines, texts } = finalReport(checked, { ...project, reportsCluster: shard?.reports });
+  const { report, sources, hasPolicyErrors, baselines, texts } = finalReport(checked, {
+    ...project,
+    reportsCluster: shard?.reports,
+    hasSeveralClusters: read.inventories.length > 1,
+  });
 
   const judgeAgain = (pairs: readonly Pair[]) => judgePairs(pairs, selection, { ...checkOptions, changes: false }, progress);
   const change =
@@ -156,6 +162,7 @@ async function openProject(
   const inputs = discoverPlans(paths, options, config, progress, { ...hooks, since });
   const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));
   const { desired, appliesBaselines } = hooks;
-  const policyGrowth = since && policyGrowthSince(since, config);
-  return { paths, options: withToday(options), config, inputs, ruleset, since, policyGrowth, desired, appliesBaselines };
+  const change = hooks.wholeChange ?? since;
+  const earlier = change && policyBefore(change);
+  return { paths, options: withToday(options), config, inputs, ruleset, since, earlier, desired, appliesBaselines };
 }

@@ -86,6 +86,7 @@ function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, options: Proje
     before: { report: before.report, sources: before.sources, unread: before.unread },
     after: { report: after.report, sources: { ...after.sources, spot }, unread: after.unread },
     failing,
+    excuses: change.excuses.map(({ text, reason, place }) => ({ text, reason, place })),
     rewritten: change.rewritten,
     about: toolMetadata(after.rules),
     remarks,

@@ -69,12 +69,13 @@ export async function simulateProject<Description>(
     baselines: config.loadBaselines(config.all()),
     locate: sources.locate,
     line: sources.line,
+    mask: sources.mask,
     folderOfRule: (rule) => ruleset.homes.get(rule),
     // Only lint reports unused suppressions.
     isFullyChecked: () => false,
     tolerations: [],
   };
-  const kept = applyPolicy(checked.report, [], policy, { inventories: simulated.map((one) => one.inventory), isGenerated: false });
+  const kept = applyPolicy(checked.report, [], policy, { pairs: simulated, isGenerated: false });
   const report = withFindings(checked.report, kept);
   const unreadable = [...problems, ...config.problems()];
   return {

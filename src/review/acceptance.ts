@@ -1,5 +1,6 @@
-import { type Finding, isCountedSeparately, placesOf } from '../model/finding.js';
-import { groupBy } from '../model/collections.js';
+import type { NarrowEntry } from '../model/concern.js';
+import { type Finding, isCountedSeparately, placesOf, openEntries } from '../model/finding.js';
+import { groupBy, uniqueBy } from '../model/collections.js';
 import { type Place, token } from '../model/place.js';
 import { matches } from '../model/suppression.js';
 import type { Change } from '../advice/repair/change.js';
@@ -10,9 +11,9 @@ import type { Subject } from './subject.js';
 
 type Destination = AcceptScreen['into'];
 
-/** One suppression to write: for a rule in a file, or as a comment for a rule at a line. */
+/** One narrow entry to write: into the configuration of a place, or as a comment above that place. */
 interface Target {
-  readonly rule: string;
+  readonly entry: NarrowEntry;
   readonly place: Place;
   readonly into: Destination;
 }
@@ -22,8 +23,6 @@ export interface Acceptance {
   readonly targets: readonly Target[];
   /** Causes that would otherwise be left as findings of their own. */
   readonly causes: readonly Finding[];
-  /** Other findings that the same suppressions match. */
-  readonly others: readonly Finding[];
   /** Causes whose rule is locked, if leaving them would raise the number of errors. */
   readonly lockedCauses: readonly Finding[];
 }
@@ -34,21 +33,11 @@ export const lockOf = ({ configFor }: Subject, finding: Finding): string | undef
     .map(({ file }) => configFor(file))
     .find(({ locked }) => locked.some((pattern) => matches(pattern, finding.rule)))?.file;
 
-/** The suppressions that accept a finding and its causes. A cause stays while it still explains another outage. */
+/** The suppressions that accept a finding and its causes, as `lint` prints them. A cause stays while it still explains another outage. */
 export function acceptanceOf(subject: Subject, finding: Finding, into: Destination): Acceptance {
   const { findings } = subject.report;
-  const targets = new Map<string, Target>();
-  const keyOf = ({ rule, place, into: where }: Target): string =>
-    JSON.stringify([rule, place.file, where === 'document' ? subject.sources.locate(place).line : 0]);
-  const add = (one: Finding): void => {
-    for (const place of placesOf(one)) {
-      const takesComments = one === finding || isCommentable(subject, place.file);
-      const target = { rule: one.rule, place, into: takesComments ? into : 'config' };
-      targets.set(keyOf(target), target);
-    }
-  };
-  const isAccepted = (one: Finding): boolean =>
-    placesOf(one).every((place) => (['config', into] as const).some((where) => targets.has(keyOf({ rule: one.rule, place, into: where }))));
+  const accepted = new Set<Finding>();
+  const isAccepted = (one: Finding): boolean => accepted.has(one);
   const remainingEffects = ({ causeOf = [] }: Finding) => causeOf.filter((index) => findings[index] && !isAccepted(findings[index]));
   const countsAfterwards = (one: Finding): boolean => isCountedSeparately({ ...one, causeOf: remainingEffects(one) }, findings);
   const isOrphaned = (one: Finding): boolean =>
@@ -57,31 +46,29 @@ export function acceptanceOf(subject: Subject, finding: Finding, into: Destinati
     (remainingEffects(one).length === 0 || (countsAfterwards(one) && !isCountedSeparately(one, findings)));
   const orphans = () => findings.filter((one) => isOrphaned(one) && lockOf(subject, one) === undefined);
 
-  for (let next = [finding]; next.length > 0; next = orphans()) next.forEach(add);
+  for (let next = [finding]; next.length > 0; next = orphans()) for (const one of next) accepted.add(one);
 
-  const along = findings.filter((one) => one !== finding && isAccepted(one));
-  const isCause = (one: Finding): boolean => remainingEffects(one).length < (one.causeOf?.length ?? 0);
+  const targets = [...accepted].flatMap((one): Target[] => {
+    const [{ place }] = one.evidence;
+    const takesComments = one === finding || isCommentable(subject, place.file);
+    return openEntries(one).map((entry) => ({ entry, place, into: takesComments ? into : 'config' }));
+  });
   const errors = findings.filter(({ severity }) => severity === 'error');
   const rises =
     errors.filter((one) => !isAccepted(one) && countsAfterwards(one)).length >
     errors.filter((one) => isCountedSeparately(one, findings)).length;
   return {
-    targets: [...targets.values()],
-    causes: along.filter(isCause),
-    others: along.filter((one) => !isCause(one)),
+    targets: uniqueBy(targets, ({ entry, place }) => JSON.stringify([entry, into === 'document' && place])),
+    causes: findings.filter((one) => one !== finding && isAccepted(one)),
     lockedCauses: rises ? errors.filter(isOrphaned) : [],
   };
 }
 
 /** The findings that are accepted along with the chosen one, as lines of text. */
-export function describeAlong({ causes, others }: Acceptance): string[] {
-  const part = (title: string, findings: readonly Finding[]): string[] => {
-    const rules = [...groupBy(findings, ({ severity, rule }) => `${severity} ${rule}`)];
-    return findings.length === 0
-      ? []
-      : [`${title}: ${rules.map(([name, own]) => (own.length > 1 ? `${name} (${own.length})` : name)).join(', ')}`];
-  };
-  return [...part('Also accepts its causes', causes), ...part('Also accepts other findings that the same suppressions match', others)];
+export function describeAlong({ causes }: Acceptance): string[] {
+  const rules = [...groupBy(causes, ({ severity, rule }) => `${severity} ${rule}`)];
+  const names = rules.map(([name, own]) => (own.length > 1 ? `${name} (${own.length})` : name));
+  return names.length === 0 ? [] : [`Also accepts its causes: ${names.join(', ')}`];
 }
 
 function isCommentable({ documents }: Subject, file: string): boolean {
@@ -90,7 +77,7 @@ function isCommentable({ documents }: Subject, file: string): boolean {
 }
 
 /** The reason, owner, ticket and expiry that every suppression of an acceptance gets. */
-export type Terms = Omit<Ignore, 'rule' | 'paths'>;
+export type Terms = Omit<Ignore, keyof NarrowEntry>;
 
 /** The changes that write an acceptance, one for each file. */
 export function acceptanceChanges(subject: Subject, { targets }: Acceptance, terms: Terms): Change[] | EditFailure {
@@ -106,11 +93,7 @@ export function acceptanceChanges(subject: Subject, { targets }: Acceptance, ter
 
 function configChange({ configFor }: Subject, targets: readonly Target[], terms: Terms): Change | EditFailure {
   const { file, source } = configFor(targets[0]!.place.file);
-  const entries = [...groupBy(targets, ({ rule }) => rule)].map(([rule, own]) => ({
-    rule,
-    paths: own.map(({ place }) => relative(file, place.file)),
-    ...terms,
-  }));
+  const entries = targets.map(({ entry }) => ({ ...entry, ...terms }));
   const after = ignoreInConfig(source, ...entries);
   return typeof after === 'string' ? { file, before: source?.text, after } : after;
 }
@@ -121,21 +104,11 @@ function documentChange({ documents }: Subject, targets: readonly Target[], term
   if (!document || document.made) return editFailure(`${file} is not a document that can be edited: accept it in the configuration`);
   const { source, syntax } = document;
   const outcome = combineEdits(
-    targets.map(({ rule, place: { pointer, key } }) => {
+    targets.map(({ entry, place: { pointer, key } }) => {
       const { start } = source.locate(pointer === '' ? `/${token(0)}` : pointer, key);
-      const edit = ignoreInDocument(source, syntax, start, { rule, paths: [], ...terms });
+      const edit = ignoreInDocument(source, syntax, start, { ...entry, ...terms });
       return 'trouble' in edit ? edit : { edits: [edit] };
     }),
   );
   return 'trouble' in outcome ? outcome : { file, before: source.text, after: applyEdits(source.text, outcome.edits)! };
-}
-
-export function relative(config: string, file: string): string {
-  if (file.startsWith('/') !== config.startsWith('/')) return file;
-  const [from, to] = [config.split('/').slice(0, -1), file.split('/')];
-  while (from.length > 0 && from[0] === to[0] && to.length > 1) {
-    from.shift();
-    to.shift();
-  }
-  return [...from.map(() => '..'), ...to].join('/');
 }

@@ -1,15 +1,12 @@
+import type { NarrowEntry } from '../../model/concern.js';
 import { printSuppression } from '../../model/suppression.js';
-import { definedFields } from '../../model/values.js';
 import type { Source } from '../../source/source.js';
 import { applyEdits, combineEdits, type Edit, type EditFailure, editFailure, eolOf, lineEnd, lineStart } from './edit.js';
 import { insertItem } from './sequence.js';
 import { yamlLines } from './write.js';
 
 /** An accepted finding: the rule, the reason and the expiry. */
-export interface Ignore {
-  readonly rule: string;
-  /** Paths or globs. Empty means all files. */
-  readonly paths: readonly string[];
+export interface Ignore extends NarrowEntry {
   readonly reason: string;
   readonly owner?: string;
   readonly ticket?: string;
@@ -17,16 +14,13 @@ export interface Ignore {
   readonly until?: string;
 }
 
-const fields = ({ rule, paths, reason, owner, ticket, until }: Ignore): Record<string, unknown> => ({
-  rule,
-  ...(paths.length > 0 && { paths: paths.length === 1 ? paths[0] : paths }),
-  reason,
-  ...definedFields({ owner, ticket, until }),
-});
-
 /** Appends `ignores` entries to a configuration, creating it if necessary. Dates are quoted, so that they stay strings. */
 export const ignoreInConfig = (source: Source | undefined, ...ignores: readonly Ignore[]): string | EditFailure =>
-  appendToConfig(source, 'ignores', ignores.map(fields));
+  appendToConfig(
+    source,
+    'ignores',
+    ignores.map((ignore) => ({ ...ignore })),
+  );
 
 /** The lists of a configuration that can be extended, each with a key that all of its entries have. */
 const REQUIRED_KEYS = { ignores: 'rule', tolerate: 'reason', workloads: 'name' } as const;
@@ -65,8 +59,7 @@ export function appendToConfig(
 const lines = (entries: readonly Readonly<Record<string, unknown>>[], pad: string, eol: string): string =>
   entries.flatMap((entry) => yamlLines(entry).map((line, i) => `${pad}${i === 0 ? '- ' : '  '}${line}${eol}`)).join('');
 
-export const ignoreComment = ({ rule, reason, owner, ticket, until }: Ignore): string =>
-  `# ${printSuppression({ rules: [rule], reason, ...definedFields({ until, owner, ticket }) })}`;
+export const ignoreComment = ({ rule, ...fields }: Ignore): string => `# ${printSuppression({ rules: [rule], ...fields })}`;
 
 /** Inserts that comment above the line of an offset, with the same indentation. JSON has no comments. */
 export function ignoreInDocument(source: Source, syntax: string, offset: number, ignore: Ignore): Edit | EditFailure {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { type Named, entryOf, pruned } from '../../engine/policy/baseline.js';
+import { isNeverHidden, isLocked } from '../../engine/policy/rule-settings.js';
 import { isAtLeast } from '../../engine/policy/thresholds.js';
 import { baselineText } from '../../report/compare/baseline-text.js';
-import { isNeverHidden } from '../../engine/policy/suppress.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { plural } from '../../model/list.js';
 import { didYouMean } from '../../source/nearest.js';
@@ -15,7 +15,6 @@ import { isManifestRule } from '../../engine/policy/project-policy.js';
 import { writeOutput, note, printRuleProblems } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { baselineScope } from '../../project/config/baseline-scope.js';
-import { isLocked } from '../../engine/policy/apply-policy.js';
 import { optionsOf } from '../flags/options.js';
 import '../../plugins/registry/all.js';
 import type { Settings } from '../../engine/policy/settings.js';

@@ -1,4 +1,5 @@
 import '../../plugins/registry/all.js';
+import { underReviewFirst } from '../../engine/policy/doubts.js';
 import { decideRun } from '../../engine/policy/outcome.js';
 import type { Masked } from '../../model/masked.js';
 import { mergeShards, mismatch } from '../../report/compare/merge-shards.js';
@@ -27,7 +28,7 @@ export async function run(files: readonly string[], values: Values): Promise<num
   refuseMismatch(shards);
   for (const { output } of targets) refuseOverwriting(output, files);
 
-  const report = mergedReport(shards);
+  const report = mergedReport(shards, values);
   const render = await rendererOf(report, shards, values);
   writeReport(await renderReport(targets, render));
   if (shards.some(({ broken }) => broken)) return 2;
@@ -50,14 +51,17 @@ function refuseMismatch(shards: readonly Shard[]): void {
   if (difference !== undefined) throw new CommandError(`cannot merge these reports: ${difference}`);
 }
 
-function mergedReport(shards: readonly Shard[]): Masked<Report> {
+function mergedReport(shards: readonly Shard[], values: Values): Masked<Report> {
   const { rules, ...merged } = mergeShards(shards);
-  const unlinked = merged.findings.map(({ causeOf: _, ...finding }) => finding);
+  const isStrict = values['fail-on'] === 'review-first';
+  const judged = isStrict ? underReviewFirst(merged) : merged;
+  const listsAllConcerns = isStrict || shards.some(({ report }) => report.listsAllConcerns);
+  const unlinked = judged.findings.map(({ causeOf: _, ...finding }) => finding);
   const findings = orderFindings(unlinked, merged.timelines);
-  const suppressed = sortSuppressed(merged.suppressed);
+  const suppressed = sortSuppressed(judged.suppressed);
   const summary = { ...summarize(findings), suppressed: suppressed.length, rules };
   // Each shard was masked before it was written.
-  return NOTHING_TO_MASK({ ...merged, findings, suppressed, summary });
+  return NOTHING_TO_MASK({ ...merged, findings, suppressed, summary, ...(listsAllConcerns && { listsAllConcerns }) });
 }
 
 async function rendererOf(report: Masked<Report>, shards: readonly Shard[], values: Values): Promise<Renderer> {

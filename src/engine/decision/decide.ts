@@ -1,13 +1,14 @@
 /** The one decision of every command: what remains of a plan's harms once policy has been applied to its findings. */
 import { compareText } from '../../model/compare-text.js';
+import type { NarrowEntry } from '../../model/concern.js';
 import { acceptsStep, isAboutStep } from '../../model/coverage.js';
-import { type Acceptance, counts, type Decision, type Harm, rankOf, worstResult } from '../../model/decision.js';
+import { type AcceptedBy, counts, type Decision, type Harm, rankOf, worstResult } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import { OUTSIDE, type Timeline } from '../../model/timeline.js';
-import { type Allowance, combineAllowances } from '../../model/toleration.js';
+import { type Allowance, combineAllowances, UNTIL_NODE_RETURNS } from '../../model/toleration.js';
 import { ALWAYS, forAbout, harmsOf, type Period } from './harms.js';
 import { podNotes } from './pod-notes.js';
 import { approximateDuration } from '../../model/duration.js';
@@ -46,13 +47,20 @@ function underPolicy({ needs, ...harm }: Harm, finding: Finding, suppression: Su
   if (!counts(harm)) return { ...harm, rule };
   const acceptance = acceptanceOf(harm, finding, suppression);
   if (acceptance) return { ...harm, rule, result: 'safe', accepted: { ...acceptance, result: harm.result } };
-  if (!needs) return { ...harm, rule };
   if (isLocked) return { ...harm, rule, isLocked };
+  const entries = entriesFor(finding, needs || harm.kind !== 'unknown' ? harm.target : undefined);
+  if (!needs) return { ...harm, rule, entries };
   const subject = subjects?.find(({ target }) => target === harm.target)?.name;
-  return { ...harm, rule, needs, ...(subject !== undefined && { subject }) };
+  return { ...harm, rule, entries, needs, ...(subject !== undefined && { subject }) };
 }
 
-function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | undefined): Acceptance | undefined {
+/** The entries that accept a finding, or only one of its targets. */
+export function entriesFor({ rule, concerns = [] }: Finding, target?: string): NarrowEntry[] {
+  const own = concerns.filter((concern) => target === undefined || (concern.target ?? target) === target);
+  return own.map(({ bounds }) => ({ rule, ...bounds, ...(bounds.doubt && target && { target }) }));
+}
+
+function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | undefined): AcceptedBy | undefined {
   const toleration = finding.tolerated?.find(({ target }) => target === harm.target);
   if (toleration) return toleration.acceptance;
   if (!suppression) return undefined;
@@ -65,7 +73,8 @@ function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | u
 function oneForEachTopic(all: readonly Harm[]): Harm[] {
   const topics = groupBy(all.toSorted(worstFirst), topicOf);
   return [...topics.values()].map((harms) => {
-    const { needs, ...worst } = harms[0]!;
+    const entries = harms.flatMap((harm) => harm.entries ?? []);
+    const { needs, ...worst } = { ...harms[0]!, ...(entries.length > 0 && { entries }) };
     const allowances = harms.filter(counts).map((harm) => harm.needs);
     if (!needs || !allowances.every((allowance) => allowance !== undefined)) return worst;
     const combined = combineAllowances(allowances);
@@ -97,7 +106,7 @@ const worstFirst = (a: Harm, b: Harm): number =>
 
 /** If a toleration must allow more than the length in the message, the message states that range. */
 function messageWithRange({ lasts, message }: Harm, { downtime }: Allowance): string {
-  if (lasts === null || downtime === undefined) return message;
+  if (lasts === null || downtime === undefined || downtime === UNTIL_NODE_RETURNS) return message;
   if (downtime !== 'any' && downtime < lasts + 1000) return message;
   const longest = downtime === 'any' ? 'without end' : approximateDuration(downtime);
   if (longest === approximateDuration(lasts)) return message;

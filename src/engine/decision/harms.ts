@@ -15,16 +15,11 @@ import type { Doubt } from '../../model/doubt.js';
 import { isReached } from './doubt-scope.js';
 import { isAboutStep } from '../../model/coverage.js';
 import { describeDoubt } from './conditions.js';
+import { endsDrained, isCausedByNode, allowanceFor, ANY_DOWNTIME } from './needs.js';
 
 /** Whether a harm that begins at this time is asked for. */
 export type Period = (time: number) => boolean;
 export const ALWAYS: Period = () => true;
-
-/** Whether the plan ends with a node drained, so that what waits for that node ends only with a later uncordon. */
-const endsDrained = memoize(
-  ({ steps }: Timeline): boolean =>
-    steps.findLastIndex(({ action }) => action === 'drain') > steps.findLastIndex(({ action }) => action === 'uncordon'),
-);
 
 /** The pods that the steps stop or wait for. */
 const indexOfPods = memoize(({ pods = [] }: Timeline) => {
@@ -40,9 +35,6 @@ export const describeLength = (lasts: number | null, timeline: Timeline): string
 
 const describeLowerBound = (lasts: number): string =>
   `${lasts < 1000 ? '' : `for at least ${approximateDuration(lasts)}, `}until a new pod listens, and no readinessProbe shows when`;
-
-/** The toleration for an outage of this length: whole seconds, so that it can be printed. */
-export const allowanceFor = (lasts: number | null): Allowance => ({ downtime: lasts === null ? 'any' : Math.ceil(lasts / 1000) * 1000 });
 
 interface Outage {
   readonly first: Impact;
@@ -74,7 +66,7 @@ function resultOf(outage: Outage, severity: Severity, timeline: Timeline): Resul
   return severity !== 'error' && needsFurtherFailure(outage, timeline) ? 'safe' : 'downtime';
 }
 
-const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].includes(impact.class['loss'] ?? '');
+export const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].includes(impact.class['loss'] ?? '');
 
 function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
   const { kind, target, cause, endedBy } = first;
@@ -100,13 +92,18 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
 }
 
 /** A toleration must also cover the less certain intervals, and an outage that does not end in some scenario. */
-function neededFor({ first, lasts, isAtLeast }: Outage, impacts: readonly Impact[]): Pick<Harm, 'needs' | 'isEmptyDir'> {
+function neededFor(
+  { first, lasts, isAtLeast }: Outage,
+  impacts: readonly Impact[],
+  timeline: Timeline,
+): Pick<Harm, 'needs' | 'isEmptyDir'> {
   if (kindHas(first.kind, 'stopsDrain')) return {};
   const { loss = 'start' } = first.class;
   if (loss !== 'start') return { needs: { dataLoss: true }, ...(loss === 'emptyDir' && { isEmptyDir: true }) };
   const longest = longestOutage(impacts, (impact) => (isAtLeast ? impact.worst : impact));
   const mayNotEnd = lasts === null || longest === null || impacts.some(({ worst }) => worst.to === null);
-  return { needs: allowanceFor(mayNotEnd ? null : Math.max(lasts, longest)) };
+  const isOfNode = impacts.every((impact) => isCausedByNode(impact, timeline));
+  return { needs: allowanceFor(mayNotEnd ? null : Math.max(lasts, longest), isOfNode, timeline) };
 }
 
 function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline: Timeline): Harm {
@@ -135,7 +132,7 @@ function harmOfImpacts(impacts: readonly Impact[], severity: Severity, timeline:
     ...(outage.first.class['held'] !== undefined && { heldBy: outage.first.class['held'] }),
     ...(first.cause.some(({ missingFlag }) => missingFlag === 'unmanaged') && { hasUnmanagedPod: true }),
     ...(isPodData(first) && { isPodData: true }),
-    ...neededFor(outage, impacts),
+    ...neededFor(outage, impacts, timeline),
   };
 }
 
@@ -156,7 +153,7 @@ function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWith
   const message = describeDoubt(finding);
   const { workloads, downtime, dataLoss, through } = doubt;
   const texts = dataLoss ?? downtime;
-  const needs: Allowance = dataLoss ? { dataLoss: true } : allowanceFor(null);
+  const needs: Allowance = dataLoss ? { dataLoss: true } : ANY_DOWNTIME;
   if (!workloads || !texts) return isReached(doubt, timeline, isWithin) ? [plainHarm('unknown', 'unknown', rule, message)] : [];
   return workloads
     .filter((workload) => isReached({ workloads: [workload], ...(through && { through }) }, timeline, isWithin))
@@ -165,10 +162,10 @@ function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWith
 
 /** The result of each harm follows the severity, so an informational finding has only notes, unless it is a doubt. */
 export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): Harm[] {
-  const { rule, message, impacts, harms, doubt, doubtId, steps } = finding;
+  const { rule, message, impacts, harms, doubt, steps } = finding;
   const asNote = (harm: Harm): Harm => (severity === 'info' ? { ...harm, result: 'safe' } : harm);
   if (doubt) {
-    const unknown = harmsOfDoubt(finding, doubt, timeline, isWithin).map((harm) => ({ ...harm, ...(doubtId && { doubtId }) }));
+    const unknown = harmsOfDoubt(finding, doubt, timeline, isWithin);
     return isLoweredToNote(finding) && !isAboutStep(finding) ? unknown.map(asNote) : unknown;
   }
   if (harms) return harms.filter(({ from }) => isWithin(from)).map(asNote);

@@ -12,7 +12,8 @@ import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { StepPod } from '../../model/step-pods.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-import { allowanceFor, plainHarm } from './harms.js';
+import { plainHarm } from './harms.js';
+import { allowanceFor, takesNodeAway, ANY_DOWNTIME } from './needs.js';
 import { gapOf, lossOf } from './pod-notes.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
 
@@ -53,7 +54,8 @@ function harmsOfStoppedPods(inventory: Inventory, timeline: Timeline): PodHarm[]
     const found: PodHarm[] = [];
     const gap = gapOf(pod, timeline);
     if (isLastReady && !notStarting.has(pod.workload) && isNoticed(inventory, workload, gap)) {
-      const harm = { ...gap, result: 'downtime', needs: allowanceFor(gap.lasts) } as const;
+      const needs = allowanceFor(gap.lasts, outcome !== 'gone' && takesNodeAway(step, timeline), timeline);
+      const harm = { ...gap, result: 'downtime', needs } as const;
       found.push({ step, harm, place: placeOf(workload) });
     }
     if (loses !== undefined && workload.kind !== 'Job' && !lost.has(pod.workload)) {
@@ -107,7 +109,7 @@ function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline): PodHar
         const harm = plainHarm(isJob ? 'data loss' : 'downtime', 'protected-pod', target, message, from);
         return {
           step: id,
-          harm: { ...harm, isAlone: true, needs: isJob ? { dataLoss: true } : allowanceFor(null) },
+          harm: { ...harm, isAlone: true, needs: isJob ? { dataLoss: true } : ANY_DOWNTIME },
           place: placeOf(pod),
         };
       }),

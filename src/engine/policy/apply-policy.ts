@@ -1,25 +1,26 @@
-import type { Findings } from '../decision/decide.js';
-import { declaredMeaning } from '../decision/meaning.js';
-import { tolerate, type Tolerations } from '../decision/tolerate.js';
-import { compareFindings, summarize, orderFindings } from '../judge/findings/order.js';
+/** Takes findings to their concerns, and through the acceptances of a project. */
 import { compareText } from '../../model/compare-text.js';
-import type { Inventory } from '../../model/inventory.js';
-import { COMMANDS_PLAN } from '../../model/plan.js';
-import type { Report } from '../../model/report.js';
-import type { Toleration } from '../../model/toleration.js';
-import { problem } from '../../input/read/explain/problem.js';
-import { isNeverHidden, suppress } from './suppress.js';
-import { accept, type Accepted, type Baseline, entryPlace } from './baseline.js';
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
-import { list } from '../../model/list.js';
+import type { Finding } from '../../model/finding.js';
 import { samePlace } from '../../model/place.js';
-import { matches, type Suppressed, type Suppression } from '../../model/suppression.js';
-import { fingerprints, fingerprintsOf } from '../judge/findings/fingerprint.js';
-import { matchesPath } from '../../source/paths.js';
-import type { Baselines, Configuration, Settings } from './settings.js';
-import { isAbout } from '../decision/doubt-scope.js';
-import { type MaskedLines, withDoubtPolicy } from './doubts.js';
-import { type ThresholdsAt, needsCleanVerdict } from './thresholds.js';
+import type { Report } from '../../model/report.js';
+import type { Suppression, Suppressed } from '../../model/suppression.js';
+import type { Toleration } from '../../model/toleration.js';
+import { folderOf } from '../../source/paths.js';
+import type { Findings } from '../decision/decide.js';
+import { timelinesOf } from '../decision/doubt-scope.js';
+import { orderFindings, summarize, compareFindings } from '../judge/findings/order.js';
+import type { AcceptanceReader } from './acceptances/acceptance.js';
+import { type AcceptanceTerms, applyAcceptances } from './acceptances/apply.js';
+import { readBaselines } from './acceptances/baselines.js';
+import { ignoreProblems } from './acceptances/ignore-problems.js';
+import { disabledRules, ignoreEntries } from './acceptances/ignores.js';
+import { withSubjects, readTolerations, tolerationsFor } from './acceptances/tolerations.js';
+import { withConcerns } from './concerns.js';
+import { withDoubtId, raiseDoubt, assumeHarm } from './doubts.js';
+import type { MaskedLines, FindingOrigin } from './finding-id.js';
+import { lockOf, isLocked, configuredSeverity } from './rule-settings.js';
+import type { Configuration, Baselines, Settings } from './settings.js';
+import { type ThresholdsAt, needsCleanVerdict, planFilesOf } from './thresholds.js';
 
 /** Everything that decides which findings are reported, and with which severity. */
 export interface Policy extends MaskedLines {
@@ -36,79 +37,94 @@ export interface Policy extends MaskedLines {
   readonly isFullyChecked: (suppression: Suppression) => boolean;
   /** `--fail-on-doubt` was given. */
   readonly failOnDoubt?: boolean | undefined;
+  readonly hasSeveralClusters?: boolean | undefined;
   readonly thresholdsAt: ThresholdsAt;
   /** Those of `--tolerate`. */
   readonly tolerations: readonly Toleration[];
 }
 
-/** The tolerations for the findings in a file. A lock overrides all of them. */
-export function tolerationsFor(
-  inventory: Inventory,
-  settings: Settings,
-  { tolerations, ignores, today }: Pick<Policy, 'tolerations' | 'ignores' | 'today'>,
-): Tolerations {
-  const configured = ignores ? settings.tolerations.filter(({ until = today }) => until >= today) : [];
-  return { inventory, listed: [...configured, ...tolerations], readsAnnotations: ignores };
-}
-
-/** What a report is about. `inventories` has the cluster of each timeline. */
+/** What a report is about. */
 export interface Simulated {
-  readonly inventories: readonly Inventory[];
-  /** The command wrote the plans itself, so a baseline also accepts what it accepts for `--run`. */
+  /** The cluster of each timeline, and its plan unless that is only a part of a maintenance. */
+  readonly pairs: readonly Pick<FindingOrigin, 'inventory' | 'plan'>[];
+  /** The command wrote the plans itself. */
   readonly isGenerated: boolean;
 }
 
-/** Applies the configuration to a report: adds problems of files, drops disabled rules, sets severities, applies tolerations and separates accepted findings. */
-export function applyPolicy(
-  report: Pick<Report, 'findings' | 'timelines'>,
-  problems: readonly Finding[],
-  policy: Policy,
-  simulated: Simulated,
-): Findings {
-  const { configuration, locate, today, folderOfRule, isFullyChecked } = policy;
-  const settingsOf = (file: string) => configuration.of(file);
-  const enabled: Finding[] = [];
-  const disabledFindings: Suppressed[] = [];
+type Judged = Pick<Report, 'findings' | 'timelines'>;
+
+/** Adds the problems of files to a report, sets severities, and separates what is accepted. */
+export function applyPolicy(report: Judged, problems: readonly Finding[], policy: Policy, { pairs, isGenerated }: Simulated): Findings {
+  const { configuration, today, baselines, isFullyChecked } = policy;
+  const { timelines } = report;
+  const pairOf = new Map(timelines.map((timeline, index) => [timeline, pairs[index]!]));
+  const settingsOf = ({ evidence }: Finding): Settings => configuration.of(evidence[0].place.file);
+  const isStrict = (finding: Finding): boolean => needsCleanVerdict(finding, timelines, policy.thresholdsAt);
+  const terms: AcceptanceTerms = { today, needsCleanVerdict: isStrict, lockOf: (rule, file) => lockOf(configuration.of(file), rule) };
+  // The commands that write their own plans go by the result `unknown`.
+  const failsOnDoubt = (finding: Finding): boolean =>
+    !isGenerated && (policy.failOnDoubt === true || settingsOf(finding).failOnDoubt === true || isStrict(finding));
+
+  function describe(finding: Finding): Finding {
+    if (isGenerated && finding.severity === 'info' && !finding.doubt) return finding;
+    const own = timelinesOf(finding, timelines);
+    const [timeline] = own;
+    const origin: FindingOrigin = { sources: policy, timeline, ...(timeline && pairOf.get(timeline)) };
+    const cluster = policy.hasSeveralClusters ? finding.cluster : clusterToName(finding, origin, configuration);
+    const described = withConcerns(finding, origin, cluster);
+    if (isLocked(settingsOf(finding), finding.rule)) return { ...described, isLocked: true };
+    return origin.inventory ? withSubjects(described, own, origin.inventory) : described;
+  }
+
+  const tolerations: AcceptanceReader = (finding) =>
+    timelinesOf(finding, timelines).flatMap((timeline) =>
+      readTolerations(finding, timeline, tolerationsFor(pairOf.get(timeline)!.inventory!, settingsOf(finding), policy)),
+    );
+
+  function underThreshold(finding: Finding): Finding {
+    const named = withDoubtId(finding, timelines);
+    const raised = named.doubtId && failsOnDoubt(named) ? raiseDoubt(named) : named;
+    return isStrict(raised) ? assumeHarm(raised) : raised;
+  }
+
+  const described = configuredFindings(report.findings, problems, policy).map(describe);
+  // A toleration can settle a doubt, so it comes before doubts are raised. A baseline records what the other spellings leave.
+  const tolerated = applyAcceptances(described, tolerations, terms);
+  const enabled = applyAcceptances(tolerated.findings.map(underThreshold), disabledRules(configuration, failsOnDoubt), terms);
+  const entries = policy.ignores ? [...policy.comments, ...new Set(configuration.all().flatMap(({ ignores }) => ignores))] : [];
+  const ignored = applyAcceptances(enabled.findings, ignoreEntries(entries, { configuration, sources: policy, timelines }), terms);
+  const rest = { findings: ignored.findings, suppressed: [...enabled.suppressed, ...ignored.suppressed] };
+  const recorded = policy.ignores && baselines?.by.size ? readBaselines(rest, { ...policy, baselines, timelines, isGenerated }) : undefined;
+  const baselined = recorded ? applyAcceptances(recorded.findings, recorded.read, terms) : { ...rest, suppressed: [] };
+
+  const ofEntries = [...ignoreProblems(entries, ignored.matches, today, isFullyChecked), ...(recorded?.problems ?? [])];
+  return {
+    findings: orderFindings([...baselined.findings, ...ofEntries], timelines),
+    suppressed: sortSuppressed([...rest.suppressed, ...baselined.suppressed]),
+  };
+}
+
+/** The findings of the rules that their configuration loads, with their configured severities. */
+function configuredFindings(findings: readonly Finding[], problems: readonly Finding[], policy: Policy): Finding[] {
   // An unreadable file is reported once with its reason, and not again as a missing inventory.
   const unread = problems.filter(({ rule }) => rule === 'input/file').map(({ evidence }) => evidence[0].place);
-  const isAlreadyReported = ({ rule, evidence }: Finding) =>
+  const isRepeated = ({ rule, evidence }: Finding): boolean =>
     rule === 'input/reference' && unread.some((place) => samePlace(place, evidence[0].place));
-  function withTolerations(finding: Finding, settings: Settings): Finding {
-    if (!finding.impacts && !finding.harms && !finding.doubt) return finding;
-    if (isLocked(settings, finding.rule)) return { ...finding, isLocked: true };
-    const index = report.timelines.findIndex((timeline) => isAbout(timeline, finding));
-    if (index < 0) return finding;
-    return tolerate(finding, report.timelines[index]!, tolerationsFor(simulated.inventories[index]!, settings, policy));
-  }
-  for (const { causeOf: _, ...finding } of [...report.findings.filter((one) => !isAlreadyReported(one)), ...problems]) {
-    const settings = settingsOf(finding.evidence[0].place.file);
-    const folder = folderOfRule(finding.rule);
-    if (folder !== undefined && !settings.rules.includes(folder)) continue;
-    const disabled = disabledBy(settings, finding.rule);
+  return [...findings.filter((finding) => !isRepeated(finding)), ...problems].flatMap(({ causeOf: _, ...finding }) => {
+    const settings = policy.configuration.of(finding.evidence[0].place.file);
+    const folder = policy.folderOfRule(finding.rule);
+    if (folder !== undefined && !settings.rules.includes(folder)) return [];
     const severity = configuredSeverity(finding, settings);
-    const graded = withTolerations(severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity }, settings);
-    // The commands that write their own plans go by the result `unknown`.
-    const isStrict = needsCleanVerdict(finding, report.timelines, policy.thresholdsAt);
-    const failsOnDoubt = !simulated.isGenerated && (isStrict || policy.failOnDoubt === true || settings.failOnDoubt === true);
-    const result = withDoubtPolicy(graded, { timelines: report.timelines, sources: policy, fails: failsOnDoubt });
-    const mustStay = isNeverHidden(finding.rule) || (failsOnDoubt && result.doubt && result.doubtId);
-    if (disabled && !mustStay)
-      disabledFindings.push({ finding: { ...finding, ...(result.doubtId && { doubtId: result.doubtId }) }, suppression: disabled });
-    else enabled.push(isStrict && !declaredMeaning(result) ? { ...result, meaning: 'harm' } : result);
-  }
-  const configured = [...new Set(configuration.all().flatMap(({ ignores }) => ignores))];
-  const { kept, suppressed, about } = suppress(enabled, policy.ignores ? [...policy.comments, ...configured] : [], {
-    locate,
-    today,
-    lockOf: (rule, file) => lockOf(settingsOf(file), rule),
-    holdsFor: (one, file) =>
-      settingsOf(file).ignores.includes(one) &&
-      (one.paths === undefined || one.paths.some((path) => matchesPath(configuration.pathOf(file), path))),
-    isFullyChecked,
+    return severity === finding.severity ? finding : { ...finding, severity, ruled: finding.severity };
   });
-  const baselined = applyBaselines(kept, [...disabledFindings, ...suppressed], report, policy, simulated.isGenerated);
-  const findings = orderFindings([...baselined.kept, ...about, ...baselined.about], report.timelines);
-  return { findings, suppressed: sortSuppressed([...disabledFindings, ...suppressed, ...baselined.suppressed]) };
+}
+
+/** An entry names its cluster, unless the cluster is in the folder of the configuration or, without one, in that of the plan. */
+function clusterToName({ cluster, evidence }: Finding, { inventory, timeline }: FindingOrigin, config: Configuration): string | undefined {
+  if (!inventory || !timeline) return cluster;
+  const home = config.of(evidence[0].place.file).file ?? planFilesOf([timeline])[0];
+  const isBeside = home === undefined || folderOf(config.pathOf(home)) === folderOf(config.pathOf(inventory.at.file));
+  return isBeside ? undefined : cluster;
 }
 
 /** A report with the findings that the policy has left, and their counts. */
@@ -123,96 +139,4 @@ export const withFindings = (report: Report, { findings, suppressed }: Findings)
 export function sortSuppressed(all: readonly Suppressed[]): Suppressed[] {
   const key = ({ suppression: { by, place } }: Suppressed) => JSON.stringify([by, place.file, place.pointer]);
   return all.toSorted((a, b) => compareFindings(a.finding, b.finding) || compareText(key(a), key(b)));
-}
-
-/** A finding of a generated plan as `--run` has it, whose steps have no names. */
-const asFindingOfCommands = (finding: Finding): Finding => (finding.plan ? { ...finding, plan: COMMANDS_PLAN, steps: [] } : finding);
-
-/** Separates the findings that baselines accept from new or worse ones. `about` reports outdated baseline entries. */
-function applyBaselines(
-  findings: readonly Finding[],
-  suppressed: readonly Suppressed[],
-  { timelines }: Pick<Report, 'timelines'>,
-  { baselines, configuration, ignores, isFullyChecked }: Policy,
-  isGenerated: boolean,
-): { readonly kept: readonly Finding[]; readonly suppressed: readonly Suppressed[]; readonly about: readonly Finding[] } {
-  if (!baselines || baselines.by.size === 0 || !ignores) return { kept: findings, suppressed: [], about: [] };
-  const ordered = orderFindings(findings, timelines);
-  const names = fingerprintsOf({ findings: ordered, suppressed }).findings;
-  const aliases = isGenerated ? fingerprints(ordered.map(asFindingOfCommands)) : [];
-  const named = ordered.map(({ causeOf: _, ...finding }, i) => ({ finding, name: names[i]!, alias: aliases[i] }));
-  const kept: Finding[] = [];
-  const accepted: Suppressed[] = [];
-  const about: Finding[] = [];
-  const baselineOf = (finding: Finding) => {
-    const settings = configuration.of(finding.evidence[0].place.file);
-    return isNeverHidden(finding.rule) || isLocked(settings, finding.rule) ? undefined : baselines.by.get(baselines.pathOf(settings));
-  };
-  kept.push(...named.filter(({ finding }) => baselineOf(finding) === undefined).map(({ finding }) => finding));
-  for (const baseline of baselines.by.values()) {
-    const own = named.filter(({ finding }) => baselineOf(finding) === baseline);
-    const result = accept(own, baseline, timelines);
-    kept.push(...result.kept);
-    accepted.push(...result.suppressed);
-    const unused = baseline.findings.flatMap(({ rule }, index) =>
-      !result.met.has(index) && isFullyChecked({ by: 'baseline', rules: [rule], place: entryPlace(baseline, index) }) ? [index] : [],
-    );
-    about.push(...unusedEntries(baseline, unused), ...looseEntries(baseline, result.loose));
-  }
-  return { kept, suppressed: accepted, about };
-}
-
-/** One finding for all baseline entries that match nothing. */
-function unusedEntries(baseline: Baseline, unused: readonly number[]): Finding[] {
-  const what =
-    unused.length === 1
-      ? `an accepted finding of ${rulesAt(baseline, unused)} no longer occurs: premortem baseline prune removes it`
-      : `${unused.length} accepted findings no longer occur (${rulesAt(baseline, unused)}): premortem baseline prune removes them`;
-  return unused.slice(0, 1).map((first) => problem('suppression/unused', entryPlace(baseline, first), what, 'unused', 'warning'));
-}
-
-/** Entries of a baseline that accept more than is found, as one finding. */
-function looseEntries(baseline: Baseline, loose: Accepted['loose']): Finding[] {
-  const [first, ...rest] = loose.map(({ index }) => index);
-  if (first === undefined) return [];
-  const more = rest.length === 0 ? '' : `, and of ${rest.length} more (${rulesAt(baseline, rest)})`;
-  const what = `the baseline accepts more of ${rulesAt(baseline, [first])} than is found (${loose[0]!.how.join('; ')})${more}: premortem baseline prune lowers it`;
-  return [problem('suppression/loose', entryPlace(baseline, first), what, 'exceeds the current finding', 'info')];
-}
-
-const MAX_LISTED_RULES = 3;
-
-function rulesAt({ findings }: Baseline, entries: readonly number[]): string {
-  const rules = [...new Set(entries.map((index) => findings[index]!.rule))];
-  return list(
-    rules.length <= MAX_LISTED_RULES ? rules : [...rules.slice(0, MAX_LISTED_RULES), `${rules.length - MAX_LISTED_RULES} more rules`],
-  );
-}
-
-/** The entry of `disable` that switches a rule off; a locked one stays on. */
-export function disabledBy(settings: Settings, rule: string): Suppression | undefined {
-  const entry = settings.disable.findLast(({ value }) => matches(value, rule));
-  if (!entry || lockOf(settings, rule)) return undefined;
-  return { by: 'config', rules: [entry.value], reason: 'disabled in the configuration', disabled: true, place: entry.place };
-}
-
-/** Whether nothing may suppress a rule. */
-export const isLocked = (settings: Settings, rule: string): boolean => lockOf(settings, rule) !== undefined;
-
-const lockOf = ({ locked }: Settings, rule: string) => locked.find(({ value }) => matches(value.rule, rule))?.place;
-
-/** The severity from the nearest configuration, a rule's own before its area's. Only the locking configuration can lower a locked rule. */
-export function configuredSeverity(
-  { rule, severity }: Pick<Finding, 'rule' | 'severity'>,
-  { severity: entries, locked }: Settings,
-): Finding['severity'] {
-  if (isNeverHidden(rule)) return severity;
-  const locks = locked.filter(({ value }) => matches(value.rule, rule));
-  const matching = entries.filter(({ value }) => matches(value.rule, rule));
-  const allowed = matching.filter(
-    ({ value, place }) =>
-      SEVERITY_RANK[value.severity] >= SEVERITY_RANK[severity] || locks.every((lock) => lock.value.builtOn.has(place.file)),
-  );
-  const winner = allowed.findLast(({ value, place }) => value.rule === rule && place.file === allowed.at(-1)!.place.file) ?? allowed.at(-1);
-  return winner?.value.severity ?? severity;
 }

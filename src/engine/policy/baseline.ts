@@ -1,12 +1,14 @@
 import type { AcceptedDocument } from '../../generated/documents.js';
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { type Finding, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
-import type { Suppressed } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
 import { fnv1a } from '../../model/fnv1a.js';
 import { definedFields } from '../../model/values.js';
+import { CLEAN } from '../../model/verdict.js';
+import { verdictCodeOf } from '../decision/meaning.js';
 import { similarityKey } from '../judge/findings/similarity.js';
 import { plural } from '../../model/list.js';
+import { howConcernsGrew } from './bounds.js';
 import { growth, impactsOf, lesser, shrinking, sizeOf } from './impact-size.js';
 
 /** The accepted findings of a baseline file. */
@@ -23,53 +25,27 @@ export interface Named {
   readonly alias?: string | undefined;
 }
 
-/** The result of applying a baseline. */
-export interface Accepted {
-  /** Findings that are not accepted, or are worse than accepted. */
-  readonly kept: readonly Finding[];
-  readonly suppressed: readonly Suppressed[];
-  /** Indices of the entries that matched a finding. */
-  readonly met: ReadonlySet<number>;
-  /** Entries that accept more than was found, with clauses that say how. */
-  readonly loose: readonly { readonly index: number; readonly how: readonly string[] }[];
+/** How a finding compares with its entry. */
+export interface Compared {
+  readonly finding: Finding;
+  readonly index: number;
+  /** Clauses that say how the finding exceeds the entry, and how the entry exceeds the finding. */
+  readonly worse: readonly string[];
+  readonly better: readonly string[];
 }
 
-/** Suppresses the findings that a baseline accepts. One whose severity, count or impact has grown is kept, with the difference. */
-export function accept(findings: readonly Named[], baseline: Baseline, timelines: readonly Timeline[]): Accepted {
-  const entries = entriesFor(baseline, findings, timelines);
-  const met = new Set<number>();
-  const kept: Finding[] = [];
-  const suppressed: Suppressed[] = [];
-  const loose: { index: number; how: readonly string[] }[] = [];
-  for (const { finding } of findings) {
-    const found = entries.get(finding);
-    if (!found) {
-      kept.push(finding);
-      continue;
-    }
-    met.add(found.index);
-    const place = entryPlace(baseline, found.index);
-    const now = entryOf({ finding, name: found.entry.fingerprint }, timelines);
-    const worse = worsened(found.entry, now);
-    if (worse.length > 0)
-      kept.push({
-        ...finding,
-        message: `${finding.message}; worse than accepted: ${worse.join('; ')}`,
-        beyondBaseline: worse,
-        identity: finding.identity ?? finding.missing?.fact ?? finding.message,
-        evidence: [...finding.evidence, { place, label: 'accepted here' }],
-      });
-    else {
-      suppressed.push({ finding, suppression: { by: 'baseline', rules: [finding.rule], reason: 'accepted in the baseline', place } });
-      const how = lessened(found.entry, now);
-      if (how.length > 0) loose.push({ index: found.index, how });
-    }
-  }
-  return { kept, suppressed, met, loose };
+/** Compares each finding that has an entry in a baseline. An entry with concerns is bound to these, as a narrow ignore is. */
+export function compareWithBaseline(findings: readonly Named[], baseline: Baseline, timelines: readonly Timeline[]): Compared[] {
+  return [...matchEntries(baseline, findings, timelines)].map(([finding, { entry, index }]) => {
+    const now = entryOf({ finding, name: entry.fingerprint }, timelines);
+    const larger = worsened(entry, now);
+    const worse = larger.length === 0 && entry.concerns ? howConcernsGrew(entry.concerns, openConcerns(finding)) : larger;
+    return { finding, index, worse, better: lessened(entry, now) };
+  });
 }
 
-/** Matches findings to entries one to one: first by fingerprint, then the remaining ones by `likeness`. */
-function entriesFor(
+/** Matches findings to entries one to one: first by fingerprint, then the remaining ones by `likeness` or by their concerns. */
+function matchEntries(
   baseline: Baseline,
   findings: readonly Named[],
   timelines: readonly Timeline[],
@@ -83,13 +59,21 @@ function entriesFor(
     left.delete(there.entry.fingerprint);
   }
   for (const { finding } of findings) {
-    const likeness = found.has(finding) ? undefined : likenessName(finding, timelines);
-    const there = likeness && [...left.values()].find(({ entry }) => entry.likeness === likeness && entry.rule === finding.rule);
+    if (found.has(finding)) continue;
+    const likeness = likenessName(finding, timelines);
+    const candidates = [...left.values()].filter(({ entry }) => entry.rule === finding.rule);
+    const alike = candidates.find(({ entry }) => likeness !== undefined && entry.likeness === likeness);
+    const there = alike ?? candidates.find(({ entry }) => coversConcerns(entry, finding));
     if (!there) continue;
     found.set(finding, there);
     left.delete(there.entry.fingerprint);
   }
   return found;
+}
+
+function coversConcerns({ plan, cluster, concerns }: AcceptedDocument, finding: Finding): boolean {
+  if (!concerns || !finding.concerns || plan !== finding.plan || cluster !== finding.cluster) return false;
+  return howConcernsGrew(concerns, finding.concerns).length === 0;
 }
 
 function likenessName(finding: Finding, timelines: readonly Timeline[]): string | undefined {
@@ -120,6 +104,7 @@ const graded = (before: AcceptedDocument, now: AcceptedDocument, differ: (now: n
 
 export function entryOf({ finding, name }: Named, timelines: readonly Timeline[]): AcceptedDocument {
   const { rule, plan, cluster, severity, message, count } = finding;
+  const isRisk = finding.concerns !== undefined && verdictCodeOf(finding, timelines) !== CLEAN;
   const impact = sizeOf(impactsOf(finding, timelines));
   const likeness = likenessName(finding, timelines);
   return {
@@ -130,6 +115,7 @@ export function entryOf({ finding, name }: Named, timelines: readonly Timeline[]
     severity,
     message,
     ...definedFields({ count, impact }),
+    ...(isRisk && { concerns: openConcerns(finding).map(({ bounds: { cluster: _, ...bounds } }) => bounds) }),
   };
 }
 
@@ -140,7 +126,7 @@ export function pruned(
   timelines: readonly Timeline[],
   wasChecked: (entry: AcceptedDocument) => boolean,
 ): readonly AcceptedDocument[] {
-  const entries = entriesFor(baseline, findings, timelines);
+  const entries = matchEntries(baseline, findings, timelines);
   const now = new Map(
     findings.flatMap((one) => {
       const found = entries.get(one.finding);

@@ -1,17 +1,13 @@
-/** Names each unsettled doubt so that it can be accepted alone, and applies `failOnDoubt`. */
+/** Names the doubts that are unsettled, and makes errors of them where doubts fail the run. */
 import { counts } from '../../model/decision.js';
 import { isGeneral } from '../../model/doubt.js';
 import type { Finding } from '../../model/finding.js';
-import { fnv1a } from '../../model/fnv1a.js';
 import type { Timeline } from '../../model/timeline.js';
-import { identityText } from '../../model/wording.js';
-import { withoutSecrets } from '../../source/secrets/find.js';
-import { harmsAfterPolicy } from '../decision/decide.js';
-import { isAbout } from '../decision/doubt-scope.js';
-import { identityOf } from '../judge/findings/fingerprint.js';
-import type { Place } from '../../model/place.js';
-import { isAboutStep } from '../../model/coverage.js';
-import type { Locate } from '../../source/source.js';
+import { widestUse } from '../../model/use.js';
+import { harmsAfterPolicy, type Findings } from '../decision/decide.js';
+import { timelinesOf } from '../decision/doubt-scope.js';
+import { declaredMeaning } from '../decision/meaning.js';
+import { concernId } from './concern-id.js';
 
 /** A lower severity gives no reason, and so settles no doubt. A toleration does. */
 function isUnsettled(finding: Finding, timelines: readonly Timeline[]): boolean {
@@ -20,41 +16,32 @@ function isUnsettled(finding: Finding, timelines: readonly Timeline[]): boolean 
   return isGeneral(doubt) || timelines.some((timeline) => harmsAfterPolicy({ ...finding, severity: 'warning' }, timeline).some(counts));
 }
 
-/** The text of the input, without credentials. */
-export interface MaskedLines {
-  readonly locate: Locate;
-  readonly line: (file: string, n: number) => string | undefined;
+/** An outage with conditions has a concern for each target. Its id stands for all of them. */
+function idOf({ rule, plan, concerns = [] }: Finding): string {
+  const texts = concerns.map(({ bounds }) => JSON.stringify(bounds));
+  return concerns[0]?.bounds.doubt ?? concernId(JSON.stringify([rule, plan]), texts, widestUse([]));
 }
 
-function textAt(place: Place, sources: MaskedLines): string {
-  const { line, endLine } = sources.locate(place);
-  return Array.from({ length: endLine - line + 1 }, (_, index) => sources.line(place.file, line + index)?.trim()).join('\n');
+/** Gives an unsettled doubt or condition its `doubtId`. Other findings stay as they are. */
+export function withDoubtId(finding: Finding, timelines: readonly Timeline[]): Finding {
+  if (!finding.doubt && !finding.conditions) return finding;
+  return isUnsettled(finding, timelinesOf(finding, timelines)) ? { ...finding, doubtId: idOf(finding) } : finding;
 }
 
-interface DoubtPolicy {
-  readonly timelines: readonly Timeline[];
-  readonly sources: MaskedLines;
-  readonly fails: boolean;
+/** Makes an error of an unsettled doubt or condition. */
+export function raiseDoubt(finding: Finding): Finding {
+  const { doubtId, severity, ruled = severity } = finding;
+  return doubtId && severity !== 'error' ? { ...finding, severity: 'error', ruled, isRaised: true } : finding;
 }
 
-/** A doubt about the cluster has one id in all plans and commands. The id of a doubt about a step changes with the text of that step. */
-function idOf(finding: Finding, { timelines, sources }: DoubtPolicy): string {
-  const { rule, plan, cluster, doubt, evidence } = finding;
-  if (!doubt) return fnv1a(identityOf(finding));
-  const [{ place }] = evidence;
-  const isInPlan =
-    isAboutStep(finding) || (plan !== undefined && isGeneral(doubt) && timelines.some(({ planFile }) => planFile === place.file));
-  const subject = isInPlan ? [plan, textAt(place, sources)] : [cluster, doubt.downtime && doubt.workloads];
-  return fnv1a(JSON.stringify([rule, withoutSecrets(identityText(finding)), subject]));
-}
+/** Under `review-first`, the warning of a custom rule without a meaning counts. */
+export const assumeHarm = (finding: Finding): Finding => (declaredMeaning(finding) ? finding : { ...finding, meaning: 'harm' });
 
-/** Gives an unsettled doubt or condition its id, and makes it an error if the policy `fails` on doubts. Other findings stay as they are. */
-export function withDoubtPolicy(finding: Finding, policy: DoubtPolicy): Finding {
-  const { timelines, fails } = policy;
-  const { doubt, conditions, severity, ruled = severity } = finding;
-  if (!doubt && !conditions) return finding;
-  const own = timelines.filter((timeline) => isAbout(timeline, finding));
-  if (!isUnsettled(finding, own)) return finding;
-  const named = { ...finding, doubtId: idOf(finding, policy) };
-  return fails && severity !== 'error' ? { ...named, severity: 'error', ruled, isRaised: true } : named;
+/** What `review-first` makes of findings to which a milder policy has been applied, as those of shards may be. */
+export function underReviewFirst({ findings, suppressed }: Findings): Findings {
+  const reopened = suppressed.filter(({ isUnbound }) => isUnbound).map(({ finding }) => finding);
+  return {
+    findings: [...findings, ...reopened].map(raiseDoubt).map(assumeHarm),
+    suppressed: suppressed.filter(({ isUnbound }) => !isUnbound),
+  };
 }

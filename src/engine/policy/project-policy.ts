@@ -1,7 +1,12 @@
 import type { Checked } from '../judge/checked.js';
 import { parseTolerateOption } from '../../model/toleration.js';
+import { orderFindings } from '../judge/findings/order.js';
+import { grownBaselines } from './excuses/baseline-growth.js';
+import { type EarlierText, newExcuses } from './excuses/excuses.js';
+import { refusedExcuses } from './excuses/refusals.js';
+import type { MaskedLines } from './finding-id.js';
+import { isNeverHidden } from './rule-settings.js';
 import { expiredTolerations, lockViolations, unusedOverrides, unknownRulesInConfig, unknownRulesInComments } from './settings-problems.js';
-import { isNeverHidden } from './suppress.js';
 import { type Finding, NODE_IMAGE, UNJUDGED } from '../../model/finding.js';
 import { staleFacts } from '../../input/load/validate/stale.js';
 import { matches, type Suppression } from '../../model/suppression.js';
@@ -19,8 +24,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { Source } from '../../source/source.js';
 import type { Report } from '../../model/report.js';
 import type { Baseline } from './baseline.js';
-import type { MaskedLines } from './doubts.js';
-import { thresholdsUnder } from './thresholds.js';
+import { thresholdsUnder, needsCleanVerdict } from './thresholds.js';
 
 /** What the manifests of a repository add to a report. */
 export interface DesiredManifests {
@@ -37,14 +41,21 @@ export interface DesiredManifests {
   readonly withCommentPlaces: (finding: Finding) => Finding;
 }
 
+/** The base of a change. */
+export interface EarlierPolicy {
+  readonly textOf: EarlierText;
+  readonly baselines: (now: Baselines) => readonly Baseline[];
+}
+
 /** The inputs, configuration and rules of a run. */
 export interface Project {
   readonly paths: readonly string[];
   readonly options: RunOptions & { readonly today: string };
   /** False also reports the findings that baselines accept. */
   readonly appliesBaselines?: boolean | undefined;
-  /** With a change under check: the findings about the baselines and tolerations that the change makes accept more. */
-  readonly policyGrowth?: ((baselines: Baselines | undefined) => Finding[]) | undefined;
+  /** With a change under check: what its base accepted. */
+  readonly earlier?: EarlierPolicy | undefined;
+  readonly hasSeveralClusters?: boolean;
   readonly desired?: DesiredManifests | undefined;
   readonly config: Configuration;
   readonly inputs: DiscoveredInputs;
@@ -73,7 +84,7 @@ export function applyProjectPolicy<Sources extends MaskedLines>(
   project: Project,
   sourcesWith: (others: readonly Parsed[]) => Sources,
 ): ReportUnderPolicy<Sources> {
-  const { paths, options, config, inputs, ruleset, policyGrowth, desired, appliesBaselines = true, reportsCluster } = project;
+  const { paths, options, config, inputs, ruleset, earlier, desired, appliesBaselines = true, reportsCluster } = project;
   const { parsed } = inputs;
   const day = options.today;
   const inputFiles = new Set(parsed.map(({ file }) => file));
@@ -99,7 +110,7 @@ export function applyProjectPolicy<Sources extends MaskedLines>(
     ...unknownRulesInComments(comments, ruleIds),
     ...lockViolations(config.all()),
     ...(options.noIgnores ? [] : expiredTolerations(config.all(), day)),
-    ...(policyGrowth?.(baselines) ?? []),
+    ...(earlier && baselines ? grownBaselines(earlier.baselines(baselines), loadedBaselines) : []),
   ];
 
   const policyFiles = [...config.parsed(), ...(baselines?.parsed ?? [])];
@@ -121,15 +132,27 @@ export function applyProjectPolicy<Sources extends MaskedLines>(
     baselines,
     locate: sources.locate,
     line: sources.line,
+    mask: sources.mask,
+    hasSeveralClusters: project.hasSeveralClusters,
     folderOfRule: (rule) => ruleset.homes.get(rule),
     // An unknown rule is already reported as such.
     isFullyChecked: (suppression) =>
       namesKnownRule(suppression) && isCovered(suppression) && (desired?.isComplete || !suppression.rules.some(isManifestRule)),
     tolerations: options.tolerate?.flatMap((text) => parseTolerateOption(text) ?? []) ?? [],
   };
-  const simulated = { inventories: checked.simulated.map(({ inventory }) => inventory), isGenerated: project.isGenerated === true };
+  const simulated = { pairs: checked.simulated, isGenerated: project.isGenerated === true };
   const kept = applyPolicy({ ...checked.report, findings }, projectFindings.filter(isReported), policy, simulated);
-  const report = withFindings(checked.report, kept);
+  const { timelines } = checked.report;
+  const excuses = earlier ? newExcuses(config.parsed(), [...withIncludes(parsed), ...manifests], earlier.textOf) : [];
+  const refusals = refusedExcuses(
+    excuses,
+    { ...kept, timelines },
+    { options, rules: ruleset.rules, settingsOf: (file) => [config.of(file)] },
+  );
+  const unlinked = [...kept.findings.map(({ causeOf: _, ...finding }) => finding), ...refusals];
+  const judged = refusals.length > 0 ? { ...kept, findings: orderFindings(unlinked, timelines) } : kept;
+  const listsAllConcerns = kept.findings.some((finding) => needsCleanVerdict(finding, timelines, policy.thresholdsAt));
+  const report = { ...withFindings(checked.report, judged), ...(listsAllConcerns && { listsAllConcerns }) };
   const texts = [...withIncludes(parsed), ...policyFiles].map(({ source }) => source);
   return { report, sources, hasPolicyErrors: policyErrors.length > 0, baselines: loadedBaselines, texts, policy };
 }

@@ -7,6 +7,8 @@ import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
 import type { RunbookReading } from '../../model/reading.js';
 import { locator } from '../../source/location.js';
 import type { Source } from '../../source/source.js';
+import { withWorkContent } from '../runbooks/content/work-content.js';
+import { withBatchSizes } from '../runbooks/plan/batch-sizes.js';
 import { readFile } from './documents.js';
 import { isInvalid, pairPlans } from './pairing.js';
 import { withUniqueNames } from './unique-names.js';
@@ -19,7 +21,6 @@ import { withReplacementDrains } from './plan/machines.js';
 import { unrollNewNodeLoops } from './plan/new-nodes.js';
 import { withPoolRollouts } from './plan/node-pools.js';
 import { withJoiningServers } from './plan/servers.js';
-import { withBatchSizes } from './plan/batch-sizes.js';
 import { resolveCommands } from '../runbooks/commands/resolve/resolve.js';
 import { consistencyProblems } from './validate/consistency.js';
 import { replicaLimitProblems } from './validate/size-limits.js';
@@ -74,7 +75,11 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   ];
   const named = withUniqueNames(canonical);
 
-  const complete = named.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(inventory, [plan.at.file]) }));
+  const complete = named.pairs.map(({ plan, inventory }, index) => ({
+    plan,
+    inventory: withUserFacts(inventory, [plan.at.file]),
+    source: runbooks.pairs[index]!.source,
+  }));
   // A plan with an invalid value is not simulated: without the value it would be another plan.
   const valid = complete.filter(({ plan, inventory }) => {
     const errors = [...settingProblems(plan, inventory, sources), ...replicaLimitProblems(resolveCommands(plan, inventory), inventory)];
@@ -83,11 +88,12 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   });
 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
-  const pairs = valid.map(({ plan: written, inventory }): Pair => {
+  const pairs = valid.map(({ plan: written, inventory, source }): Pair => {
     const upgraded = registered('platformManifests').reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
     const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
-    findings.push(...registered('platformManifests').flatMap(({ check }) => check(written, upgraded)));
-    findings.push(...consistencyProblems(plan, inventory, options.today));
+    const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
+    const problems = [...ofPlatforms, ...consistencyProblems(plan, inventory, options.today)];
+    findings.push(...(source ? withWorkContent(problems, { plan, inventory }, source) : problems));
     return { plan: expandPlan(plan, inventory), inventory };
   });
 

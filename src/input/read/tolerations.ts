@@ -1,9 +1,8 @@
 /** The entries under `tolerate` of a configuration. */
 import type { ConfigDocument } from '../../generated/documents.js';
 import { isSelectorString } from '../../kubernetes/selector.js';
-import { milliseconds } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
-import type { Toleration } from '../../model/toleration.js';
+import { type Toleration, parseDowntime } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from './explain/problem.js';
@@ -13,7 +12,7 @@ export const tolerationsIn = ({ tolerate = [] }: Pick<ConfigDocument, 'tolerate'
   tolerate.map(({ namespaces, selector, workloads, downtime, dataLoss, reason, until }, index) => ({
     by: 'toleration',
     ...definedFields({ namespaces, selector, workloads }),
-    ...(downtime !== undefined && { downtime: downtime === 'any' ? downtime : milliseconds(downtime)! }),
+    ...(downtime !== undefined && { downtime: parseDowntime(downtime)! }),
     ...(dataLoss && { dataLoss }),
     reason,
     ...(until !== undefined && { until }),

@@ -7,6 +7,7 @@ import type { RunbookReading } from '../../model/reading.js';
 import { showUnknown } from '../../source/shell.js';
 import { syntaxFinding } from '../read/explain/problem.js';
 import type { Parsed, Reading } from '../read/fragment.js';
+import { type PlanSource, withWorkContent } from './content/work-content.js';
 import { readPlan } from './plan/plan.js';
 import { documentsOf, listField } from './documents.js';
 import { runbookSteps } from './interpret.js';
@@ -14,13 +15,14 @@ import { planDocument, planName, type Runbook } from './open.js';
 import { placeAt, problemFinding, unresolvedFindings } from './problems.js';
 import { guessFinding } from './readings/guesses.js';
 import { needsInventory } from './run-step.js';
-import { RunbookError, type RunbookStep, type RunbookProblem } from './runbook.js';
+import { RunbookError, type RunbookStep, type RunbookProblem, type Invocation } from './runbook.js';
 import { nodeStatesByCommand } from './plan/command-places.js';
 
 interface Expanded {
   readonly plan?: Plan;
   readonly findings: readonly Finding[];
   readonly reading?: RunbookReading;
+  readonly invocations?: readonly Invocation[];
 }
 
 /** The plan that stands for a runbook until its cluster is known. */
@@ -63,7 +65,7 @@ function withoutGatedDoubt(problem: RunbookProblem, plan: Plan, inventory: Inven
 
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
-    const { steps, problems, reading } = runbookSteps(parsed, runbook, inventory);
+    const { steps, problems, reading, invocations } = runbookSteps(parsed, runbook, inventory);
     const native = readPlan('ChangePlan', planDocument(parsed.file, documentsOf(steps)), 0, parsed);
     const invalid = (steps.length === 0 ? [] : native.problems).map((finding): Finding => {
       const [{ place, ...evidence }] = finding.evidence;
@@ -80,6 +82,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
     const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
     return {
       reading,
+      invocations,
       ...(plan && { plan: { ...plan, ...(isProse && { isProse }) } }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
     };
@@ -114,21 +117,25 @@ function completeNative({ plan, inventory }: Pair, parsed: Parsed): Expanded {
   };
 }
 
+type ExpandedPair = Pair & { readonly source?: PlanSource };
+
 /** Fills in the steps that depend on the cluster. A pair whose runbook is invalid is left out. */
 export function expandRunbooks(
   pairs: readonly Pair[],
   files: readonly Parsed[],
-): { pairs: Pair[]; findings: Finding[]; readings: RunbookReading[] } {
+): { pairs: ExpandedPair[]; findings: Finding[]; readings: RunbookReading[] } {
   const byFile = new Map(files.map((parsed) => [parsed.file, parsed]));
   const findings = new Map<string, Finding>();
   const readings: RunbookReading[] = [];
-  const expanded = pairs.flatMap((pair) => {
+  const expanded = pairs.flatMap((pair): ExpandedPair | [] => {
     const parsed = byFile.get(pair.plan.at.file);
     if (!parsed) return pair;
     const result = parsed.runbook ? expand(parsed, parsed.runbook, pair.inventory) : completeNative(pair, parsed);
-    for (const finding of result.findings) findings.set(JSON.stringify(finding), finding);
+    const { plan = pair.plan, invocations = [] } = result;
+    const source = { parsed, invocations };
+    for (const finding of withWorkContent(result.findings, { ...pair, plan }, source)) findings.set(JSON.stringify(finding), finding);
     if (result.reading) readings.push(result.reading);
-    return result.plan ? { ...pair, plan: result.plan } : [];
+    return result.plan ? { ...pair, plan, source } : [];
   });
   return { pairs: expanded, findings: [...findings.values()], readings };
 }

@@ -21,13 +21,14 @@ import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
 import { lineStatuses } from './readings/lines.js';
-import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep } from './runbook.js';
+import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep, type Invocation } from './runbook.js';
 import { simplify } from './simplify.js';
 
 export interface Interpreted {
   readonly steps: readonly RunbookStep[];
   readonly problems: readonly RunbookProblem[];
   readonly reading: RunbookReading;
+  readonly invocations: readonly Invocation[];
 }
 
 /** The limit for a reading that only looks for more missing variables. */
@@ -124,7 +125,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     }));
     const lines = lineStatuses(steps, context, (span) => locationOf(sourceOf(span.file), span).line);
     const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
-    return { steps: named, problems, reading };
+    return { steps: named, problems: [...problems], reading, invocations: context.invocations };
   } catch (error) {
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;
   }

@@ -35,6 +35,8 @@ export interface RunbookProblem {
   readonly isDoubt?: boolean | undefined;
   /** The doubt is only about work on nodes that these drains have emptied. A reboot and a gate after each drain settle it. */
   readonly drains?: readonly FileSpan[];
+  /** The tasks for which it stands, if it merges several. */
+  readonly members?: readonly { readonly name: string; readonly at: FileSpan }[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
   readonly missingVariables?: readonly string[];
 }
@@ -52,6 +54,8 @@ export interface RepositoryFiles {
   readonly read: (file: string) => string | undefined;
   /** Reads a file without making it a part of the runbook. */
   readonly peek?: (file: string) => string | undefined;
+  /** A digest of a file that is not text. */
+  readonly digest?: (file: string) => string | undefined;
   /** Sorted names in a folder; those of folders end with a slash. */
   readonly list: (folder: string) => readonly string[];
 }
@@ -65,7 +69,25 @@ export interface TracedCall {
 /** A command that a runbook runs, or a part of it that no plan can express, as a noun phrase. */
 export type Traced = { readonly at: FileSpan } & (TracedCall | { readonly obstacle: string });
 
+/** One execution of a command or task. Its functions are called only if its effect turns out to be unknown. */
+export interface Invocation {
+  readonly at: FileSpan;
+  readonly hosts: readonly string[];
+  /** Its resolved words and arguments, its environment and its input. */
+  readonly texts: () => readonly string[];
+  /** Where the files that it names may be, apart from the folder of `at`. */
+  readonly folders: readonly string[];
+  /** The path that it copies a file to. */
+  readonly destination?: string | undefined;
+  /** The values of the variables that a template refers to. */
+  readonly variablesIn?: (template: string) => readonly string[];
+  /** Set by a reader that knows these facts without a step. */
+  readonly batch?: { readonly size: number; readonly isDrained: boolean };
+}
+
 export interface RunbookContext {
+  /** Readers add each command and task, so that an acceptance can be bound to what is really run. */
+  readonly invocations: Invocation[];
   /** Set while a translation of the runbook is checked. */
   readonly trace?: ((entry: Traced) => void) | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */

@@ -1,9 +1,9 @@
 /** The two tests of `premortem gate`. They judge observations; the caller decides where they come from and how often. */
+import { toleratesAnyDowntime, tolerationsFor } from '../../engine/policy/acceptances/tolerations.js';
 import { withCommonFields } from './common-fields.js';
 import { withHealthFields } from '../../input/collect/health.js';
 import { withRequests } from '../../input/collect/requests.js';
 import { type Resource, collectedResources } from '../../input/collect/resources.js';
-import { toleratesAnyDowntime } from '../../engine/decision/tolerate.js';
 import type { PastRestart } from './next-step.js';
 import { withAccepted } from './accept.js';
 import { proofsOf } from './proof.js';
@@ -25,7 +25,6 @@ import { firstOf } from '../../model/list.js';
 import { parseTolerateOption, type Toleration } from '../../model/toleration.js';
 import { didYouMean } from '../../source/nearest.js';
 import { CommandError, quoted } from '../../model/command-error.js';
-import { tolerationsFor } from '../../engine/policy/apply-policy.js';
 import type { Observation } from './observation.js';
 import { checkNextStep, type StepContext } from './check-step.js';
 

@@ -70,7 +70,7 @@ function decideUpgrade(
   hasDataGap: boolean,
 ): Decision {
   const gap = unusedInput(VERSION_DATA, placeOf(inventory), 'the version data does not cover the target', '', { doubt: {} });
-  const simulated = { inventories: [inventory], isGenerated: true };
+  const simulated = { pairs: [{ inventory }], isGenerated: true };
   const gaps = applyPolicy({ findings: hasDataGap ? [gap] : [], timelines: [timeline] }, [], policy, simulated).findings;
   const findings = [...report.findings, ...gaps].map((finding) => ({ ...finding, plan: timeline.plan }));
   return decide({ findings, suppressed: [] }, timeline);

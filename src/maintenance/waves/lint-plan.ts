@@ -1,5 +1,5 @@
 /** Lints a plan that `waves` has generated, as `lint` would. */
-import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
+import { decide, harmsAfterPolicy, entriesFor } from '../../engine/decision/decide.js';
 import { plainHarm } from '../../engine/decision/harms.js';
 import { verdictCodeOf } from '../../engine/decision/meaning.js';
 import { reachesThreshold } from '../../engine/policy/outcome.js';
@@ -64,7 +64,9 @@ export function* lintPlan(
   const refusals = failing.filter(isSevere).flatMap(harmsOf);
   function harmsOf(finding: Finding): Harm[] {
     const harms = harmsAfterPolicy(finding, timeline).filter(counts);
-    return harms.length > 0 ? harms : [{ ...plainHarm('blocked', 'rule', '', finding.message), rule: finding.rule }];
+    return harms.length > 0
+      ? harms
+      : [{ ...plainHarm('blocked', 'rule', '', finding.message), rule: finding.rule, entries: entriesFor(finding) }];
   }
   const suppressed = report.suppressed.filter(({ finding }) => isOfPlan(finding));
   const { grounds } = verdictOfPlan({ ...report, findings: ofPlan, suppressed }, timeline);

@@ -15,7 +15,7 @@ import { type UpgradeOrder, upgradeOrder, withControlPlaneAt } from './upgrade-o
 import { stoppedNodeNotes } from '../request-notes.js';
 import { buildWaveSteps } from './wave-steps.js';
 import { isControlPlaneNode, workloadPath } from '../../model/inventory.js';
-import { groupBy, sumOf } from '../../model/collections.js';
+import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { WorkloadSubset } from '../../engine/simulate/explore/workload-sample.js';
 import type { Order, Part, Precaution, Wave, Waves } from '../../model/maintenance.js';
@@ -27,7 +27,6 @@ import { assessorOf } from '../assessor.js';
 import { aboutCluster, type Cluster } from '../cluster.js';
 import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
-import { baseName } from '../../source/paths.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { decideOrder } from '../../engine/decision/order.js';
 
@@ -160,14 +159,8 @@ function precautionsOfControlPlane(
 /** A suggested entry of `ignores` lasts a week, so that it does not hide the harms of the next maintenance. The project's own choice. */
 const IGNORED_FOR = 7 * 86_400_000;
 
-/** A doubt about a dump is ignored only for its files. Their folders are left out, because paths are relative to the configuration. */
-export function ignoreScopeOf({ doubts, context }: Cluster): Pick<Waves, 'ignoredPaths' | 'ignoredUntil'> {
-  const globsOf = (own: Cluster['doubts']): string[] => [...new Set(own.map(({ evidence }) => `**/${baseName(evidence[0].place.file)}`))];
-  return {
-    ignoredPaths: Object.fromEntries([...groupBy(doubts, ({ rule }) => rule)].map(([rule, own]) => [rule, globsOf(own)])),
-    ignoredUntil: new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10),
-  };
-}
+export const expiryOfIgnores = ({ context }: Cluster): string =>
+  new Date(Date.parse(context.options.today) + IGNORED_FOR).toISOString().slice(0, 10);
 
 export function planWaves(cluster: Cluster, request: WavesRequest, progress: Progress): PlannedWaves {
   const selection = selectForWaves(cluster, request);
@@ -244,7 +237,7 @@ function forecastOf(
     notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
     ...order,
     ...decideOrder({ likely: likelyHarms, parts, leftOut: order.leftOut, pools, failOn }),
-    ...ignoreScopeOf(cluster),
+    ignoredUntil: expiryOfIgnores(cluster),
     acceptsDoubts: failOn === 'never',
     controlPlane,
     preparation,

@@ -6,6 +6,7 @@ import { isRecognized } from '../../input/load/documents.js';
 import { parseInput } from '../../input/read/parse.js';
 import { holdsVersionTables } from '../../input/read/version-tables.js';
 import type { Configuration } from '../../engine/policy/settings.js';
+import { filesOfUnknownWork } from '../../model/finding.js';
 import { relativeToCwd, canonicalPath, isInputName } from '../discovery/files.js';
 import { drillFiles, inventoriesByFolder } from '../discovery/drills.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
@@ -50,10 +51,11 @@ export function affectedInputs(gathered: DiscoveredInputs, configuration: Config
         touch(file);
         requested.add(file);
       }
-  for (const { plan, inventory: cluster } of read(parsed, inventory === undefined ? {} : { inventory }).pairs) {
+  const { pairs, findings } = read(parsed, inventory === undefined ? {} : { inventory });
+  for (const { plan, inventory: cluster } of pairs) {
     const included = parsed.find(({ file }) => file === plan.at.file)?.runbook?.included.keys() ?? [];
     const own = [plan.at.file, ...included, ...cluster.files];
-    if (!isTouched(own)) continue;
+    if (!isTouched(own) && !filesOfUnknownWork(findings, plan.name).some(isChanged)) continue;
     for (const file of own) touch(file);
     requested.add(plan.at.file);
   }

@@ -1,17 +1,20 @@
 /** Analyzes the base and the head of a change. Plans and drills that the change does not affect are not simulated. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { grownBaselines } from '../../engine/policy/baseline-growth.js';
+import { grownBaselines } from '../../engine/policy/excuses/baseline-growth.js';
+import { type Excuse, type EarlierText, newExcuses } from '../../engine/policy/excuses/excuses.js';
+import { refusedExcuses } from '../../engine/policy/excuses/refusals.js';
 import type { Settings } from '../../engine/policy/settings.js';
-import { grownTolerations } from '../../engine/policy/toleration-growth.js';
-import { grownAnnotations } from '../../gitops/tolerations.js';
+import { newAnnotations } from '../../gitops/excuses.js';
+import { isUserFile } from '../../input/load/discovered-inputs.js';
+import { withIncludes } from '../../input/runbooks/open.js';
 import type { Finding } from '../../model/finding.js';
 import type { ProjectOptions } from '../../model/options.js';
 import type { Pair } from '../../model/plan.js';
 import type { Progress } from '../../model/progress.js';
+import { allFindings } from '../../model/report.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withBaseConfiguration } from '../config/base-config.js';
-import { tolerationsOfFiles } from '../config/tolerations.js';
 import { withMoreFindings, withRolloutPlans } from '../gitops/desired-state.js';
 import type { GitOpsDiff } from '../gitops/gitops.js';
 import { apiPoolFindings } from './api-pool-edits.js';
@@ -38,6 +41,7 @@ export interface AnalyzedChange {
   readonly restored: Side | undefined;
   /** The head under the configuration of the base, if the change edits what decides about a finding. */
   readonly underBasePolicy: Side | undefined;
+  readonly excuses: readonly Excuse[];
   readonly removedFacts: ReturnType<typeof findRemovedFacts>['facts'];
   readonly rewritten: ReturnType<typeof changedRulesAndDrills>;
   readonly hidesPlans: boolean;
@@ -60,12 +64,16 @@ export async function analyzeChange(request: ChangeRequest, progress: Progress):
   const underBasePolicy = editsPolicy(before, after) ? await analyzeSide(head, options, progress, basePolicy) : undefined;
 
   const hidden = hiddenPlans(before, after, head);
-  const findings = [...after.report.findings, ...grownExceptions(before, after, gitops), ...hidden];
+  const excuses = excusesOf(before, after, gitops);
+  const settingsOf = (file: string): Settings[] => [before.settingsOf(file), after.settingsOf(file)];
+  const refusals = refusedExcuses(excuses, after.report, { options, rules: after.rules, settingsOf });
+  const findings = [...after.report.findings, ...grownBaselines(before.baselines, after.baselines), ...refusals, ...hidden];
   const unread = new Map(after.unread);
   for (const { evidence } of hidden) unread.set(evidence[0].place.file, undefined);
   return {
     before: { ...before, declares: suppressionMatcher(before, () => after) },
     after: { ...after, declares: suppressionMatcher(after, () => before), unread, report: { ...after.report, findings } },
+    excuses,
     restored,
     underBasePolicy,
     removedFacts: removed.facts,
@@ -106,9 +114,7 @@ function policyKey({ failOn, failOnDoubt, severity, disable, locked }: Settings)
 
 /** Whether the head has a first baseline, or a finding in a file whose settings differ from those of the base. */
 function editsPolicy(before: Side, after: Side): boolean {
-  const { findings, suppressed } = after.report;
-  const all = [...findings, ...suppressed.map(({ finding }) => finding)];
-  const files = new Set(all.map(({ evidence }) => evidence[0].place.file));
+  const files = new Set(allFindings(after.report).map(({ evidence }) => evidence[0].place.file));
   const differs = (file: string): boolean => policyKey(before.settingsOf(file)) !== policyKey(after.settingsOf(file));
   return after.baselines.length > before.baselines.length || [...files].some(differs);
 }
@@ -129,8 +135,10 @@ function hiddenPlans(before: Side, after: Side, head: SideLocation): readonly Fi
   return plansNoLongerRead(before.parsed, after.parsed, (file) => existsSync(resolve(head.folder, file)));
 }
 
-const grownExceptions = (before: Side, after: Side, gitops: GitOpsDiff): Finding[] => [
-  ...grownBaselines(before.baselines, after.baselines),
-  ...grownTolerations(tolerationsOfFiles(before.configuration.parsed()), tolerationsOfFiles(after.configuration.parsed())),
-  ...grownAnnotations(gitops.change.clusters),
-];
+function excusesOf(before: Side, after: Side, { base, head, change }: GitOpsDiff): Excuse[] {
+  const earlier = [...before.configuration.parsed(), ...withIncludes(before.parsed), ...base.sources];
+  const texts = new Map(earlier.map(({ file, source }) => [file, source.text]));
+  const documents = [...withIncludes(after.parsed), ...head.sources].filter(({ file }) => isUserFile(file));
+  const textOf: EarlierText = ({ file }) => texts.get(file) ?? change.base.tree.text(file);
+  return [...newExcuses(after.configuration.parsed(), documents, textOf), ...newAnnotations(change.clusters)];
+}

@@ -65,6 +65,7 @@ export async function enforceBasePolicy(
       ...hooks,
       ...basePolicyHooks(baseConfig, result),
       since: { ...since, files },
+      wholeChange: since,
     });
     const failing = ({ report: own, configuration: config }: Analysis): Finding[] =>
       decideRun(own, { thresholdsAt: thresholdsUnder({ options, config }) }).failing.filter(isKeptFromBase);

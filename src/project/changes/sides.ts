@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import { isRelaxed } from '../../engine/policy/thresholds.js';
+import { boundsOf } from '../../model/concern.js';
 import { UNREADABLE_RULES } from '../../model/finding.js';
 import { append, countBy } from '../../model/collections.js';
 import type { ProjectOptions } from '../../model/options.js';
@@ -82,8 +83,8 @@ function countSuppressions({ parsed, configuration }: Analysis): ReadonlyMap<str
 
 const switchOff = (rule: string): string => JSON.stringify(['disable', rule]);
 
-const wordsOf = ({ by, rules, reason, until, owner, ticket, paths, doubt, place }: Suppression): string =>
-  JSON.stringify([by, rules, reason, until, owner, ticket, paths, doubt, by === 'comment' && place.file]);
+const wordsOf = ({ by, rules, reason, until, owner, ticket, paths, place, ...fields }: Suppression): string =>
+  JSON.stringify([by, rules, reason, until, owner, ticket, paths, boundsOf(fields), by === 'comment' && place.file]);
 
 /** Sentences about the settings that a change weakens. */
 export const weakenedSettings = (old: AnalyzedSide, now: AnalyzedSide, { failOn }: ProjectOptions): string[] => [

@@ -1,11 +1,13 @@
+import { filesOfUnknownWork } from '../../model/finding.js';
 import type { Pair } from '../../model/plan.js';
+import { allFindings } from '../../model/report.js';
 import type { Analysis } from '../analyze.js';
 
 /** Skipping fewer unchanged pairs does not pay for reading the files first. */
 const MIN_UNCHANGED = 4;
 
 /** The inputs of one side, before simulation. */
-export interface LoadedSide extends Pick<Analysis, 'parsed' | 'configuration' | 'baselines' | 'rules'> {
+export interface LoadedSide extends Pick<Analysis, 'parsed' | 'configuration' | 'baselines' | 'rules' | 'report'> {
   readonly pairs: readonly Pair[];
 }
 
@@ -16,12 +18,14 @@ export interface LoadedSide extends Pick<Analysis, 'parsed' | 'configuration' | 
 export function unchangedPairMatcher(before: LoadedSide, after: LoadedSide): (pair: Pair) => boolean {
   if (policyKey(before) !== policyKey(after)) return () => false;
   const [old, now] = [before, after].map(({ parsed }) => new Map(parsed.map(({ file, source }) => [file, source.text])));
-  // A runbook also depends on the files that it includes.
+  // A runbook also depends on the files that it includes, and any plan on those of its unknown commands.
   const runbooks = new Set(after.parsed.filter(({ runbook }) => runbook).map(({ file }) => file));
+  const findings = [before, after].flatMap(({ report }) => allFindings(report)).filter(({ doubt }) => doubt?.content?.files?.length);
+  const usesFiles = ({ plan }: Pair): boolean => runbooks.has(plan.at.file) || filesOfUnknownWork(findings, plan.name).length > 0;
   const unchanged = new Set<string>();
   const there = new Set(before.pairs.map(keyOf));
   for (const pair of after.pairs)
-    if (!runbooks.has(pair.plan.at.file) && there.has(keyOf(pair)) && filesOf(pair).every((file) => old!.get(file) === now!.get(file)))
+    if (!usesFiles(pair) && there.has(keyOf(pair)) && filesOf(pair).every((file) => old!.get(file) === now!.get(file)))
       unchanged.add(keyOf(pair));
   return unchanged.size < MIN_UNCHANGED ? () => false : (pair) => unchanged.has(keyOf(pair));
 }

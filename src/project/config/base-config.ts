@@ -27,6 +27,7 @@ export function withBaseConfiguration(now: Configuration, { settingsOf, folder }
       cases,
       ignores,
       tolerations,
+      declarations: is.declarations ?? [],
       baseline,
       ...(is.file !== undefined && { file: is.file }),
     };

@@ -1,7 +1,9 @@
 /** The files that a runbook may include. */
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { RepositoryFiles } from '../../input/runbooks/runbook.js';
+import { digestOf } from '../../model/digest.js';
+import { cached } from '../../model/memoize.js';
 import { isWorkbookName } from '../../source/sheets.js';
 import { canonicalPath, readTextFile } from './files.js';
 
@@ -17,13 +19,17 @@ function rootOf(folder: string): string {
   return dirname(here) !== here && isWithin(here, folder) ? here : folder;
 }
 
+const digestOfFile = (path: string): string | undefined => (statSync(path).isFile() ? digestOf(readFileSync(path)) : undefined);
+
 /** Symbolic links are resolved first, so that none leads out of the repository. */
 export function repositoryFiles(runbook: string): RepositoryFiles {
   const here = process.cwd();
   const root = rootOf(canonicalPath(dirname(runbook)));
   const texts = new Map<string, string | undefined>();
+  const digests = new Map<string, string | undefined>();
   function access<T>(path: string, use: (real: string) => T): T | undefined {
     try {
+      if (!existsSync(resolve(here, path))) return undefined;
       const real = realpathSync(resolve(here, path));
       return isWithin(root, real) ? use(real) : undefined;
     } catch {
@@ -41,6 +47,7 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
       }
       return texts.get(file);
     },
+    digest: (file) => cached(digests, file, () => access(file, digestOfFile)),
     list: (folder) =>
       (access(folder, (real) => readdirSync(real).sort()) ?? []).flatMap(
         (name) => access(join(folder, name), (real) => (statSync(real).isDirectory() ? `${name}/` : name)) ?? [],

@@ -83,7 +83,7 @@ export function loadRunbook(
   return { ...openRunbook({ file, text }, reader, given), ...(inventory && { inventory }) };
 }
 
-const mayReadFiles = ({ documents, source }: Parsed): boolean => documents.some(isPlan) && /ansible|kubectl|\boc\b|helm/.test(source.text);
+const mayReadFiles = ({ documents, source }: Parsed): boolean => documents.some(isPlan) && /command|manifest/.test(source.text);
 
 /** Applies `--var` and script arguments, which take precedence over the configuration. */
 export function withRunbookOptions(

@@ -80,7 +80,11 @@ export function prepareDiff(
     views: createViews(change, derived.bumps),
   }));
   // Without the setting, the remarks name these changes.
-  const doubts = unjudgedDoubts(unjudged.filter(({ file }) => before.failsOnDoubt(file) || after.failsOnDoubt(file)));
+  const doubts = unjudgedDoubts(
+    unjudged.filter(({ file }) => before.failsOnDoubt(file) || after.failsOnDoubt(file)),
+    change,
+    views.local.mask,
+  );
   return {
     change,
     base: baseState,

@@ -1,11 +1,13 @@
 /** What can be done about each harm of one workload. A remedy is offered only if it passes the simulation together with the staged ones. */
 import { findHarmedWorkloads, isBarePod, proposeRemedy } from '../../advice/before-drain.js';
+import { lastingAcceptance } from '../../advice/tolerations.js';
 import { sharesVolume } from '../../kubernetes/pod-data.js';
 import { deletePod } from '../../kubernetes/procedure/waves/preparation.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
 import { declaredFact } from '../../kubernetes/software/evidence.js';
 import { canAffordThorough } from '../../maintenance/drains.js';
 import { nodeRow, obstaclesOf, preparedDrain } from '../../maintenance/drainable/node-rows.js';
+import { expiryOfIgnores } from '../../maintenance/waves/waves.js';
 import type { Harm } from '../../model/decision.js';
 import { declaredName } from '../../model/declaration.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
@@ -18,7 +20,6 @@ import { commandLines, remarksOnChange } from '../../report/maintenance/patches.
 import { obstacleRemarks, preparationRemarks } from '../../report/maintenance/preparation.js';
 import type { Topic } from '../../review/cluster/questions.js';
 import { assessorOf } from '../../maintenance/assessor.js';
-import { ignoreScopeOf } from '../../maintenance/waves/waves.js';
 import { tolerationOffer } from '../../review/cluster/tolerating.js';
 import { lackingPatches, patchesFor, type StagedCluster } from './staged-cluster.js';
 
@@ -131,17 +132,16 @@ function deletion({ cluster }: StagedCluster, { harm }: Obstacle): Offer | undef
 }
 
 export function acceptance(staged: StagedCluster, obstacle: Obstacle): Offer | string {
-  const { rule, isLocked, result, kind, needs } = obstacle.harm;
+  const { rule, isLocked, result } = obstacle.harm;
   const specific = tolerationOffer([obstacle]) ?? deletion(staged, obstacle);
   if (specific) return specific;
   if (isLocked) return `This cannot be tolerated, because ${rule} is locked.`;
-  if (rule === undefined || !(result === 'unknown' || kind === 'rule' || needs))
-    return 'A blocked drain cannot be tolerated. The waves leave its node out.';
-  const { ignoredPaths, ignoredUntil: until } = ignoreScopeOf(staged.cluster);
-  const paths = ignoredPaths[rule] ?? [];
-  return offer({ kind: 'ignore', rule, paths, until, reason: '' }, `ignore every finding of ${rule} until ${until}`, [
+  const { entries } = lastingAcceptance([obstacle.harm]);
+  if (entries.length === 0) return 'A blocked drain cannot be tolerated. The waves leave its node out.';
+  const until = expiryOfIgnores(staged.cluster);
+  return offer({ kind: 'ignore', entries, until, reason: '' }, `accept this finding of ${rule} until ${until}`, [
     result === 'unknown' ? 'The results then rest on what was not seen.' : 'The harm still occurs.',
-    `The entry applies to ${paths.length > 0 ? list(paths) : 'every plan'}.`,
+    'The entry applies in every plan, as long as the finding stays the same.',
   ]);
 }
 

@@ -10,7 +10,7 @@ import { findNode, type Workload } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { VerifiedChange } from '../../model/patches.js';
 import { type Choice, isSetting, type Setting, workloadsWith } from '../../model/staging.js';
-import { type Allowance, formatDowntime } from '../../model/toleration.js';
+import { type Allowance, formatDowntime, allows } from '../../model/toleration.js';
 import type { Prepared } from '../../model/work.js';
 import { parseInput } from '../../input/read/parse.js';
 import type { Change } from '../../advice/repair/change.js';
@@ -45,12 +45,13 @@ function entriesOf(setting: Setting): Entry[] {
       const { workload, reason } = setting;
       return [workloadEntry(workload, { deletable: true }), tolerationEntry(workload, { downtime: 'any', dataLoss: true }, reason)];
     }
-    case 'tolerate':
-      return [tolerationEntry(setting.name, setting.allowance, setting.reason)];
-    case 'ignore': {
-      const { rule, paths, until, reason } = setting;
-      return [['ignores', { rule, ...(paths.length > 0 && { paths }), until, reason }]];
+    case 'tolerate': {
+      const { name, allowance, entries = [], reason } = setting;
+      const ignores = entries.map((entry): Entry => ['ignores', { ...entry, reason }]);
+      return allows({}, allowance) ? ignores : [tolerationEntry(name, allowance, reason), ...ignores];
     }
+    case 'ignore':
+      return setting.entries.map((entry) => ['ignores', { ...entry, until: setting.until, reason: setting.reason }]);
   }
 }
 

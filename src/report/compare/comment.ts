@@ -6,7 +6,7 @@ import { causeList } from './causes.js';
 import type { Difference } from './difference.js';
 import { mergeOverview } from './merge-overview.js';
 import { mergeHeading, type MergeSection, mergeSections } from './merge-summary.js';
-import { doubtText, type Shown } from './print.js';
+import { acceptanceText, type Shown, excuseSentences } from './print.js';
 import { isUnjudgedRemark, NOT_JUDGED, renderedDiffPieces } from './rendered-diff.js';
 import { rowLines, selectSections } from './rows.js';
 import { sentence } from './sentence.js';
@@ -38,7 +38,8 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   const { before, after, effects = [], unjudged = [] } = shown;
   const findings = findingPieces(differences, shown);
   const unread = unreadWords(before.unread, after.unread);
-  if (shown.status === 0 && shown.reachesNoCluster && findings.length + unread.length === 0) return '';
+  const excuses = excuseSentences(shown);
+  if (shown.status === 0 && shown.reachesNoCluster && findings.length + unread.length + excuses.length === 0) return '';
   const counts = counted(differences, shown);
   const remarks = [
     ...unread,
@@ -50,15 +51,19 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   const opening = [
     '<!-- premortem diff -->',
     `### ${inline(headline(differences, shown), MAX_SENTENCE_LENGTH)}`,
+    excuseList(excuses),
     causeList(differences, shown, CAUSES_ROOM),
     inView.join(' '),
   ].filter((part) => part !== '');
-  const doubts = doubtText(shown);
+  const entries = acceptanceText(shown);
   const notJudged = shown.remarks.filter(isUnjudgedRemark).map((remark) => inline(remark.slice(NOT_JUDGED.length), MAX_ROW_LENGTH));
   const diff = renderedDiffPieces(shown);
   const folds: Fold[] = [
     { summary: 'More remarks', pieces: remarks.slice(inView.length).map(paragraph) },
-    { summary: 'How to accept a doubt', pieces: doubts ? [{ rank: 0, full: fenced(doubts, 10_000), short: fenced(doubts, 2000) }] : [] },
+    {
+      summary: 'How to accept these risks',
+      pieces: entries ? [{ rank: 0, full: fenced(entries, 10_000), short: fenced(entries, 2000) }] : [],
+    },
     { summary: mergeHeading(effects), pieces: effectPieces(shown) },
     { summary: `Findings: ${counts}`, pieces: findings },
     { summary: `${NOT_JUDGED}${plural(unjudged.length, 'change')}`, pieces: notJudged.map(paragraph) },
@@ -66,6 +71,20 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   ];
   const room = (shown.room ?? (shown.showDiff ? FULL_COMMENT : SHORT_COMMENT)) - opening.join('\n\n').length;
   return `${[...opening, ...foldsWithin(folds, room)].join('\n\n')}\n`;
+}
+
+const EXCUSES_ROOM = 6000;
+
+function excuseList(sentences: readonly string[]): string {
+  if (sentences.length === 0) return '';
+  const pieces = sentences.map((text) => ({
+    rank: 0,
+    full: `- ${inline(text, MAX_ROW_LENGTH)}`,
+    short: `- ${inline(text, SHORT_LENGTH)}`,
+  }));
+  const { text, dropped } = fitToLimit(pieces, EXCUSES_ROOM);
+  const more = dropped > 0 ? `\n- and ${dropped} more, which \`premortem diff\` prints` : '';
+  return `**Review ${plural(sentences.length, 'new exception')}:**\n\n${text.replaceAll('\n\n', '\n')}${more}`;
 }
 
 const paragraph = (full: string): Piece => ({ rank: 0, full });

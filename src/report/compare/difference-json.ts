@@ -1,5 +1,6 @@
 import type { Finding } from '../../model/finding.js';
 import { printJson } from '../formats/json.js';
+import { acceptanceJson } from '../sections/acceptances.js';
 import { locationJson } from '../simulation/timeline-json.js';
 import type { Acceptance, Difference, SeverityChange } from './difference.js';
 import type { Shown } from './print.js';
@@ -9,13 +10,14 @@ import { countSteps } from '../../model/coverage.js';
 
 export function differenceJson(
   differences: readonly Difference[],
-  { verdict, before, after, remarks, unjudged = [], effects = [] }: Shown,
+  { verdict, before, after, remarks, excuses = [], unjudged = [], effects = [] }: Shown,
 ): string {
   const finding = (one: Finding, { report, sources }: Shown['after']) => ({
     rule: one.rule,
     severity: one.severity,
     message: one.message,
     doubt: one.doubtId,
+    ...acceptanceJson(one, report, sources),
     location: locationJson(one.evidence[0].place, sources),
     impact: sizeOf(impactsOf(one, report.timelines)),
   });
@@ -40,6 +42,9 @@ export function differenceJson(
     verdict: { code: verdict },
     summary: summaryOf(differences),
     stepCounts: countSteps(after.report.timelines, after.report.suppressed),
+    ...(excuses.length > 0 && {
+      excuses: excuses.map(({ place, ...rest }) => ({ ...rest, location: locationJson(place, after.sources) })),
+    }),
     ...(effects.length > 0 && { effects }),
     ...(unread.length > 0 && { unread }),
     ...(unjudged.length > 0 && { unjudged }),

@@ -1,9 +1,10 @@
-import { type Finding, type Severity, SEVERITY_RANK } from '../../model/finding.js';
+import { howConcernsGrew } from '../../engine/policy/bounds.js';
+import { type Finding, type Severity, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
-import { plural } from '../../model/list.js';
+import { plural, firstOf } from '../../model/list.js';
 import { type InventoryChange, inventoryChanges, planChanges } from './input-changes.js';
 import { type Found, pair } from './pairs.js';
 import { isDisambiguatedName, renamedClusters, renamedPlans, renamedWithin, withRenames } from './renames.js';
@@ -240,6 +241,15 @@ export const originalSeverity = ({ severity, ruled = severity }: Finding): Sever
 const isOutageVersusInfo = (severe: Finding, mild: Finding): boolean =>
   severe.rule.startsWith('outage/') && originalSeverity(severe) !== 'info' && originalSeverity(mild) === 'info';
 
+/** A finding of the same size is still worse if its unknown work was edited, or if it has a victim that was not reported before. */
+function otherConcerns(before: Finding, after: Finding): string[] {
+  const earlier = (before.concerns ?? []).map(({ bounds }) => bounds);
+  if (after.doubt?.content) return howConcernsGrew(earlier, after.concerns ?? []);
+  const reported = new Set(openConcerns(before).map(({ target }) => target));
+  const victims = openConcerns(after).flatMap(({ target }) => (target && !reported.has(target) ? target : []));
+  return victims.length > 0 && after.severity !== 'info' ? [`it now harms ${firstOf(victims, 3)}`] : [];
+}
+
 /** How a finding got worse and how it got better. `suppressedParts` counts its locations that are suppressed separately. */
 function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppressedParts: number) {
   const [a, b] = [sizeOf(impactsOf(before, was.timelines)), sizeOf(impactsOf(after, is.timelines))];
@@ -252,8 +262,9 @@ function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppr
   const where = `${plural(count, 'place')}, were ${before.count ?? 1}`;
   const grown = a && b ? growth(a, b) : [];
   const less = a !== undefined && b !== undefined && outweighed(a, b);
+  const larger = [...(severityDelta > 0 ? [grade] : []), ...(places > 0 ? [where] : []), ...(less ? [] : grown)];
   return {
-    worse: [...(severityDelta > 0 ? [grade] : []), ...(places > 0 ? [where] : []), ...(less ? [] : grown)],
+    worse: larger.length > 0 ? larger : otherConcerns(before, after),
     better: [
       ...(severityDelta < 0 ? [grade] : []),
       ...(places < 0 ? [where] : []),

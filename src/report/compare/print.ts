@@ -1,17 +1,18 @@
 import type { RuleProblem } from '../../engine/judge/rule/rule.js';
+import type { Excuse } from '../../engine/policy/excuses/excuses.js';
 import type { Finding } from '../../model/finding.js';
 import type { MergeEffect } from '../../model/merge.js';
 import type { Report } from '../../model/report.js';
 import { escape, inert } from '../../model/escape.js';
 import type { VerdictCode } from '../../model/verdict.js';
 import type { Sources } from '../reporter.js';
+import { acceptanceBlock } from '../sections/acceptances.js';
 import type { Difference } from './difference.js';
 import { mergeLines, mergeSections } from './merge-summary.js';
 import { hasRenderedDiff, isUnjudgedRemark, renderedDiffSummary, renderedDiffText } from './rendered-diff.js';
 import { rowLines, selectSections } from './rows.js';
 import { sentence } from './sentence.js';
 import { verdict } from './verdict.js';
-import { doubtSection } from '../sections/doubts.js';
 import { paint } from '../text/paint.js';
 
 /** The data needed to print one side of a comparison. */
@@ -33,6 +34,8 @@ export interface Shown {
   readonly ruleProblems: readonly RuleProblem[];
   /** The findings that make the change fail. */
   readonly failing: readonly Finding[];
+  /** What the change adds to the ignores, tolerations and declarations. */
+  readonly excuses?: readonly Pick<Excuse, 'text' | 'reason' | 'place'>[];
   /** Custom rules and drills that the change edits or removes. */
   readonly rewritten?: readonly string[];
   /** Changed files that may affect a cluster and were not judged. */
@@ -49,12 +52,19 @@ export interface Shown {
   readonly room?: number;
 }
 
-const MAX_DOUBTS = 20;
 const COLUMNS = 100;
 
-/** The lines that accept the doubts for which a change fails. */
-export const doubtText = ({ failing, after }: Shown): string =>
-  paint(doubtSection(failing, after.sources, COLUMNS, MAX_DOUBTS), false).trimEnd();
+/** The lines that accept the concerns for which a change fails. */
+export const acceptanceText = ({ failing, after }: Shown): string =>
+  paint(acceptanceBlock({ ...after.report, findings: failing }, after.sources, COLUMNS), false).trimEnd();
+
+/** A sentence for each excuse that the change adds. */
+export function excuseSentences({ excuses = [], after }: Shown): string[] {
+  return excuses.map(({ text, reason, place }) => {
+    const { file, line } = after.sources.locate(place);
+    return `${file}:${line}: this change ${text}${reason === undefined ? '' : `: ${reason}`}`;
+  });
+}
 
 /** A comparison as text: the effect of the merge, a sentence for each plan and cluster, its changed findings, and then the verdict. */
 export function differenceText(differences: readonly Difference[], shown: Shown): string {
@@ -69,8 +79,9 @@ export function differenceText(differences: readonly Difference[], shown: Shown)
   const count = hasRenderedDiff(shown) && !shown.showDiff ? [`${renderedDiffSummary(shown)}. Use --show-diff for details.`] : [];
   const ending = [...verdict(differences, shown.showDiff ? shown : withoutUnjudgedRemarks(shown)), ...count];
   const rest = [...summarized.flatMap((one) => ['', one]), '', ...ending].map((one) => inert(escape(one)));
-  const doubts = doubtText(shown);
-  return `${[...diff, ...effects, ...lines, ...(doubts ? ['', doubts] : []), ...rest].join('\n').trimStart()}\n`;
+  const entries = acceptanceText(shown);
+  const excuses = excuseSentences(shown).map((one) => inert(escape(one)));
+  return `${[...excuses, ...diff, ...effects, ...lines, ...(entries ? ['', entries] : []), ...rest].join('\n').trimStart()}\n`;
 }
 
 /** Beside a rendered diff, what was not judged is only counted. */

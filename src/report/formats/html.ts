@@ -1,6 +1,7 @@
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
+import { acceptanceSection } from '../sections/acceptances.js';
 import { unknownsSection } from '../sections/unknowns.js';
 import { escape } from '../../model/escape.js';
 import { markup } from '../text/escape.js';
@@ -31,7 +32,6 @@ import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { belowHeadline, headlineText } from '../text/headline.js';
-import { doubtSection } from '../sections/doubts.js';
 
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;
@@ -55,7 +55,7 @@ export const html: FullReporter = (original, given, _look, about) => {
     ...(one ? [] : contents(groups, report)),
     '<main>',
     ...groups.map((group, i) => section(group, report, one === undefined ? idOf(i) : undefined, names, shown, sources)),
-    ...preformatted('Unsettled doubts', doubtSection(report.findings, sources, PLAIN_DISPLAY.columns)),
+    ...preformatted('How to accept these risks', acceptanceSection(report, sources, PLAIN_DISPLAY.columns)),
     ...preformatted('Missing data', missingFacts(report, PLAIN_DISPLAY.columns)),
     '</main>',
     `<footer>premortem ${said(about.version)}${suppressed > 0 ? `; ${suppressed} suppressed` : ''}</footer>`,

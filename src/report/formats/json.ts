@@ -2,11 +2,13 @@ import { decide } from '../../engine/decision/decide.js';
 import { meaningOf } from '../../engine/decision/meaning.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
+import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import { decisionJson } from '../maintenance/harms.js';
 import { escapeJson } from '../../model/escape.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
+import { acceptanceJson } from '../sections/acceptances.js';
 import { readinessVerdict } from '../sections/readiness.js';
 import { locationJson, timelineJson } from '../simulation/timeline-json.js';
 import { countSteps } from '../../model/coverage.js';
@@ -31,9 +33,9 @@ export const json: Reporter = (report, given) => {
       rules: { decided: summary.rules.decided, unknown: summary.rules.unknown },
       steps: countSteps(timelines, suppressed),
     },
-    findings: findings.map((finding, i) => findingJson(finding, names.findings[i]!, sources)),
+    findings: findings.map((finding, i) => findingJson(finding, names.findings[i]!, report, sources)),
     suppressed: suppressed.map(({ finding, suppression }, i) => ({
-      ...findingJson(finding, names.suppressed[i]!, sources),
+      ...findingJson(finding, names.suppressed[i]!, report, sources),
       suppression: suppressionJson(suppression, sources),
     })),
     timelines: timelines.map((timeline) => ({
@@ -57,7 +59,7 @@ function suppressionJson({ by, reason, until, owner, ticket, place }: Suppressio
   return { by, reason, until, owner, ticket, location: locationJson(place, sources) };
 }
 
-function findingJson(finding: Finding, fingerprint: string, sources: Sources): Record<string, unknown> {
+function findingJson(finding: Finding, fingerprint: string, report: Report, sources: Sources): Record<string, unknown> {
   const { rule, severity, confidence, plan, cluster, message, evidence, fix, missing } = finding;
   const [first, ...rest] = evidence;
   const at = (place: Place) => locationJson(place, sources);
@@ -83,6 +85,7 @@ function findingJson(finding: Finding, fingerprint: string, sources: Sources): R
     impacts: finding.impacts,
     tolerated: finding.tolerated?.map(({ target, acceptance: { by, reason } }) => ({ target, by, reason })),
     doubt: finding.doubtId,
+    ...acceptanceJson(finding, report, sources),
     conditions: finding.conditions,
     guess: finding.guess,
     missing: missing && { fact: missing.fact, collect: missing.collect, typed: missing.typed, rules: missing.rules },

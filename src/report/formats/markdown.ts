@@ -1,6 +1,7 @@
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
+import { acceptanceSection } from '../sections/acceptances.js';
 import { fitToLimit, type Piece } from '../text/size-limit.js';
 import { chart } from '../chart/chart.js';
 import { unknownsSection } from '../sections/unknowns.js';
@@ -32,7 +33,6 @@ import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { plural } from '../../model/list.js';
 import { belowHeadline, type Headline, headlineText } from '../text/headline.js';
-import { doubtSection } from '../sections/doubts.js';
 
 /** GitHub accepts 65,536 characters in a comment. This leaves room for additions by the job that posts it. */
 const LIMIT = 60_000;
@@ -57,7 +57,7 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const pieces: Piece[] = [
     { rank: 0, full: `${MARK}\n${title(one ? verdictOf(one, report) : overallOf(groups, report), one?.timeline)}` },
     ...groups.flatMap((group) => piecesOf(group, report, groups.length > 1, shown, sources)),
-    ...block(doubtSection(report.findings, sources, PLAIN_DISPLAY.columns), 1, 'Unsettled doubts'),
+    ...block(acceptanceSection(report, sources, PLAIN_DISPLAY.columns, true), 1, 'How to accept these risks'),
     ...block(missingFacts(report, PLAIN_DISPLAY.columns), 4, 'Missing data'),
   ];
   const { suppressed } = report.summary;

@@ -3,6 +3,7 @@ import { entriesOf } from '../findings/category.js';
 import { type Group, groupsOf } from '../findings/grouping.js';
 import { withReadableNames } from '../findings/readable-names.js';
 import { cacheLocations, type Reporter } from '../reporter.js';
+import { acceptanceSection } from '../sections/acceptances.js';
 import { alreadyBrokenSection } from '../sections/already-broken.js';
 import { guessSection, standsAlone } from '../sections/guesses.js';
 import { planTitle } from '../sections/header.js';
@@ -16,11 +17,9 @@ import { overviewChart } from '../summary/overview.js';
 import { joinSections, type Line, paint } from '../text/paint.js';
 import { columnsOf } from '../text/wrap.js';
 import { verbose } from './verbose.js';
-import { doubtSection } from '../sections/doubts.js';
 
 const MAX_GUESSES = 12;
 const MAX_UNREAD = 12;
-const MAX_DOUBTS = 3;
 const MAX_PODS = 12;
 
 /** The default report: what breaks, why, what to do, and the verdict last. */
@@ -31,19 +30,19 @@ export const pretty: Reporter = (original, allSources, look) => {
   const columns = columnsOf(look.columns);
   const groups = groupsOf(report);
   const footerLines = footer(report, columns);
-  const doubts = doubtSection(report.findings, sources, columns, MAX_DOUBTS);
+  const acceptances = acceptanceSection(report, sources, columns, true);
   const plans = groups.map((group) => {
-    const reserved = heightOf([doubts, footerLines, verdict(group, report, columns)]);
+    const reserved = heightOf([report.listsAllConcerns ? [] : acceptances, footerLines, verdict(group, report, columns)]);
     const plan = summarizePlan(group, { timeline: group.timeline, sources, look, columns }, reserved);
     return { ...plan, result: group.timeline || groups.length === 1 ? verdict(group, report, columns, plan.grouped) : [] };
   });
   if (plans.length === 1) {
     const { sections, notes, result } = plans[0]!;
-    return paint(joinSections([...sections, doubts, [...notes, ...footerLines], result]), look.colour);
+    return paint(joinSections([...sections, acceptances, [...notes, ...footerLines], result]), look.colour);
   }
   const grouped = plans.flatMap((plan) => plan.grouped);
   const body = plans.flatMap(({ sections, notes, result }) => [...sections, [...notes, ...result]]);
-  return paint(joinSections([...body, doubts, footerLines, overall(groups, report, columns, grouped)]), look.colour);
+  return paint(joinSections([...body, acceptances, footerLines, overall(groups, report, columns, grouped)]), look.colour);
 };
 
 function summarizePlan(group: Group, context: Context, reserved: number): { sections: Line[][]; notes: Line[]; grouped: Finding[] } {

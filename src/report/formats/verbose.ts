@@ -1,6 +1,7 @@
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { chart } from '../chart/chart.js';
+import { acceptanceSection } from '../sections/acceptances.js';
 import { unknownsSection } from '../sections/unknowns.js';
 import { CATEGORY_TITLES, entriesOf } from '../findings/category.js';
 import { affectedObjects } from '../sections/affected.js';
@@ -18,7 +19,6 @@ import { drainSection } from '../sections/step-pods.js';
 import { unreadSection } from '../sections/unread.js';
 import { overall, verdict } from '../sections/verdict.js';
 import { columnsOf } from '../text/wrap.js';
-import { doubtSection } from '../sections/doubts.js';
 
 /** The full report: inferred facts, every finding with all its locations, the chart, all mitigations, unknown facts and the verdict. */
 export const verbose: Reporter = (report, given, look) => {
@@ -39,7 +39,7 @@ export const verbose: Reporter = (report, given, look) => {
       ...sections,
       suppressed > 0 ? [line(`${suppressed} suppressed`, 'dim')] : [],
       missingFacts(report, columns),
-      doubtSection(report.findings, sources, columns),
+      acceptanceSection(report, sources, columns),
       last,
     ]),
     look.colour,

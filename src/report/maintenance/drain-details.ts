@@ -1,5 +1,5 @@
 /** What `drainable` says about a node that the user named: its pods, its notes, and how to avoid or accept each harm. */
-import { suggestTolerations } from '../../advice/tolerations.js';
+import { lastingAcceptance } from '../../advice/tolerations.js';
 import { withBlockedWorkloads } from '../../engine/decision/blocked-workloads.js';
 import { harmsAfterPolicy, topicOf } from '../../engine/decision/decide.js';
 import { counts } from '../../model/decision.js';
@@ -8,6 +8,7 @@ import type { NodeDetail, NodeResult } from '../../model/maintenance.js';
 import type { StepPods } from '../../model/step-pods.js';
 import { formatDowntime } from '../../model/toleration.js';
 import { fixesOf, fixSentence } from '../findings/verified-fixes.js';
+import { ignoreEntry } from '../sections/acceptances.js';
 import { podLines, podRows, podSummary } from '../sections/step-pods.js';
 import { escape } from '../../model/escape.js';
 import { hanging } from '../text/frame.js';
@@ -71,7 +72,8 @@ const TOLERATE = 'To tolerate this for good, add to premortem.yaml, with your re
 
 /** The lines of a configuration that tolerates what can be tolerated. */
 function configurationOf({ harms }: NodeResult): string[] {
-  const entries = suggestTolerations(harms).map(({ workload, downtime, dataLoss }) => {
+  const { tolerations, entries: ignores } = lastingAcceptance(harms);
+  const entries = tolerations.map(({ workload, downtime, dataLoss }) => {
     const fields = [
       `workloads: [${/^[\w./-]+$/.test(workload) ? workload : JSON.stringify(workload)}]`,
       ...(downtime === undefined ? [] : [`downtime: ${formatDowntime(downtime)}`]),
@@ -79,7 +81,10 @@ function configurationOf({ harms }: NodeResult): string[] {
     ];
     return `  - { ${fields.join(', ')}, reason: WHY }`;
   });
-  return entries.length > 0 ? ['tolerate:', ...entries] : [];
+  return [
+    ...(entries.length > 0 ? ['tolerate:', ...entries] : []),
+    ...(ignores.length > 0 ? ['ignores:', ...ignores.map((entry) => `  ${ignoreEntry(entry)}`)] : []),
+  ];
 }
 
 /** Sections for a terminal. */

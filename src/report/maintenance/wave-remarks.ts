@@ -5,8 +5,8 @@ import { counts, type Harm } from '../../model/decision.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { WorkCommand } from '../../model/work.js';
+import { ignoreEntry } from '../sections/acceptances.js';
 import { describeHarms } from './harms.js';
-import { ignoreEntry } from '../sections/doubts.js';
 
 const PLACES: Readonly<Record<WorkCommand['place'], string>> = {
   node: 'runs as root on each node',
@@ -61,7 +61,7 @@ export function waysOn(answer: Waves): WayOn[] {
   const unstated = answer.commands.some(({ canBeVouched }) => canBeVouched) ? causes.filter(({ rule }) => rule === 'input/plan') : [];
   const ignored = causes
     .filter((harm) => !tolerable.includes(harm) && !unstated.includes(harm) && !harm.isLocked)
-    .flatMap(({ rule, doubtId }) => (rule ? ignoreEntry(rule, doubtId, until) : []));
+    .flatMap(({ entries = [] }) => entries.map((entry) => ignoreEntry(entry, until)));
   const way = (applies: { readonly length: number }, text: string, paste: readonly string[] = []): WayOn[] =>
     applies.length > 0 ? [{ text, paste }] : [];
   return [

@@ -3,6 +3,7 @@ import { worstNodeFirst } from '../../engine/decision/node-order.js';
 import { memoize } from '../../model/memoize.js';
 import type { NodeRow, Obstacle, Offer } from '../../model/staging.js';
 import { allows } from '../../model/toleration.js';
+import { isEqual } from '../../model/values.js';
 import { screenOf, type State } from '../state.js';
 import type { ReviewedCluster } from '../subject.js';
 import type { Answers, Failure, Question, Topic } from './questions.js';
@@ -40,6 +41,7 @@ export const nodeRows = memoize(({ rows, outdated, answers }: Maintenance): read
 });
 
 function settles({ choice, obstacle }: Offer, { workload, topic, harm }: Obstacle): boolean {
+  if (choice.kind === 'tolerate' && choice.entries?.some((entry) => isEqual(entry, harm.entries?.[0]))) return true;
   if (choice.kind === 'tolerate')
     return obstacle?.workload === workload && harm.needs !== undefined && allows(choice.allowance, harm.needs);
   // That a workload may run as several pods only leads to a remedy.

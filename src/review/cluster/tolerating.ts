@@ -1,44 +1,41 @@
 /** Tolerations for one harm, for one workload, and for many workloads with one reason. */
-import { suggestTolerations } from '../../advice/tolerations.js';
+import { suggestTolerations, lastingAcceptance } from '../../advice/tolerations.js';
+import { allowanceIn } from '../../engine/policy/bounds.js';
+import type { NarrowEntry } from '../../model/concern.js';
 import { list, plural } from '../../model/list.js';
 import type { Obstacle, Offer } from '../../model/staging.js';
-import { type Allowance, combineAllowances, formatDowntime } from '../../model/toleration.js';
+import { type Allowance, combineAllowances, describeAllowance, outageName } from '../../model/toleration.js';
 
 /** The schema refuses white space in `workloads`, and `*` would also match other workloads. */
 const LITERAL_NAME = /^[^\s/*]+\/[^\s/*]+$/;
-const MINUTE = 60_000;
 
-function describeAllowance({ downtime, dataLoss }: Allowance): string {
-  const outage = downtime === 'any' ? 'downtime of any length' : `${formatDowntime(downtime ?? 0)} of downtime`;
-  return list([...(downtime === undefined ? [] : [outage]), ...(dataLoss ? ['the loss of its data'] : [])]);
+function describeAccepted(allowance: Allowance, entries: readonly NarrowEntry[]): string {
+  const { downtime, dataLoss } = combineAllowances([allowance, ...entries.map(allowanceIn)]);
+  const doubts = entries.filter(({ doubt }) => doubt).length;
+  return list([
+    ...(downtime === undefined ? [] : [downtime === 'any' ? 'an outage without an end' : describeAllowance({ downtime })]),
+    ...(dataLoss ? ['the loss of its data'] : []),
+    ...(doubts > 0 ? [plural(doubts, 'doubt')] : []),
+  ]);
 }
 
-/** One toleration for these harms of one workload. Undefined if none can be tolerated, and a sentence if the name is in the way. */
-export function tolerationOffer(
-  obstacles: readonly Obstacle[],
-  widen = (allowance: Allowance): Allowance => allowance,
-): Offer | string | undefined {
-  const tolerable = obstacles.filter(({ harm }) => suggestTolerations([harm]).length > 0);
+/** One choice that accepts these harms of one workload. Undefined if none can be tolerated, and a sentence if the name is in the way. */
+export function tolerationOffer(obstacles: readonly Obstacle[]): Offer | string | undefined {
+  const tolerable = obstacles.filter(({ harm }) => (harm.needs && harm.subject) ?? suggestTolerations([harm]).length > 0);
   const [worst] = tolerable;
   if (!worst) return undefined;
-  const suggestions = suggestTolerations(tolerable.map(({ harm }) => harm));
-  const name = worst.harm.subject === undefined ? suggestions[0]!.workload : worst.workload;
+  const { tolerations, entries } = lastingAcceptance(tolerable.map(({ harm }) => harm));
+  const name = worst.harm.subject === undefined ? outageName(worst.harm) : worst.workload;
   if (!LITERAL_NAME.test(name)) return `"${name}" cannot be listed under workloads: tolerate its namespace or labels in premortem.yaml.`;
-  const allowance = widen(combineAllowances(suggestions));
+  const allowance = combineAllowances(tolerations);
   return {
-    choice: { kind: 'tolerate', name, allowance, reason: '' },
-    label: `tolerate ${describeAllowance(allowance)}`,
+    choice: { kind: 'tolerate', name, allowance, ...(entries.length > 0 && { entries }), reason: '' },
+    label: `tolerate ${describeAccepted(allowance, entries)}`,
     remarks: [`The harm still occurs, and stays as a note. The entry applies to ${name} on every node and in every plan.`],
     commands: [],
     obstacle: worst,
   };
 }
-
-/** Pods start a little faster or slower in each snapshot, which should not reopen a decision. */
-const toWholeMinutes = ({ downtime, ...rest }: Allowance): Allowance => ({
-  ...rest,
-  ...(downtime !== undefined && { downtime: downtime === 'any' ? downtime : Math.ceil(downtime / MINUTE) * MINUTE }),
-});
 
 /** Choices that wait for their reason, and what they accept. */
 export interface Proposal {
@@ -47,12 +44,14 @@ export interface Proposal {
 }
 
 function proposalOf(workloads: readonly (readonly Obstacle[])[]): Proposal {
-  const offers = workloads.map((obstacles) => tolerationOffer(obstacles, toWholeMinutes)).filter((offer) => typeof offer === 'object');
+  const offers = workloads.map(tolerationOffer).filter((offer) => typeof offer === 'object');
   const [first, second] = offers;
   if (!first) return { offers, summary: 'nothing here can be tolerated' };
   if (!second) return { offers, summary: `${first.obstacle!.workload}: ${first.label}` };
-  const longest = combineAllowances(offers.flatMap(({ choice }) => (choice.kind === 'tolerate' ? choice.allowance : [])));
-  return { offers, summary: `tolerate the outages of ${offers.length} workloads, at worst ${describeAllowance(longest)}` };
+  const choices = offers.map(({ choice }) => choice).filter((choice) => choice.kind === 'tolerate');
+  const longest = combineAllowances(choices.map(({ allowance }) => allowance));
+  const entries = choices.flatMap((choice) => choice.entries ?? []);
+  return { offers, summary: `tolerate the outages of ${offers.length} workloads, at worst ${describeAccepted(longest, entries)}` };
 }
 
 export const proposeForWorkload = (obstacles: readonly Obstacle[]): Proposal => proposalOf([obstacles]);

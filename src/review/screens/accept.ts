@@ -1,3 +1,4 @@
+import { isNeverHidden } from '../../engine/policy/rule-settings.js';
 import { list, plural } from '../../model/list.js';
 import { isDate } from '../../model/time-zone.js';
 import { acceptanceChanges, acceptanceOf, describeAlong, lockOf, type Terms } from '../acceptance.js';
@@ -17,8 +18,7 @@ export function accepting(state: State, name: string): Next {
     const which = one === finding ? one.rule : `${one.rule}, a cause of this finding`;
     if (lock !== undefined) return withNotice(state, `${lock} locks ${which}: it cannot be suppressed`, true);
   }
-  if (/^input\/(file|syntax|schema|kind)$/.test(finding.rule) || report.invalid)
-    return withNotice(state, 'an input error cannot be accepted: fix the file', true);
+  if (isNeverHidden(finding.rule) || report.invalid) return withNotice(state, 'an input error cannot be accepted: fix the file', true);
   return opened(state, {
     name: 'accept',
     finding: name,
@@ -72,11 +72,8 @@ function finished(state: State, screen: AcceptScreen): Next {
   const acceptance = acceptanceOf(subject, finding, screen.into);
   const changes = acceptanceChanges(subject, acceptance, termsOf(screen));
   if ('trouble' in changes) return withNotice(withScreen(state, { ...screen, field: FIELDS.length - 1 }), changes.trouble, true);
-  const { causes, others } = acceptance;
-  const along = [
-    ...(causes.length > 0 ? [plural(causes.length, 'cause')] : []),
-    ...(others.length > 0 ? [plural(others.length, 'other finding')] : []),
-  ];
+  const { causes } = acceptance;
+  const along = causes.length > 0 ? [plural(causes.length, 'cause')] : [];
   return opened(state, {
     name: 'diff',
     title: `Accept ${list([finding.rule, ...along])}`,

@@ -1,3 +1,4 @@
+import { lapseSentences, memberSentences } from '../../report/sections/acceptances.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { hang, wrap } from '../../report/text/wrap.js';
 import { acceptanceOf, describeAlong } from '../acceptance.js';
@@ -19,7 +20,13 @@ export function view(state: State, screen: AcceptScreen): Line[] {
   const finding = subject.report.findings[indexOf(subject, screen.finding)];
   const columns = Math.min(size.columns, 110);
   const config = subject.configFor(finding?.evidence[0].place.file ?? '');
-  const along = finding ? describeAlong(acceptanceOf(subject, finding, screen.into)) : [];
+  const along = finding
+    ? [
+        ...lapseSentences(finding, subject.sources),
+        ...memberSentences(finding, subject.sources),
+        ...describeAlong(acceptanceOf(subject, finding, screen.into)),
+      ]
+    : [];
   const into =
     screen.into === 'config'
       ? `${config.file}${config.source ? '' : ' (new)'}, under ignores`
@@ -44,9 +51,7 @@ export function view(state: State, screen: AcceptScreen): Line[] {
       line(''),
       ...along.flatMap((text) => hang(' ', text, columns, 3).map((row) => line(row))),
       ...wrap(
-        screen.into === 'config'
-          ? 'Applies to this rule in this file. Space changes where it is saved. No file is written until you confirm the diff.'
-          : 'Applies to this rule at this line. Space changes where it is saved. No file is written until you confirm the diff.',
+        'Applies only to this finding as it is now. Space changes where it is saved. No file is written until you confirm the diff.',
         columns - 1,
       ).map((text) => line(` ${text}`, 'dim')),
     ],

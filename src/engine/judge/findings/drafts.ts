@@ -76,6 +76,7 @@ function merge(group: readonly Draft[], all: readonly Impact[]): Draft {
     ...worst,
     message: felt.length > 0 ? `${worst.message}; ${alsoAffected(felt)}` : message,
     identity: withSimilar(group[0]!, others.length).identity,
+    mergedIdentities: group.map(({ identity }) => identity),
     steps: new Set(group.flatMap(({ steps }) => [...steps])),
     impacts: new Set(group.flatMap(({ impacts }) => [...impacts])),
     fixItems: new Set(group.flatMap(({ fixItems }) => [...fixItems])),
@@ -98,6 +99,7 @@ export interface Draft {
   readonly harms: Set<Harm>;
   /** If it stands for several drafts: the impacts of the one whose message it has. */
   readonly leadImpacts?: readonly number[];
+  readonly mergedIdentities?: readonly string[];
   readonly standsAlone: boolean;
   readonly isUndecided: boolean;
   readonly remedy: string | undefined;
@@ -217,6 +219,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
     cluster: timeline.cluster,
     message,
     identity,
+    ...(draft.mergedIdentities && outages.length === 0 && { mergedIdentities: draft.mergedIdentities }),
     evidence: all,
     ...(steps.size > 0 && { steps: [...steps].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)) }),
     references: draft.references,

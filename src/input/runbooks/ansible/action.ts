@@ -14,6 +14,7 @@ import { assume } from './assumptions.js';
 import { noteFailingCheck, requireTaskOperands } from './checks.js';
 import { cached } from './documents.js';
 import { isLocalhost } from './inventory.js';
+import { recordTask } from './invocations.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
 import { isUnknown, isYes, listOf, mappingOf, Missing, numberOf, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
@@ -125,8 +126,14 @@ function setFact({ facts, revisions }: HostState, name: string, value: unknown):
   revisions.set(name, (revisions.get(name) ?? 0) + 1);
 }
 
-/** `sharing`: the hosts that get the results. */
-function runOnHost(task: Task, scope: TaskScope, target: Target, sharing: readonly Target[]): { steps: RunbookStep[]; throttle: number } {
+/** `sharing`: the hosts that get the results. `width`: the number of hosts that run the task. */
+function runOnHost(
+  task: Task,
+  scope: TaskScope,
+  target: Target,
+  sharing: readonly Target[],
+  width: number,
+): { steps: RunbookStep[]; throttle: number } {
   const { run, notified } = scope.batch;
   const steps: RunbookStep[] = [];
   const results: OpenMapping[] = [];
@@ -134,6 +141,7 @@ function runOnHost(task: Task, scope: TaskScope, target: Target, sharing: readon
   let throttle = 0;
   for (const iteration of iterationsOf(task, scope, target)) {
     const call = callOf(iteration);
+    recordTask(call, width);
     const outcome = perform(call);
     const result = resultOf(call, outcome);
     const { pause } = mappingOf(task.fields['loop_control']);
@@ -184,7 +192,7 @@ export function runAction(task: Task, scope: TaskScope, targets: readonly Target
   const byHost = new Map<string, readonly RunbookStep[]>();
   let width = run.forks;
   for (const target of isOnce ? targets.slice(0, 1) : targets) {
-    const { steps, throttle } = runOnHost(task, scope, target, isOnce ? targets : [target]);
+    const { steps, throttle } = runOnHost(task, scope, target, isOnce ? targets : [target], isOnce ? 1 : targets.length);
     if (steps.length > 0) byHost.set(target.host, steps);
     if (throttle >= 1) width = Math.min(run.forks, Math.floor(throttle));
   }

@@ -72,6 +72,7 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
   if (first)
     report(run, 'info', first, `assuming that these commands and modules disrupt nothing: ${names}`, {
       advice: 'write `# premortem: skip` above each task that stops nothing, and describe the others in such a comment',
+      members: [...run.unrecognizedChanges.values()],
       ...account,
     });
 }
@@ -119,6 +120,7 @@ export function withRun(
     unknownGroups: new Map(),
     unfilledGroups: new Set(),
     unrecognized: new Map(),
+    unrecognizedChanges: new Map(),
     drainsOfUnrecognized: new Set(),
     drains: new Map(),
     skippedTasks: new Map(),

@@ -62,6 +62,8 @@ export interface Run extends Project {
   readonly unfilledGroups: Set<string>;
   /** Commands and modules with unknown effects that do not look disruptive, and where each first appears. */
   readonly unrecognized: Map<string, FileSpan>;
+  /** Each of those tasks that can change something, by its position. */
+  readonly unrecognizedChanges: Map<string, { readonly name: string; readonly at: FileSpan }>;
   /** The drains during which those tasks ran. Undefined stands for a task that is not confined to a drained node. */
   readonly drainsOfUnrecognized: Set<FileSpan | undefined>;
   /** The drain of each node that has been neither rebooted nor uncordoned since. */

@@ -5,6 +5,7 @@ import { assign, assignInPlace, declare, DECLARATIONS } from './assignments.js';
 import { dispatch } from './dispatch.js';
 import { afterWriting } from './effects.js';
 import { expandWords } from './expand.js';
+import { noteExports, recordInvocation } from './invocations.js';
 import { redirected } from './redirections.js';
 import { print, spanOf, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf } from './variables.js';
@@ -26,7 +27,10 @@ export function runCommand(state: State, node: Syntax.Command): Status {
       );
     return /\$\((?!\()|`/.test(textOf(state, node)) ? state.status : 0;
   }
-  if (DECLARATIONS.has(node.name.value)) return declare(state, node.name.value, node.args);
+  if (DECLARATIONS.has(node.name.value)) {
+    noteExports(state, textOf(state, node));
+    return declare(state, node.name.value, node.args);
+  }
   const words = expandWords(state, [node.name, ...node.args]);
   if (state.jump?.cause) return 1;
   state.commandText = textOf(state, node);
@@ -39,6 +43,7 @@ export function runCommand(state: State, node: Syntax.Command): Status {
     const input = inputOf(state);
     const command = { words, environment, writes, ...(appends && { appends }), ...(input !== undefined && { input }) };
     markCommand(state.session.context, command);
+    recordInvocation(state, command);
     return dispatch(state, command);
   };
   const status = redirected(state, node.redirects, run, words.length === 1 && words[0] === 'exec');

@@ -68,8 +68,10 @@ const isCheck = (text: string): boolean =>
 
 /** Adds a task to the one note about all minor tasks that are not simulated. `reach` is what the task can change. */
 export function noteUnrecognized({ run, at, node }: Call, name: string, reach: 'nothing' | 'host' | 'cluster' = 'host'): void {
-  if (reach !== 'nothing') run.drainsOfUnrecognized.add(reach === 'host' ? run.drains.get(node ?? '') : undefined);
   if (!run.unrecognized.has(name)) run.unrecognized.set(name, at);
+  if (reach === 'nothing') return;
+  run.drainsOfUnrecognized.add(reach === 'host' ? run.drains.get(node ?? '') : undefined);
+  run.unrecognizedChanges.set(`${at.file}:${at.start}`, { name, at });
 }
 
 const isOutside = ({ run }: Call, step: RunbookStep): boolean =>

@@ -1,8 +1,9 @@
-import type { AcceptedDocument, AcceptedImpactDocument } from '../../generated/documents.js';
-import type { Finding } from '../../model/finding.js';
-import { identified, type Worded } from '../../model/wording.js';
-import { type Baseline, entryPlace, severityGrowth } from './baseline.js';
-import { growth, longer } from './impact-size.js';
+import type { AcceptedDocument, AcceptedImpactDocument } from '../../../generated/documents.js';
+import type { Finding } from '../../../model/finding.js';
+import { identified, type Worded } from '../../../model/wording.js';
+import { type Baseline, entryPlace, severityGrowth } from '../baseline.js';
+import { howConcernsGrew } from '../bounds.js';
+import { growth, longer } from '../impact-size.js';
 
 /** The maximum number of rules named in a message. */
 const MAX_NAMED = 3;
@@ -77,7 +78,14 @@ function growthOf(before: AcceptedDocument, now: AcceptedDocument): string[] {
   return [
     ...severityGrowth(before, now),
     ...(now.impact ? (before.impact ? wider(before.impact, now.impact) : ['it has an impact now']) : []),
+    ...widerConcerns(before, now),
   ];
+}
+
+function widerConcerns(before: AcceptedDocument, now: AcceptedDocument): string[] {
+  if (!before.concerns) return [];
+  const concerns = now.concerns?.map((bounds) => ({ bounds }));
+  return concerns ? howConcernsGrew(before.concerns, concerns) : ['it is no longer bound to its concerns'];
 }
 
 /** How an impact limit was relaxed. Dropping `together` counts, because a weaker comparison is then used. */

@@ -1,0 +1,60 @@
+/** Reports the ignores that lack a reason, have expired, name a locked rule or match nothing. */
+import { problem } from '../../../input/read/explain/problem.js';
+import { groupBy, uniqueBy } from '../../../model/collections.js';
+import type { Finding } from '../../../model/finding.js';
+import type { Place } from '../../../model/place.js';
+import { type Suppression, matches } from '../../../model/suppression.js';
+import { identified } from '../../../model/wording.js';
+import { hasExpired } from './acceptance.js';
+import type { Match } from './apply.js';
+import { hasReason } from './ignores.js';
+
+/** An entry is unused only if the run `isFullyChecked` for it. */
+export function ignoreProblems(
+  entries: readonly Suppression[],
+  all: readonly Match[],
+  today: string,
+  isFullyChecked: (entry: Suppression) => boolean,
+): Finding[] {
+  const bySource = groupBy(all, ({ source }) => source);
+  return entries.flatMap((entry) => {
+    const flaw = flawOf(entry, today);
+    if (flaw) return flaw;
+    const own = bySource.get(entry) ?? [];
+    const refused = uniqueBy(
+      own.filter(({ lock }) => lock),
+      ({ rule }) => rule,
+    );
+    const unmatched = entry.rules.filter((pattern) => !own.some(({ rule }) => matches(pattern, rule)));
+    const idle = isFullyChecked(entry) ? unmatched : [];
+    return [...refused.map(({ rule, lock }) => locked(entry, rule, lock!)), ...idle.map((rule) => unused(entry, rule))];
+  });
+}
+
+function flawOf(one: Suppression, today: string): Finding | undefined {
+  const { place, reason, until, owner, ticket } = one;
+  const rules = one.rules.join(', ');
+  if (!hasReason(one)) {
+    const message = identified(`the suppression of ${rules} has no reason, so it is ignored`, 'suppression-without-reason', rules);
+    return problem('suppression/no-reason', place, message, 'add a reason after --', 'warning');
+  }
+  if (!hasExpired(one, today)) return undefined;
+  const text = `${rules} was accepted until ${until}${whose(one)}: ${reason}`;
+  const message = identified(text, 'expired-suppression', rules, until, owner, ticket, reason);
+  return problem('suppression/expired', place, message, 'expired', 'warning');
+}
+
+const whose = ({ owner, ticket }: Suppression): string => {
+  const details = [owner, ticket].filter((word) => word !== undefined);
+  return details.length === 0 ? '' : ` (${details.join(', ')})`;
+};
+
+function unused({ place }: Suppression, rule: string): Finding {
+  const message = identified(`${rule} reports nothing here: this suppression is unused`, 'unused-suppression', rule);
+  return problem('suppression/unused', place, message, 'remove it', 'warning');
+}
+
+function locked({ place }: Suppression, rule: string, lock: Place): Finding {
+  const message = identified(`${rule} is locked and cannot be suppressed`, 'locked-rule', rule);
+  return problem('suppression/locked', place, message, 'has no effect', 'error', [{ place: lock, label: 'locked here' }]);
+}

@@ -1,0 +1,34 @@
+/**
+ * The id of a doubt or finding has 32 hexadecimal digits: 6 for its subject, 21 for its content, and 5 for its use. The parts let a report
+ * say what has changed, and let a narrower use stay accepted.
+ */
+import { digestOf } from '../../model/digest.js';
+import { type Use, howWider } from '../../model/use.js';
+
+const SUBJECT_END = 6;
+const CONTENT_END = 27;
+const MOST_AT_ONCE = 0xffff;
+
+/** The order of the texts does not matter. */
+export function concernId(subject: string, texts: readonly string[], use: Use): string {
+  const content = digestOf(JSON.stringify([...new Set(texts)].sort()));
+  const flags = Number(use.onControlPlane) + 2 * Number(use.onWorkers) + 4 * Number(use.isUndrained);
+  const atOnce = Math.min(use.atOnce, MOST_AT_ONCE).toString(16).padStart(4, '0');
+  return `${digestOf(subject).slice(0, SUBJECT_END)}${content.slice(SUBJECT_END, CONTENT_END)}${flags}${atOnce}`;
+}
+
+function useIn(id: string): Use {
+  const flags = Number(id[CONTENT_END]);
+  const atOnce = Number.parseInt(id.slice(CONTENT_END + 1), 16);
+  return { onControlPlane: (flags & 1) > 0, onWorkers: (flags & 2) > 0, isUndrained: (flags & 4) > 0, atOnce };
+}
+
+export const hasSameSubject = (a: string, b: string): boolean => a.length === b.length && a.startsWith(b.slice(0, SUBJECT_END));
+
+export const OTHER_CONTENT = 'its content has changed';
+
+/** Clauses that say why an accepted id does not cover the current one. */
+export function howIdDiffers(accepted: string, now: string): string[] {
+  const isEdited = accepted.slice(SUBJECT_END, CONTENT_END) !== now.slice(SUBJECT_END, CONTENT_END);
+  return [...(isEdited ? [OTHER_CONTENT] : []), ...howWider(useIn(accepted), useIn(now))];
+}

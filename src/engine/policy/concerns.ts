@@ -1,0 +1,68 @@
+/** Splits a finding into its concerns, each with the narrowest bounds that accept it. */
+import { groupBy } from '../../model/collections.js';
+import { type Bounds, type Concern, WHOLE_CLUSTER } from '../../model/concern.js';
+import type { Harm } from '../../model/decision.js';
+import type { Finding } from '../../model/finding.js';
+import { longestOutage } from '../../model/impacts/intervals.js';
+import type { Impact, Timeline } from '../../model/timeline.js';
+import { type Downtime, toWholeMinutes, combineAllowances, formatDowntime } from '../../model/toleration.js';
+import { isPodData, harmsOf, ALWAYS } from '../decision/harms.js';
+import { type FindingOrigin, idOfFinding } from './finding-id.js';
+import { sizeOf } from './impact-size.js';
+
+/** In steps of this many percent, so that a few more nodes do not end an acceptance. */
+const SHARE_STEP = 10;
+
+function shareOf(impacts: readonly Impact[]): Pick<Bounds, 'share'> {
+  const size = sizeOf(impacts);
+  if (!size) return {};
+  const ofNodes = impacts.every(({ nodes }) => nodes === 0) ? 1 : size.together!;
+  const percent = Math.max(1, Math.ceil(Math.round(size.fraction * ofNodes * 100) / SHARE_STEP)) * SHARE_STEP;
+  return percent < 100 ? { share: `${percent}%` } : {};
+}
+
+/** The downtime in the worst scenario. A blocked drain needs no toleration, but also has a length. */
+function worstDowntime(needed: Downtime | undefined, impacts: readonly Impact[]): Downtime {
+  if (typeof needed === 'string') return needed;
+  const longest = impacts.length === 0 ? needed : longestOutage(impacts);
+  return typeof longest === 'number' ? toWholeMinutes(Math.max(longest, needed ?? 0)) : 'any';
+}
+
+function concernOfTarget(target: string, harms: readonly Harm[], impacts: readonly Impact[]): Concern {
+  const { downtime, dataLoss, isOfNode } = combineAllowances(harms.flatMap(({ needs }) => needs ?? []));
+  const isEphemeral =
+    impacts.every(isPodData) &&
+    harms.every((harm) => !harm.needs?.dataLoss || harm.isPodData || harm.isEmptyDir || harm.kind === 'protected-pod');
+  const hasLength = downtime !== undefined || !dataLoss;
+  const bounds: Bounds = {
+    target: target || WHOLE_CLUSTER,
+    ...(hasLength && { downtime: formatDowntime(worstDowntime(downtime, impacts)), ...shareOf(impacts) }),
+    ...(dataLoss && { dataLoss: isEphemeral ? 'ephemeral' : 'persistent' }),
+  };
+  return { target, bounds, ...(isOfNode && { isOfNode }) };
+}
+
+function concernsOfTargets(finding: Finding, timeline: Timeline): Concern[] {
+  const { severity, impacts = [] } = finding;
+  const harms = harmsOf(finding, severity, timeline, ALWAYS).filter(({ kind }) => kind !== 'rule');
+  const noticed = impacts.map((index) => timeline.impacts[index]!).filter(({ covered }) => !covered);
+  const impactsByTarget = groupBy(noticed, ({ target = '' }) => target);
+  const byTarget = groupBy(harms, ({ target }) => target);
+  return [...byTarget].map(([target, own]) => concernOfTarget(target, own, impactsByTarget.get(target) ?? []));
+}
+
+function concernsOf(finding: Finding, origin: FindingOrigin): Concern[] {
+  if (finding.doubt) return [{ bounds: { doubt: idOfFinding(finding, origin) } }];
+  const ofTargets = origin.timeline ? concernsOfTargets(finding, origin.timeline) : [];
+  const concerns = ofTargets.length > 0 ? ofTargets : [{ bounds: { finding: idOfFinding(finding, origin) } }];
+  const { ruled: severity = finding.severity } = finding;
+  return severity === 'error' ? concerns : concerns.map((concern) => ({ ...concern, bounds: { ...concern.bounds, severity } }));
+}
+
+/** Adds the concerns to a finding, and drops the texts that its id stands for. `cluster` is set if an entry could reach other clusters. */
+export function withConcerns(finding: Finding, origin: FindingOrigin, cluster: string | undefined): Finding {
+  const { doubt } = finding;
+  const all = concernsOf(finding, origin);
+  const concerns = cluster === undefined ? all : all.map((concern) => ({ ...concern, bounds: { cluster, ...concern.bounds } }));
+  return { ...finding, concerns, ...(doubt?.content && { doubt: { ...doubt, content: { ...doubt.content, texts: [] } } }) };
+}

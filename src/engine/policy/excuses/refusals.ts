@@ -1,0 +1,108 @@
+/** Decides which of its own excuses a change may bring. */
+import { problem } from '../../../input/read/explain/problem.js';
+import { isNarrow } from '../../../model/concern.js';
+import type { Finding } from '../../../model/finding.js';
+import { INPUT_RULES } from '../../../model/input-rules.js';
+import type { RunOptions } from '../../../model/options.js';
+import { type Place, samePlace } from '../../../model/place.js';
+import { type Report, allFindings } from '../../../model/report.js';
+import { stoppedWorkloadsOf } from '../../../model/step-pods.js';
+import {
+  type Allowance,
+  combineAllowances,
+  allows,
+  UNTIL_NODE_RETURNS,
+  type Toleration,
+  describeAllowance,
+} from '../../../model/toleration.js';
+import { identified } from '../../../model/wording.js';
+import type { Rule } from '../../judge/rule/rule.js';
+import { namesItsWorkloads } from '../acceptances/tolerations.js';
+import { needsOf, allowanceIn } from '../bounds.js';
+import { isLocked } from '../rule-settings.js';
+import type { Settings } from '../settings.js';
+import { type Excuse, describeScope } from './excuses.js';
+
+export interface ExcuseTerms {
+  readonly options: Pick<RunOptions, 'failOn'>;
+  readonly rules: readonly Pick<Rule, 'id' | 'meaning'>[];
+  /** The settings of a file, also those before the change. */
+  readonly settingsOf: (file: string) => readonly Settings[];
+}
+
+type Judged = Pick<Report, 'findings' | 'suppressed' | 'timelines'>;
+
+/** The findings of which an excuse accepts something, each with only those concerns. */
+function acceptedBy(excuse: Excuse, report: Judged): Finding[] {
+  const isOwn = ({ place }: { readonly place?: Place }): boolean => place !== undefined && samePlace(place, excuse.place);
+  const whole = report.suppressed.filter(({ finding, suppression }) => !finding.tolerated && isOwn(suppression));
+  const parts = allFindings(report).flatMap((finding) => {
+    const targets = new Set(finding.tolerated?.filter(({ acceptance }) => isOwn(acceptance)).map(({ target }) => target));
+    const concerns = finding.concerns?.filter(({ target }) => target === undefined || targets.has(target)) ?? [];
+    const subjects = finding.subjects?.filter(({ target }) => targets.has(target)) ?? [];
+    return targets.size > 0 ? { ...finding, concerns, subjects } : [];
+  });
+  return [...whole.map(({ finding }) => finding), ...parts];
+}
+
+/** People round a length up, so a narrow entry may allow twice the worst case, or this many milliseconds. The project's own threshold. */
+const ROUNDED_DOWNTIME = 15 * 60_000;
+
+function isAsNarrowAs(given: Allowance, accepted: readonly Finding[]): boolean {
+  const needed = combineAllowances(accepted.flatMap(({ concerns = [] }) => concerns.map(needsOf)));
+  const { downtime, isOfNode } = needed;
+  if (typeof downtime !== 'number') return allows(needed, given);
+  const endsWithNode = isOfNode && given.downtime === UNTIL_NODE_RETURNS;
+  return allows({ ...needed, downtime: endsWithNode ? UNTIL_NODE_RETURNS : Math.max(2 * downtime, ROUNDED_DOWNTIME) }, given);
+}
+
+/** A Service may have another name than its workload, so a single name counts as used if the entry is. */
+function namesOnlyVictims(toleration: Toleration, accepted: readonly Finding[]): boolean {
+  const victims = new Set(accepted.flatMap(({ rule, subjects = [] }) => [rule, ...subjects.map(({ name }) => name)]));
+  const { workloads = [] } = toleration;
+  return namesItsWorkloads(toleration) && (workloads.length === 1 || workloads.every((name) => victims.has(name)));
+}
+
+function stopsWorkload({ timelines }: Judged, name: string | undefined): boolean {
+  const stopped = timelines.flatMap(({ pods = [], stoppedWorkloads = stoppedWorkloadsOf(pods) }) => stoppedWorkloads);
+  return stopped.some(({ workloads }) => workloads.some((workload) => workload === name || `default/${workload}` === name));
+}
+
+const MORE_THAN_BEFORE = 'which is more than before';
+
+/** A clause that says why an excuse fails its change. Undefined if the change may bring it. */
+function whyRefused(excuse: Excuse, report: Judged, { options, rules, settingsOf }: ExcuseTerms): string | undefined {
+  const accepted = acceptedBy(excuse, report);
+  const files = [excuse.place.file, ...accepted.map(({ evidence }) => evidence[0].place.file)];
+  const settings = files.flatMap(settingsOf);
+  const isStrict = settings.some(({ failOn }) => (options.failOn ?? failOn) === 'review-first');
+  if (excuse.kind === 'declaration') {
+    const locked = excuse.rules.find((rule) => settings.some((one) => isLocked(one, rule)));
+    if (locked !== undefined) return `but ${locked} is locked`;
+    return !isStrict && stopsWorkload(report, excuse.workload) ? 'and a plan relies on that' : undefined;
+  }
+  // Locks keep the other kinds from accepting anything.
+  if (!isStrict) return excuse.kind === 'toleration' ? MORE_THAN_BEFORE : undefined;
+  const isAdvice = (id: string): boolean => [...rules, ...INPUT_RULES].some((rule) => rule.id === id && rule.meaning === 'advice');
+  if (excuse.kind === 'ignore' && excuse.rules.every(isAdvice)) return undefined;
+  if (accepted.length === 0) return 'but no finding of the change needs that';
+  const isOwnConcern =
+    excuse.kind === 'ignore'
+      ? isNarrow(excuse.bounds) && !excuse.rules.join().includes('*') && isAsNarrowAs(allowanceIn(excuse.bounds), accepted)
+      : namesOnlyVictims(excuse.toleration, accepted) && isAsNarrowAs(excuse.toleration, accepted);
+  return isOwnConcern ? undefined : 'which is wider than its own concern';
+}
+
+/** An error for each excuse that its change may not bring. */
+export function refusedExcuses(excuses: readonly Excuse[], report: Judged, terms: ExcuseTerms): Finding[] {
+  return excuses.flatMap((excuse) => {
+    const why = whyRefused(excuse, report, terms);
+    if (why === undefined) return [];
+    const text = `this change ${excuse.text}, ${why}`;
+    const message =
+      excuse.kind === 'toleration'
+        ? identified(text, 'toleration/grown', describeAllowance(excuse.toleration), describeScope(excuse.toleration))
+        : identified(text, 'excuse/refused', excuse.kind, ...excuse.rules);
+    return problem('suppression/grown', excuse.place, message, excuse.reason ?? 'added');
+  });
+}

@@ -1,0 +1,52 @@
+/** Records each task with all that decides what it does. */
+import type { Call } from './modules/call.js';
+import { cached } from './documents.js';
+import { lazy } from '../../../model/memoize.js';
+import { isSecretVariable } from '../../../source/secrets/names.js';
+import { keywordOf } from './iterations.js';
+import { wordSet, textOf, type Mapping, isYes, isMapping } from './jinja/values.js';
+import { variablesOf } from './modules/shell.js';
+import { KEYWORDS } from './task.js';
+import { nodeOf } from './variables.js';
+
+/** These keywords name a task, or select it. The hosts on which it runs show that selection. */
+const LABELS = wordSet('name tags when register');
+/** These hold the whole inventory. */
+const INVENTORY_VARIABLES = wordSet('hostvars groups vars');
+const WRITES_FILE = wordSet('copy template get_url lineinfile blockinfile replace');
+
+/** A template with an unknown condition cannot be rendered, but the values that it uses are still known. */
+function variablesIn(template: string, { environment }: Call): string[] {
+  const expressions = template.match(/\{[{%][^}]{0,1000}\}/g) ?? [];
+  const names = new Set(expressions.flatMap((expression) => expression.match(/[A-Za-z_]\w*/g) ?? []));
+  return [...names]
+    .filter((name) => !INVENTORY_VARIABLES.has(name) && !isSecretVariable(name))
+    .map((name) => `${name}: ${textOf(environment.variable(name))}`);
+}
+
+const asLines = (mapping: Mapping): string[] => Object.entries(mapping).map(([key, value]) => `${key}: ${textOf(value)}`);
+
+/** `width` is the number of hosts that run the task together. */
+export function recordTask(call: Call, width: number): void {
+  const { run, at, node, task, scope } = call;
+  // `no_log` does not say which value is a credential, so only the task as it is written counts.
+  const isHidden = isYes(keywordOf(call, 'no_log'));
+  const texts = lazy((): string[] => {
+    const keywords = Object.entries({ ...scope.keywords, ...task.fields }).filter(([key]) => KEYWORDS.has(key) && !LABELS.has(key));
+    const written = isMapping(task.args) ? asLines(task.args) : [textOf(task.args)];
+    const own = [task.module, ...written, ...asLines(Object.fromEntries(keywords))];
+    if (isHidden) return own;
+    const environment = asLines(Object.fromEntries(variablesOf(call)));
+    return [...own, ...asLines(call.args()), ...environment, ...variablesIn(written.join('\n'), call)];
+  });
+  const homes = [...scope.roles.slice(-1), scope.batch.folder];
+  run.context.invocations.push({
+    at,
+    hosts: node === undefined ? [] : [node],
+    texts,
+    folders: homes.flatMap((home) => [`${home}/templates`, `${home}/files`, home]),
+    destination: WRITES_FILE.has(task.module) ? textOf(call.args()['dest'] ?? call.args()['path']) : undefined,
+    ...(!isHidden && { variablesIn: cached((template) => variablesIn(template, call)) }),
+    batch: { size: Math.min(width, run.forks), isDrained: run.drains.has(node ?? nodeOf(scope.batch, call.target.host)) },
+  });
+}

@@ -1,0 +1,89 @@
+/** The files of the repository that a command names, and those that these name in turn. */
+import { uniqueBy } from '../../../model/collections.js';
+import { lookUp } from '../../../model/values.js';
+import { resolve, folderOf, baseName, matchesPath } from '../../../source/paths.js';
+import { significantContent } from '../../../source/secrets/significant.js';
+import type { RepositoryFiles } from '../runbook.js';
+
+/** The files and folders that a program reads without being told. */
+const DEFAULT_INPUTS: Readonly<Record<string, readonly string[]>> = {
+  make: ['Makefile'],
+  just: ['justfile'],
+  helmfile: ['helmfile.yaml'],
+  terraform: ['.'],
+  tofu: ['.'],
+  'ansible-playbook': ['./roles', './group_vars', './host_vars', './templates', './files'],
+};
+
+/** A folder that holds the plan also holds reports and notes, so only these of its files count. */
+const DEFINITIONS = /\.(?:ya?ml|tf|tfvars|tpl)$/;
+const OWN_FILES = /^premortem[.-]|\.answers\.yaml$|\.(?:log|tfstate)$/;
+/** A symbolic link can make a folder endless. The project's own limit. */
+const MAX_DEPTH = 8;
+
+export interface FileSearch {
+  readonly files: RepositoryFiles;
+  readonly planFile: string;
+  /** The plan and the files of its cluster. */
+  readonly inputs: ReadonlySet<string>;
+}
+
+function filesBelow(folder: string, files: RepositoryFiles, depth = 0): string[] {
+  const names = depth > MAX_DEPTH ? [] : files.list(folder || '.').filter((name) => !/^(?:\..*|node_modules|__pycache__)\/$/.test(name));
+  return names.flatMap((name) => (name.endsWith('/') ? filesBelow(resolve(folder, name), files, depth + 1) : resolve(folder, name)));
+}
+
+const contentOf = (file: string, files: RepositoryFiles): string | undefined => files.read(file) ?? files.digest?.(file);
+
+function filesAt(path: string, { files, planFile }: FileSearch): string[] {
+  const folder = folderOf(path);
+  if (baseName(path).includes('*')) {
+    const siblings = files.list(folder || '.').map((name) => resolve(folder, name));
+    return siblings.filter((file) => matchesPath(file, path));
+  }
+  if (contentOf(path, files) !== undefined) return [path];
+  const holdsPlan = path === '' || planFile.startsWith(`${path}/`);
+  return filesBelow(path, files).filter((file) => !holdsPlan || DEFINITIONS.test(file));
+}
+
+/** The paths in a text, each with the word before it. In a file, a plain word is a path only as an item of a list or as an import. */
+function pathsIn(text: string, isFile: boolean): { readonly path: string; readonly option: string }[] {
+  const words = text.match(/[\p{L}\d_./*+-]+/gu) ?? [];
+  return words.flatMap((word, index) => {
+    const option = words[index - 1] ?? '';
+    const isImport = isFile && /^(?:import|from)$/.test(option);
+    const isPath = isFile ? /\w\.\w|[\w.]\/\w/.test(word) || option === '-' : /\w/.test(word) || /^\.\/?$/.test(word);
+    const defaults = isFile ? [] : (lookUp(DEFAULT_INPUTS, word) ?? []);
+    const paths = [...(isPath ? [word] : []), ...(isImport ? [`${word.replaceAll('.', '/')}.py`] : []), ...defaults];
+    return paths.map((path) => ({ path, option }));
+  });
+}
+
+/** A path on a host may be a copy of a local file, so its name alone is looked up too. */
+function filesNamed(path: string, folders: readonly string[], search: FileSearch): string[] {
+  const spellings = path.startsWith('/') ? [path, `.${path}`] : [path];
+  const isSameName = (file: string): boolean => contentOf(file, search.files) !== undefined;
+  for (const folder of folders) {
+    const found = spellings.flatMap((spelling) => filesAt(resolve(folder, spelling), search));
+    if (found.length > 0) return found;
+  }
+  return folders.map((folder) => resolve(folder, baseName(path))).filter(isSameName);
+}
+
+/** The significant content of each file. */
+export function usedFiles(texts: readonly string[], folders: readonly string[], search: FileSearch): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  const pending = [{ text: texts.join('\n'), homes: folders, isFile: false }];
+  for (const { text, homes, isFile } of pending)
+    for (const { path, option } of uniqueBy(pathsIn(text, isFile), (one) => one.path))
+      for (const file of filesNamed(path, [...new Set(homes)], search)) {
+        if (found.has(file) || search.inputs.has(file) || OWN_FILES.test(baseName(file))) continue;
+        const written = search.files.read(file);
+        // A digest in one word would be masked as a credential.
+        const digest = (): string => [...(search.files.digest?.(file) ?? '')].join(' ');
+        const content = written === undefined ? digest() : significantContent(`${option} ${baseName(file)}`, written);
+        found.set(file, content);
+        pending.push({ text: content, homes: [folderOf(file), ...folders], isFile: true });
+      }
+  return found;
+}

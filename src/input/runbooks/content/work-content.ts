@@ -1,0 +1,138 @@
+/** Binds each doubt about a plan to the work that it is about: the resolved command, its input, its local files and its use. */
+import { type DoubtContent, isGeneral } from '../../../model/doubt.js';
+import type { Finding } from '../../../model/finding.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { type Place, tokens } from '../../../model/place.js';
+import type { Pair } from '../../../model/plan.js';
+import { widestUse } from '../../../model/use.js';
+import type { Json } from '../../../model/values.js';
+import { folderOf, baseName } from '../../../source/paths.js';
+import { significantText } from '../../../source/secrets/significant.js';
+import type { Parsed } from '../../read/fragment.js';
+import { NO_FILES, unlessRefused } from '../context.js';
+import { withIncludes } from '../open.js';
+import type { Invocation } from '../runbook.js';
+import { usedFiles } from './local-files.js';
+import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
+import { type StepUse, useOfHosts, stepUses, usesAt, stepContent } from './step-uses.js';
+
+/** The file of a plan, and what its reader has recorded. */
+export interface PlanSource {
+  readonly parsed: Parsed;
+  readonly invocations: readonly Invocation[];
+}
+
+type Work = Required<Omit<DoubtContent, 'members'>>;
+
+const fileAt = ({ file }: Place, { parsed }: PlanSource): Parsed => parsed.runbook?.included.get(file) ?? parsed;
+
+/** Those at a place, including the calls around them, such as that of ssh. */
+function invocationsAt(place: Place, source: PlanSource): Invocation[] {
+  if (source.invocations.length === 0) return [];
+  const { start, end } = fileAt(place, source).source.locate(place.pointer);
+  return source.invocations.filter(({ at }) => at.file === place.file && at.start < end && start < at.end);
+}
+
+/** Adds the invocations that have copied the files which the others name. */
+function withCopies(own: readonly Invocation[], { invocations }: PlanSource): Invocation[] {
+  const text = [...new Set(own.flatMap(({ texts }) => texts()))].join('\n');
+  const copies = invocations.filter(({ destination = '' }) => /\w/.test(destination) && text.includes(destination));
+  return [...new Set([...own, ...copies])];
+}
+
+/** The lines of a file, whatever their order and the names of its tasks. */
+function linesOfFile({ source }: Parsed): string[] {
+  const lines = significantText(source.text).split('\n');
+  return lines.map((line) => line.trim()).filter((line) => !line.startsWith('- name:'));
+}
+
+/** The text of a doubt that no invocation explains. Code that was not followed may depend on all of its file. */
+function writtenAt(place: Place, source: PlanSource, hasSteps: boolean): string[] {
+  const file = fileAt(place, source);
+  const { runbook, documents } = source.parsed;
+  if (!runbook) {
+    const value = tokens(place.pointer).reduce<unknown>((parent, key) => (parent as Json | undefined)?.[key], documents);
+    return typeof value === 'string' ? [value] : [];
+  }
+  if (!hasSteps && !runbook.reader.isProse) return linesOfFile(file);
+  const { start, end } = file.source.locate(place.pointer);
+  return [file.source.text.slice(start, end)];
+}
+
+/** Without a step or a batch, nothing shows that the hosts take turns or are drained. */
+function usesOfInvocations(all: readonly Invocation[], inventory: Inventory): StepUse[] {
+  const hostsOf = ({ hosts, texts }: Invocation): readonly string[] => (hosts.length > 0 ? hosts : nodesNamedIn(texts().join(), inventory));
+  const tasks = all.filter(({ batch }) => batch);
+  if (tasks.length === 0) return [useOfHosts([...new Set(all.flatMap(hostsOf))], Infinity, () => false, inventory)];
+  return tasks.map((task) => ({ ...useOfHosts(hostsOf(task), 0, () => task.batch!.isDrained, inventory), atOnce: task.batch!.size }));
+}
+
+const outlineOf = ({ plan, inventory }: Pair): string[] =>
+  stepUses(plan, inventory).map(([{ action }, use]) => JSON.stringify([action, use]));
+
+const WRAPPERS = /^(?:sudo|ssh|env|(?:ba)?sh|python3?|command|shell|-.*|.*[=<$].*|)$/;
+
+function workAt(place: Place, pair: Pair, source: PlanSource): Work {
+  const { plan, inventory } = pair;
+  const { runbook, repository = runbook?.files ?? NO_FILES } = source.parsed;
+  const steps = usesAt(place, pair);
+  const own = invocationsAt(place, source);
+  const invocations = withCopies(own, source);
+  const resolved = [...steps.flatMap(([step]) => stepContent(step)), ...invocations.flatMap(({ texts }) => texts())];
+  const commands = [...new Set([...resolved, ...(own.length === 0 ? writtenAt(place, source, steps.length > 0) : [])])];
+
+  const home = folderOf(plan.at.file);
+  const folders = new Set([...invocations.flatMap((one) => one.folders), folderOf(place.file), home].filter(Boolean));
+  const search = { files: repository, planFile: plan.at.file, inputs: new Set([plan.at.file, place.file, ...inventory.files]) };
+  const files = usedFiles(commands.map(significantText), [...folders, ''], search);
+  const variables = [...files.values()].flatMap((text) => invocations.flatMap(({ variablesIn }) => variablesIn?.(text) ?? []));
+
+  // The folder of a plan depends on where premortem is started.
+  const withoutHome = (text: string): string => (home ? text.replaceAll(`${home}/`, '') : text).replaceAll(/(?<!\.)\.\//g, '');
+  const portable = [...new Set([...commands, ...variables])].map((text) =>
+    withoutNodeNames(withoutPodNames(withoutHome(text), inventory), inventory),
+  );
+  const uses = steps.length > 0 ? steps.map(([, use]) => use) : usesOfInvocations(own, inventory);
+  const lacksUse = steps.length === 0 && own.length > 0 && !own.some(({ batch }) => batch);
+  const program = portable[0]?.split(/[\s'"]+/).find((word) => !WRAPPERS.test(word));
+  return {
+    subject: program ?? '',
+    texts: [
+      ...portable,
+      ...[...files].map(([file, text]) => `${baseName(file)}\n${text}`),
+      ...uses.flatMap(({ hostKinds }) => hostKinds),
+      ...(lacksUse ? outlineOf(pair) : []),
+    ],
+    use: widestUse(uses),
+    files: [...files.keys()],
+  };
+}
+
+function contentOf({ doubt, evidence, guess }: Finding, pair: Pair, source: PlanSource): DoubtContent {
+  const merged = doubt!.content;
+  if (!merged?.members?.length) {
+    const work = workAt(evidence[0].place, pair, source);
+    return guess ? { ...work, texts: [...work.texts, ...outlineOf(pair)] } : work;
+  }
+  const all = merged.members.map(({ place }) => workAt(place, pair, source));
+  // Each member keeps its own use, so that the wide use of one covers no other.
+  const texts = all.map((work) => [...new Set(work.texts.toSorted()), JSON.stringify(work.use)].join('\n'));
+  return { ...merged, texts, use: widestUse(all.map(({ use }) => use)), files: all.flatMap(({ files }) => files) };
+}
+
+/** If resolving the work exceeds the limits of the reader, the doubt is bound to all that was read. */
+function wholeRunbook(pair: Pair, { parsed }: PlanSource): DoubtContent {
+  const given = [...(parsed.runbook?.variables ?? [])].map(([name, value]) => `${name}=${value}`);
+  const files = withIncludes([parsed]).map(({ source }) => source.text);
+  return { subject: '', texts: [...files, ...given, ...(parsed.runbook?.args ?? []), ...outlineOf(pair)] };
+}
+
+/** Gives the doubts among the findings that point into a plan their content. */
+export function withWorkContent(findings: readonly Finding[], pair: Pair, source: PlanSource): Finding[] {
+  return findings.map((finding) => {
+    const { doubt, evidence } = finding;
+    if (!doubt || !isGeneral(doubt) || fileAt(evidence[0].place, source).file !== evidence[0].place.file) return finding;
+    const content = unlessRefused(() => contentOf(finding, pair, source)) ?? { ...doubt.content, ...wholeRunbook(pair, source) };
+    return { ...finding, doubt: { ...doubt, content } };
+  });
+}

@@ -1,0 +1,49 @@
+/** Records each command with all that decides what it does. */
+import { memoize } from '../../../model/memoize.js';
+import { shellComments, type SimpleCommand, quoteWord, formatCommand, hasUnknown } from '../../../source/shell.js';
+import type { Session, State, Script } from './state.js';
+import { scalarOf } from './variables.js';
+
+/** The variables that a script has put into the environment of its commands so far. */
+const exportedIn = memoize((_: Session) => new Set<string>());
+
+const COPIES = /^(?:scp|rsync|cp|install)$/;
+
+/** Call it for a declaration, such as `export NAME=value`. */
+export function noteExports({ session }: State, declaration: string): void {
+  if (!/^(?:export|\w+\s+-\w*x)/.test(declaration)) return;
+  for (const [, name] of declaration.matchAll(/\s([A-Za-z_]\w*)(?=[=\s]|$)/g)) exportedIn(session).add(name!);
+}
+
+/** With `set -a`, every assignment exports its variable. */
+const exportsAll = memoize(({ text }: Script): boolean => /^\s*set .*(?:-[a-z]*a\b|-a[a-z]*|allexport)/m.test(text));
+
+/** A value that is known only at run time is bound to the lines that compute it: the whole pipeline, and the assignments that it uses. */
+function linesComputing(script: string, command: string): string[] {
+  const lines = script.replaceAll(/(?:\\|(\|))\n/g, '$1').split('\n');
+  const start = command.split(/\\?\n/, 1)[0]!;
+  const found = new Set(lines.filter((line) => line.includes(start)));
+  for (const line of found)
+    for (const [, name] of line.matchAll(/\$\{?([A-Za-z_]\w*)/g)) {
+      const assigns = new RegExp(`\\b${name}\\+?=|\\b(?:for|read)\\b.* ${name}\\b.*[(<\`]|\\|.*\\bread\\b.* ${name}\\b`);
+      for (const other of lines) if (assigns.test(other)) found.add(other);
+    }
+  return [...found].map((line) => line.slice(0, shellComments(line)[0]?.span.start).trim());
+}
+
+export function recordInvocation(state: State, command: SimpleCommand): void {
+  const { at, hosts = [], directory, written, script, session, commandText = '' } = state;
+  const { words, input = '' } = command;
+  const exported = exportedIn(session);
+  for (const name of Object.keys(command.environment)) exported.add(name);
+  const names = exportsAll(script) ? [...state.variables.keys()] : [...exported].filter((name) => state.variables.has(name));
+  const environment = names.map((name) => `${name}=${quoteWord(scalarOf(state, name) ?? '')}`);
+  function texts(): string[] {
+    const paths = words.flatMap((word) => word.split(/[=@]/));
+    const own = [formatCommand(command), input, ...paths.map((path) => written.get(path) ?? '')];
+    const workingDirectory = hosts.length > 0 ? [`cd ${directory}`] : [];
+    return [...own, ...environment, ...workingDirectory, ...(own.some(hasUnknown) ? linesComputing(script.text, commandText) : [])];
+  }
+  const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
+  session.context.invocations.push({ at, hosts, texts, folders: [directory], destination });
+}

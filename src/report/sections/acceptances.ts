@@ -1,0 +1,145 @@
+/** The block to paste that accepts the open concerns of a report, and the narrow form of entries that accept too much. */
+import { describeDoubt } from '../../engine/decision/conditions.js';
+import { verdictCodeOf } from '../../engine/decision/meaning.js';
+import { isNeverHidden } from '../../engine/policy/rule-settings.js';
+import { sumOf, uniqueBy, groupBy } from '../../model/collections.js';
+import { type NarrowEntry, boundsOf } from '../../model/concern.js';
+import { escapeJson } from '../../model/escape.js';
+import { type Finding, openConcerns, openEntries } from '../../model/finding.js';
+import { list } from '../../model/list.js';
+import type { Place } from '../../model/place.js';
+import { type Report, allFindings } from '../../model/report.js';
+import { CLEAN } from '../../model/verdict.js';
+import type { Sources } from '../reporter.js';
+import { locationJson } from '../simulation/timeline-json.js';
+import { paragraph, hanging } from '../text/frame.js';
+import { type Line, line } from '../text/paint.js';
+import { wrap } from '../text/wrap.js';
+
+type Judged = Pick<Report, 'findings' | 'timelines' | 'listsAllConcerns'>;
+
+/** An id is quoted, because it may look like a number. */
+function scalar(field: string, value: string): string {
+  if (field === 'doubt' || field === 'finding') return `'${value}'`;
+  const isPlain = field === 'target' || field === 'cluster' ? /^(?!(?:true|false|null)$)[a-z](?:[\w./ -]*\w)?$/i.test(value) : true;
+  return isPlain ? value : escapeJson(JSON.stringify(value));
+}
+
+/** An entry of `ignores` as one line. */
+export function ignoreEntry(entry: NarrowEntry, until?: string): string {
+  const fields = { rule: entry.rule, ...boundsOf(entry), ...(until && { until }), reason: 'REASON' };
+  return `- { ${Object.entries(fields)
+    .map(([field, value]) => `${field}: ${scalar(field, value)}`)
+    .join(', ')} }`;
+}
+
+const isRisk = (finding: Finding, { timelines }: Judged): boolean =>
+  finding.doubtId !== undefined || (!isNeverHidden(finding.rule) && verdictCodeOf(finding, timelines) !== CLEAN);
+
+/** A mistake in the input, such as the name of a node that does not exist, is corrected and not accepted. */
+const isMistake = ({ rule, severity, doubt }: Finding): boolean => rule.startsWith('input/') && severity === 'error' && !doubt;
+
+const canBeAccepted = (finding: Finding): boolean => !finding.isLocked && !isNeverHidden(finding.rule) && !isMistake(finding);
+
+function positionOf(place: Place, sources: Sources): string {
+  const { file, line: row } = sources.locate(place);
+  return `${file}:${row}`;
+}
+
+/** The entries that no longer accept a finding, as sentences. */
+export function lapseSentences(finding: Finding, sources: Sources): string[] {
+  const lapses = openConcerns(finding).flatMap(({ lapse }) => lapse ?? []);
+  return [...new Set(lapses.map(({ place, why }) => `The entry at ${positionOf(place, sources)} no longer applies: ${why}.`))];
+}
+
+/** The tasks for which a merged doubt stands, as a sentence. */
+export function memberSentences({ doubt }: Finding, sources: Sources): string[] {
+  const members = doubt?.content?.members?.map(({ name, place }) => `${name} (${positionOf(place, sources)})`) ?? [];
+  return members.length === 0 ? [] : [`The entry covers only ${list(members)}.`];
+}
+
+/** An entry with a target needs no description. */
+function commentsOn(finding: Finding, sources: Sources): string[] {
+  const { evidence, severity, remediation, conditions, isLocked, rule } = finding;
+  const needsDescription = conditions || !canBeAccepted(finding) || openConcerns(finding).some(({ target }) => target === undefined);
+  return [
+    ...(needsDescription ? [`${positionOf(evidence[0].place, sources)}: ${describeDoubt(finding)}`] : []),
+    ...memberSentences(finding, sources),
+    // Warnings and errors have their remediation below their own heading.
+    ...(severity === 'info' && remediation ? [`Fix: ${remediation}`] : []),
+    ...lapseSentences(finding, sources),
+    ...(canBeAccepted(finding) ? [] : [`This cannot be accepted${isLocked ? `, because ${rule} is locked` : ''}.`]),
+  ];
+}
+
+/** In the default report, unless the threshold is `review-first`. */
+const MAX_ENTRIES = 3;
+
+const countOf = (findings: readonly Finding[]): number => sumOf(findings, (finding) => openConcerns(finding).length);
+
+/** The short form of a long block has only the first doubts and lapses. */
+function shortened(findings: readonly Finding[]): readonly Finding[] {
+  if (countOf(findings) <= MAX_ENTRIES) return findings;
+  return findings.filter((finding) => finding.doubtId ?? openConcerns(finding).some(({ lapse }) => lapse)).slice(0, MAX_ENTRIES);
+}
+
+/** The lines after the first paragraph are valid YAML. Guesses have a section of their own, and are listed only if they fail. */
+export function acceptanceBlock(report: Judged, sources: Sources, columns: number, isBrief = false): Line[] {
+  const risks = report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
+  const shown = isBrief && !report.listsAllConcerns ? shortened(risks) : risks;
+  if (shown.length === 0) return [];
+  const printed = new Set<string>();
+  const entries = shown.flatMap((finding) => {
+    const own = openEntries(finding)
+      .map((entry) => ignoreEntry(entry))
+      .filter((entry) => !printed.has(entry));
+    if (own.length === 0) return [];
+    for (const entry of own) printed.add(entry);
+    const comments = commentsOn(finding, sources).flatMap((text) => wrap(text.replaceAll(/\s+/g, ' '), columns - 4));
+    return [
+      ...comments.map((text) => line(`  # ${text}`, 'dim')),
+      ...(canBeAccepted(finding) ? own : []).map((entry) => line(`  ${entry}`)),
+    ];
+  });
+  const hidden = countOf(risks) - countOf(shown);
+  return [
+    ...paragraph('To accept a risk, add its entry to premortem.yaml, with your reason:', 0, columns),
+    line('ignores:'),
+    ...entries,
+    ...(hidden > 0 ? [line(`  # ... and ${hidden} more (--verbose has all)`, 'dim')] : []),
+  ];
+}
+
+/** For each entry that accepts more than it was needed for, the narrow entries that can replace it. */
+export function wideEntryNotes(report: Report, sources: Sources, columns: number, isBrief = false): Line[] {
+  const accepted = allFindings(report).filter((finding) => finding.tolerated ?? isRisk(finding, report));
+  const all = accepted.flatMap(({ rule, concerns = [] }) =>
+    concerns.flatMap(({ bounds, wideEntry }) =>
+      wideEntry ? { at: positionOf(wideEntry, sources), entry: ignoreEntry({ rule, ...bounds }) } : [],
+    ),
+  );
+  const distinct = uniqueBy(all, ({ entry }) => entry);
+  const shown = isBrief ? distinct.slice(0, MAX_ENTRIES) : distinct;
+  const notes = [...groupBy(shown, ({ at }) => at)].flatMap(([at, own]) => [
+    ...hanging('Note: ', `the entry at ${at} also accepts later changes. Its narrow form for ignores is:`, columns, 6),
+    ...own.map(({ entry }) => line(`  ${entry}`)),
+  ]);
+  const hidden = distinct.length - shown.length;
+  return [...notes, ...(hidden > 0 ? [line(`  # ... and ${hidden} more (--verbose has all)`, 'dim')] : [])];
+}
+
+/** Both of the above. */
+export const acceptanceSection = (report: Report, sources: Sources, columns: number, isBrief = false): Line[] => [
+  ...wideEntryNotes(report, sources, columns, isBrief),
+  ...acceptanceBlock(report, sources, columns, isBrief),
+];
+
+/** The fields `accept` and `lapsed` of a finding. */
+export function acceptanceJson(finding: Finding, report: Judged, sources: Sources): Record<string, unknown> {
+  if (!isRisk(finding, report) || !canBeAccepted(finding)) return {};
+  const accept = openEntries(finding);
+  const lapsed = openConcerns(finding).flatMap(({ lapse }) =>
+    lapse ? { why: lapse.why, location: locationJson(lapse.place, sources) } : [],
+  );
+  return { ...(accept.length > 0 && { accept }), ...(lapsed.length > 0 && { lapsed }) };
+}
