@@ -152,7 +152,14 @@ export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
 function editedTexts({ file, reason }: Unjudged, change: RepositoryChange): string[] {
   const objects = unjudgedObjects(change).filter((one) => one.file === file && one.reason === reason);
   if (objects.length === 0) return [significantContent(baseName(file), change.head.tree.text(file) ?? '')];
-  return objects.map(({ key, object }) => `${key}\n${object ? yamlLines(withoutSecretValues(object)).join('\n') : ''}`);
+  return objects.map(({ key, object }) => `${key}\n${object ? yamlLines(withSortedKeys(withoutSecretValues(object))).join('\n') : ''}`);
+}
+
+function withSortedKeys<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withSortedKeys) as T;
+  if (!isRecord(value)) return value;
+  const keys = Object.keys(value).sort();
+  return Object.fromEntries(keys.map((key) => [key, withSortedKeys(value[key])])) as T;
 }
 
 function withoutSecretValues(object: DesiredObject): Json {

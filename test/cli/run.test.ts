@@ -264,7 +264,8 @@ run('init writes missing files and overwrites nothing', () => {
   assert.not.match(again.stdout, /wrote/);
   assert.equal(quiet, { status: 0, stdout: '', stderr: '' });
   assert.equal(all, ['.premortem', 'inventory.yaml', 'plan.yaml', 'premortem.yaml']);
-  assert.is(linted.status, 0, linted.stdout);
+  assert.match(linted.stdout, /^NO VERDICT: no plan was found.*\n0 errors/);
+  assert.is(linted.status, 1);
 });
 
 run('every command has help, on standard output, without doing anything', () => {

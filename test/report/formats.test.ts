@@ -80,6 +80,7 @@ test('json: absent facts are left out, an endless outage is null, times are seco
   assert.equal(Object.keys(json.findings[0]), [
     'rule',
     'severity',
+    'meaning',
     'confidence',
     'cluster',
     'fingerprint',

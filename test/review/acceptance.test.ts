@@ -39,20 +39,19 @@ const subject = subjectOf({ ...incident, findings });
 const rules = (some: readonly Finding[]) => some.map(({ rule }) => rule);
 
 test('also accepts indirect causes, but not one that another outage still has', () => {
-  const { causes, others } = acceptanceOf(subject, findings[0]!, 'config');
+  const { causes } = acceptanceOf(subject, findings[0]!, 'config');
   assert.equal(rules(causes), ['outage/service-routing-stale', 'cause/indirect', 'cause/of-error-and-warning']);
-  assert.equal(others, []);
 });
 
-test('lists another finding that the same ignore entry matches, and accepts its causes too', () => {
-  const { causes, others } = acceptanceOf(subject, findings[1]!, 'config');
-  assert.equal([rules(causes), others], [['cause/of-the-second'], [findings[7]]]);
+test('accepts neither another finding of the same rule nor its causes', () => {
+  const { causes } = acceptanceOf(subject, findings[1]!, 'config');
+  assert.equal(causes, []);
 });
 
 test('never raises the number of errors, whichever finding is accepted', () => {
   for (const one of findings) {
-    const { causes, others } = acceptanceOf(subject, one, 'config');
-    const left = findings.filter((other) => ![one, ...causes, ...others].includes(other));
+    const { causes } = acceptanceOf(subject, one, 'config');
+    const left = findings.filter((other) => ![one, ...causes].includes(other));
     const indexed = left.map((other) => ({
       ...other,
       causeOf: (other.causeOf ?? []).map((index) => left.indexOf(findings[index]!)).filter((index) => index >= 0),

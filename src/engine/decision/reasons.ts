@@ -34,7 +34,8 @@ function tierOf(harm: Harm): Reason['tier'] {
   if (result === 'unknown') return 'input';
   if (kind === 'rule') return 'other harm';
   if (kind === 'protected-pod') return 'protected pod';
-  if (result === 'data loss') return isPossible ? 'possible loss' : 'certain loss';
+  // A person who reads only about a blocked drain may force it.
+  if (result === 'data loss') return isPossible && !harm.isBehindBlock ? 'possible loss' : 'certain loss';
   if (result === 'blocked') return 'blocked drain';
   return isWidelyFelt(audienceRankOf(harm)) && lengthOf(harm) >= LONG_OUTAGE ? 'long and wide outage' : 'outage';
 }

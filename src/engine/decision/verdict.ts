@@ -51,7 +51,6 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
   const having = (code: VerdictCode): readonly Finding[] => byCode.get(code) ?? [];
   const errors = having('do-not-start').filter(({ plan }) => plan !== undefined || !report.invalid);
   const conditional = having('start-only-if');
-  const conditions = conditional.flatMap((finding) => finding.conditions!);
   const harmful = [...having('review-first'), ...conditional.filter(({ doubt }) => !doubt)];
   const hiddenSteps = own.suppressed.filter(({ finding, suppression }) => isAboutStep(finding) && !acceptsStep(suppression));
   const doubts = [...having('incomplete'), ...hiddenSteps.map(({ finding }) => finding)];
@@ -59,7 +58,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
     ...refusals(errors, own.findings, timeline),
     ...invalidInput(own.findings, report),
     ...reasonsOf('incomplete', doubts, timeline),
-    ...conditions.map((text) => reasonAboutInput('start-only-if', text)),
+    ...conditional.flatMap(conditionsOf),
     ...reasonsOf('review-first', harmful, timeline),
     ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
   ];
@@ -71,13 +70,18 @@ function concernsWithoutPlan(report: Judged): Concerns {
   const findings = report.findings.filter(isOutside);
   const invalid = invalidInput(findings, report);
   if (invalid.length > 0) return { open: invalid, accepted: [] };
-  const reasons = findings.map((finding) => reasonOfFinding(verdictCodeOf(finding, []), finding));
+  const reasons = findings.flatMap((finding) => {
+    const code = verdictCodeOf(finding, []);
+    return code === 'start-only-if' ? conditionsOf(finding) : reasonOfFinding(code, finding);
+  });
   const suppressed = report.suppressed.filter(({ finding }) => isOutside(finding));
   return {
     open: [...reasons.filter(({ code }) => code !== CLEAN), ...whatWasChecked(report)],
     accepted: acceptedRisks({ findings, suppressed }, []),
   };
 }
+
+const conditionsOf = ({ conditions = [] }: Finding): Reason[] => conditions.map((text) => reasonAboutInput('start-only-if', text));
 
 const predictedBy = (findings: readonly Finding[], timeline: Timeline): Harm[] =>
   findings.length === 0 ? [] : decide({ findings, suppressed: [] }, timeline).harms.filter(isPredicted);

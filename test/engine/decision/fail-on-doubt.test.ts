@@ -100,7 +100,7 @@ test('diff fails on a manifest that was not judged, but not on a new image or a 
 
 test('init turns the setting on, and declares no mode', () => {
   const texts = STARTER_FILES.map(({ text }) => text).join('');
-  assert.match(texts, /^failOnDoubt: true/m);
+  assert.match(texts, /^failOn: review-first/m);
   assert.not.match(texts, 'mode:');
 });
 

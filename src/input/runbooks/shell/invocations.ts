@@ -41,8 +41,8 @@ export function recordInvocation(state: State, command: SimpleCommand): void {
   function texts(): string[] {
     const paths = words.flatMap((word) => word.split(/[=@]/));
     const own = [formatCommand(command), input, ...paths.map((path) => written.get(path) ?? '')];
-    const workingDirectory = hosts.length > 0 ? [`cd ${directory}`] : [];
-    return [...own, ...environment, ...workingDirectory, ...(own.some(hasUnknown) ? linesComputing(script.text, commandText) : [])];
+    const workingDirectory = `cd ${directory || '.'}/`;
+    return [...own, ...environment, workingDirectory, ...(own.some(hasUnknown) ? linesComputing(script.text, commandText) : [])];
   }
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
   session.context.invocations.push({ at, hosts, texts, folders: [directory], destination });

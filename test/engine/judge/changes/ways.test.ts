@@ -99,10 +99,7 @@ test('an unknown target is no pass, and names the changes that it may bring', ()
 test('a target beyond the notes is unknown, and a later patch is only noted', () => {
   const cluster = snapshotOf([...nodes(), ...coreDns('1.14.6', 'cache')]);
   const [finding] = reportOf(cluster, [upgrade('coredns', '1.15.0')]).findings.filter(({ rule }) => rule === 'upgrade/notes-not-read');
-  assert.equal(
-    finding.harms.map(({ result }) => result),
-    ['unknown'],
-  );
+  assert.equal(finding.doubt, { cause: 'rule' });
   assert.match(lint(cluster, upgrade('coredns', '1.14.8')), /^info input\/unknown: .* were read only up to 1.14.7[^\n]*$/);
   assert.is(lint(cluster, upgrade('coredns', '1.14.7')), '');
   const read = table('BreakingChanges', { component: 'coredns', readUpTo: '1.15', changes: [] });
