@@ -88,7 +88,7 @@ export interface ObstacleOffers {
   readonly refusals: readonly string[];
 }
 
-/** The best choice for a workload. It has `offer` if it needs neither an answer nor a reason. */
+/** The best remedy for a workload, which is never an acceptance. It has `offer` if it needs no answer. */
 export interface Recommendation {
   readonly workload: string;
   /** One word. */

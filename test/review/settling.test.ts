@@ -37,7 +37,7 @@ const read = (file) => readFileSync(file, 'utf8');
 
 test('a mark, a namespace or a filter is settled with one reason, but never data or the ingress', () =>
   reviewOf(FILES, async ({ after }) => {
-    assert.match(await after('7'), /> shop\/db .* answer .*\n {2}edge\/ingress-nginx [^]*shop\/web .* restart /);
+    assert.match(await after('7'), /> shop\/db .* none .*\n {2}edge\/ingress-nginx [^]*shop\/web .* restart /);
     assert.match(await after('7 T'), /outages of 3 workloads[^]*2\s+critical\s+workloads/);
     assert.equal(settled(await after("7 T 'night' enter")), ['dev/one', 'dev/two', 'shop/web']);
     assert.equal(settled(await after("7 T 'night' enter u")), []);
@@ -45,6 +45,25 @@ test('a mark, a namespace or a filter is settled with one reason, but never data
     assert.equal(settled(await after("7 '   ' t 'night' enter")), ['dev/one']);
     assert.equal(settled(await after("7 / 'shop/' enter T 'night' enter esc")), ['shop/web']);
   }));
+
+test('an acceptance is a choice, but it is neither recommended nor staged with the remedies', () => {
+  const orders = app('shop/orders', [1], { spec: { containers: [{ name: 'a', image: 'postgres:17' }] } });
+  const others = [
+    app('shop/db', [2], { spec: DATA }),
+    app('dev/bare', [2], { kind: 'Pod' }),
+    app('dev/one', [1], { annotations: { 'premortem.dev/scalable': 'false' } }),
+  ];
+  return reviewOf(filesOf([orders, ...others]), async ({ host }) => {
+    const { say } = await talkTo(host);
+    const listed = await say('workloads');
+    assert.match(listed, 'shop/orders: data loss');
+    assert.equal(listed.match(/(?<=recommended: )\w+/g), ['none', 'none', 'none', 'none']);
+    assert.match(await say('remedies'), 'nothing to stage');
+    const choices = await say('workload shop/orders');
+    assert.match(choices, /\d\. tolerate the loss/);
+    assert.match(choices, 'back it up');
+  });
+});
 
 test('the cursor moves on, and the second review needs no choice', async () => {
   let config;

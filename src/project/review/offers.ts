@@ -78,7 +78,8 @@ function* searchPatch(staged: StagedCluster, obstacle: Obstacle): Generator<void
   const { configured, choices } = staged;
   const patched = workloadsWith(choices, 'patch');
   const names = harmedNames(configured.inventory, obstacle).filter((name) => !patched.includes(name));
-  if (names.length === 0 || obstacle.harm.result === 'data loss') return [];
+  if (obstacle.harm.result === 'data loss') return ['To keep the data, back it up or move it to a persistent volume first.'];
+  if (names.length === 0) return [];
   return patchOrQuestion(staged, obstacle, yield* patchesFor(configured, [...patched, ...names]));
 }
 
@@ -108,7 +109,7 @@ export function patchOrQuestion({ configured, choices }: StagedCluster, obstacle
   ];
 }
 
-export function questionOnData({ cluster: { inventory } }: StagedCluster, { harm }: Obstacle): Found {
+function questionOnData({ cluster: { inventory } }: StagedCluster, { harm }: Obstacle): Found {
   const [workload, ...others] = findHarmedWorkloads(inventory, harm);
   if (!workload || workload.kind === 'Job' || others.length > 0) return [];
   const { answer, isAtRisk } = dataLossOf(inventory, workload);
@@ -131,7 +132,7 @@ function deletion({ cluster }: StagedCluster, { harm }: Obstacle): Offer | undef
   return offer({ kind: 'delete', workload: declaredName(pod), reason: '' }, STEPS.deletion, remarks, [deletePod(pod)]);
 }
 
-export function acceptance(staged: StagedCluster, obstacle: Obstacle): Offer | string {
+function acceptance(staged: StagedCluster, obstacle: Obstacle): Offer | string {
   const { rule, isLocked, result } = obstacle.harm;
   const specific = tolerationOffer([obstacle]) ?? deletion(staged, obstacle);
   if (specific) return specific;

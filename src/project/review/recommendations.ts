@@ -1,11 +1,11 @@
-/** The best choice for each workload in the way. All steps are verified together, and so are all patches. */
+/** The best remedy for each workload in the way, which is never an acceptance. All steps are verified together, and so are all patches. */
 import { assessorOf } from '../../maintenance/assessor.js';
 import { nodeRow, preparedDrain } from '../../maintenance/drainable/node-rows.js';
 import { isSmallCluster } from '../../maintenance/drains.js';
 import { groupBy } from '../../model/collections.js';
 import type { Preparation } from '../../model/maintenance.js';
 import { mergeObstacles, type Obstacle, type Offer, type Recommendation, workloadsWith } from '../../model/staging.js';
-import { acceptance, harmedNames, includesHarm, patchOrQuestion, questionOnData, remedyFor, stepOffer } from './offers.js';
+import { harmedNames, includesHarm, patchOrQuestion, remedyFor, stepOffer } from './offers.js';
 import { patchesFor, type StagedCluster } from './staged-cluster.js';
 
 const STEP_WORDS = { surge: 'restart', switchover: 'switch', job: 'wait', deletion: 'delete' };
@@ -26,12 +26,7 @@ export function* recommend(staged: StagedCluster, nodes: readonly string[]): Gen
   const others = worst.filter(({ workload }) => !steps.some((step) => step.workload === workload));
   const names = [...workloadsWith(choices, 'patch'), ...others.flatMap((obstacle) => harmedNames(cluster.inventory, obstacle))];
   const patches = yield* patchesFor(configured, [...new Set(names)]);
-  const choicesFor = (one: Obstacle): (Offer | string)[] => [
-    ...questionOnData(staged, one),
-    ...patchOrQuestion(staged, one, patches),
-    acceptance(staged, one),
-  ];
-  return [...steps, ...others.map((obstacle) => firstChoice(obstacle, choicesFor(obstacle)))];
+  return [...steps, ...others.map((obstacle) => firstChoice(obstacle, patchOrQuestion(staged, obstacle, patches)))];
 }
 
 function recommendedStep(
