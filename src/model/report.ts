@@ -28,6 +28,8 @@ export interface Report {
     readonly suppressed: number;
     readonly rules: Decided;
   };
+  /** Only for `review`: the unsaved changes with which the report was made. */
+  readonly trials?: readonly string[];
   /** Only for `upgradable`, which has no timelines. */
   readonly readiness?: Readiness;
   /**

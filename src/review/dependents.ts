@@ -12,6 +12,7 @@ import { joinSections, line, paint } from '../report/text/paint.js';
 import { type Next, opened, shown, type State, withNotice } from './state.js';
 import { timelineOf } from './views/finding.js';
 import { NOTHING_TO_MASK } from '../source/secrets/masker.js';
+import { trialLines } from '../report/sections/trials.js';
 
 const MAX_TREES = 5;
 
@@ -40,6 +41,7 @@ export function openDependents(state: State, finding: Finding): Next {
   const options = { width: state.size.columns, unicode: state.look.unicode };
   const { locate, mask = NOTHING_TO_MASK } = subject.sources;
   const sections = [
+    trialLines(subject.report, state.size.columns),
     ...entities.slice(0, MAX_TREES).map((id) => impactLines(mask(impactOf(inventory, id)), locate, options)),
     entities.length > MAX_TREES ? [line('For the other objects, run `premortem impact OBJECT`.')] : [],
     gapLines(graphOf(inventory).gaps),

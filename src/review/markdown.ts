@@ -2,6 +2,7 @@ import { escape } from '../model/escape.js';
 import { formatOffset } from '../report/text/phrases.js';
 import { indexOf, type Subject } from './subject.js';
 import { chainOf, describeMitigations, describeCertainty, timelineOf } from './views/finding.js';
+import { trialSentences } from '../report/sections/trials.js';
 
 /** Escapes Markdown syntax, because messages and names contain untrusted text. */
 const md = (text: string): string => escape(text.replace(/\s+/g, ' ')).replace(/[\\`*_{}[\]<>#|~!&]/g, '\\$&');
@@ -26,6 +27,7 @@ export function markdownOf(subject: Subject, name: string): string {
   const helps = describeMitigations(finding, timeline).slice(0, 6);
   const parts = [
     `**${severity}: ${md(message)}** (${code(rule)})`,
+    ...trialSentences(subject.report).map(md),
     ...describeCertainty(subject, finding).map(md),
     ...(plan === undefined ? [] : [`Plan ${code(plan)}${cluster === undefined ? '' : ` on ${code(cluster)}`}`]),
     places.join('\n'),

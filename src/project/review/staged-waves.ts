@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { listsBudgets } from '../../advice/catalogue/patches/budgets.js';
 import { obstaclesOf } from '../../maintenance/drainable/node-rows.js';
 import { findResult } from '../../model/collections.js';
-import { firstOf, plural } from '../../model/list.js';
+import { firstOf, list, plural } from '../../model/list.js';
 import type { Waves } from '../../model/maintenance.js';
 import { memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -79,6 +79,15 @@ function scriptFile(name: string, after: string): Change {
   }
 }
 
+/** The patches that the waves were planned with, as a heading and a list. */
+const patchConditions = (changes: StagedCluster['changes'], file: string): string[] => [
+  'START ONLY IF the cluster has these patches, which the review assumed:',
+  ...changes.map(
+    ({ target, summary, isReverted }) =>
+      `- ${qualifiedName(target)}: ${list(summary)} (${isReverted ? 'change its source' : `run ${file}`})`,
+  ),
+];
+
 /** The summary says what to do with the files, and what will still be harmed. */
 export function stagedFiles(staged: StagedCluster): Answers['files'] {
   const { configured, settings, changes } = staged;
@@ -87,7 +96,8 @@ export function stagedFiles(staged: StagedCluster): Answers['files'] {
   const identity = clusterIdentityOf(files.parsed, inventory);
   const patches =
     changes.length > 0 ? scriptFile('patches', patchScript(changes, inventory.name, identity, listsBudgets(inventory))) : undefined;
-  const maintain = script && scriptFile('maintain', scriptWith(script));
+  const conditions = patches ? patchConditions(changes, patches.file) : [];
+  const maintain = script && scriptFile('maintain', scriptWith(script, conditions));
   const reverted = changes.flatMap(({ isReverted, target }) => (isReverted ? qualifiedName(target) : []));
   const summary = [
     settings && `${settings.file} gets your settings.`,

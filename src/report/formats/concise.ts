@@ -6,6 +6,7 @@ import { during, withCount } from '../findings/description.js';
 import { list, plural } from '../../model/list.js';
 import { groupsOf } from '../findings/grouping.js';
 import { briefVerdict, sentence } from '../sections/verdict.js';
+import { trialSentences } from '../sections/trials.js';
 
 /**
  * One line per finding, `file:line:column: severity message [rule]`, and a summary. A cause that does not count separately shows `cause`
@@ -23,7 +24,7 @@ export const concise: Reporter = (report, sources) => {
       return `${file}:${line}:${column}: ${isCountedSeparately(finding, findings) ? severity : 'cause'} ${withCount(finding)}${of}${during(finding, timelines)} [${rule}]`;
     });
   const last = readiness ? sentence(groupsOf(report)[0]!, report) : `${counts(summary)}; ${briefVerdict(report)}`;
-  return [...lines, last].map((text) => `${inert(escape(text))}\n`).join('');
+  return [...lines, ...trialSentences(report), last].map((text) => `${inert(escape(text))}\n`).join('');
 };
 
 function counts({ error, warning, info, causes, suppressed, rules }: Report['summary']): string {

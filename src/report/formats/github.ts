@@ -9,6 +9,7 @@ import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { during, describeOutage, describeFinding } from '../findings/description.js';
 import { sentence } from '../sections/verdict.js';
 import { worstFirst } from '../findings/by-severity.js';
+import { trialSentences } from '../sections/trials.js';
 
 /** GitHub shows ten errors and ten warnings of a step at the most (docs.github.com, "Workflow commands"): ten in all are read. */
 const SHOWN = 10;
@@ -34,7 +35,7 @@ interface Annotation {
  */
 export const github: Reporter = (report, given) => {
   const verdicts = groupsOf(report).map((group) => sentence(group, report));
-  return [...annotated(report, given), ...verdicts.map(plain)].map((line) => `${line}\n`).join('');
+  return [...annotated(report, given), ...trialSentences(report).map(plain), ...verdicts.map(plain)].map((line) => `${line}\n`).join('');
 };
 
 /** Annotations for the ten most severe findings, and the number of the others. */

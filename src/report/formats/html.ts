@@ -32,6 +32,7 @@ import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { belowHeadline, headlineText } from '../text/headline.js';
+import { trialSentences } from '../sections/trials.js';
 
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;
@@ -54,6 +55,7 @@ export const html: FullReporter = (original, given, _look, about) => {
     `<header><h1${grade === 'bold' ? '' : ` class="${grade}"`}>${said(words)}</h1>\n<p>${said(belowHeadline(verdict))}</p></header>`,
     ...(one ? [] : contents(groups, report)),
     '<main>',
+    ...trialSentences(report).map((trial) => `<p class="warning">${said(trial)}</p>`),
     ...groups.map((group, i) => section(group, report, one === undefined ? idOf(i) : undefined, names, shown, sources)),
     ...preformatted('How to accept these risks', acceptanceSection(report, sources, PLAIN_DISPLAY.columns)),
     ...preformatted('Missing data', missingFacts(report, PLAIN_DISPLAY.columns)),

@@ -24,6 +24,7 @@ export const json: Reporter = (report, given) => {
     version: 1,
     upgrade: report.readiness && { verdict: readinessVerdict(report, report.readiness).words, ...report.readiness },
     verdict: report.readiness ? undefined : verdictJson(verdictOfReport(report)),
+    trials: report.trials,
     summary: {
       error: summary.error,
       warning: summary.warning,

@@ -9,6 +9,7 @@ import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { describeOutage, describeFinding, withCount } from '../findings/description.js';
 import { sentence } from '../sections/verdict.js';
 import { formatOffset } from '../text/phrases.js';
+import { trialSentences } from '../sections/trials.js';
 
 /**
  * JUnit XML with a suite for each plan and cluster, and a case for each finding. Errors and warnings fail, notes pass, unreadable
@@ -46,7 +47,7 @@ function suite(group: Group, report: Report, sources: Sources): { readonly count
     counts,
     xml: `  <testsuite name="${attribute(name)}" tests="${counts.tests}" failures="${counts.failures}" errors="${counts.errors}" skipped="${counts.skipped}">
 ${all.map(({ xml }) => xml).join('\n')}
-    <system-out>${markup(sentence(group, report))}</system-out>
+    <system-out>${markup([...trialSentences(report).map(escape), sentence(group, report)].join('\n'))}</system-out>
   </testsuite>`,
   };
 }

@@ -33,6 +33,7 @@ import { unreadSection } from '../sections/unread.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
 import { plural } from '../../model/list.js';
 import { belowHeadline, type Headline, headlineText } from '../text/headline.js';
+import { trialSentences } from '../sections/trials.js';
 
 /** GitHub accepts 65,536 characters in a comment. This leaves room for additions by the job that posts it. */
 const LIMIT = 60_000;
@@ -56,6 +57,7 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const one = groups.length === 1 ? groups[0] : undefined;
   const pieces: Piece[] = [
     { rank: 0, full: `${MARK}\n${title(one ? verdictOf(one, report) : overallOf(groups, report), one?.timeline)}` },
+    ...trialSentences(report).map((trial) => ({ rank: 0, full: `**${inline(trial, NOTE)}**` })),
     ...groups.flatMap((group) => piecesOf(group, report, groups.length > 1, shown, sources)),
     ...block(acceptanceSection(report, sources, PLAIN_DISPLAY.columns, true), 1, 'How to accept these risks'),
     ...block(missingFacts(report, PLAIN_DISPLAY.columns), 4, 'Missing data'),

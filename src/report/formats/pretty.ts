@@ -17,6 +17,7 @@ import { overviewChart } from '../summary/overview.js';
 import { joinSections, type Line, paint } from '../text/paint.js';
 import { columnsOf } from '../text/wrap.js';
 import { verbose } from './verbose.js';
+import { trialLines } from '../sections/trials.js';
 
 const MAX_GUESSES = 12;
 const MAX_UNREAD = 12;
@@ -31,6 +32,7 @@ export const pretty: Reporter = (original, allSources, look) => {
   const groups = groupsOf(report);
   const footerLines = footer(report, columns);
   const acceptances = acceptanceSection(report, sources, columns, true);
+  const trials = trialLines(report, columns);
   const plans = groups.map((group) => {
     const reserved = heightOf([report.listsAllConcerns ? [] : acceptances, footerLines, verdict(group, report, columns)]);
     const plan = summarizePlan(group, { timeline: group.timeline, sources, look, columns }, reserved);
@@ -38,11 +40,11 @@ export const pretty: Reporter = (original, allSources, look) => {
   });
   if (plans.length === 1) {
     const { sections, notes, result } = plans[0]!;
-    return paint(joinSections([...sections, acceptances, [...notes, ...footerLines], result]), look.colour);
+    return paint(joinSections([...sections, acceptances, [...notes, ...footerLines], trials, result]), look.colour);
   }
   const grouped = plans.flatMap((plan) => plan.grouped);
   const body = plans.flatMap(({ sections, notes, result }) => [...sections, [...notes, ...result]]);
-  return paint(joinSections([...body, acceptances, footerLines, overall(groups, report, columns, grouped)]), look.colour);
+  return paint(joinSections([...body, acceptances, footerLines, trials, overall(groups, report, columns, grouped)]), look.colour);
 };
 
 function summarizePlan(group: Group, context: Context, reserved: number): { sections: Line[][]; notes: Line[]; grouped: Finding[] } {

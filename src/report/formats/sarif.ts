@@ -67,6 +67,7 @@ export function sarifLog(
         results: results.slice(0, MAX_RESULTS),
         properties: {
           verdicts: verdicts.map(escape),
+          trials: report.trials?.map(escape),
           summary: { ...report.summary, steps: countSteps(report.timelines, report.suppressed) },
         },
       },

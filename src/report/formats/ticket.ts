@@ -18,6 +18,7 @@ import { verdict } from '../sections/verdict.js';
 import { BEFORE_THE_CHANGE, stepCards } from '../simulation/step-cards.js';
 import { list, plural } from '../../model/list.js';
 import { clock, endOf, interval, nounOf, formatOffset } from '../text/phrases.js';
+import { trialLines } from '../sections/trials.js';
 
 /** What ticket systems keep as it is. */
 const COLUMNS = 72;
@@ -44,6 +45,7 @@ export function ticket(report: Report, timeline: Timeline, sources: Sources): st
     [...hanging('CHANGE  ', title, COLUMNS, 8), ...when(timeline)],
     [
       line('RISK'),
+      ...trialLines(report, COLUMNS),
       ...(group ? verdict(group, report, COLUMNS) : []),
       ...(accepted.length > 0 ? hanging('', `${accepted.length} accepted and excluded from the verdict: see IMPACT.`, COLUMNS, 0) : []),
     ],

@@ -6,11 +6,18 @@ import { keyOfTopic, selectedCluster, withMaintenance, withoutAnswers, withRows 
 import type { Answer, Topic } from './questions.js';
 import { isClusterScreen, isTable, type Maintenance, newMaintenance, tableScreen } from './state.js';
 import type { Proposal } from './tolerating.js';
+import { withoutSecrets } from '../../source/secrets/find.js';
 
 const noted = (state: State, text: string, isBad = false): State => withNotice(state, text, isBad).state;
 
 export const describeChoice = ({ choice, label }: Offer): string =>
   'reason' in choice && choice.reason !== '' ? `${label} (${choice.reason})` : label;
+
+/** Each staged choice with its workload, and without credentials. */
+export function stagedTrials({ maintenance, subject }: State): string[] {
+  const names = maintenance.staged.map((offer) => `${describeChoice(offer)}${offer.obstacle ? `, for ${offer.obstacle.workload}` : ''}`);
+  return names.map((name) => withoutSecrets(subject.sources.mask?.(name) ?? name));
+}
 
 function withStaged(state: State, staged: readonly Offer[], notice: string): State {
   const { history, staged: before } = state.maintenance;

@@ -11,10 +11,11 @@ import { titleRows } from '../title.js';
 import { chosen, exactly, filled, rule } from '../views/row.js';
 import { answerTo, nodeRows } from './answers.js';
 import { describeNoRows, describeRow, type ListedRow, type Listing, visibleRows } from './listing.js';
-import { stageWork, unstage } from './staging.js';
+import { stagedTrials, stageWork, unstage } from './staging.js';
 import { drainScreen, type TableScreen, tableScreen, type WorkloadScreen } from './state.js';
 import { listingOf } from './tables.js';
 import { pressOnWorkloads } from './workload-keys.js';
+import { withTrials } from '../../report/sections/trials.js';
 
 /** The visible rows, the selected one, and the first on the screen. The selection follows its row when the order changes. */
 function locate(state: State, screen: TableScreen): { listing: Listing; rows: readonly ListedRow[]; row: number; top: number } {
@@ -91,7 +92,8 @@ export function press(given: State, shown: TableScreen, key: string): Next | und
         top: 0,
       });
     case 'c': {
-      const text = textOf([...rows.map((one) => one.text), '', ...closingSentences(listing)]);
+      const table = textOf([...rows.map((one) => one.text), '', ...closingSentences(listing)]);
+      const text = screen.name === 'staged' ? table : withTrials(table, { trials: stagedTrials(state) }, state.size.columns);
       return opened(state, { name: 'text', title: 'The table as text', text, file: `${screen.name}.txt`, top: 0 });
     }
     case 'esc':

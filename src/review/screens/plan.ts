@@ -21,6 +21,7 @@ import { keepIn, moved } from '../scroll.js';
 import { openPods } from './pods.js';
 import { cardsOf, lineOfStep, planSteps } from '../views/plan.js';
 import { splitOf } from '../views/timeline.js';
+import { withTrials } from '../../report/sections/trials.js';
 
 export function press(state: State, screen: PlanScreen, key: string): Next | undefined {
   const subject = shown(state);
@@ -72,7 +73,9 @@ function timelineAt(state: State, timeline: Timeline, step: TimelineStep): Timel
 
 /** The whole card of a step, to read, copy or save. */
 export function cardScreen(state: State, timeline: Timeline, index: number): TextScreen {
-  const card = cardsOf(assess(shown(state).report, timeline))[index]!;
-  const text = paint(cardLines(card, index, timeline, OFFSETS, columnsOf(state.size.columns)), false);
+  const { report } = shown(state);
+  const columns = columnsOf(state.size.columns);
+  const card = cardsOf(assess(report, timeline))[index]!;
+  const text = withTrials(paint(cardLines(card, index, timeline, OFFSETS, columns), false), report, columns);
   return { name: 'text', title: `Card of ${card.step}`, text, file: 'card.txt', top: 0 };
 }

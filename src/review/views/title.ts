@@ -52,7 +52,9 @@ function resultCounts(state: State, room: number): Line {
 
 function findingCounts(state: State): Line {
   const { error, warning, suppressed } = shown(state).report.summary;
-  const changes = state.tried ? `WITH ${plural(state.tries.length, 'CHANGE')} ` : state.trial && 'AS WRITTEN, SIMULATING CHANGES ';
+  const changes = state.tried
+    ? `WITH ${plural(state.tries.length, 'change').toUpperCase()} `
+    : state.trial && 'AS WRITTEN, SIMULATING CHANGES ';
   return [
     ...(state.shows === 'tried' && changes ? line(changes, 'warning') : []),
     ...line(plural(error, 'error'), error > 0 ? 'error' : undefined),

@@ -3,6 +3,7 @@ import { PLAYBOOK, SCRIPT } from '../../../generated/maintain.js';
 import { shellWord, singleQuoted } from '../../../model/shell-words.js';
 import type { ClusterIdentity } from '../../../model/site.js';
 import { STEPS_VERSION, type Work, type WorkCommand, type WorkStatement } from '../../../model/work.js';
+import { oneLine } from '../shell.js';
 
 export interface Settings {
   readonly cluster: string;
@@ -57,10 +58,12 @@ const variables = (settings: Settings): string[] => [
   `forecast_order=${array(settings.order)}`,
 ];
 
-export const scriptWith = (settings: Settings): string =>
+/** Each of the `remarks` becomes a comment above the settings. */
+export const scriptWith = (settings: Settings, remarks: readonly string[] = []): string =>
   [
     '#!/usr/bin/env bash',
     '# shellcheck disable=SC2016,SC2034',
+    ...remarks.map((text) => `# ${oneLine(text)}`),
     '# The settings, from premortem waves. Try them with --dry-run, and see --help.',
     ...(settings.commands.length > 0 ? ['work=(', ...settings.commands.map((text) => `  ${singleQuoted(text)}`), ')'] : ['work=()']),
     ...variables(settings),
