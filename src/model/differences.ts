@@ -12,8 +12,8 @@ export interface Difference {
   readonly value: unknown;
   /** The path below the inventory's spec, with list items addressed by name, as in a `configure` step. */
   readonly name: string;
-  /** For an item added to the list at `path`: the item that it follows. `value` is then the whole list. */
-  readonly more?: { readonly behind: { readonly at: Origin }; readonly item: Readonly<Record<string, unknown>> };
+  /** For an item added to the list at `path`: that item. `value` is then the whole list. */
+  readonly more?: { readonly item: Readonly<Record<string, unknown>> };
 }
 
 /** The fields in which two versions of an inventory differ. */
@@ -28,9 +28,8 @@ export function differences(before: Inventory, after: Inventory): Difference[] {
     }
     if (Array.isArray(old) && Array.isArray(next) && next.length > old.length && old.length > 0 && next.every(isLocated)) {
       walk(old, next.slice(0, old.length), owner, path, name);
-      const behind = old.at(-1) as Difference['owner'];
       for (const item of next.slice(old.length)) {
-        const more = { behind, item: plain(item) as Readonly<Record<string, unknown>> };
+        const more = { item: plain(item) as Readonly<Record<string, unknown>> };
         found.push({ ...difference(), more });
       }
       return;

@@ -3,6 +3,7 @@ import type { Change } from '../advice/repair/change.js';
 import type { Subject } from './subject.js';
 import type { NodeRow } from '../model/staging.js';
 import type { Answer, Question } from './cluster/questions.js';
+import type { Trial } from '../advice/repair/repair.js';
 
 /** Receives progress messages of long work, and can cancel it. */
 export interface ProgressListener {
@@ -33,8 +34,8 @@ export interface ReviewHost {
   readonly open: () => Files;
   /** Reads the files again, or says why the configuration can no longer be read. */
   readonly read: () => Files | { readonly why: string };
-  /** The files with trial edits and host failures applied in memory. */
-  readonly withChanges: (changes: readonly Change[], lost: readonly { readonly host: string; readonly step: string }[]) => Files;
+  /** The files with a trial applied in memory. Their report names it. */
+  readonly withChanges: (trial: Trial) => Files;
   /** Runs the search of `premortem fix` on the files as they were read. */
   readonly fix: (waiting: ProgressListener) => Promise<FixOffer>;
   /** Answers as `drainable`, `fix` and `waves` do, on the files as they were read. `onRows` gets the nodes as they are decided. */

@@ -90,7 +90,7 @@ function received({ stale, ...state }: State, subject: Subject, host: ReviewHost
   // While a file is invalid there is no timeline. The selection and the trial changes are kept until it is valid again.
   if (count === 0) {
     const { trial: _, ...waiting } = { ...state, subject, ...says };
-    return { ...waiting, tried: undefined };
+    return { ...waiting, tried: undefined, repaired: undefined };
   }
   const next = tried({ ...state, subject, ...says }, state.tries, host);
   const timeline = Math.max(0, Math.min(next.timeline, count - 1));

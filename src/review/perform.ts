@@ -1,4 +1,3 @@
-import { patchText } from '../advice/repair/diff.js';
 import { repair, type Repaired } from '../advice/repair/repair.js';
 import type { WhatIf } from '../advice/repair/what-if.js';
 import { afterSaving } from './cluster/staging.js';
@@ -6,6 +5,7 @@ import type { ReviewHost } from './host.js';
 import { back } from './press.js';
 import { type Effect, type Notice, opened, screenOf, shown, type State } from './state.js';
 import type { Subject } from './subject.js';
+import { savingTrials, trialPatch } from './saving.js';
 
 /** Carries out an effect. Long work is left to `runPendingWork`, and `quit` and `suspend` to the caller. */
 export function perform(state: State, effect: Effect, host: ReviewHost): State | Promise<State> {
@@ -18,21 +18,8 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
       return { ...state, fixing: true };
     case 'try':
       return tried(state, effect.tries, host);
-    case 'patch': {
-      const { changes: all, lost } = repaired(state.subject, state.timeline, state.tries);
-      const changes = all.filter(({ file }) => !isMade(state.subject, file));
-      const made =
-        changes.length < all.length ? 'built-in drills and --run commands have no file: changes to their steps are not saved' : undefined;
-      if (changes.length === 0)
-        return noted(state, made ?? (lost.length > 0 ? 'a host failure is only simulated, never saved' : 'nothing would be written'), true);
-      return opened(made === undefined ? state : noted(state, made, true), {
-        name: 'diff',
-        title: 'Save the changes',
-        changes,
-        top: 0,
-        back: 1,
-      }).state;
-    }
+    case 'patch':
+      return savingTrials(state);
     case 'write': {
       const why = host.write(effect.changes);
       if (why !== undefined) return noted(state, why, true);
@@ -63,12 +50,8 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
       }).state;
     }
     case 'export':
-      if (effect.format === 'patch') {
-        const text = patchText(
-          repaired(state.subject, state.timeline, state.tries).changes.filter(({ file }) => !isMade(state.subject, file)),
-        );
-        return opened(state, { name: 'text', title: 'Export patch', text, file: effect.file, top: 0 }).state;
-      }
+      if (effect.format === 'patch')
+        return opened(state, { name: 'text', title: 'Export patch', text: trialPatch(state), file: effect.file, top: 0 }).state;
       return host
         .print(shown(state), effect.format)
         .then((text) => opened(state, { name: 'text', title: `Export ${effect.format}`, text, file: effect.file, top: 0 }).state);
@@ -78,24 +61,24 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
 /** Applies trial changes to a copy of the files. Those that cannot be applied are dropped, and the first reason is shown. */
 export function tried(state: State, tries: readonly WhatIf[], host: ReviewHost): State {
   const { trial: _, ...rest } = state;
-  const none: State = { ...rest, tries: [], tried: undefined, shows: 'written' };
+  const none: State = { ...rest, tries: [], tried: undefined, repaired: undefined, shows: 'written' };
   if (tries.length === 0) return none;
-  const { changes, lost, failures } = repaired(state.subject, state.timeline, tries);
+  const repaired = applyTries(state.subject, state.timeline, tries);
+  if (!repaired) return noted(none, 'no plan was simulated', true);
+  const { failures } = repaired;
   const kept = tries.filter((one) => !failures.some((bad) => bad.one === one));
   const notice: { readonly notice?: Notice } = failures.length > 0 ? { notice: { text: failures[0]!.why, bad: true } } : {};
   if (kept.length === 0) return { ...none, ...notice };
-  const files = host.withChanges(changes, lost);
+  const files = host.withChanges(repaired.trial);
   if (files.wrong !== undefined && !state.subject.report.invalid) return noted(state, `${files.wrong}: not simulated`, true);
-  return { ...rest, tries: kept, tried: undefined, trial: files, ...notice };
+  return { ...rest, tries: kept, tried: undefined, trial: files, repaired, ...notice };
 }
 
-const isMade = ({ documents }: Subject, file: string): boolean => documents.get(file)?.made === true;
-
-function repaired(subject: Subject, timeline: number, tries: readonly WhatIf[]): Repaired {
-  const simulated = subject.simulated[timeline];
-  if (!simulated) return { changes: [], lost: [], failures: tries.map((one) => ({ one, why: 'no plan was simulated' })) };
-  const wanted = subject.wanted(timeline);
-  return repair(tries, { ...simulated, documents: subject.documents, proposed: (change) => wanted.find((one) => one.change === change) });
+function applyTries({ simulated: pairs, documents, wanted }: Subject, timeline: number, tries: readonly WhatIf[]): Repaired | undefined {
+  const pair = pairs[timeline];
+  if (!pair) return undefined;
+  const proposals = wanted(timeline);
+  return repair(tries, { ...pair, pairs, documents, proposed: (change) => proposals.find((one) => one.change === change) });
 }
 
 const noted = (state: State, text: string, bad = false): State => ({ ...state, notice: { text, bad } });

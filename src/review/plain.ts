@@ -27,7 +27,7 @@ import { finishPendingWork } from './pending-work.js';
 import { perform } from './perform.js';
 import { savingAnswers } from './guesses.js';
 import { answerGuess, listGuesses } from './plain-guesses.js';
-import { press, withItsCluster } from './press.js';
+import { back, press, withItsCluster } from './press.js';
 import { describeHelp } from './effects.js';
 import { measuredOutages, rowsOf } from './proposals.js';
 import { accepting } from './screens/accept.js';
@@ -167,11 +167,8 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
     case 'pods':
     case 'card':
       return say(aboutStep(state, verb, rest.join(' ')));
-    case 'fix': {
-      const next = await finishPendingWork({ ...state, fixing: true }, host);
-      const screen = screenOf(next);
-      return screen.name === 'text' ? say(screen.text) : asked(next, say);
-    }
+    case 'fix':
+      return asked(await finishPendingWork({ ...state, fixing: true }, host), say);
     case 'changes':
       return say(
         rowsOf(state)
@@ -324,10 +321,11 @@ function tried(next: State, say: Say): Answer {
   return say(`${notice ? `${escape(notice.text)}\n` : ''}${capital(summary(state))}.\n${painted(triedLines(state))}`, state);
 }
 
-/** Prints the diff that awaits confirmation, or else the notice. */
+/** Prints the diff that awaits confirmation, or else the text or the notice. */
 function asked(next: State, say: Say): Answer {
   const screen = screenOf(next);
   const { notice, ...state } = next;
+  if (screen.name === 'text') return say(screen.text, back(state));
   if (screen.name !== 'diff') return say(escape(notice?.text ?? ''), { ...state, stack: [FINDINGS] });
   const lines = screen.changes
     .flatMap((change) => shownDiff(change, state.subject.sources))

@@ -8,6 +8,7 @@ import { type ClusterScreen, type Maintenance, newMaintenance, tableScreen } fro
 import type { Proposal } from './cluster/tolerating.js';
 import type { Files } from './host.js';
 import type { Subject } from './subject.js';
+import type { Repaired } from '../advice/repair/repair.js';
 
 /** The terminal's size in cells. */
 export interface Size {
@@ -178,6 +179,8 @@ export interface State {
   /** The result with the trial changes, once they have been simulated. */
   readonly tried: Subject | undefined;
   readonly tries: readonly WhatIf[];
+  /** What the trial changes do to the plan on which they were tried. */
+  readonly repaired?: Repaired | undefined;
   /** Answers to guesses that are not saved yet, by `GuessItem.id`. */
   readonly answers?: ReadonlyMap<string, Answer>;
   /** The files with the trial changes, while they are being simulated. */

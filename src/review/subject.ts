@@ -8,6 +8,7 @@ import type { StepPods } from '../model/step-pods.js';
 import type { Sources } from '../report/reporter.js';
 import type { Source } from '../source/source.js';
 import type { ProgressListener } from './host.js';
+import type { Wanted } from '../advice/repair/effect.js';
 
 /** An input file. */
 export interface Document {
@@ -19,12 +20,10 @@ export interface Document {
 }
 
 /** A proposed mitigation, with the plan and inventory that result from it. */
-export interface ProposedMitigation {
+export interface ProposedMitigation extends Wanted {
   readonly change: string;
   readonly kind: string;
   readonly cost?: string;
-  readonly inventory: Inventory;
-  readonly plan: Plan;
 }
 
 /** The configuration that accepted findings are written into. */

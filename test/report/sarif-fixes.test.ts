@@ -83,7 +83,7 @@ test('fixes survive sharding and merge, and their paths are relative to the repo
     const uris = fixesOf(logOf(below.stdout), RULE).flatMap(({ artifactChanges }) =>
       artifactChanges.map(({ artifactLocation: { uri } }) => uri!),
     );
-    assert.equal([...new Set(uris)].sort(), ['plans/inventory.yaml', 'plans/plan.yaml']);
+    assert.equal([...new Set(uris)].sort(), ['plans/plan.yaml']);
   } finally {
     remove();
   }

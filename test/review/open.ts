@@ -36,7 +36,7 @@ export function hostOf(path: string, values: LintOptions = {}): ReturnType<typeo
   });
   return {
     ...host,
-    withChanges: (changes, lost) => brief(host.withChanges(changes, lost)),
+    withChanges: (trial) => brief(host.withChanges(trial)),
   };
 }
 

@@ -38,7 +38,7 @@ const subjectWithHosts: Subject = {
   ...written,
   simulated: [
     {
-      plan: { steps: [{ kind: 'action', id: 's', at: { file: 'plan.yaml', pointer: '' } }] },
+      plan: { at: { file: 'plan.yaml', pointer: '' }, steps: [{ kind: 'action', id: 's', at: { file: 'plan.yaml', pointer: '' } }] },
       inventory: { nodes: [{ name: 'a' }, { name: 'b' }] },
     } as unknown as Subject['played'][number],
   ],

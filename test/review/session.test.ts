@@ -33,7 +33,7 @@ async function choose(state: State, words: string, host: ReturnType<typeof hostO
 }
 
 session(
-  'trying serviceDownAction reset removes the DNS outage but not the kubelet finding, and saving edits only that value',
+  'trying serviceDownAction reset removes the DNS outage but not the kubelet finding, and saving adds only a step',
   async ({ folder }) => {
     const host = hostOf(join(folder, 'plan.yaml'));
     const start = await stateOf(host, LARGE);
@@ -45,19 +45,19 @@ session(
     assert.ok(rules(there).includes('kubelet/dead-connection-pool'));
     assert.match(screen(tried), /GONE +DNS lookups fail/);
     assert.match(screen(tried), /AS WRITTEN.*WITH/);
-    const before = readFileSync(join(folder, 'inventory.yaml'), 'utf8');
+    const before = readFileSync(join(folder, 'plan.yaml'), 'utf8');
     const diff = await pressed(tried, 'W', host);
-    assert.match(screen(diff), /-.*serviceDownAction: none/);
-    assert.is(readFileSync(join(folder, 'inventory.yaml'), 'utf8'), before, 'nothing is written before it is confirmed');
+    assert.match(screen(diff), /\+.*serviceDownAction: reset/);
+    assert.is(readFileSync(join(folder, 'plan.yaml'), 'utf8'), before, 'nothing is written before it is confirmed');
     await pressed(diff, 'n', host);
-    assert.is(readFileSync(join(folder, 'inventory.yaml'), 'utf8'), before, 'nor where it is refused');
-    writeFileSync(join(folder, 'inventory.yaml'), `${before}# somebody else\n`);
+    assert.is(readFileSync(join(folder, 'plan.yaml'), 'utf8'), before, 'nor where it is refused');
+    writeFileSync(join(folder, 'plan.yaml'), `${before}# somebody else\n`);
     const refused = await pressed(diff, 'y', host);
     assert.match(refused.notice?.text ?? '', /has changed on disk/);
-    assert.is(readFileSync(join(folder, 'inventory.yaml'), 'utf8'), `${before}# somebody else\n`);
-    writeFileSync(join(folder, 'inventory.yaml'), before);
+    assert.is(readFileSync(join(folder, 'plan.yaml'), 'utf8'), `${before}# somebody else\n`);
+    writeFileSync(join(folder, 'plan.yaml'), before);
     const saved = await pressed(diff, 'y', host);
-    assert.is(readFileSync(join(folder, 'inventory.yaml'), 'utf8'), before.replace('serviceDownAction: none', 'serviceDownAction: reset'));
+    assert.is(readFileSync(join(folder, 'plan.yaml'), 'utf8').replace(/ {4}- id: set-serviceDownAction\n(?: {6}.*\n)+/, ''), before);
     assert.equal(saved.tries, []);
     assert.not(rules(saved).includes('outage/dns-resolution'));
   },
@@ -248,13 +248,13 @@ session('configured drills open like plans, and changes to their steps can be tr
   assert.is(tried.tries.length, 1, tried.notice?.text);
   assert.ok(tried.tried!.report.timelines[0]!.duration.likely > start.subject.report.timelines[0]!.duration.likely);
   const saved = await pressed(tried, 'W', host);
-  assert.match(saved.notice?.text ?? '', /have no file/);
+  assert.match(screen(saved), /have\s+no\s+file/);
   assert.not(
     [...host.texts().keys()].some((file) => file.startsWith('drill:')),
     'nothing is watched that is in no file',
   );
   const both = await pressed(tried, "+ 'set loadBalancers/apiserver-vip/serviceDownAction reset' enter W", host);
-  assert.match(screen(both), /-.*serviceDownAction: none/);
+  assert.match(screen(both), /Nothing can be saved[^]*NOT SAVED: set loadBalancers/);
   assert.not.match(screen(both), /drill:/);
 });
 

@@ -51,6 +51,8 @@ export interface ReadOptions {
   readonly today?: string | undefined;
   /** What owners have declared about the workloads of a file's cluster. Later declarations win. */
   readonly declarations?: (file: string) => readonly Declaration[];
+  /** Changes the cluster of each plan in memory, for a trial. */
+  readonly assume?: (inventory: Inventory) => Inventory;
 }
 
 /** Reads files into inventories and plans, pairs them, and resolves each plan against its cluster. Never throws on user input. */
@@ -62,7 +64,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   const readings = files.map((parsed) => ({ parsed, ...readFile(parsed) }));
   const pairing = pairPlans(readings, options.inventory);
   const runbooks = expandRunbooks(
-    pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(inventory) })),
+    pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(options.assume?.(inventory) ?? inventory) })),
     files,
   );
   // The files that a runbook includes are known only after it has been expanded.

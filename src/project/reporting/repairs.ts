@@ -50,7 +50,12 @@ export function withRepairs({
       const wanted = proposed(timeline);
       const outcome = editsOf(
         { kind: 'proposed', change },
-        { ...simulated[timelines.indexOf(timeline)]!, documents, proposed: (words) => wanted.find((one) => one.change === words) },
+        {
+          ...simulated[timelines.indexOf(timeline)]!,
+          pairs: simulated,
+          documents,
+          proposed: (words) => wanted.find((one) => one.change === words),
+        },
       );
       // Generated plans have no file to edit.
       if ('trouble' in outcome || outcome.edits.some((edit) => !isUserFile(edit.file) || isSecret(edit))) return [];

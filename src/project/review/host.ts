@@ -36,7 +36,7 @@ import { type FleetTask, judgePairs } from '../workers/fleet.js';
 import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files.js';
 import { hasPlacedPods, noNodesError, selectNodes } from '../../maintenance/cluster.js';
 import { type ClusterThread, openClusterThread } from './cluster-thread.js';
-import { maskerFor } from '../../report/masking/secrets.js';
+import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 import { runWork } from '../workers/run-work.js';
 import { type ReplaceFile, writeChanges } from '../system/write-changes.js';
 import { planRules, type Ruleset, selectRules } from '../../engine/judge/rule/ruleset.js';
@@ -47,6 +47,8 @@ import type { LintOptions } from '../../model/options.js';
 import { NO_PROGRESS } from '../../model/progress.js';
 import { runbookText, withIncludes } from '../../input/runbooks/open.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
+import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
+import { withoutSecrets } from '../../source/secrets/find.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
@@ -85,9 +87,22 @@ export function openReviewHost(
   const beside = (): Background => (background ??= openBackground(applied, task));
 
   /** `search` adds the fixes later. */
-  function subjectOf(documents: DiscoveredInputs, read: Read, judged: readonly JudgedPair[], search?: Subject['search']): Subject {
+  function subjectOf(
+    documents: DiscoveredInputs,
+    read: Read,
+    judged: readonly JudgedPair[],
+    trial: Trial | undefined,
+    search?: Subject['search'],
+  ): Subject {
     const checked = buildReport(read, judged.map(asLinted), applied);
-    const { report, sources } = finalReport(checked, { inputs: documents, config, ruleset, paths, options: { ...options, today: day } });
+    const { report: linted, sources } = finalReport(checked, {
+      inputs: documents,
+      config,
+      ruleset,
+      paths,
+      options: { ...options, today: day },
+    });
+    const report = trial ? maskReport({ ...linted, trials: trial.names.map((name) => withoutSecrets(name)) }, sources.mask) : linted;
     const { simulated } = checked;
     const pods = simulated.map(({ plan, inventory }, i) =>
       lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))),
@@ -119,10 +134,12 @@ export function openReviewHost(
   }
 
   /** The documents as files to simulate. `first` is set before a screen is open. */
-  function filesOf(documents: DiscoveredInputs, lost: readonly { host: string; step: string }[], first: boolean): Files {
+  function filesOf(documents: DiscoveredInputs, first: boolean, trial?: Trial): Files {
+    const lost = trial?.lost ?? [];
     const { parsed, inventory } = documents;
     const checkOptions = { seed, today: day, ...(inventory !== undefined && { inventory }) };
-    const all = readInputs(parsed, { ...checkOptions, declarations: declarationsUnder(config, options) }, ruleset.rules);
+    const assume = memoize((cluster: Inventory) => (trial ? withAssumedValues(cluster, trial) : cluster));
+    const all = readInputs(parsed, { ...checkOptions, assume, declarations: declarationsUnder(config, options) }, ruleset.rules);
     reads.set(documents, all);
     const adapt = (plan: Plan, own: Inventory): Plan => lost.reduce((changed, fault) => withFault(own, changed, fault) ?? changed, plan);
     const read =
@@ -138,7 +155,7 @@ export function openReviewHost(
     const ways = { seed, today: day, ...(pairs.some(isLarge) && { pods: true }) };
     async function search(waiting: ProgressListener): Promise<Subject> {
       const [judged] = await Promise.all([beside().judge(pairs, ways, waiting), replayAhead(pairs.find(isLarge), waiting.signal)]);
-      return subjectOf(documents, read, judged);
+      return subjectOf(documents, read, judged, trial);
     }
     return {
       ...(read.invalid && { wrong: maskerFor(parsed, pairs)(wrong?.message ?? 'this cannot be read') }),
@@ -152,7 +169,8 @@ export function openReviewHost(
       async simulate(waiting) {
         const progress = { stage: waiting.report, end: () => undefined };
         // Many clusters are simulated on all cores, including the search for fixes.
-        if (first && pairs.length >= FLEET) return subjectOf(documents, read, await judgePairs(pairs, selection, checkOptions, progress));
+        if (first && pairs.length >= FLEET)
+          return subjectOf(documents, read, await judgePairs(pairs, selection, checkOptions, progress), trial);
         const quick = { ...ways, changes: false };
         const judged: JudgedPair[] = [];
         const onThisThread = first && !pairs.some(isLarge);
@@ -161,6 +179,7 @@ export function openReviewHost(
           documents,
           read,
           onThisThread ? judged : await beside().judge(pairs, quick, waiting),
+          trial,
           pairs.length > 0 ? search : undefined,
         );
       },
@@ -175,7 +194,7 @@ export function openReviewHost(
           .filter(({ file, source }) => isUserFile(file) && !source.streamed)
           .map(({ file, source }) => [file, source.text]),
       ),
-    open: () => filesOf(inputs, [], true),
+    open: () => filesOf(inputs, true),
     read() {
       try {
         const next = loadConfiguration(options.config);
@@ -187,11 +206,11 @@ export function openReviewHost(
         if (error instanceof CommandError) return { why: error.message };
         throw error;
       }
-      return filesOf(inputs, [], false);
+      return filesOf(inputs, false);
     },
-    withChanges(changes, lost) {
+    withChanges(trial) {
       const parsed = inputs.parsed.map((one) => {
-        const change = changes.find(({ file }) => file === one.file);
+        const change = trial.changes.find(({ file }) => file === one.file);
         if (change && one.runbook)
           return { ...one, source: runbookText({ file: one.file, text: change.after }, one.runbook.reader).source };
         return change
@@ -202,7 +221,7 @@ export function openReviewHost(
             }
           : one;
       });
-      return filesOf({ ...inputs, parsed }, lost, false);
+      return filesOf({ ...inputs, parsed }, false, trial);
     },
     async fix(waiting) {
       const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };

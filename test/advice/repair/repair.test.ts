@@ -2,7 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { repair, type RepairInput } from '../../../src/advice/repair/repair.js';
+import type { RepairInput } from '../../../src/advice/repair/effect.js';
+import { repair, withAssumedValues } from '../../../src/advice/repair/repair.js';
 import { completions, parseWhatIf } from '../../../src/advice/repair/parse-what-if.js';
 import type { WhatIf } from '../../../src/advice/repair/what-if.js';
 import { read } from '../../../src/input/load/read.js';
@@ -23,6 +24,7 @@ function materialOf(inventory = INVENTORY, plan = PLAN): RepairInput & { readonl
   const { impacts, steps } = simulate(pair.inventory, pair.plan);
   const wanted = proposalsFor({ ...pair, impacts, steps });
   return {
+    pairs,
     plan: pair.plan,
     inventory: pair.inventory,
     documents: new Map(parsed.map(({ file, source, syntax }) => [file, { source, syntax: syntax as 'yaml' }])),
@@ -33,15 +35,17 @@ function materialOf(inventory = INVENTORY, plan = PLAN): RepairInput & { readonl
 
 /** The files after some tries, read as they would be. */
 function after(material: RepairInput, tries: readonly WhatIf[]) {
-  const { changes, failures } = repair(tries, material);
+  const { changes, failures, trial, steps, unsaved } = repair(tries, material);
   assert.equal(failures, []);
+  for (const { file } of trial.changes) assert.is(file, 'plan.yaml');
+  if (unsaved.length === 0) assert.equal([trial.changes, trial.assumed], [changes, {}]);
   const texts = [...material.documents].map(([file, { source }]) => ({
     file,
-    text: changes.find((one) => one.file === file)?.after ?? source.text,
+    text: trial.changes.find((one) => one.file === file)?.after ?? source.text,
   }));
-  const result = read(texts.map(parseInput));
+  const result = read(texts.map(parseInput), { assume: (inventory) => withAssumedValues(inventory, trial) });
   assert.not.ok(result.invalid, JSON.stringify(result.findings.map(({ message }) => message)));
-  return { ...result.pairs[0]!, changes };
+  return { ...result.pairs[0]!, changes, steps, unsaved };
 }
 
 const material = materialOf();
@@ -53,11 +57,13 @@ test('the example has more than ten proposed mitigations', () => {
 /** Simulating the edited files gives the result that was simulated for the mitigation. */
 function assertEditMatchesSimulation(own: typeof material, change: string): void {
   const wanted = own.proposed(change)!;
-  const { plan, inventory, changes } = after(own, [{ kind: 'proposed', change }]);
-  assert.ok(changes.length > 0);
+  const { plan, inventory, changes, steps, unsaved } = after(own, [{ kind: 'proposed', change }]);
+  assert.is(changes.length + unsaved.length, 1, 'it is either saved or reported');
+  if (wanted.inventory === own.inventory) assert.equal(unsaved, []);
+  else assert.is(steps.length, changes.length);
   const [expected, played] = [simulateRun(wanted.inventory, wanted.plan, LIKELY_SCENARIO), simulateRun(inventory, plan, LIKELY_SCENARIO)];
   const summarize = (run: typeof played) => ({
-    steps: run.steps.map(({ id, from, to }) => ({ id, from, to })),
+    steps: run.steps.filter(({ id }) => !steps.includes(id)).map(({ id, from, to }) => ({ id, from, to })),
     intervals: run.intervals.map(({ kind, from, to }) => ({ kind, from, to })),
   });
   assert.equal(summarize(played), summarize(expected), change);
@@ -225,7 +231,7 @@ spec:
 test('an edit keeps comments and all unrelated text', () => {
   const { changes } = after(material, [{ kind: 'proposed', change: 'set Action On Service Down to Reject on apiserver-vip' }]);
   assert.is(changes.length, 1);
-  assert.is(changes[0]!.after, INVENTORY.replace('serviceDownAction: none #', 'serviceDownAction: reset #'));
+  assert.is(changes[0]!.after.replace(/ {4}- id: set-serviceDownAction\n(?: {6}.*\n)+/, ''), PLAN);
 });
 
 const typed = (text: string): WhatIf => {
@@ -242,10 +248,11 @@ test('applies several typed and proposed changes together', () => {
     typed('restart kube-proxy after reboot-master-3'),
     typed('move evict-dns-master-2 before reboot-master-1'),
   ]);
-  assert.is(inventory.loadBalancers[0]!.serviceDownAction, 'reset');
+  assert.is(inventory.loadBalancers[0]!.serviceDownAction, 'none');
   assert.equal(
     plan.steps.map(({ id }) => id),
     [
+      'set-serviceDownAction',
       'reboot-master-3',
       'wait-after-reboot-master-3',
       'restart-kube-proxy-after-reboot-master-3',
@@ -258,7 +265,7 @@ test('applies several typed and proposed changes together', () => {
   assert.is(
     plan.steps.find(({ id }) => id === 'reboot-master-1')?.kind === 'action' &&
       plan.steps.find(({ id }) => id === 'reboot-master-1')?.at.pointer,
-    '/0/spec/steps/5',
+    '/0/spec/steps/6',
   );
 });
 
@@ -307,12 +314,12 @@ test('an invalid change is rejected with a suggestion, and the other changes are
     'lose master-2 at reboot-master-1',
     'set steps/reboot-master-1/wait 1m',
   ];
-  const { failures, lost, changes } = repair(tries.map(typed), material);
+  const { failures, trial, changes } = repair(tries.map(typed), material);
   assert.is(failures.length, 4);
   assert.match(failures[0]!.why, /apiserver-vip/);
   for (const { why } of failures.slice(1)) assert.match(why, /did you mean/);
   assert.equal(
-    lost.map(({ host }) => host),
+    trial.lost.map(({ host }) => host),
     ['master-2'],
   );
   assert.is(changes.length, 1);
@@ -345,6 +352,42 @@ test('of two changes to the same line, the first is applied and the second is re
   );
   assert.match(failures[0]!.why, /same lines/);
   assert.match(changes[0]!.after, /duration: 1m/);
+});
+
+const RESET = typed('set loadBalancers/apiserver-vip/serviceDownAction reset');
+
+test('a change to the cluster precedes other new steps, and is made only once', () => {
+  const { plan, changes } = after(material, [typed('move reboot-master-2 before reboot-master-3'), RESET]);
+  assert.equal(
+    plan.steps.slice(0, 2).map(({ id }) => id),
+    ['set-serviceDownAction', 'reboot-master-2'],
+  );
+  assert.match(repair([RESET], materialOf(INVENTORY, changes[0].after)).failures[0].why, 'already contain');
+  assert.match(repair([RESET, { ...RESET, value: 'drop' }], material).failures[0].why, 'sets the same value');
+});
+
+test('a change that no step can make is assumed, and never saved', () => {
+  const haproxy = { ...material.inventory, loadBalancers: [{ ...material.inventory.loadBalancers[0], vendor: 'haproxy' }] };
+  for (const [one, own, why] of [
+    [typed('set nodes/worker/kubeProxyVersion v1.20.15'), {}, 'cannot change'],
+    [typed('set dns/pods/coredns-a/node worker-1'), {}, 'cannot change'],
+    [typed('set nodes/worker/zone a'), {}, 'cannot change'],
+    [typed('set loadBalancers/apiserver-vip/tcp/keepAlivesRefreshIdle false'), {}, 'cannot change'],
+    [typed('set loadBalancers/apiserver-vip/onMarkedDown shutdown-sessions'), { inventory: haproxy }, 'keep the old settings'],
+    [{ kind: 'proposed', change: material.changes.find((text) => text.startsWith('first upgrade')) }, {}, 'of its own'],
+    [RESET, { pairs: [...material.pairs, ...material.pairs] }, 'other clusters'],
+    [RESET, { plan: { ...material.plan, kind: 'Drill' } }, 'drill'],
+  ]) {
+    const { changes, unsaved, trial } = repair([one], { ...material, ...own });
+    assert.equal(changes, []);
+    assert.match(unsaved[0].why, why);
+    assert.not.equal(trial.assumed, {});
+  }
+});
+
+test('a typed value must fit the schema and name what exists', () => {
+  for (const text of ['set nodes 3', 'set nodes/worker/bogus 1', 'set dns/pods/coredns-a/node wroker-1'])
+    assert.is(repair([typed(text)], material).failures.length, 1, text);
 });
 
 test('rejects malformed what-if commands', () => {
