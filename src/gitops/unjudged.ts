@@ -6,7 +6,7 @@ import type { Masker } from '../model/masked.js';
 import { memoize } from '../model/memoize.js';
 import { NOT_JUDGED, UNDEPLOYED } from '../report/compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
-import { isEqual, textAt, valueAt, type Json, recordOf } from '../model/values.js';
+import { isEqual, textAt, valueAt, type Json, recordOf, isRecord } from '../model/values.js';
 import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object.js';
 import { significantContent } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';

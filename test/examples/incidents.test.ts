@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
+import { decideRun } from '../../src/engine/policy/outcome.js';
 import type { Report } from '../../src/model/report.js';
 import { parseInput } from '../../src/input/read/parse.js';
 import { compare, describeExpected } from './compare.js';
@@ -28,6 +29,10 @@ function replay(name: string): Report {
   );
   return check(parsed, rules).report;
 }
+
+/** Its connections are reset for a second, which is only a note. */
+const KNOWN_FALSE_PASSES = ['capa-5475'];
+const ONLY_WARNINGS = ['capa-6254', 'etcd-operator-1663', 'kubernetes-65954'];
 
 const table: string[] = [];
 const COLUMN = 58;
@@ -64,6 +69,12 @@ for (const name of names) {
       [],
     );
     assert.is(report.timelines.length, 1);
+  });
+
+  test(`${name}: fails under review-first, unless it is a known false pass`, () => {
+    const statusUnder = (threshold) => decideRun(report, { thresholdsAt: () => [threshold] }).status;
+    assert.is(statusUnder('review-first'), Number(!KNOWN_FALSE_PASSES.includes(name)));
+    assert.is(statusUnder('error'), Number(![...KNOWN_FALSE_PASSES, ...ONLY_WARNINGS].includes(name)));
   });
 
   table.push('', name.toUpperCase(), `         ${'observed'.padEnd(COLUMN)} | predicted`);

@@ -4,7 +4,7 @@ import { join, sep } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { check } from '../../src/check.js';
-import { accept, entryOf } from '../../src/engine/policy/baseline.js';
+import { compareWithBaseline, entryOf } from '../../src/engine/policy/baseline.js';
 import { pair } from '../../src/report/compare/pairs.js';
 import { loadRules } from '../../src/engine/judge/rule/load.js';
 import type { Relation } from '../../src/engine/judge/relation.js';
@@ -64,9 +64,10 @@ for (const { files, entries } of FROZEN)
       assert.is(entryOf(found, timelines).likeness, likeness, `the likeness of ${rule} ${fingerprint} changed`);
       return found;
     });
-    const { kept } = accept(released, { file: 'baseline.json', findings: entries }, timelines);
+    const compared = compareWithBaseline(released, { file: 'baseline.json', findings: entries }, timelines);
+    assert.is(compared.length, released.length);
     assert.equal(
-      kept.map(({ rule, message }) => `${rule}: ${message}`),
+      compared.flatMap(({ finding, worse }) => worse.map((how) => `${finding.rule}: ${how}`)),
       [],
     );
   });

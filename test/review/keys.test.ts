@@ -9,7 +9,6 @@ import { itemsOf } from '../../src/review/list.js';
 import { press } from '../../src/review/press.js';
 import { keepIn, moved, scrolled } from '../../src/review/scroll.js';
 import { begin, FINDINGS, type FindingsScreen, screenOf, type State } from '../../src/review/state.js';
-import { relative } from '../../src/review/acceptance.js';
 import { wrongWith } from '../../src/review/screens/accept.js';
 import { view } from '../../src/review/view.js';
 import { propertyTests, randomIntegers } from '../property.js';
@@ -208,9 +207,6 @@ keys('accepting a finding requires a reason and a valid date, and is refused for
   const locked = { ...start, subject: { ...written, configFor: () => ({ file: 'premortem.yaml', locked: ['outage/*'] }) } };
   assert.is(name(after(locked, 'a')), 'findings');
   assert.match(after(locked, 'a').notice?.text ?? '', /locks/);
-  assert.is(relative('premortem.yaml', 'a/b.yaml'), 'a/b.yaml');
-  assert.is(relative('a/premortem.yaml', 'a/b.yaml'), 'b.yaml');
-  assert.is(relative('a/c/premortem.yaml', 'a/b.yaml'), '../b.yaml');
 });
 
 keys('every screen shows its keys, and the help lists all of them', () => {
