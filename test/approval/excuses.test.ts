@@ -42,7 +42,6 @@ for (const [what, excuse, strict, released] of [
   ['a further workload', NARROW.replace('cache', 'cache, shop/other'), 1, 1],
   ['a namespace', NARROW.replace('workloads: [shop/cache]', 'namespaces: [shop]'), 1, 1],
   ['a whole area', 'ignores: [{ rule: outage/*, reason: agreed }]\n', 1, 0],
-  ['an entry for a later change', () => PRINTED() + PRINTED().replace('ignores:\n', '').replaceAll('cache', 'other'), 1, 1],
   ['a disabled area', 'disable: [outage/*]\n', 1, 1],
   ['a lower severity', 'severity: { outage/*: info }\n', 1, 1],
 ] as const)
@@ -55,8 +54,12 @@ for (const [what, excuse, strict, released] of [
     assert.is(under(`${STRICT}locked: [outage/*]\n`), 1);
     assert.is(under(`${STRICT}locked: [outage/*]\n`, STRICT), 1, 'with a removed lock');
     const comment = diff(CLUSTER, { ...CLUSTER, 'plan.yaml': PLAN, 'premortem.yaml': text }, '-f', 'markdown').stdout;
-    assert.match(comment, /^<!--.*\n\n### .*\n\n\*\*Review \d new exceptions?:\*\*\n\n- premortem.yaml:\d+: this change /);
+    assert.match(comment, /^<!--.*\n\n### .*\n\n\*\*Review \d new exceptions?:\*\*\n\n- premortem\S+ this change /);
   });
+
+test('a narrow entry for the concern of a later change fails', () => {
+  assert.is(statusOf({ ...CLUSTER, 'premortem.yaml': STRICT }, { 'premortem.yaml': STRICT + PRINTED() }), 1);
+});
 
 test('a change to only the file that an accepted command uses fails', () => {
   const files = { ...CLUSTER, 'premortem.yaml': STRICT, 'tool.py': 'print(1)\n', 'plan.yaml': planOf({ action: 'run', command: './tool.py' }) };

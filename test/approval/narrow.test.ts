@@ -47,6 +47,7 @@ for (const [where, script, more] of [
   ['a variable', 'export BMC_PASSWORD=VALUE\nfwctl login "$BMC_PASSWORD"'],
   ['a file of its own', 'fwctl --password-file login', { login: 'VALUE\n' }],
   ['a configuration', 'fwctl -c fw.ini', { 'fw.ini': 'user = admin\npassword = VALUE\n' }],
+  ['a container', 'fwctl -f s.tpl', { 's.tpl': 'env:\n- name: DB_PASSWORD\n  value: VALUE\n' }],
   ['a Secret', 'fwctl -f s.tpl', { 's.tpl': 'apiVersion: v1\nkind: Secret\nstringData:\n  db: VALUE\n' }],
 ] as const)
   test(`an id does not depend on a credential in ${where}`, () => {

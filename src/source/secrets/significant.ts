@@ -1,13 +1,28 @@
 /** The part of a text that an acceptance is bound to. */
 import { findSecrets, TEXT, maskSpans } from './find.js';
+import { isSecretName } from './names.js';
 
 /** `#!`, `#include` and `#cloud-config` have an effect, so a comment needs a space. */
 const COMMENT_OR_BLANK = /^\s*(?:#+(?:\s.*)?)?$/;
 
+const SECRET_KIND = /\bkind"?: *["']?Secret\b/;
+const BLOCK_OF_DATA = /^( *)(?:data|stringData):(?: *\n\1 .*)+/gm;
+const MAPPING_OF_DATA = /\b(?:data|stringData)"?:\s*\{[^}]*\}/g;
+const NAMED_VALUE = /\bname"?: *["']?([\w.-]+)["']?[,\s]+"?value"?: *(?:"[^"\n]*"|'[^'\n]*'|[^\n,}]*)/g;
+
+/** Removes the data of Secrets, and the values of environment variables that are named like credentials. */
+function withoutManifestSecrets(text: string): string {
+  const withoutData = (document: string): string => document.replaceAll(BLOCK_OF_DATA, '').replaceAll(MAPPING_OF_DATA, '');
+  const documents = text
+    .split(/^(?=---|- apiVersion:)/m)
+    .map((document) => (SECRET_KIND.test(document) ? withoutData(document) : document));
+  return documents.join('').replaceAll(NAMED_VALUE, (pair, name: string) => (isSecretName(name) ? name : pair));
+}
+
 /** A text without comment lines, blank lines and the credentials that it shows. Even the length of a credential is gone. */
 export function significantText(text: string): string {
   const lines = text.split(/\r?\n/).filter((line) => !COMMENT_OR_BLANK.test(line));
-  const code = lines.join('\n');
+  const code = withoutManifestSecrets(lines.join('\n'));
   const spans = [...findSecrets(code, TEXT).spans, ...findSecrets(code, { syntax: 'data' }).spans];
   return maskSpans(code, spans).replaceAll(/\*{2,}/g, '**');
 }

@@ -77,7 +77,9 @@ function curl(args: readonly string[], view: ClusterView, host?: string): Output
   const options = parseArguments(args, 'o= w= m= H= connect-timeout= max-time= *');
   const [node] = options.operands.flatMap((url) => serverAt(url, view, host) ?? []);
   if (!node) return undefined;
-  return outcome(view.observe('apiserver-ready', node), options.has('w') ? '200' : 'ok', options.has('w') ? '000' : '');
+  const answer = outcome(view.observe('apiserver-ready', node), options.has('w') ? '200' : 'ok', options.has('w') ? '000' : '');
+  // Without --fail, curl also succeeds if the server answers with an error. Only its output then shows readiness.
+  return options.has('f', 'fail', 'fail-with-body') ? answer : { ...answer, status: 0 };
 }
 
 function reachability(args: readonly string[], view: ClusterView): Output | undefined {

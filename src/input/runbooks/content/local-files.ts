@@ -24,7 +24,7 @@ const MAX_DEPTH = 8;
 export interface FileSearch {
   readonly files: RepositoryFiles;
   readonly planFile: string;
-  /** The plan and the files of its cluster. */
+  /** The plan and the snapshot of its cluster. */
   readonly inputs: ReadonlySet<string>;
 }
 

@@ -83,7 +83,11 @@ function workAt(place: Place, pair: Pair, source: PlanSource): Work {
 
   const home = folderOf(plan.at.file);
   const folders = new Set([...invocations.flatMap((one) => one.folders), folderOf(place.file), home].filter(Boolean));
-  const search = { files: repository, planFile: plan.at.file, inputs: new Set([plan.at.file, place.file, ...inventory.files]) };
+  const search = {
+    files: repository,
+    planFile: plan.at.file,
+    inputs: new Set([plan.at.file, place.file, ...inventory.nodes.map(({ at }) => at.file)]),
+  };
   const files = usedFiles(commands.map(significantText), [...folders, ''], search);
   const variables = [...files.values()].flatMap((text) => invocations.flatMap(({ variablesIn }) => variablesIn?.(text) ?? []));
 
