@@ -1,0 +1,60 @@
+/** Documented procedures on healthy clusters, with all that may keep them from a clean verdict. The labels are model-labelled. */
+import type { Cluster } from './judge.js';
+import { allAtOnce, replacing, type Twin, withoutLines } from './twins.js';
+
+/** The warnings and errors that remain, as the reason for each rule. */
+export interface Remaining {
+  readonly harms?: Readonly<Record<string, string>>;
+  readonly doubts?: Readonly<Record<string, string>>;
+}
+
+export interface Procedure extends Remaining {
+  /** A file in `scripts/`, which cites its source. */
+  readonly script: string;
+  readonly cluster: Cluster;
+  readonly twin: Twin;
+}
+
+const NO_QUORUM = 'outage/etcd-no-quorum';
+
+export const PROCEDURES: readonly Procedure[] = [
+  { script: 'kubeadm-minor-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'upgrade/kubelet-in-place') },
+  { script: 'kubeadm-patch-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl uncordon', 'outage/drain-blocked') },
+  { script: 'kubeadm-upgrade-by-node', cluster: 'kubeadm', twin: replacing('a worker before the last servers', 'cp-2 cp-3 worker-1', 'worker-1 cp-2 cp-3', 'kubelet/newer-than-apiserver') },
+  { script: 'kubespray-order', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'kubelet/newer-than-apiserver') },
+  { script: 'kubeadm-certificates', cluster: 'kubeadm', twin: withoutLines('sudo mv', 'certificate/renewed-not-loaded') },
+  { script: 'kubeadm-replace-server', cluster: 'kubeadm', twin: replacing('no reset', 'kubeadm reset --force', 'poweroff', 'etcd/dead-member-listed') },
+  { script: 'reboot', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'outage/service-unreachable') },
+  { script: 'reboot', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
+  { script: 'reboot', cluster: 'rke2', twin: withoutLines('while|until|kubectl wait', NO_QUORUM) },
+  { script: 'k3s-upgrade', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
+  { script: 'k3s-certificates', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
+  { script: 'rke2-upgrade', cluster: 'rke2', twin: replacing('agents first', /^(for node in cp[^]*?^done\n)([^]*)/m, '$2$1', 'kubelet/newer-than-apiserver') },
+  { script: 'rke2-certificates', cluster: 'rke2', twin: withoutLines('systemctl start', 'plan/left-down') },
+  { script: 'talos-upgrade', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
+  { script: 'talos-kubernetes-upgrade', cluster: 'talos', twin: replacing('a skipped minor version', '1.36.3', '1.37.3', 'control-plane/skipped-minor') },
+  { script: 'talos-reboot', cluster: 'talos', twin: replacing('no drain and no wait', /--drain\n.*/, '--wait=false', NO_QUORUM) },
+  { script: 'talos-defragment', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
+  { script: 'talos-replace-server', cluster: 'talos', twin: replacing('the member does not leave', ' reset', ' reset --graceful=false', 'etcd/dead-member-listed') },
+  { script: 'etcd-defragment-stacked', cluster: 'kubeadm', twin: allAtOnce(NO_QUORUM) },
+  { script: 'etcd-defragment-cluster', cluster: 'external-etcd', twin: replacing('all hosts at once', 'ssh etcd-1 etcdctl defrag --cluster', 'for i in 1 2 3; do ssh etcd-$i etcdctl defrag & done; wait', NO_QUORUM) },
+  { script: 'etcd-upgrade', cluster: 'external-etcd', twin: allAtOnce(NO_QUORUM) },
+  { script: 'etcd-replace-member', cluster: 'external-etcd', twin: replacing('another member is stopped', 'etcd-3 sudo systemctl stop', 'etcd-2 sudo systemctl stop', NO_QUORUM) },
+];
+
+export interface Maintenance extends Remaining {
+  readonly cluster: Cluster;
+  /** The arguments of `waves`. */
+  readonly work: readonly string[];
+}
+
+export const MAINTENANCES: readonly Maintenance[] = [
+  { cluster: 'kubeadm', work: ['--reboot'] },
+  { cluster: 'kubeadm', work: ['--run-on-node', 'apt-get -y upgrade', '--reboot'] },
+  { cluster: 'kubeadm', work: ['--to', '1.36.3'] },
+  { cluster: 'external-etcd', work: ['--reboot'] },
+  { cluster: 'k3s', work: ['--reboot'] },
+  { cluster: 'rke2', work: ['--reboot'] },
+  { cluster: 'rke2', work: ['--to', '1.36.3+rke2r1'] },
+  { cluster: 'talos', work: ['--reboot'] },
+];
