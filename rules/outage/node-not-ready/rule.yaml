@@ -58,7 +58,10 @@ fix:
 unless: |
   Nodes that the plan stops, and drained nodes whose kubelet it stops, are not counted. Periods of up to one minute are
   a warning while other nodes are Ready: pods keep running, and only Services without other endpoints fail. Undrained nodes
-  that a step cuts off the network are a warning.
+  that a step cuts off the network are a warning. If a step stops the kubelet or the local API server of a node for a
+  limited time, that is informational where nothing relies on the node. It must be known to run only static Pods,
+  DaemonSets whose Services have no users, and DNS pods while another one answers. The cluster must have no
+  MachineHealthCheck.
 sources:
   - https://github.com/kubernetes/kubernetes/issues/87615
   - https://github.com/kubernetes/kubernetes/issues/121793

@@ -27,7 +27,8 @@ fix:
       on those that must not move.
 unless: |
   DaemonSet pods, static pods, pods that tolerate the whole downtime, and replaced or removed nodes are excluded. If the
-  node's pods are unknown, the certainty is "possible".
+  node's pods are unknown, the certainty is "possible". The eviction of a DNS pod is informational if
+  outage/node-not-ready is, because nothing relies on its node.
 sources:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions
   - https://kubernetes.io/docs/concepts/architecture/nodes/#condition

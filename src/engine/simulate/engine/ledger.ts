@@ -14,6 +14,8 @@ export interface ImpactInterval extends ImpactExtent, ImpactDetails {
   readonly exposure: boolean;
   /** Set if the impact is discarded when it ends by itself, without an event that ends it. */
   readonly onlyIfEndless?: true;
+  /** No one notices the impact, provided that it ends. */
+  readonly isUnnoticed?: boolean;
 }
 type ImpactExtent = Pick<Impact, 'kind' | 'class' | 'nodes' | 'exact' | 'from' | 'to' | 'fraction' | 'pinned'>;
 type ImpactDetails = Pick<Impact, 'endedBy' | 'target' | 'asks' | 'refused' | 'alone' | 'afterRetries'>;
@@ -127,6 +129,7 @@ export function createImpactLedger(now: () => number): ImpactLedger {
       if (refused !== undefined) opened.refused = refused;
       if (alone) opened.alone = true;
       if (impact.onlyIfEndless) opened.onlyIfEndless = true;
+      if (impact.isUnnoticed) opened.isUnnoticed = true;
       if (afterRetries) opened.afterRetries = afterRetries;
       lanes.set(key, opened);
     },

@@ -5,6 +5,7 @@ import type { Machine } from '../nodes/machines.js';
 import { kubeconfigOfKubelet, usesLocalApiserver } from '../control-plane/local-apiserver.js';
 import { type EvictionRisk, evictionRiskOf, podSetsRunningOn } from '../workload/tolerations.js';
 import type { Observer } from './observer.js';
+import { isSpareNode, recordNodeImpact } from './spare-nodes.js';
 import { zoneOf } from '../nodes/zones.js';
 import type { World } from '../engine/world.js';
 import { areEvictablePodsKnown } from '../workload/evictable.js';
@@ -13,6 +14,8 @@ import { areEvictablePodsKnown } from '../workload/evictable.js';
 interface Disconnected {
   readonly since: number;
   tainted?: number;
+  /** Whether something has relied on the node since it became NotReady. */
+  isNoticed?: boolean;
   /** The eviction risk when it was tainted. */
   risk?: EvictionRisk;
 }
@@ -21,15 +24,8 @@ interface Disconnected {
  * Kubelets that use only their local API server (kubeadm's ControlPlaneKubeletLocalMode) send no heartbeats while it is down, even if other
  * API servers serve. Hosts that are down altogether are left to `observeHosts`.
  */
-export function observeLocalKubelets({
-  before: inventory,
-  choices,
-  machines,
-  clock,
-  workloads,
-  lifecycle,
-  ledger,
-}: World): Observer | undefined {
+export function observeLocalKubelets(world: World): Observer | undefined {
+  const { before: inventory, choices, machines, clock, workloads, lifecycle, ledger } = world;
   const { grace, toleration } = lifecycle;
   const control = machines.all.filter(({ host }) => host.controlPlane && usesLocalApiserver(inventory, host.node) !== false);
   if (control.length === 0) return undefined;
@@ -55,8 +51,8 @@ export function observeLocalKubelets({
     const { halted } = machine;
     if (!machine.up || !halted) {
       if (!disconnected.delete(machine)) return;
-      ledger.state('node-not-ready', `local ${name}`, null);
-      ledger.state('pod-eviction', `local ${name}`, null);
+      recordNodeImpact(ledger, 'node-not-ready', `local ${name}`, null);
+      recordNodeImpact(ledger, 'pod-eviction', `local ${name}`, null);
       return;
     }
     const followsCut = halted.code === 'api-server-back-off';
@@ -71,8 +67,10 @@ export function observeLocalKubelets({
     if (lifecycle.from() === undefined) return;
     const missed = clock.now - known.since >= grace && clock.now - lifecycle.since(known.since) >= grace;
     if (!missed || !isLocal(machine)) return;
-    const impact = { class: { node: name }, nodes: 1, causes: [halted, localOnlyCause(inventory, machine, known.since)] };
-    ledger.state('node-not-ready', `local ${name}`, followsCut ? { ...impact, alone: true } : impact);
+    known.isNoticed ||= !isSpareNode(world, name);
+    const causes = [halted, localOnlyCause(inventory, machine, known.since)];
+    const impact = { class: { node: name }, nodes: 1, causes, isUnnoticed: !known.isNoticed };
+    recordNodeImpact(ledger, 'node-not-ready', `local ${name}`, followsCut ? { ...impact, alone: true } : impact);
     if (known.tainted === undefined && lifecycle.state(zoneOf(machine.host.node)) === 'evicting') {
       known.tainted = clock.now;
       known.risk = evictionRiskOf(podSetsRunningOn(workloads, name), areEvictablePodsKnown(inventory, machine.host.node), toleration);
@@ -82,7 +80,7 @@ export function observeLocalKubelets({
     if (tainted === undefined || risk === undefined) return;
     const { after, known: all } = risk;
     const evicted = after !== null && clock.now - tainted >= after && clock.now - lifecycle.since(tainted) >= after;
-    ledger.state('pod-eviction', `local ${name}`, evicted ? { ...impact, exposure: !all } : null);
+    recordNodeImpact(ledger, 'pod-eviction', `local ${name}`, evicted ? { ...impact, exposure: !all } : null);
   }
 
   return () => {

@@ -18,6 +18,7 @@ import {
 } from '../workload/tolerations.js';
 import { NO_RISK } from './hosts.js';
 import type { Observer } from './observer.js';
+import { isSpareNode, recordNodeImpact } from './spare-nodes.js';
 import type { TaintingMode } from '../nodes/eviction-policy.js';
 import type { World } from '../engine/world.js';
 import { areEvictablePodsKnown } from '../workload/evictable.js';
@@ -38,6 +39,8 @@ interface NotReadyNodes {
 interface NotReadyStop {
   hosts: readonly NotReadyNodes[];
   others: NotReadyNodes;
+  /** Whether something has relied on one of the nodes since then. */
+  isNoticed?: boolean;
   readonly causes: readonly Cause[];
   readonly class: { readonly node?: string };
 }
@@ -89,16 +92,17 @@ export function observeStoppedKubelets(world: World): Observer {
     if (lifecycle.from() === undefined || !isPast(stop.at, delay)) return;
     let of = notReady.get(stop);
     if (!of) notReady.set(stop, (of = markNotReady(world, stop)));
-    const impact = { class: of.class, causes: of.causes };
+    of.isNoticed ||= !areSpareNodes(world, stop);
+    const impact = { class: of.class, causes: of.causes, isUnnoticed: !of.isNoticed };
     // A drained node is under maintenance, like one that is rebooted, until it is uncordoned.
     const isOutage = !nodeState.isBatchDrained(stop.batch);
-    ledger.state('node-not-ready', `stopped ${stop.step}`, isOutage ? { ...impact, nodes: stop.concurrent } : null);
+    recordNodeImpact(ledger, 'node-not-ready', `stopped ${stop.step}`, isOutage ? { ...impact, nodes: stop.concurrent } : null);
     const all = [...of.hosts, of.others];
     for (const nodes of all) evict(stop, nodes, modeOf(nodes.zone));
     const evicted = all.filter(isEvicted);
     const nodes = evicted.reduce((sum, { risk }) => sum + risk.nodes, 0);
     const exposure = evicted.every(({ risk }) => !risk.known);
-    ledger.state('pod-eviction', `stopped ${stop.step}`, nodes > 0 ? { ...impact, nodes, exposure } : null);
+    recordNodeImpact(ledger, 'pod-eviction', `stopped ${stop.step}`, nodes > 0 ? { ...impact, nodes, exposure } : null);
   }
 
   /** The nodes of a stop whose kubelets have started are Ready again. */
@@ -118,8 +122,8 @@ export function observeStoppedKubelets(world: World): Observer {
     for (const chosen of started.flatMap(({ terminating }) => terminating)) pods.evict(chosen, reasonOf(stop), undefined);
     if (stop.concurrent > 0) return;
     notReady.delete(stop);
-    ledger.state('node-not-ready', `stopped ${stop.step}`, null);
-    ledger.state('pod-eviction', `stopped ${stop.step}`, null);
+    recordNodeImpact(ledger, 'node-not-ready', `stopped ${stop.step}`, null);
+    recordNodeImpact(ledger, 'pod-eviction', `stopped ${stop.step}`, null);
   }
 
   return () => {
@@ -131,6 +135,10 @@ export function observeStoppedKubelets(world: World): Observer {
     for (const stop of stopped) update(stop, modeOf);
   };
 }
+
+/** The pods of nodes that are not simulated individually are not followed. */
+const areSpareNodes = (world: World, { hosts, classes }: Nodes): boolean =>
+  [...classes.values()].every((count) => count === 0) && hosts.every((host) => isSpareNode(world, host));
 
 const markUnschedulable = ({ nodeState }: World, stop: StoppedKubelets, nodes: Nodes, on: boolean): void =>
   nodeState.taint({ ...EMPTY_BATCH, ...nodes }, { key: taintOf(stop).key, effect: 'NoSchedule' }, on);

@@ -175,12 +175,13 @@ const lengthOf = ({ from, to }: OutageInterval): number => (to === null ? Number
 
 /**
  * Whether an impact is too brief to notice: rules that are stale for one health check while no pod moves, or a new connection that hangs
- * until the client's dial timeout.
+ * until the client's dial timeout. For an impact that no one notices, any length with an end is brief enough.
  */
 export function isMaskedByRetries(interval: ImpactInterval, length: number, fraction = interval.fraction): boolean {
   // A drain that waits for a budget and then continues is normal. One that gives up has failed, however soon.
   if (interval.kind === 'drain-blocked') return interval.endedBy === undefined && length <= BRIEF_BUDGET_WAIT;
   if (length <= BRIEF_IMPACT_THRESHOLD) return true;
+  if (interval.isUnnoticed) return Number.isFinite(length);
   // In a full outage, controller leaders give up first. Their last attempt is one retry period before the renew deadline.
   if (interval.kind === 'api-unavailable' || interval.class['needs'] === 'api-service')
     return fraction < 1 ? length <= DIAL_TIMEOUT : length < LEADER_RENEW_DEADLINE - LEADER_RETRY_PERIOD;

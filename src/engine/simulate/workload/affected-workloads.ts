@@ -73,7 +73,8 @@ const ownerlessEndpoints = memoize((inventory: Inventory): readonly WorkloadFact
   );
 });
 
-const workloadsByNode = memoize((inventory: Inventory) => {
+/** The workloads, apart from cluster DNS, that the inventory has on each node. */
+export const workloadsByNode = memoize((inventory: Inventory) => {
   const byNode = new Map<string | undefined, WorkloadFacts[]>();
   for (const facts of [...workloadFacts(inventory), ...ownerlessEndpoints(inventory)])
     for (const { node } of facts.pods) append(byNode, node, facts);
