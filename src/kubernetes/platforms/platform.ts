@@ -46,6 +46,8 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
 
   /** etcd runs on every control-plane node without a Pod, and is upgraded with the operating system instead of with Kubernetes. */
   readonly hasEtcdInOs?: true;
+  /** With stacked etcd, each API server uses only the member on its own host. */
+  readonly usesLocalEtcd?: true;
   /** What becomes of the etcd member of a machine that is gone: it stays registered, or is removed when the Node is deleted. */
   readonly etcdMemberOfLostNode?: 'stays' | 'leaves-with-node';
   /** The name of the platform's etcd membership controller, if an image is that of the controller. */

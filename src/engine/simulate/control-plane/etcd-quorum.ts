@@ -28,7 +28,7 @@ export interface Membership {
   version: number;
 }
 
-type Quorum = Pick<Etcd, 'quorum' | 'out' | 'isNeeded' | 'rejoinTimes' | 'allRejoinedAt'>;
+type Quorum = Pick<Etcd, 'quorum' | 'out' | 'isNeeded' | 'confirmRejoined' | 'rejoinTimes' | 'allRejoinedAt'>;
 
 const isCertainlyIn = ({ replaced, rejoin }: MemberState, now: number): boolean =>
   replaced === undefined && (rejoin === null || (rejoin !== undefined && rejoin.most <= now));
@@ -92,6 +92,12 @@ export function createQuorum(
       const needs = majorityOf(others.length);
       if (isUndeclared || !members.has(host) || others.filter(isIn).length >= needs) return false;
       return votes(members.get(host)!) && others.filter(votes).length < needs;
+    },
+    confirmRejoined(host) {
+      const member = members.get(host);
+      if (!member || isIn(member) || isCertainlyOut(member, clock.now)) return;
+      membership.version++;
+      member.rejoin = { least: clock.now, likely: clock.now, most: clock.now };
     },
     allRejoinedAt() {
       let last = clock.now;

@@ -36,6 +36,8 @@ export interface Etcd {
   readonly out: () => readonly string[];
   /** Whether the others would have no quorum without this voting member, in which case etcd refuses to remove it. */
   readonly isNeeded: (host: string) => boolean;
+  /** A check has shown that the member on a host serves. That settles its rejoin time, if it may have rejoined by now. */
+  readonly confirmRejoined: (host: string) => void;
   /** The future times at which a member may rejoin. */
   readonly rejoinTimes: () => readonly number[];
   /** When all members will have rejoined in this run. Undefined while one is down. */

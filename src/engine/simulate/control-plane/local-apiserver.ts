@@ -1,5 +1,6 @@
 import { splitEndpoint } from '../../../kubernetes/dependencies/address-index.js';
 import { hostKey, isLoopback } from '../../../kubernetes/dependencies/ip-range.js';
+import { memoize } from '../../../model/memoize.js';
 import { registered } from '../../../model/registry.js';
 import type { ApiClient, Inventory, Node } from '../../../model/inventory.js';
 import { platformOf } from '../../../kubernetes/platforms/detect.js';
@@ -19,3 +20,11 @@ export function usesLocalApiserver(inventory: Inventory, node: Node): boolean | 
   const known = kubelet?.featureGates?.ControlPlaneKubeletLocalMode ?? hasLocalKubelet?.(inventory);
   return known ?? (connectsLocally?.('kubelet', kubeletVersion ?? inventory.kubernetesVersion) ? undefined : false);
 }
+
+/** Whether each API server is known to use only the etcd member on its own host. */
+export const usesLocalEtcd = memoize((inventory: Inventory): boolean => {
+  if (inventory.etcd?.topology !== 'stacked') return false;
+  const servers = inventory.controlPlane?.apiserver?.flags?.['etcd-servers'];
+  if (servers === undefined) return platformOf(inventory)?.usesLocalEtcd === true;
+  return servers.split(',').every((url) => isLoopback(splitEndpoint(url).host));
+});

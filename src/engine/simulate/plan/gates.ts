@@ -2,6 +2,7 @@ import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
 import { placeOf } from '../../../model/place.js';
 import type { Gate, Step } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
+import { usesLocalEtcd } from '../control-plane/local-apiserver.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { type Batch, EMPTY_BATCH } from './batches.js';
 import { checksAnyOf, unmetHostGateReason } from './host-gates.js';
@@ -118,6 +119,8 @@ function apiserversNotReady(world: World, own: readonly string[]): Worded | unde
   if (!world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
   // These API servers are now known to have started.
   for (const host of own) world.readySince.delete(host);
+  // The health endpoints of an API server fail while its etcd does not answer.
+  if (usesLocalEtcd(world.inventory())) for (const host of own) world.etcd?.confirmRejoined(host);
   return undefined;
 }
 

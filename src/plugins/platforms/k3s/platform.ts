@@ -21,6 +21,8 @@ export const SHARED_WITH_RKE2 = {
   renewsCertificatesOnStart: true,
   // `pkg/etcd/member_controller.go`
   etcdMemberOfLostNode: 'leaves-with-node',
+  // `pkg/etcd/etcd.go`, getEndpoints
+  usesLocalEtcd: true,
   // `pkg/server/server.go`
   hasTrueRoleLabels: true,
   // `pkg/agent/syssetup/setup.go`

@@ -24,6 +24,8 @@ export const kubeadm: Platform = {
   name: 'kubeadm',
   title: 'kubeadm',
   etcdMemberOfLostNode: 'stays',
+  // https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/#stacked-etcd-topology
+  usesLocalEtcd: true,
   // Controllers: kubernetes#94398; backported to 1.19 in #94442
   // ControlPlaneKubeletLocalMode: kubernetes/enhancements#4471, kubernetes#125780; enabled by default in kubernetes#129956
   connectsLocally: (component, version) => isSince(version, component === 'kubelet' ? '1.33.0' : '1.20.0'),
