@@ -13,16 +13,26 @@ export function manifestsOperation({ calls, flow }: CommandEffects): string | un
   return effect?.kind === 'manifests' && effect.component === undefined ? effect.operation : undefined;
 }
 
-/** Moving all manifests, as before an etcd restore, stops or starts both the API server and etcd. */
-export const withManifests = (plan: Plan): Plan =>
-  rewriteActions(plan, (step) => {
+const CONTROLLERS = ['kube-controller-manager', 'kube-scheduler'];
+
+/** Moving all manifests, as for an etcd restore or new certificates, stops or starts the whole control plane of a host. */
+export function withManifests(plan: Plan): Plan {
+  /** The targets whose manifests are all away. Elsewhere, a wildcard may bring back only some, and the controllers keep running. */
+  const emptied = new Set<string>();
+  return rewriteActions(plan, (step, batch) => {
     const operation = manifestsOperation(inferredEffects(step));
     if (operation === undefined) return undefined;
+    const target = JSON.stringify(step.nodes ?? batch);
+    if (operation === 'stop') emptied.add(target);
+    const controllers = emptied.has(target) ? CONTROLLERS : [];
+    if (operation === 'start') emptied.delete(target);
     const [first, last] = operation === 'stop' ? (['kube-apiserver', 'etcd'] as const) : (['etcd', 'kube-apiserver'] as const);
     const restart = simulatedAs(step, { action: 'restart', operation, component: last });
     const { wait: _wait, caveats: _caveats, ...before } = restart;
-    return [{ ...before, id: `${step.id}/${first}`, component: first, gates: [], duration: NO_TIME, unwritten: true }, restart];
+    const implied = { ...before, gates: [], duration: NO_TIME, unwritten: true as const };
+    return [...[first, ...controllers].map((component) => ({ ...implied, id: `${step.id}/${component}`, component })), restart];
   });
+}
 
 /** Our own estimate for `systemctl stop kubelet`. The default duration is that of a whole restart, during which the node would go NotReady. */
 const UNIT_STOP = { least: 1000, likely: 1000, most: 1000 };
