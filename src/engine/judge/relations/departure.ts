@@ -1,6 +1,7 @@
 import { hasTrait } from '../../../model/actions.js';
 import { hasTag } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
+import type { Action } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { serversOf } from '../facts/api-path.js';
 import { relation, type Row, type World } from '../relation.js';
@@ -29,7 +30,8 @@ export const departure = relation({
   rows(world) {
     const left: string[] = [];
     return (world.whole ?? world).timeline.steps.flatMap((execution): Row<typeof fields>[] => {
-      const { action, step, id } = execution;
+      const { step, id } = execution;
+      const action = actionOf(execution);
       if (!hasTrait(action, 'discardsHost')) return [];
       const names = serversOf(execution, world.inventory);
       const removed = names.map((name) => step.keepsEtcdMember || isRemoved(name, execution, world));
@@ -47,11 +49,14 @@ export const departure = relation({
   },
 });
 
+/** A shutdown is a removal if a later step deletes the Node. */
+const actionOf = ({ action, step }: TimelineStep): Action => (step.retires ? 'remove' : action);
+
 /** A replacement cannot join while the old member is listed. Without a replacement, the member may also be removed later. */
 function isRemoved(name: string, gone: TimelineStep, world: World): boolean {
   const { steps } = (world.whole ?? world).timeline;
   return steps.some((execution) => {
-    const inTime = gone.action === 'remove' || execution.from <= gone.from;
+    const inTime = actionOf(gone) === 'remove' || execution.from <= gone.from;
     if (!inTime || execution === gone) return false;
     if (execution.action === 'run') return hasTag(execution.step, 'may-remove-etcd-member');
     return (
