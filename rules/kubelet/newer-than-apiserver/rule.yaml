@@ -1,4 +1,4 @@
-severity: 'skew.served ? "warning" : "error"'
+severity: 'skew.transient && skew.ahead == 1 ? "info" : skew.served ? "warning" : "error"'
 meaning: harm
 confidence: high
 for: { skew: skew }
@@ -21,8 +21,11 @@ fix: |
 unless: |
   Patch differences are allowed. A control-plane node whose own API server is already upgraded is only a warning,
   because its kubelet may still reach an older one through the load balancer. It is not reported when kubeadm
-  (`installer`) upgrades it to 1.33 or later, where ControlPlaneKubeletLocalMode is enabled by default.
+  (`installer`) upgrades it to 1.33 or later, where ControlPlaneKubeletLocalMode is enabled by default. A lead
+  of one minor version is informational on a control-plane node that stays drained until its own API server is upgraded,
+  as in Kubespray. The plan must also upgrade every other API server that this kubelet can reach.
 sources:
+  - https://github.com/kubernetes-sigs/kubespray/blob/master/playbooks/upgrade_cluster.yml
   - https://github.com/kubernetes/kubernetes/pull/125582
   - https://github.com/kubernetes/kubernetes/pull/125780
   - https://github.com/kubernetes/kubernetes/pull/129956

@@ -5,6 +5,7 @@ import type { TimelineStep } from '../../../model/timeline.js';
 import { compareMinors, compareVersions, parseVersion } from '../../../kubernetes/versions.js';
 import { platformInPlan } from '../../../kubernetes/platforms/detect.js';
 import type { Platform } from '../../../kubernetes/platforms/platform.js';
+import { apiserverOn, hasCaughtUp, isDrainedUntilServed } from '../facts/drained-skew.js';
 import { relation, type Row } from '../relation.js';
 import { type Component, COMPONENTS, type Running, type VersionSnapshot, versionSnapshots, versionSpan } from '../facts/upgrades.js';
 
@@ -20,6 +21,10 @@ const fields = {
   },
   behind: { type: 'int', what: 'minor versions behind newest, negative if ahead; unknown in the same cases as ahead' },
   served: { type: 'bool', what: 'whether kube-apiserver runs on its own host and is no older' },
+  transient: {
+    type: 'bool',
+    what: 'whether the step changes it only on control-plane nodes that stay drained until their own API server is no older, and it ends the plan no newer than any that it can reach',
+  },
   changed: { type: 'bool', what: 'whether the step changed this component rather than kube-apiserver' },
   lowered: { type: 'bool', what: 'whether the step lowered the oldest kube-apiserver version' },
   step: { type: 'string', what: 'id of the step that causes this skew; empty at the start of the plan' },
@@ -71,8 +76,12 @@ export const skew = relation({
       return groups(running, isOneProcess).flatMap(([local, own]): Row<typeof fields>[] => {
         const { component, version, place, of } = own[0]!;
         const count = sumOf(own, (one) => one.count);
-        const changed = had !== undefined && own.some((one) => !had.has(instance(one)));
-        const key = [component, version, api.oldest, api.newest, local, changed].join('\0');
+        const upgraded = had === undefined ? [] : own.filter((one) => !had.has(instance(one)));
+        const changed = upgraded.length > 0;
+        const isTransient = (one: Running): boolean =>
+          endsWithinSkew(one, all.at(-1)!, platform) && isDrainedUntilServed(one, execution!, inventory, timeline.steps);
+        const transient = changed && local !== '' && upgraded.every(isTransient);
+        const key = [component, version, api.oldest, api.newest, local, changed, transient].join('\0');
         if (seen.has(key)) return [];
         seen.add(key);
         const reach = reachOf(component, local, api, platform);
@@ -96,6 +105,7 @@ export const skew = relation({
               ahead: sure(0),
               behind: sure(1),
               served: local !== '' && compareVersions(parseVersion(local)!, parseVersion(version)!) >= 0,
+              transient,
               changed,
               lowered,
               step: execution && !initialLags.has(lag) ? execution.id : '',
@@ -124,6 +134,7 @@ const UNKNOWN_SERVER = {
   ahead: undefined,
   behind: undefined,
   served: undefined,
+  transient: false,
   changed: true,
   lowered: false,
 } as const;
@@ -153,6 +164,12 @@ function reachOf(component: Component, local: string, api: Reach, platform: Plat
   const isController = component === 'kube-controller-manager' || component === 'kube-scheduler';
   if (!isController || !(platform ?? registered('defaultPlatform')).connectsLocally?.('controllers', api.oldest)) return all;
   return { surely: own, maybe: platform ? own : api };
+}
+
+/** Whether an instance is no newer than any API server that it may use at the end of the plan. */
+function endsWithinSkew({ component, of, version }: Running, last: VersionSnapshot, platform: Platform | undefined): boolean {
+  const reach = reachOf(component, apiserverOn(of, last) ?? '', serversOf(last.running)!, platform);
+  return hasCaughtUp(reach.maybe.oldest, version);
 }
 
 /**
