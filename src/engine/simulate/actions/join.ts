@@ -2,6 +2,7 @@ import { splitEndpoint } from '../../../kubernetes/dependencies/address-index.js
 import { apiPathOf } from '../../../kubernetes/dependencies/api-endpoints.js';
 import { registered } from '../../../model/registry.js';
 import { leavesStaleMembers } from '../../../kubernetes/stale-etcd-members.js';
+import { platformOf } from '../../../kubernetes/platforms/detect.js';
 import { endpointNode } from '../../../kubernetes/api-endpoint.js';
 import { list } from '../../../model/list.js';
 import { placeOf } from '../../../model/place.js';
@@ -114,7 +115,7 @@ export function joinControlPlane(world: World, step: ActionStep, batch: Batch): 
     }
   }
   if (fresh.length === 0) return;
-  const isRouted = hasUnknownBackends(world) && routesToNewServers(world, step);
+  const isRouted = hasUnknownBackends(world) && (discoversServers(world) || routesToNewServers(world, step));
   for (const host of fresh) world.rotation.admit(host, isRouted);
   reloadBalancerSettings(world, world.inventory());
 }
@@ -131,6 +132,10 @@ function hasUnknownBackends({ population, inventory }: World): boolean {
     (endpointNode(now) === undefined && population.classes.some(({ balancer }) => isDirectApiPath(balancer)))
   );
 }
+
+/** Whether nodes learn of new API servers by themselves, and the input has no load balancer that might not. */
+const discoversServers = ({ before }: World): boolean =>
+  platformOf(before)?.balancesOnEachNode === true && !before.loadBalancers.some(({ fronts }) => fronts === 'kube-apiserver');
 
 const routesToNewServers = (world: World, step: ActionStep): boolean =>
   world.choices.fact({
