@@ -55,7 +55,8 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
       );
       const failing = impacts.filter(isError);
       // In a sample, a run that also differs in another unknown does not show what this value causes.
-      const isIsolated = exploration.exhaustive || unlikely.get(sample.likely)! <= 1;
+      const ownDeviations = option === uncertainty.likely ? 0 : 1;
+      const isIsolated = exploration.exhaustive || unlikely.get(sample.likely)! <= ownDeviations;
       const errors = isIsolated ? [...new Set(failing.map(kindAndTarget))] : [];
       return [
         { value, clause: describeOption(uncertainty, option), lengths, errors, error: failing.length > 0 || hasOtherError(dependsOnFact) },
