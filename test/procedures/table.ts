@@ -5,6 +5,8 @@ import { allAtOnce, replacing, type Twin, withoutLines } from './twins.js';
 /** The warnings and errors that remain, as the reason for each rule. */
 export interface Remaining {
   readonly harms?: Readonly<Record<string, string>>;
+  /** Known failures: harms that are reported, and are not real. */
+  readonly falseAlarms?: Readonly<Record<string, string>>;
   readonly doubts?: Readonly<Record<string, string>>;
 }
 
@@ -16,36 +18,121 @@ export interface Procedure extends Remaining {
 }
 
 const NO_QUORUM = 'outage/etcd-no-quorum';
+const NO_API = 'outage/api-unavailable';
+
+const SLOW_BALANCER = {
+  [NO_API]: 'The documented HAProxy needs three checks, 10s apart, to notice a stopped server, and does not redispatch.',
+};
+const ONE_DNS_POD = {
+  'outage/dns-resolution': 'The cluster has one CoreDNS pod, which the drain evicts before its replacement is Ready.',
+  'dns/no-lameduck': 'That pod stops answering before it has left the Service rules.',
+};
+const AGENT_BALANCER = {
+  'outage/node-not-ready': 'Kubelets are simulated behind the slow HAProxy, although each agent has a load balancer of its own.',
+};
 
 export const PROCEDURES: readonly Procedure[] = [
   { script: 'kubeadm-minor-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'upgrade/kubelet-in-place') },
   { script: 'kubeadm-patch-upgrade', cluster: 'kubeadm', twin: withoutLines('kubectl uncordon', 'outage/drain-blocked') },
-  { script: 'kubeadm-upgrade-by-node', cluster: 'kubeadm', twin: replacing('a worker before the last servers', 'cp-2 cp-3 worker-1', 'worker-1 cp-2 cp-3', 'kubelet/newer-than-apiserver') },
+  {
+    script: 'kubeadm-upgrade-by-node',
+    cluster: 'kubeadm',
+    twin: replacing('a worker before the last servers', 'cp-2 cp-3 worker-1', 'worker-1 cp-2 cp-3', 'kubelet/newer-than-apiserver'),
+    doubts: { 'input/plan': 'killall is not simulated.' },
+  },
   { script: 'kubespray-order', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'kubelet/newer-than-apiserver') },
   { script: 'kubeadm-certificates', cluster: 'kubeadm', twin: withoutLines('sudo mv', 'certificate/renewed-not-loaded') },
-  { script: 'kubeadm-replace-server', cluster: 'kubeadm', twin: replacing('no reset', 'kubeadm reset --force', 'poweroff', 'etcd/dead-member-listed') },
+  {
+    script: 'kubeadm-replace-server',
+    cluster: 'kubeadm',
+    twin: replacing('no reset', 'kubeadm reset --force', 'poweroff', 'etcd/dead-member-listed'),
+  },
   { script: 'reboot', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'outage/service-unreachable') },
-  { script: 'reboot', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
-  { script: 'reboot', cluster: 'rke2', twin: withoutLines('while|until|kubectl wait', NO_QUORUM) },
-  { script: 'k3s-upgrade', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
-  { script: 'k3s-certificates', cluster: 'k3s', twin: allAtOnce(NO_QUORUM) },
-  { script: 'rke2-upgrade', cluster: 'rke2', twin: replacing('agents first', /^(for node in cp[^]*?^done\n)([^]*)/m, '$2$1', 'kubelet/newer-than-apiserver') },
-  { script: 'rke2-certificates', cluster: 'rke2', twin: withoutLines('systemctl start', 'plan/left-down') },
+  {
+    script: 'reboot',
+    cluster: 'k3s',
+    twin: allAtOnce(NO_QUORUM),
+    harms: { ...SLOW_BALANCER, ...ONE_DNS_POD },
+    falseAlarms: AGENT_BALANCER,
+  },
+  {
+    script: 'reboot',
+    cluster: 'rke2',
+    twin: withoutLines('while|until|kubectl wait', NO_QUORUM),
+    harms: SLOW_BALANCER,
+    falseAlarms: AGENT_BALANCER,
+  },
+  {
+    script: 'k3s-upgrade',
+    cluster: 'k3s',
+    twin: allAtOnce(NO_QUORUM),
+    harms: { 'upgrade/regression': 'The kubelet of 1.36.2 leaks memory, and the version data has no later k3s.' },
+  },
+  {
+    script: 'k3s-certificates',
+    cluster: 'k3s',
+    twin: allAtOnce(NO_QUORUM),
+    harms: {
+      ...SLOW_BALANCER,
+      'outage/node-not-ready': 'The undrained node of the only CoreDNS pod is NotReady if k3s stays down for the grace period.',
+      'outage/dns-resolution': 'That pod then leaves the endpoints.',
+    },
+    falseAlarms: { 'outage/pod-eviction': 'The rotation is taken to last up to five minutes, as if a person typed it.' },
+  },
+  {
+    script: 'rke2-upgrade',
+    cluster: 'rke2',
+    twin: replacing('agents first', /^(for node in cp[\s\S]*?^done\n)([\s\S]*)/m, '$2$1', 'kubelet/newer-than-apiserver'),
+  },
+  { script: 'rke2-certificates', cluster: 'rke2', twin: withoutLines('systemctl start', 'outage/node-not-ready') },
   { script: 'talos-upgrade', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
-  { script: 'talos-kubernetes-upgrade', cluster: 'talos', twin: replacing('a skipped minor version', '1.36.3', '1.37.3', 'control-plane/skipped-minor') },
+  {
+    script: 'talos-kubernetes-upgrade',
+    cluster: 'talos',
+    twin: replacing('a skipped minor version', '1.36.3', '1.37.3', 'control-plane/skipped-minor'),
+  },
   { script: 'talos-reboot', cluster: 'talos', twin: replacing('no drain and no wait', /--drain\n.*/, '--wait=false', NO_QUORUM) },
-  { script: 'talos-defragment', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
-  { script: 'talos-replace-server', cluster: 'talos', twin: replacing('the member does not leave', ' reset', ' reset --graceful=false', 'etcd/dead-member-listed') },
-  { script: 'etcd-defragment-stacked', cluster: 'kubeadm', twin: allAtOnce(NO_QUORUM) },
-  { script: 'etcd-defragment-cluster', cluster: 'external-etcd', twin: replacing('all hosts at once', 'ssh etcd-1 etcdctl defrag --cluster', 'for i in 1 2 3; do ssh etcd-$i etcdctl defrag & done; wait', NO_QUORUM) },
-  { script: 'etcd-upgrade', cluster: 'external-etcd', twin: allAtOnce(NO_QUORUM) },
-  { script: 'etcd-replace-member', cluster: 'external-etcd', twin: replacing('another member is stopped', 'etcd-3 sudo systemctl stop', 'etcd-2 sudo systemctl stop', NO_QUORUM) },
+  { script: 'talos-defragment', cluster: 'talos', twin: allAtOnce(NO_API) },
+  {
+    script: 'talos-replace-server',
+    cluster: 'talos',
+    twin: replacing('the member does not leave', ' reset', ' reset --graceful=false', 'plan/gate-never-holds'),
+    doubts: { 'input/plan': 'The configuration of the new machine is not read, so its join is not simulated.' },
+  },
+  { script: 'etcd-defragment-stacked', cluster: 'kubeadm', twin: allAtOnce(NO_API) },
+  {
+    script: 'etcd-defragment-cluster',
+    cluster: 'external-etcd',
+    twin: replacing(
+      'all hosts at once',
+      'ssh etcd-1 etcdctl defrag --cluster',
+      'for i in 1 2 3; do ssh etcd-$i etcdctl defrag & done; wait',
+      NO_API,
+    ),
+  },
+  {
+    script: 'etcd-upgrade',
+    cluster: 'external-etcd',
+    twin: allAtOnce(NO_QUORUM),
+    doubts: { 'input/plan': 'The version of the copied binary is unknown.' },
+  },
+  {
+    script: 'etcd-replace-member',
+    cluster: 'external-etcd',
+    twin: {
+      ...replacing('another member is stopped', 'etcd-3 sudo systemctl stop', 'etcd-2 sudo systemctl stop', NO_QUORUM),
+      knownFailure: 'The removal is not simulated, so only the endless wait is reported.',
+    },
+    doubts: { 'input/plan': 'The member ID is known only at run time. Neither the changes of membership nor the wipe are simulated.' },
+  },
 ];
 
 export interface Maintenance extends Remaining {
   readonly cluster: Cluster;
   /** The arguments of `waves`. */
   readonly work: readonly string[];
+  /** The order fails `lint`, so no plan or script is emitted. */
+  readonly isRefused?: true;
 }
 
 export const MAINTENANCES: readonly Maintenance[] = [
@@ -53,8 +140,8 @@ export const MAINTENANCES: readonly Maintenance[] = [
   { cluster: 'kubeadm', work: ['--run-on-node', 'apt-get -y upgrade', '--reboot'] },
   { cluster: 'kubeadm', work: ['--to', '1.36.3'] },
   { cluster: 'external-etcd', work: ['--reboot'] },
-  { cluster: 'k3s', work: ['--reboot'] },
-  { cluster: 'rke2', work: ['--reboot'] },
+  { cluster: 'k3s', work: ['--reboot'], harms: { ...SLOW_BALANCER, ...ONE_DNS_POD }, isRefused: true },
+  { cluster: 'rke2', work: ['--reboot'], harms: SLOW_BALANCER, falseAlarms: AGENT_BALANCER },
   { cluster: 'rke2', work: ['--to', '1.36.3+rke2r1'] },
   { cluster: 'talos', work: ['--reboot'] },
 ];

@@ -19,10 +19,15 @@ export function carelessScript(script: string, { edits }: Twin): string {
   }, script);
 }
 
-export const replacing = (mistake: string, from: string | RegExp, to: string, harm: string): Twin => ({ mistake, edits: [[from, to]], harm });
+export const replacing = (mistake: string, from: string | RegExp, to: string, harm: string): Twin => ({
+  mistake,
+  edits: [[from, to]],
+  harm,
+});
 
 export const withoutLines = (pattern: string, harm: string): Twin =>
   replacing(`no ${pattern}`, new RegExp(`^.*(?:${pattern}).*\n`, 'gm'), '', harm);
 
 /** Runs all iterations of the first loop in the background. */
-export const allAtOnce = (harm: string): Twin => replacing('all hosts at once', /^(for .*; do)\n([^]*?)^done$/m, '$1 (\n$2) & done\nwait', harm);
+export const allAtOnce = (harm: string): Twin =>
+  replacing('all hosts at once', /^(for .*; do)\n([\s\S]*?)^done$/m, '$1 (\n$2) & done\nwait', harm);

@@ -1,5 +1,5 @@
 /** These need only Node too, but `npm test` should take a few minutes. A file belongs here from about eight seconds, unless it is a smoke test. */
-const SLOW_FOLDERS = ['advice/', 'approval/', 'engine/judge/fixes/', 'gitops/bumps/', 'properties/', 'review/'];
+const SLOW_FOLDERS = ['advice/', 'approval/', 'engine/judge/fixes/', 'gitops/bumps/', 'procedures/', 'properties/', 'review/'];
 
 const SLOW_FILES = new Set([
   'bench/work-counters.test.ts',

@@ -1,0 +1,52 @@
+/** Runs the command line on the procedures and their clusters. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Finding } from '../../src/model/finding.js';
+import { folderWith, premortem, root } from '../cli/premortem.js';
+import { catalogueRules } from '../engine/judge/rules.js';
+
+export type Cluster = 'kubeadm' | 'external-etcd' | 'k3s' | 'rke2' | 'talos';
+export type Files = Readonly<Record<string, string>>;
+type Reported = Pick<Finding, 'rule' | 'severity' | 'message' | 'conditions'>;
+
+const textOf = (path: string) => readFileSync(join(root, 'test/procedures', path), 'utf8');
+
+export const scriptNamed = (name: string) => textOf(`scripts/${name}.sh`);
+
+export const filesOf = (cluster: Cluster) => ({
+  'cluster.yaml': textOf(`clusters/${cluster}.yaml`),
+  'workloads.yaml': textOf('clusters/workloads.yaml'),
+});
+
+/** Runs a command with the files as its paths. */
+export function runOn(command: string, files: Files, options: readonly string[]) {
+  const { folder, remove } = folderWith(files);
+  try {
+    return premortem([command, ...Object.keys(files), ...options], { cwd: folder });
+  } finally {
+    remove();
+  }
+}
+
+/** The rules without a file report a doubt about the input, or else a harm. */
+const meaningOf = ({ rule }: Reported) =>
+  catalogueRules.find(({ id }) => id === rule)?.meaning ?? (rule.startsWith('input/') ? 'doubt' : 'harm');
+
+const rulesOf = (findings: readonly Reported[]) => [...new Set(findings.map(({ rule }) => rule))].sort();
+
+/** The sorted rule ids of each kind of finding. A condition counts as a doubt. */
+export function concernsOf(findings: readonly Reported[]) {
+  const counted = findings.filter(({ severity }) => severity !== 'info');
+  return {
+    harms: rulesOf(counted.filter((finding) => meaningOf(finding) === 'harm')),
+    doubts: rulesOf(counted.filter((finding) => meaningOf(finding) === 'doubt' || finding.conditions)),
+    notes: rulesOf(findings.filter(({ severity }) => severity === 'info')),
+    text: counted.map(({ rule, message }) => `${rule}: ${message}`).join('\n'),
+  };
+}
+
+export function lint(files: Files, options: readonly string[] = []) {
+  const { status, stdout, stderr } = runOn('lint', files, ['-f', 'json', ...options]);
+  if (status !== 0 && status !== 1) throw new Error(stderr || stdout);
+  return { status, ...concernsOf(JSON.parse(stdout).findings) };
+}

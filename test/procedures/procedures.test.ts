@@ -1,0 +1,48 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { concernsOf, filesOf, lint, runOn, scriptNamed } from './judge.js';
+import { MAINTENANCES, PROCEDURES, type Remaining } from './table.js';
+import { carelessScript } from './twins.js';
+
+const harmsOf = ({ harms, falseAlarms }: Remaining) => Object.keys({ ...harms, ...falseAlarms }).sort();
+
+function assertOnly(expected: Remaining, { harms, doubts, text }: ReturnType<typeof concernsOf>) {
+  assert.equal({ harms, doubts }, { harms: harmsOf(expected), doubts: Object.keys(expected.doubts ?? {}).sort() }, text);
+}
+
+for (const procedure of PROCEDURES) {
+  const { script, cluster, twin } = procedure;
+
+  test(`${script} on ${cluster} has only the listed harms and doubts`, () => {
+    assertOnly(procedure, lint({ 'plan.sh': scriptNamed(script), ...filesOf(cluster) }));
+  });
+
+  test(`${script} on ${cluster} has a further harm with this mistake: ${twin.mistake}`, () => {
+    const { harms, text } = lint({ 'plan.sh': carelessScript(scriptNamed(script), twin), ...filesOf(cluster) });
+    const further = harms.filter((rule) => !harmsOf(procedure).includes(rule));
+    assert.not.equal(further, []);
+    assert.is(further.includes(twin.harm), twin.knownFailure === undefined, text);
+  });
+}
+
+for (const maintenance of MAINTENANCES) {
+  const { cluster, work, isRefused } = maintenance;
+  const title = `waves ${work.join(' ')} on ${cluster}`;
+  const waves = (...options: string[]) => runOn('waves', filesOf(cluster), [...work, ...options]);
+
+  test(`${title} has only the listed harms and doubts`, () => {
+    const { windows, unknown, leftOut } = JSON.parse(waves('-f', 'json').stdout);
+    assert.equal([...unknown, ...leftOut], []);
+    assertOnly(maintenance, concernsOf(windows[0].findings));
+  });
+
+  for (const [form, file] of Object.entries({ plan: 'plan.yaml', shell: 'plan.sh' })) {
+    test(`${title} with --emit ${form} ${isRefused ? 'is refused' : 'has the same'}`, () => {
+      const { status, stdout, stderr } = waves('--emit', form);
+      assert.is(status, isRefused ? 1 : 0, stderr);
+      if (!isRefused) assertOnly(maintenance, lint({ [file]: stdout, ...filesOf(cluster) }));
+    });
+  }
+}
+
+test.run();
