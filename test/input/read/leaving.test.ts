@@ -52,11 +52,15 @@ test('static pods stop when their manifests are moved away, and start when they 
   const [away, back] = [run('mv /etc/kubernetes/manifests /root/off', 'cp-1'), run('mv /root/off /etc/kubernetes/manifests', 'cp-1')];
   assert.equal(read(away, back), [
     'restart kube-apiserver stop cp-1',
+    'restart kube-controller-manager stop cp-1',
+    'restart kube-scheduler stop cp-1',
     'restart etcd stop cp-1',
     'restart etcd start cp-1',
+    'restart kube-controller-manager start cp-1',
+    'restart kube-scheduler start cp-1',
     'restart kube-apiserver start cp-1',
   ]);
-  assert.equal(read(run('mkdir -p /root/m && mv /etc/kubernetes/manifests/*.yaml /root/m/', 'cp-1')).length, 2);
+  assert.equal(read(run('mkdir -p /root/m && mv /etc/kubernetes/manifests/*.yaml /root/m/', 'cp-1')).length, 4);
   const everywhere = (command: string) => ({ action: 'run', command, nodes: { role: 'control-plane' } });
   const steps = [everywhere(away.command), { action: 'wait', duration: '15m' }, everywhere(back.command)];
   const [outage] = impactsOfKind(simulateSmall({ spec, steps }), 'api-unavailable').filter(({ fraction }) => fraction === 1);
