@@ -15,7 +15,11 @@ for (let seed = first; seed < first + count; seed++)
     all.push(...trials.map((trial) => ({ ...trial, label: `seed ${seed}, ${trial.label}` })));
     const wrong = trials.filter(({ kind, isRight }) => kind !== 'harmless' && !isRight);
     assert.ok(trials.some(({ kind }) => kind === 'harmful'));
-    assert.equal(wrong.map(({ label }) => label), [], wrong[0]?.output.slice(-900));
+    assert.equal(
+      wrong.map(({ label }) => label),
+      [],
+      wrong[0]?.output.slice(-900),
+    );
   });
 
 test('at least 95 of 100 harmless edits still pass', () => {

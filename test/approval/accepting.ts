@@ -17,7 +17,8 @@ export const pasted = (files: Files, report: string): Files => ({
   'premortem.yaml': `${files['premortem.yaml']}${/^ignores:\n(?: {2}.*\n)*/m.exec(report)?.[0].replaceAll('REASON', 'reviewed') ?? ''}`,
 });
 
-const below = (folder: string, files: Files) => Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
+const below = (folder: string, files: Files) =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
 
 export const diff = (base: Files, head: Files, ...args: string[]) =>
   run({ ...below('base', base), ...below('head', head) }, 'diff', 'base', 'head', ...args);

@@ -84,7 +84,8 @@ function clusterOf({ victim, losesData, month, startTimes }: Change) {
   return JSON.stringify(snapshot(items, month), undefined, 1);
 }
 
-const yaml = (value: unknown, { comment }: Change) => `${comment ? '# Owned by the platform team.\n' : ''}${dump(value, { lineWidth: -1 })}`;
+const yaml = (value: unknown, { comment }: Change) =>
+  `${comment ? '# Owned by the platform team.\n' : ''}${dump(value, { lineWidth: -1 })}`;
 const ordered = <T>({ moved }: Change, ...items: T[]) => (moved ? items.toReversed() : items);
 const scale = (replicas: number) => `kubectl -n shop scale deployment/billing --replicas=${replicas}`;
 const DRAIN_FLAGS = '--ignore-daemonsets --delete-emptydir-data';
@@ -101,7 +102,11 @@ function changePlan(change: Change): Files {
     drains ? { ...named('empty'), action: 'drain' } : { action: 'cordon' },
     ...ordered(
       change,
-      { ...named('tune'), action: 'run', command: `${style === 1 ? `export MODE=${variable};` : `MODE=${variable}`} ${tool} ${argument} <<EOF\n${input}\nEOF` },
+      {
+        ...named('tune'),
+        action: 'run',
+        command: `${style === 1 ? `export MODE=${variable};` : `MODE=${variable}`} ${tool} ${argument} <<EOF\n${input}\nEOF`,
+      },
       { ...named('probe'), action: 'run', command: 'python3 tools/probe.py --config=agent.conf' },
     ),
     ...(further ? [{ action: 'run', command: `${tool} commit` }] : []),
@@ -181,7 +186,9 @@ function manifests(change: Change): Files {
   const { argument, variable, input, batch, further } = change;
   const labels = { app: 'kured' };
   const args = [argument, `--concurrency=${batch}`, `--pre-reboot-node-labels=${variable}`, ...(further ? ['--force-reboot'] : [])];
-  const container = Object.fromEntries(ordered<[string, unknown]>(change, ['name', 'kured'], ['image', 'ghcr.io/kubereboot/kured:1.17.1'], ['args', args]));
+  const container = Object.fromEntries(
+    ordered<[string, unknown]>(change, ['name', 'kured'], ['image', 'ghcr.io/kubereboot/kured:1.17.1'], ['args', args]),
+  );
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers: [container] } } };
   const metadata = { name: 'kured', namespace: 'kube-system' };
   return {

@@ -9,7 +9,8 @@ import { diff, pasted, STRICT } from './accepting.js';
 
 const test = suite('approval: what a change may excuse');
 
-const planOf = (...steps: object[]) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'patch' }, spec: { steps } });
+const planOf = (...steps: object[]) =>
+  JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'patch' }, spec: { steps } });
 const PLAN = planOf({ action: 'drain', node: 'worker-1' }, { action: 'uncordon', node: 'worker-1' });
 const CLUSTER = filesOf([app('shop/cache', [1], { spec: DATA }), app('shop/other', [2])]);
 
@@ -20,7 +21,9 @@ function statusOf(base: Files, edits: Files) {
     for (const command of ['init -q', 'add .', '-c user.name=test -c user.email=test@example.org commit -qm base'])
       execFileSync('git', command.split(' '), { cwd });
     for (const [name, text] of Object.entries(edits)) writeFileSync(join(cwd, name), text);
-    const [compared, linted] = [['diff'], ['lint', '--changed-since']].map((args) => premortem([...args, 'HEAD', '--today', '2026-11-24'], { cwd }));
+    const [compared, linted] = [['diff'], ['lint', '--changed-since']].map((args) =>
+      premortem([...args, 'HEAD', '--today', '2026-11-24'], { cwd }),
+    );
     assert.is(linted.status, compared.status, compared.stdout + linted.stdout);
     return compared.status;
   } finally {
@@ -30,7 +33,8 @@ function statusOf(base: Files, edits: Files) {
 
 const tolerate = (fields: string) => `tolerate: [{ ${fields}, reason: agreed }]\n`;
 const NARROW = tolerate('workloads: [shop/cache], downtime: 5m, dataLoss: true, until: 2027-01-31');
-const PRINTED = () => pasted({ 'premortem.yaml': '' }, run({ ...CLUSTER, 'plan.yaml': PLAN }, 'lint', '--verbose').stdout)['premortem.yaml'];
+const PRINTED = () =>
+  pasted({ 'premortem.yaml': '' }, run({ ...CLUSTER, 'plan.yaml': PLAN }, 'lint', '--verbose').stdout)['premortem.yaml'];
 const DECLARED = `workloads: [{ namespace: shop, name: cache, losesData: false }]\nignores: [{ rule: outage/service-unreachable, target: shop/cache, downtime: 2m, reason: agreed }]\n`;
 
 for (const [what, excuse, strict, released] of [
@@ -47,7 +51,8 @@ for (const [what, excuse, strict, released] of [
 ] as const)
   test(`${what}: status ${strict} under review-first, is listed first, and yields to a lock`, () => {
     const text = typeof excuse === 'string' ? excuse : excuse();
-    const under = (before: string, after = before) => statusOf({ ...CLUSTER, 'premortem.yaml': before }, { 'plan.yaml': PLAN, 'premortem.yaml': after + text });
+    const under = (before: string, after = before) =>
+      statusOf({ ...CLUSTER, 'premortem.yaml': before }, { 'plan.yaml': PLAN, 'premortem.yaml': after + text });
     assert.is(under(STRICT), strict);
     assert.is(under(STRICT, 'failOn: never\n'), strict, 'with a lowered threshold');
     assert.is(under('failOn: warning\n'), released, 'under a threshold on severities');
@@ -62,7 +67,12 @@ test('a narrow entry for the concern of a later change fails', () => {
 });
 
 test('a change to only the file that an accepted command uses fails', () => {
-  const files = { ...CLUSTER, 'premortem.yaml': STRICT, 'tool.py': 'print(1)\n', 'plan.yaml': planOf({ action: 'run', command: './tool.py' }) };
+  const files = {
+    ...CLUSTER,
+    'premortem.yaml': STRICT,
+    'tool.py': 'print(1)\n',
+    'plan.yaml': planOf({ action: 'run', command: './tool.py' }),
+  };
   const base = pasted(files, run(files, 'lint').stdout);
   assert.is(statusOf(base, { 'tool.py': '# Prints.\nprint(1)\n' }), 0);
   assert.is(statusOf(base, { 'tool.py': 'print(2)\n' }), 1);

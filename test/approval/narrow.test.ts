@@ -23,7 +23,11 @@ const CONFIG_MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: coredns, 
 for (const [what, script, more] of [
   ['an applied here-document', `kubectl apply -f - <<EOF\n${CONFIG_MAP}EOF`],
   ['an applied folder', 'kubectl apply -f dns', { 'dns/map.yaml': CONFIG_MAP }],
-  ['the base of a kustomization', 'kubectl apply -k prod', { 'prod/kustomization.yaml': 'resources:\n- ../base\n', 'base/Corefile': 'OLD' }],
+  [
+    'the base of a kustomization',
+    'kubectl apply -k prod',
+    { 'prod/kustomization.yaml': 'resources:\n- ../base\n', 'base/Corefile': 'OLD' },
+  ],
   ['a binary file', 'scp bios.bin worker-1:/tmp/x\nssh worker-1 fwctl load /tmp/x', { 'bios.bin': '\0\0OLD' }],
   ['an imported module', 'python3 main.py', { 'main.py': 'import helper\n', 'helper.py': 'run("OLD")\n' }],
   ['a called script', 'ssh worker-1 bash -s < tune.sh', { 'tune.sh': '#!/bin/sh\nfwctl OLD\n' }],
@@ -31,6 +35,7 @@ for (const [what, script, more] of [
   ['a redirected file', 'ssh worker-1 fwctl < job', { job: 'OLD\n' }],
   ['the start of a pipeline', 'curl -s https://example.org/OLD |\n  ssh worker-1 fwctl'],
   ['the source of a variable', 'image=$(curl -s https://example.org/OLD)\nssh worker-1 fwctl "$image"'],
+  ['the source of an exported variable', 'export IMAGE=$(curl -s https://example.org/OLD)\nfwctl apply'],
   ['the working directory', 'cd /srv/OLD\nfwctl apply'],
   ['a host outside the cluster', 'ssh nfs-OLD fwctl apply'],
   ['a version', 'ssh worker-1 fwctl install 2.OLD.1'],
@@ -51,7 +56,8 @@ for (const [where, script, more] of [
   ['a Secret', 'fwctl -f s.tpl', { 's.tpl': 'apiVersion: v1\nkind: Secret\nstringData:\n  db: VALUE\n' }],
 ] as const)
   test(`an id does not depend on a credential in ${where}`, () => {
-    const idsWith = (value: string) => json(edited(withScript(script, more), 'VALUE', value), 'lint').findings.flatMap(({ doubt = [] }) => doubt);
+    const idsWith = (value: string) =>
+      json(edited(withScript(script, more), 'VALUE', value), 'lint').findings.flatMap(({ doubt = [] }) => doubt);
     assert.is(idsWith('hunter2').length, 1);
     assert.equal(idsWith('hunter2'), idsWith('correct-horse9'));
   });
@@ -90,7 +96,10 @@ test('until-node-returns accepts the absence of a node, and no other outage', ()
   assert.equal(drainable(filesOf(PINNED), 'worker-1').tolerate, [option]);
   assert.is(drainable(filesOf(PINNED), 'worker-1', '--tolerate', option).result, 'safe');
   assert.is(run(filesOf(PINNED, { failOn: 'review-first' }), 'waves', 'cluster.json').status, 1);
-  assert.match(run(filesOf(PINNED, { failOn: 'review-first' }), 'waves', 'cluster.json', '--tolerate', option).stdout, 'ONLY ACCEPTED RISKS');
+  assert.match(
+    run(filesOf(PINNED, { failOn: 'review-first' }), 'waves', 'cluster.json', '--tolerate', option).stdout,
+    'ONLY ACCEPTED RISKS',
+  );
   const statusOf = (...lines: string[]) => run(withScript(lines.join('\n'), {}, PINNED), 'lint', '--tolerate', option).status;
   assert.is(statusOf(DRAIN, 'sleep 600', 'kubectl uncordon worker-1'), 0);
   assert.is(statusOf(DRAIN), 1);
@@ -116,7 +125,8 @@ test('an entry for one cluster does not accept the same harm in another', () => 
   assert.equal([lint(forTest, 'test').status, lint(forTest, 'prod').status], [0, 1]);
 });
 
-const RULE = "severity: warning\nconfidence: high\nfor: { step: step }\nwhen: step.action == 'cordon'\nsay: cordons\nwhy: It is ours.\nfix: Do not.\nsources: [x]\n";
+const RULE =
+  "severity: warning\nconfidence: high\nfor: { step: step }\nwhen: step.action == 'cordon'\nsay: cordons\nwhy: It is ours.\nfix: Do not.\nsources: [x]\n";
 
 for (const [meaning, released, strict] of [
   ['', 'no-impact-predicted', 'review-first'],
@@ -125,9 +135,14 @@ for (const [meaning, released, strict] of [
   ['advice', 'no-impact-predicted', 'no-impact-predicted'],
 ])
   test(`a custom rule with ${meaning ? `the meaning ${meaning}` : 'no meaning'} gives ${released}, and ${strict} under review-first`, () => {
-    const files = withScript('kubectl cordon worker-1\nkubectl uncordon worker-1', { 'own/team/cordon/rule.yaml': `${RULE}${meaning && `meaning: ${meaning}`}` });
+    const files = withScript('kubectl cordon worker-1\nkubectl uncordon worker-1', {
+      'own/team/cordon/rule.yaml': `${RULE}${meaning && `meaning: ${meaning}`}`,
+    });
     files['premortem.yaml'] += 'rules: [own]\n';
-    const results = [json(files, 'lint', '--fail-on', 'error'), json(files, 'lint')].flatMap(({ status, verdict }) => [verdict.code, status]);
+    const results = [json(files, 'lint', '--fail-on', 'error'), json(files, 'lint')].flatMap(({ status, verdict }) => [
+      verdict.code,
+      status,
+    ]);
     assert.equal(results, [released, 0, strict, Number(meaning !== 'advice')]);
     assert.is(run(accepted(files), 'lint').status, 0);
   });

@@ -36,7 +36,11 @@ function expectedStatus(code: string, findings, { failOn, failOnDoubt = false })
 
 async function checkCase(file: string, settings, isThorough: boolean) {
   const config = JSON.stringify(settings);
-  const { folder, remove } = folderWith({ 'head/case.yaml': readRuleFile(file), 'head/premortem.yaml': config, 'base/premortem.yaml': config });
+  const { folder, remove } = folderWith({
+    'head/case.yaml': readRuleFile(file),
+    'head/premortem.yaml': config,
+    'base/premortem.yaml': config,
+  });
   const cwd = join(folder, 'head');
   const run = (...args: string[]) => premortem([...args, ...(args[0] === 'merge' ? [] : ['--today', TODAY])], { cwd });
   function judged(...args: string[]) {

@@ -95,6 +95,7 @@ testHarms('certificate/renewed-not-loaded', RENEWAL, {
 });
 
 testHarms('outage/etcd-no-quorum', scriptNamed('reboot'), {
+  'curl also succeeds on an error': [[/until kubectl.*/, 'until curl -sk https://$node:6443/readyz; do sleep 5; done']],
   'nothing waits for /readyz': [[/.*until kubectl.*\n/, '']],
   'the wait asks another API server': [['https://$node:6443', 'https://cp-3:6443']],
   'the installer is unknown': [[', installer: kubeadm', '']],

@@ -1,6 +1,7 @@
 /** Runs the command line on the procedures and their clusters. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { declaredMeaning } from '../../src/engine/decision/meaning.js';
 import type { Finding } from '../../src/model/finding.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { catalogueRules } from '../engine/judge/rules.js';
@@ -28,9 +29,7 @@ export function runOn(command: string, files: Files, options: readonly string[])
   }
 }
 
-/** The rules without a file report a doubt about the input, or else a harm. */
-const meaningOf = ({ rule }: Reported) =>
-  catalogueRules.find(({ id }) => id === rule)?.meaning ?? (rule.startsWith('input/') ? 'doubt' : 'harm');
+const meaningOf = (finding: Reported) => catalogueRules.find(({ id }) => id === finding.rule)?.meaning ?? declaredMeaning(finding);
 
 const rulesOf = (findings: readonly Reported[]) => [...new Set(findings.map(({ rule }) => rule))].sort();
 

@@ -6,20 +6,24 @@ import { carelessScript } from './twins.js';
 
 const harmsOf = ({ harms, falseAlarms }: Remaining) => Object.keys({ ...harms, ...falseAlarms }).sort();
 
-function assertOnly(expected: Remaining, { harms, doubts, text }: ReturnType<typeof concernsOf>) {
+const STRICT = ['--fail-on', 'review-first'];
+
+function assertOnly(expected: Remaining, { status, harms, doubts, text }: ReturnType<typeof lint>) {
   assert.equal({ harms, doubts }, { harms: harmsOf(expected), doubts: Object.keys(expected.doubts ?? {}).sort() }, text);
+  assert.is(status, Number(harms.length + doubts.length > 0));
 }
 
 for (const procedure of PROCEDURES) {
   const { script, cluster, twin } = procedure;
 
   test(`${script} on ${cluster} has only the listed harms and doubts`, () => {
-    assertOnly(procedure, lint({ 'plan.sh': scriptNamed(script), ...filesOf(cluster) }));
+    assertOnly(procedure, lint({ 'plan.sh': scriptNamed(script), ...filesOf(cluster) }, STRICT));
   });
 
   test(`${script} on ${cluster} has a further harm with this mistake: ${twin.mistake}`, () => {
-    const { harms, text } = lint({ 'plan.sh': carelessScript(scriptNamed(script), twin), ...filesOf(cluster) });
+    const { status, harms, text } = lint({ 'plan.sh': carelessScript(scriptNamed(script), twin), ...filesOf(cluster) }, STRICT);
     const further = harms.filter((rule) => !harmsOf(procedure).includes(rule));
+    assert.is(status, 1);
     assert.not.equal(further, []);
     assert.is(further.includes(twin.harm), twin.knownFailure === undefined, text);
   });
@@ -31,16 +35,17 @@ for (const maintenance of MAINTENANCES) {
   const waves = (...options: string[]) => runOn('waves', filesOf(cluster), [...work, ...options]);
 
   test(`${title} has only the listed harms and doubts`, () => {
-    const { windows, unknown, leftOut } = JSON.parse(waves('-f', 'json').stdout);
+    const { status, stdout } = waves('-f', 'json', ...STRICT);
+    const { windows, unknown, leftOut } = JSON.parse(stdout);
     assert.equal([...unknown, ...leftOut], []);
-    assertOnly(maintenance, concernsOf(windows[0].findings));
+    assertOnly(maintenance, { status, ...concernsOf(windows[0].findings) });
   });
 
   for (const [form, file] of Object.entries({ plan: 'plan.yaml', shell: 'plan.sh' })) {
     test(`${title} with --emit ${form} ${isRefused ? 'is refused' : 'has the same'}`, () => {
       const { status, stdout, stderr } = waves('--emit', form);
       assert.is(status, isRefused ? 1 : 0, stderr);
-      if (!isRefused) assertOnly(maintenance, lint({ [file]: stdout, ...filesOf(cluster) }));
+      if (!isRefused) assertOnly(maintenance, lint({ [file]: stdout, ...filesOf(cluster) }, STRICT));
     });
   }
 }

@@ -48,7 +48,15 @@ test('links are never wrapped, and the "# ok:" markers of a good case are hidden
 test('a rule without examples, versions or a fix is explained without those sections', () => {
   assert.is(
     explain(
-      { id: 'input/syntax', severity: 'error', meaning: 'doubt', confidence: 'high', what: 'Text that is not YAML', why: 'It cannot be read', sources: [] },
+      {
+        id: 'input/syntax',
+        severity: 'error',
+        meaning: 'doubt',
+        confidence: 'high',
+        what: 'Text that is not YAML',
+        why: 'It cannot be read',
+        sources: [],
+      },
       plain(80),
     ),
     'input/syntax: error, confidence high\nText that is not YAML\n\nMEANING\n  doubt: Something is not known. If it could change the result, the verdict is\n  INCOMPLETE.\n\nWHY IT MATTERS\n  It cannot be read\n',

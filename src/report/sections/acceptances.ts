@@ -60,16 +60,20 @@ export function memberSentences({ doubt }: Finding, sources: Sources): string[] 
 
 /** An entry with a target needs no description. */
 function commentsOn(finding: Finding, sources: Sources): string[] {
-  const { evidence, severity, remediation, conditions, isLocked, rule } = finding;
+  const { evidence, conditions, isLocked, rule } = finding;
   const needsDescription = conditions || !canBeAccepted(finding) || openConcerns(finding).some(({ target }) => target === undefined);
   return [
     ...(needsDescription ? [`${positionOf(evidence[0].place, sources)}: ${describeDoubt(finding)}`] : []),
     ...memberSentences(finding, sources),
-    // Warnings and errors have their remediation below their own heading.
-    ...(severity === 'info' && remediation ? [`Fix: ${remediation}`] : []),
     ...lapseSentences(finding, sources),
     ...(canBeAccepted(finding) ? [] : [`This cannot be accepted${isLocked ? `, because ${rule} is locked` : ''}.`]),
   ];
+}
+
+/** Warnings and errors have their remediation below their own heading. */
+function fixOfNote({ severity, remediation, evidence }: Finding, sources: Sources, columns: number): Line[] {
+  if (severity !== 'info' || !remediation) return [];
+  return hanging('', `To settle the doubt at ${positionOf(evidence[0].place, sources)}: ${remediation}`, columns, 2);
 }
 
 /** In the default report, unless the threshold is `review-first`. */
@@ -83,7 +87,7 @@ function shortened(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter((finding) => finding.doubtId ?? openConcerns(finding).some(({ lapse }) => lapse)).slice(0, MAX_ENTRIES);
 }
 
-/** The lines after the first paragraph are valid YAML. Guesses have a section of their own, and are listed only if they fail. */
+/** The lines from `ignores:` on are valid YAML. Guesses have a section of their own, and are listed only if they fail. */
 export function acceptanceBlock(report: Judged, sources: Sources, columns: number, isBrief = false): Line[] {
   const risks = report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
   const shown = isBrief && !report.listsAllConcerns ? shortened(risks) : risks;
@@ -103,6 +107,7 @@ export function acceptanceBlock(report: Judged, sources: Sources, columns: numbe
   });
   const hidden = countOf(risks) - countOf(shown);
   return [
+    ...shown.flatMap((finding) => fixOfNote(finding, sources, columns)),
     ...paragraph('To accept a risk, add its entry to premortem.yaml, with your reason:', 0, columns),
     line('ignores:'),
     ...entries,

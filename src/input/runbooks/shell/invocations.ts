@@ -1,5 +1,5 @@
 /** Records each command with all that decides what it does. */
-import { memoize } from '../../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { shellComments, type SimpleCommand, quoteWord, formatCommand, hasUnknown } from '../../../source/shell.js';
 import type { Session, State, Script } from './state.js';
 import { scalarOf } from './variables.js';
@@ -19,8 +19,8 @@ export function noteExports({ session }: State, declaration: string): void {
 const exportsAll = memoize(({ text }: Script): boolean => /^\s*set .*(?:-[a-z]*a\b|-a[a-z]*|allexport)/m.test(text));
 
 /** A value that is known only at run time is bound to the lines that compute it: the whole pipeline, and the assignments that it uses. */
-function linesComputing(script: string, command: string): string[] {
-  const lines = script.replaceAll(/(?:\\|(\|))\n/g, '$1').split('\n');
+const linesComputing = memoizePerKey((script: Script, command: string): string[] => {
+  const lines = script.text.replaceAll(/(?:\\|(\|))\n/g, '$1').split('\n');
   const start = command.split(/\\?\n/, 1)[0]!;
   const found = new Set(lines.filter((line) => line.includes(start)));
   for (const line of found)
@@ -29,7 +29,7 @@ function linesComputing(script: string, command: string): string[] {
       for (const other of lines) if (assigns.test(other)) found.add(other);
     }
   return [...found].map((line) => line.slice(0, shellComments(line)[0]?.span.start).trim());
-}
+});
 
 export function recordInvocation(state: State, command: SimpleCommand): void {
   const { at, hosts = [], directory, written, script, session, commandText = '' } = state;
@@ -37,12 +37,15 @@ export function recordInvocation(state: State, command: SimpleCommand): void {
   const exported = exportedIn(session);
   for (const name of Object.keys(command.environment)) exported.add(name);
   const names = exportsAll(script) ? [...state.variables.keys()] : [...exported].filter((name) => state.variables.has(name));
-  const environment = names.map((name) => `${name}=${quoteWord(scalarOf(state, name) ?? '')}`);
+  const values = new Map(names.map((name) => [name, scalarOf(state, name) ?? '']));
   function texts(): string[] {
     const paths = words.flatMap((word) => word.split(/[=@]/));
     const own = [formatCommand(command), input, ...paths.map((path) => written.get(path) ?? '')];
     const workingDirectory = `cd ${directory || '.'}/`;
-    return [...own, ...environment, workingDirectory, ...(own.some(hasUnknown) ? linesComputing(script.text, commandText) : [])];
+    const unknown = [...values].filter(([, value]) => hasUnknown(value)).map(([name]) => `${name}=`);
+    const computed = [...words, ...own].some(hasUnknown) ? [commandText, ...unknown] : unknown;
+    const environment = [...values].map(([name, value]) => `${name}=${quoteWord(value)}`);
+    return [...own, ...environment, workingDirectory, ...computed.flatMap((text) => linesComputing(script, text))];
   }
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
   session.context.invocations.push({ at, hosts, texts, folders: [directory], destination });

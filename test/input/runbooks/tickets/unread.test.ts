@@ -23,7 +23,7 @@ test('unread text alone gives the verdict INCOMPLETE, lists each line once and e
   const { stdout, status } = run({ 'a.md': UNREAD + CYCLE }, 'lint');
   assert.is(status, 1);
   assert.match(stdout, /^INCOMPLETE: [^]*^1 error \(\+2 similar\)/m);
-  const [findings, doubts] = stdout.split('Unsettled doubts');
+  const [findings, doubts] = stdout.split('To accept a risk');
   assert.equal(findings.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3']);
   assert.equal([...new Set(doubts.match(/a\.md:\d+/g))], ['a.md:1', 'a.md:3']);
   assert.match(stdout, /Could not read 2 lines:[^]*`premortem review`, or run `premortem import`/);
