@@ -10,7 +10,7 @@ inputs:
     description: Files and folders to check, one per line
     default: .
   fail-on:
-    description: 'The lowest severity that fails the step: error, warning, info or never. By default, failOn of the configuration, or else error'
+    description: 'What fails the step: review-first (any harm or doubt), or the lowest severity: error, warning, info or never. By default, failOn of the configuration, or else error'
     default: ''
   changed-since:
     description: 'Check only what changed since this revision. HEAD^ is the base of a pull request that was checked out with fetch-depth: 2'

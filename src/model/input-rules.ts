@@ -46,7 +46,7 @@ export const INPUT_RULES: readonly Description[] = [
     'info',
     'doubt',
     'A change to a repository was not judged',
-    'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and reports them as findings with failOnDoubt.',
+    'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and reports them as findings with failOn: review-first or failOnDoubt.',
     'Make the change renderable, for example with --allow-remote. Otherwise review it yourself, and accept the doubt with a reason.',
   ),
   rule(
@@ -197,9 +197,9 @@ export const INPUT_RULES: readonly Description[] = [
     'suppression/grown',
     'error',
     'advice',
-    'A baseline or toleration accepts more than it did before the change',
-    'A baseline records findings that existed when checks were introduced. Adding new ones hides them without a reason or expiry date. A new or wider toleration turns downtime or data loss into a note for every later plan.',
-    'Fix the new finding, or add a premortem-ignore comment with a reason and date. Have the owner of the workload approve a toleration.',
+    'A change accepts more than it may',
+    'A baseline records findings that existed when checks were introduced. Adding new ones hides them without a reason or expiry date. A new or wider toleration turns downtime or data loss into a note for every later plan. Under review-first, a change may bring only a narrow acceptance of its own concern.',
+    'Fix the new finding, or use the narrow entry that the report prints without this one.',
   ),
   rule(
     'suppression/lowered',

@@ -72,7 +72,8 @@ const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^sarif$/, /^report\/formats\/sarif/],
   [/^d3-\w+$/, /^report\/browser\//],
   [/^premortem:/, /^(cli\/|project\/|library\.ts$)/],
-  [/^node:(path|crypto)$/, /^(cli|project|gitops)\/|^model\/digest/],
+  [/^node:(path|crypto)$/, /^(cli|project|gitops)\//],
+  [/^@noble\/hashes\//, /^model\/digest/],
   [/^node:(?!path$|crypto$)/, /^(cli|project)\//],
 ];
 

@@ -58,10 +58,10 @@ const isIntroduced = (finding: Finding, { touched }: ExitSettings): boolean =>
   !touched || finding.rule !== 'input/unknown' || finding.isRaised === true || touched.finding(finding);
 
 /** A verdict can also rest on a rule that is turned off, or on the lack of a plan. */
-function lacksCleanVerdict(report: Report, { thresholdsAt, needsNoPlan }: ExitSettings): boolean {
+function lacksCleanVerdict(report: Report, { thresholdsAt, needsNoPlan, touched }: ExitSettings): boolean {
   const { timelines, scope } = report;
   const isStrict = (file: string): boolean => thresholdsAt(file).includes('review-first');
-  if (scope || timelines.length === 0) return !scope && !needsNoPlan && isStrict('.');
+  if (scope || timelines.length === 0) return !scope && !touched && !needsNoPlan && isStrict('.');
   return timelines.some((timeline) => planFilesOf([timeline]).some(isStrict) && verdictOfPlan(report, timeline).code !== CLEAN);
 }
 
