@@ -131,18 +131,19 @@ function* hiddenHarms(pair: Pair, result: JudgedPair, rules: readonly Rule[], op
 }
 
 /** Simulates all scenarios, and follows the pods in the likely one. */
-function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Timeline> {
+function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Pick<World, 'timeline' | 'podLocations'>> {
   const work = simulationWork(inventory, plan, options);
   const watched =
     options.pods === false ? undefined : simulateWithPods(inventory, plan, undefined, (steps) => options.pods ?? isSingleDrain(steps));
   const simulated = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
-  return { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
+  const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
+  return { timeline, podLocations: watched?.locations };
 }
 
 function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
   const { pods, today, clock } = options;
-  const timeline = yield* simulateWithCoverage({ plan, inventory }, options);
-  const judged = judgeTimeline(rules, { inventory, plan, timeline, ...(today !== undefined && { today }) }, clock);
+  const { timeline, podLocations } = yield* simulateWithCoverage({ plan, inventory }, options);
+  const judged = judgeTimeline(rules, { inventory, plan, timeline, podLocations, ...(today !== undefined && { today }) }, clock);
   const findings = judged.findings.map((finding) => withConditions(finding, timeline));
   // A plan that is blocked indefinitely has no duration to compare with its window.
   const overruns = timeline.stuck && timeline.stuck.certainty !== 'possible' ? [] : windowProblems(plan, timeline.duration);

@@ -4,15 +4,16 @@ confidence: high
 for: { step: step, dns: dns }
 when: >-
   step.action in ["drain", "evict", "delete", "rollout", "restart"] && (step.component == "" || step.component ==
-  "coredns") && (step.workload == "" || step.workload.contains("dns")) && dns.nodes.exists(node, node in
-  step.allNodes) && dns.provider == "coredns" && !("ready" in dns.plugins) &&
+  "coredns") && (step.workload == "" || step.workload.contains("dns")) &&
+  (dns.nodes.exists(node, node in step.allNodes) || step.action == "rollout" && step.workload.endsWith("coredns")) &&
+  dns.provider == "coredns" && !("ready" in dns.plugins) &&
   !(has(dns.version) && dns.version.olderThan("1.5.0"))
 say: >-
   CoreDNS has no ready plugin: after step {{step.id}}, the new pod receives queries before it can answer them
 identity: '{{step.id}}'
 blame:
   dns.plugins: 'no ready plugin'
-  step.nodes: "a CoreDNS pod runs here"
+  step.nodes: '{{step.action == "rollout" ? "replaces the CoreDNS pods" : "a CoreDNS pod runs here"}}'
 explains: [dns-resolution]
 why: |
   A new CoreDNS pod is Ready before it has loaded Services. Without the ready plugin, the readiness probe can check only

@@ -21,7 +21,7 @@ fix: |
   First add at least as many DNS replicas as one batch stops, or work outside peak hours. NodeLocal DNSCache removes
   most of the load.
 unless: |
-  Plans that move the DNS pods before the first stop.
+  Plans that move the DNS pods off each node before it stops, or add enough replicas first.
 sources:
   - https://status.rebelmouse.com/incidents/w170d4lz2bhl
   - https://kubernetes.io/docs/tasks/administer-cluster/nodelocaldns/

@@ -3,9 +3,10 @@ meaning: advice
 confidence: high
 for: { dns: dns, pod: dnsPod, stop: stop, cluster: cluster }
 when: >-
-  dns.podsOnControlPlane == dns.pods && dns.pods > 0 && stop.node == pod.node
+  (dns.podsOnControlPlane == dns.pods && stop.node == pod.node ||
+  dns.startsOnControlPlane && !dns.leavesControlPlane && stop.node == pod.initialNode) && dns.pods > 0
   && cluster.controlPlaneNodes < cluster.nodes && !(stop.action in ["restart", "upgrade"])
-  && !dns.leavesControlPlane && !(has(dns.nodeLocalCache) && dns.nodeLocalCache)
+  && !(has(dns.nodeLocalCache) && dns.nodeLocalCache)
 say: >-
   {{dns.pods == 1 ? "the only CoreDNS replica runs on a control-plane node" : (dns.pods == 2 ? "both" : "all " +
   string(dns.pods)) + " CoreDNS replicas run on control-plane nodes"}}, and the plan stops such nodes

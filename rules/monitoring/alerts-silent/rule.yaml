@@ -8,7 +8,8 @@ when: >-
   image.contains("/alertmanager@") || image.contains("/prometheus:") || image.contains("/prometheus@")) :
   (workload.name.contains("alertmanager") || workload.name.contains("prometheus")) && !["operator", "exporter", "adapter",
   "grafana", "pushgateway", "state-metrics"].exists(word, workload.name.contains(word))) &&
-  size(workload.nodes) > 0 && (workload.nodes.all(node, node in step.nodes) || workload.path in step.takes)
+  size(workload.nodes) > 0 && (workload.nodes.all(node, node in step.nodes) || workload.path in step.takes) &&
+  !(step.respectsBudgets && workload.budgetKeepsPod)
 say: >-
   step {{step.id}} {{step.action == "disconnect" ? "cuts off" : "stops"}}
   every pod of {{workload.name}}: no alerts are sent until one is running again
@@ -24,7 +25,8 @@ fix: |
   man's switch.
 unless: |
   Draining a single replica is informational, because it returns in a minute or two. Prometheus operators, exporters and
-  dashboards are excluded. External alerting or a second monitoring workload removes the risk.
+  dashboards are excluded. External alerting or a second monitoring workload removes the risk. So does a
+  PodDisruptionBudget that keeps one of the pods through a drain.
 inferred: |
   Based on names and images, the alertmanager and prometheus pods are assumed to be this cluster's only monitoring.
 sources:

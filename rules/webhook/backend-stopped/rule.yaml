@@ -4,7 +4,8 @@ confidence: high
 for: { step: step, webhook: webhook }
 when: >-
   step.action in ["drain", "reboot", "shutdown", "disconnect", "replace", "remove"] && webhook.failurePolicy == "Fail" &&
-  !(step.action != "drain" && step.drained) && size(webhook.nodes) > 0 && (webhook.nodes.all(node, node in step.nodes) || webhook.service in step.takes)
+  !(step.action != "drain" && step.drained) && size(webhook.nodes) > 0 && (webhook.nodes.all(node, node in step.nodes) || webhook.service in step.takes) &&
+  !(step.respectsBudgets && webhook.budgetKeepsPod)
 say: >-
   step {{step.id}} {{step.action == "disconnect" ? "cuts off" : "stops"}}
   every pod of webhook {{webhook.name}}: matching requests are
@@ -25,7 +26,8 @@ fix: |
   Run its pods on several nodes that are not in one batch, exempt its own namespace and kube-system with a
   namespaceSelector, or set failurePolicy: Ignore for the window.
 unless: |
-  The webhook uses failurePolicy: Ignore or runs outside the cluster.
+  The webhook uses failurePolicy: Ignore or runs outside the cluster, or a PodDisruptionBudget keeps one of its pods
+  through a drain.
 sources:
   - https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/
   - https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy

@@ -4,7 +4,7 @@ confidence: high
 for: { step: step, workload: workload }
 when: >-
   (step.action == "drain" || step.action in ["reboot", "shutdown", "disconnect", "replace"] && !step.drained) && step.atOnce > 1 && workload.kind != "DaemonSet" &&
-  size(workload.nodes) > 1 && (workload.nodes.all(node, node in step.full) || workload.path in step.takes) && !workload.budget
+  workload.pods > 1 && size(workload.nodes) > 1 && (workload.nodes.all(node, node in step.full) || workload.path in step.takes) && !workload.budget
 say: >-
   step {{step.id}} {{step.action == "drain" ? "drains" : step.action == "disconnect" ? "cuts off" : "stops"}}
   all nodes of {{workload.name}} at once

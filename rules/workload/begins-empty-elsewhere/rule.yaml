@@ -3,7 +3,7 @@ meaning: harm
 confidence: low
 for: { step: step, workload: workload }
 when: >-
-  step.action == "drain" && workload.kind == "StatefulSet" && workload.nodes.exists(node, node in step.allNodes) &&
+  step.action == "drain" && workload.kind == "StatefulSet" && workload.initialNodes.exists(node, node in step.allNodes) &&
   "hostPath" in workload.volumes && !("local" in workload.volumes) && !("kubernetes.io/hostname" in workload.selects)
 say: >-
   step {{step.id}} moves {{workload.name}} away from its hostPath data: the pod may start with an empty directory

@@ -4,7 +4,7 @@ confidence: high
 for: { step: step, workload: workload }
 when: >-
   step.action in ["drain", "evict", "replace", "remove"] && has(workload.images) && size(workload.withdrawnImages) > 0 &&
-  workload.nodes.exists(node, node in step.allNodes)
+  workload.initialNodes.exists(node, node in step.allNodes)
 say: >-
   step {{step.id}} moves pods of {{workload.name}}, but other nodes can no longer pull {{workload.withdrawnImages.join(", ")}}
 identity: '{{step.id}} {{workload.name}}, {{workload.images.filter(image, image.contains("bitnami/")).join(", ")}}'

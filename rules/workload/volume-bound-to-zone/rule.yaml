@@ -4,7 +4,7 @@ confidence: medium
 for: { zone: zone, workload: workload }
 when: >-
   zone.away == zone.size && zone.zones > 1 && zone.size > 1 && workload.kind == "StatefulSet" &&
-  "persistentVolumeClaim" in workload.volumes && workload.nodes.exists(node, node in zone.nodes)
+  "persistentVolumeClaim" in workload.volumes && workload.initialNodes.exists(node, node in zone.nodes)
 say: >-
   step {{zone.step}} disrupts all {{zone.size}} nodes in zone {{zone.name}}: pods of {{workload.name}} with volumes
   there stay Pending until one returns

@@ -15,6 +15,8 @@ export interface Binding {
 export interface Match {
   readonly rows: Readonly<Record<string, Bound>>;
   readonly unknown?: Unknown;
+  /** It holds only if the scheduler has put a rescheduled pod on a node of the step. */
+  readonly isGuess?: true;
 }
 
 type Rows = readonly Bound[];

@@ -20,6 +20,7 @@ import {
 import type { Unknown } from './cel/value.js';
 import { collectInto, type Draft, finish, mergeBatches, planStepIdsOf } from './findings/drafts.js';
 import { countWork } from '../../model/work-counters.js';
+import { asConditional, ruleAtStep } from './at-step.js';
 
 /** The findings for one plan and cluster, with the numbers of decided and undecided rules. */
 export interface Judgement {
@@ -80,17 +81,18 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
       for (const phase of phases) {
         // Most rules have no rows to match, so their conditions are never parsed.
         if (phase.rowsOf(rule.for[0]!.relation).length === 0) continue;
+        const { when, resolve } = ruleAtStep(rule, world, budget);
         const matches: Match[] = [];
         try {
-          join(rule.for, rule.when, rowsInPhase(phase, rule.for), budget, (match) => {
+          join(rule.for, when, rowsInPhase(phase, rule.for), budget, (match) => {
             if (match.unknown) recordUnknown(match.unknown, '/0/when');
             else matches.push(match);
           });
         } finally {
           // Keep the matches found before an error. Templates are parsed only if there is a match.
           if (matches.length > 0)
-            for (const match of mergeNodeCounts(matches, identityTemplate(rule), budget))
-              collectInto(drafts, rule, match, budget, planStepIds, recordUnknown);
+            for (const match of mergeNodeCounts(resolve(matches), identityTemplate(rule), budget))
+              collectInto(drafts, match.isGuess ? asConditional(rule) : rule, match, budget, planStepIds, recordUnknown);
         }
       }
     } catch (error) {

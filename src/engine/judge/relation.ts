@@ -6,12 +6,17 @@ import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { ResourceRequest } from '../../model/resource.js';
 import type { DeclaredCluster } from './manifests/cluster.js';
+import type { PodLocations } from '../simulate/pods/pod-locations.js';
+import type { PodGroup } from './facts/pod-groups.js';
+import type { LocatedPod } from './facts/pods.js';
 
 /** The input of the rules: one plan, one cluster and their simulated timeline. */
 export interface World {
   readonly inventory: Inventory;
   readonly plan: Plan;
   readonly timeline: Timeline;
+  /** Where pods run at each step, if the caller has followed them. Read it through `facts/pods.ts`. */
+  readonly podLocations?: PodLocations | undefined;
   /** The current date, if provided. Used when the plan has no start time. */
   readonly today?: string;
   /** The whole plan, if this is one phase of it. Use it to look at earlier or later steps. */
@@ -88,6 +93,11 @@ export interface Row<F extends Fields = Fields> {
   readonly entries?: number;
   /** Ids of the plan's steps it is about. */
   readonly steps?: readonly string[];
+  /** The pods that it describes, and the values of the relation's `podFields` once they have moved. */
+  readonly pods?: {
+    readonly groups: () => readonly PodGroup[];
+    readonly valuesOf: (pods: readonly LocatedPod[]) => Readonly<Record<string, FieldValue | undefined>>;
+  };
   /** Its cause chain, with the primary location first. Used as the row's evidence. */
   readonly chain?: readonly [Evidence, ...Evidence[]];
   /** The input does not decide the row's question, so a note about the row has the meaning `doubt`. */
@@ -118,6 +128,8 @@ export interface Relation<F extends Fields = Fields> {
   readonly fields: F;
   /** Set if rows are events in time. A rule that joins two such relations also matches rows from different phases. */
   readonly momentary?: true;
+  /** The fields that depend on where pods run. A rule that also binds a momentary relation reads them as they are at that step. */
+  readonly podFields?: readonly string[];
   /** Set if a rule declared the relation over Kubernetes objects. */
   readonly request?: ResourceRequest;
   readonly rows: (world: World) => readonly Row<F>[];

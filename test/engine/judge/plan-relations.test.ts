@@ -52,8 +52,8 @@ relations('rule relation step: pods that any step moved off a node do not stop w
   assert.equal(last('{ action: scale, workload: shop/cron, replicas: 2 }'), { alone: [], drained: false });
   const taint = (text: string) => `{ action: taint, node: w-a, operation: "${text}" }`;
   assert.equal(last(taint('off=yes:NoSchedule')), there);
-  assert.equal(last(taint('off=yes:NoExecute')), { ...there, drained: true });
-  assert.equal(last(taint('off=yes:NoExecute'), taint('off=yes:NoExecute-')), there);
+  assert.equal(last(taint('off=yes:NoExecute')), { alone: [], drained: true });
+  assert.equal(last(taint('off=yes:NoExecute'), taint('off=yes:NoExecute-')), { alone: [], drained: false });
 });
 
 relations('rule relation step: after a cordon and a later drain, only the drain counts as leaving nodes cordoned', () => {

@@ -553,7 +553,10 @@ relations('rule relation dnsLoss: counts the DNS pods that stop with their nodes
   const reboot = '{ id: r, action: reboot, nodes: [a] }, { id: s, action: replace, nodes: [b] }';
   assert.equal(lost(pods, `[${reboot}]`), [{ step: 's', replicas: 3, left: 1 }]);
   assert.equal(lost(pods, '[{ id: t, action: reboot, nodes: [c] }]'), [], 'no pod is on it');
-  assert.equal(lost(pods, `[{ id: e, action: evict, pods: p }, ${reboot}]`), [], 'whoever moves pods before has thought of it');
+  const moved = (names: string) =>
+    lost(pods, `[{ id: e, action: evict, pods: [${names}], replacement: { node: c }, wait: 3m }, ${reboot}]`);
+  assert.equal(moved('p, q, r'), [], 'all have left');
+  assert.equal(moved('p'), [{ step: 's', replicas: 3, left: 1 }], 'moving one pod does not protect the others');
   assert.equal(lost(', dns: { replicas: 3 }', `[${reboot}]`), [{ step: 'r', replicas: 3, left: undefined }]);
   assert.equal(lost('', `[${reboot}]`), [], 'the pods are asked for elsewhere');
 });

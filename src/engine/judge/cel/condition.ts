@@ -9,6 +9,7 @@ export interface FieldPath {
 
 /** An operand of a top-level `&&`. It is evaluated as soon as all its names are bound. */
 export interface Conjunct {
+  /** The variables that it reads, and their fields as `variable.field`. */
   readonly names: readonly string[];
   readonly evaluate: Evaluate;
   /** Set if it compares fields of two rows with `==`, which lets the join use an index. */
@@ -24,7 +25,8 @@ export interface Part extends Pick<Conjunct, 'names' | 'equality'> {
 export function partsOf(syntax: Syntax): Part[] {
   if (syntax.op === '&&') return syntax.args.flatMap(partsOf);
   const equality = equalityOf(syntax);
-  return [{ names: [...new Set(namesIn(syntax))], syntax, ...(equality && { equality }) }];
+  const fields = fieldsIn(syntax).map(({ name, field }) => `${name}.${field}`);
+  return [{ names: [...new Set([...namesIn(syntax), ...fields])], syntax, ...(equality && { equality }) }];
 }
 
 export const conjunctsOf = (syntax: Syntax): Conjunct[] =>

@@ -72,7 +72,7 @@ export const STEP_FIELDS = {
   },
   alone: {
     type: 'list<string>',
-    what: 'workloads (namespace/name) with no PodDisruptionBudget and all pods on one of its nodes; excludes DaemonSets, DNS and pods moved earlier',
+    what: 'workloads (namespace/name) with no PodDisruptionBudget and all pods on one of its nodes; excludes DaemonSets, DNS and rescheduled pods that may run elsewhere',
     fact: 'workloads',
   },
   stranded: {
@@ -80,9 +80,15 @@ export const STEP_FIELDS = {
     what: 'the entries of `alone` if it stops nodes that are not drained, those whose outage users feel most first',
     fact: 'workloads',
   },
+  maybeStranded: {
+    type: 'list<string>',
+    what: 'the workloads that are also `stranded` if the scheduler has moved their pods to its nodes',
+    fact: 'workloads',
+  },
+  respectsBudgets: { type: 'bool', what: 'whether it is a drain that uses the Eviction API' },
   together: {
     type: 'list<string>',
-    what: 'the entries of `alone` with several pods, if the cluster has another node; excludes Jobs',
+    what: 'workloads with no PodDisruptionBudget whose several pods likely share one of its nodes, if the cluster has another; excludes Jobs, DaemonSets and DNS',
     fact: 'workloads',
   },
   wait: { type: 'double', what: 'how long the plan waits after it, likely, in seconds' },

@@ -1,10 +1,12 @@
 import { isUncountable, desiredHealthy, expectedPodCount } from '../../../kubernetes/disruption-budget.js';
-import type { Inventory, Pod, Budget } from '../../../model/inventory.js';
+import type { Inventory, Pod, Budget, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { relation } from '../relation.js';
-import { nodesOfPods } from '../facts/pods.js';
+import { nodesOfPods, withMovingNodes } from '../facts/pods.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
+import { groupOfDns, groupOfWorkload, type PodGroup } from '../facts/pod-groups.js';
+import { qualifiedName } from '../../../model/resource.js';
 
 export const budget = relation({
   name: 'budget',
@@ -23,11 +25,12 @@ export const budget = relation({
     },
     nodes: { type: 'list<string>', what: 'names of the nodes that its pods run on', fact: 'pods' },
   },
+  podFields: ['nodes'],
   rows: ({ inventory }) => {
     const workloads = protectedWorkloads(inventory);
     // A budget counts the pods of every workload that it selects.
     const byBudget = groupBy(workloads, (one) => one.budget);
-    return workloads.map(({ name, replicas: given, pods, budget: own }) => {
+    return workloads.map(({ key, name, replicas: given, pods, budget: own }) => {
       const replicas = given ?? pods?.length;
       const ready = readyOf(pods);
       const sharing = byBudget.get(own)!;
@@ -46,6 +49,7 @@ export const budget = relation({
           nodes: nodesOfPods(pods),
         },
         place: placeOf(own),
+        pods: withMovingNodes(() => [{ key, pods }]),
         of: name,
       };
     });
@@ -57,21 +61,31 @@ const readyOf = (pods: readonly Pod[] | undefined): number | undefined => pods?.
 const sum = (numbers: readonly (number | undefined)[]): number | undefined =>
   numbers.reduce((total, one) => (total === undefined || one === undefined ? undefined : total + one), 0);
 
-export interface ProtectedWorkload {
+export interface ProtectedWorkload extends PodGroup {
   readonly name: string;
   readonly kind: string | undefined;
   readonly replicas: number | undefined;
-  readonly pods: readonly Pod[] | undefined;
   readonly budget: Budget;
 }
 
 /** The workloads with a disruption budget, and the cluster's DNS where it has one. */
 export const protectedWorkloads = memoize((inventory: Inventory): readonly ProtectedWorkload[] => {
-  const workloads = inventory.workloads.flatMap(({ name, namespace, kind, replicas, pods, budget: own }): ProtectedWorkload[] =>
-    own ? [{ name: namespace === undefined ? name : `${namespace}/${name}`, kind, replicas, pods, budget: own }] : [],
-  );
+  const workloads = inventory.workloads.flatMap((one): ProtectedWorkload[] => {
+    const { kind, replicas, budget: own } = one;
+    return own ? [{ ...groupOfWorkload(inventory, one), name: qualifiedName(one), kind, replicas, budget: own }] : [];
+  });
   const { dns } = inventory;
   if (!dns?.budget || workloads.some(({ budget: own }) => own === dns.budget)) return workloads;
-  const { workload, provider, replicas, pods } = dns;
-  return [...workloads, { name: workload ?? provider ?? 'dns', kind: workload?.split('/')[1], replicas, pods, budget: dns.budget }];
+  const { workload, provider, replicas } = dns;
+  const name = workload ?? provider ?? 'dns';
+  return [...workloads, { ...groupOfDns(inventory), name, kind: workload?.split('/')[1], replicas, budget: dns.budget }];
 });
+
+const workloadsByBudget = memoize(({ workloads }: Inventory) => groupBy(workloads, (one) => one.budget));
+
+/** Whether evictions can take some pods of a workload, but never all. The pods of another workload can satisfy a shared budget. */
+export function budgetKeepsPod(inventory: Inventory, { budget: own, pods, replicas = pods?.length ?? 0 }: Workload): boolean {
+  if (!own || workloadsByBudget(inventory).get(own)!.length > 1) return false;
+  const least = desiredHealthy(own, replicas) ?? 0;
+  return least > 0 && least < replicas;
+}

@@ -1,7 +1,8 @@
-import { actionsWith, hasTrait } from '../../../model/actions.js';
+import { hasTrait } from '../../../model/actions.js';
 import { placeOf } from '../../../model/place.js';
 import { placesOf, relation } from '../relation.js';
-import { nodeSetOf } from '../facts/targets.js';
+import { groupOfDns } from '../facts/pod-groups.js';
+import { targetOf, worstCasePods } from '../facts/pods.js';
 
 const fields = {
   step: { type: 'string', what: 'id of the first such step' },
@@ -19,35 +20,31 @@ const fields = {
   },
 } as const;
 
-const MOVES_PODS = actionsWith('evictsPods', 'targetsWorkload');
-
 export const dnsLoss = relation({
   name: 'dnsLoss',
-  what: 'The batch that stops the most DNS pods, if none was moved first. If pod locations are unknown, any node may run one.',
+  what: 'The batch that leaves the fewest DNS pods by stopping their hosts. If pod locations are unknown, any node may run one.',
   example: 'dnsLoss.step == step.id',
   fields,
-  rows({ inventory, whole, ...own }) {
-    const { timeline } = whole ?? own;
+  rows(world) {
+    const { inventory } = world;
+    const { timeline } = world.whole ?? world;
     const { dns } = inventory;
     if (!dns) return [];
-    const first = timeline.steps.find(({ action }) => MOVES_PODS.has(action));
-    const executions = timeline.steps
-      .filter((execution) => hasTrait(execution.action, 'stopsHost') && (first === undefined || execution.from < first.from))
-      .map((execution) => {
-        const nodes = dns.pods === undefined ? undefined : nodeSetOf(execution, inventory);
-        return { execution, taken: nodes && dns.pods!.filter(({ node }) => node !== undefined && nodes.hasName(inventory, node)).length };
-      })
-      .filter(({ taken }) => taken !== 0)
-      .sort((a, b) => (b.taken ?? 0) - (a.taken ?? 0));
-    const [most] = executions;
+    const losses = timeline.steps
+      .filter(({ action }) => hasTrait(action, 'stopsHost'))
+      .flatMap((execution) => {
+        const pods = worstCasePods(world, [groupOfDns(inventory)], execution) ?? dns.pods;
+        const left = pods?.filter(({ node }) => !targetOf(execution, inventory).has(node)).length;
+        return pods && left === pods.length ? [] : { execution, replicas: pods?.length ?? dns.replicas, left };
+      });
+    const [most] = losses.sort((a, b) => (a.left ?? 0) - (b.left ?? 0));
     if (!most) return [];
-    const replicas = dns.pods?.length ?? dns.replicas;
     return [
       {
         values: {
           step: most.execution.step.id,
-          replicas,
-          left: most.taken === undefined || replicas === undefined ? undefined : replicas - most.taken,
+          replicas: most.replicas,
+          left: most.left,
           peakQueriesPerSecond: dns.peakQueriesPerSecond,
           queriesPerSecondPerReplica: dns.queriesPerSecondPerReplica,
         },

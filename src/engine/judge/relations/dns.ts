@@ -1,12 +1,10 @@
-import { actionsWith, hasTrait } from '../../../model/actions.js';
-import type { Action } from '../../../model/plan.js';
+import { hasTrait } from '../../../model/actions.js';
 import { milliseconds } from '../../../model/duration.js';
-import type { Pod } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import type { TimelineStep } from '../../../model/timeline.js';
-import { apiServers } from '../facts/api-path.js';
-import { placesOf, relation } from '../relation.js';
-import { nodesOfPods } from '../facts/pods.js';
+import { apiServers, serversOf } from '../facts/api-path.js';
+import { placesOf, relation, type World } from '../relation.js';
+import { allNodeNames, ANOTHER_NODE, type LocatedPod, mayHavePodOn, nodesOfPods } from '../facts/pods.js';
+import { groupOfDns } from '../facts/pod-groups.js';
 
 export const dns = relation({
   name: 'dns',
@@ -21,9 +19,10 @@ export const dns = relation({
       what: 'how many run on control-plane nodes; unknown if a pod is on an unlisted node',
       fact: 'dns/pods',
     },
+    startsOnControlPlane: { type: 'bool', what: 'whether all pods run on control-plane nodes before the plan', fact: 'dns/pods' },
     leavesControlPlane: {
       type: 'bool',
-      what: 'whether all those pods move to known workers before the first host stops',
+      what: 'whether pods start on control-plane nodes, and none can still run on one when the first of them stops',
     },
     spreading: {
       type: 'string',
@@ -38,10 +37,17 @@ export const dns = relation({
     nodes: { type: 'list<string>', what: 'names of the nodes that its pods run on', fact: 'dns/pods' },
     version: { type: 'string', what: 'its version', fact: 'dns/version' },
   },
-  rows({ inventory, timeline, whole }) {
+  podFields: ['nodes', 'podsOnControlPlane'],
+  rows(world) {
+    const { inventory } = world;
     const given = inventory.dns;
     const serves = apiServers(inventory);
-    const serving = given?.pods?.map(({ node }) => (node === undefined ? undefined : serves(node)));
+    const valuesOf = (pods: readonly Partial<Pick<LocatedPod, 'node'>>[] | undefined) => {
+      const serving = pods?.map(({ node }) => (node === undefined ? undefined : node !== ANOTHER_NODE && serves(node)));
+      const podsOnControlPlane = serving && !serving.includes(undefined) ? serving.filter(Boolean).length : undefined;
+      return { podsOnControlPlane, nodes: nodesOfPods(pods) };
+    };
+    const initial = valuesOf(given?.pods);
     const declared =
       given?.lameduck ?? (given?.corefile === undefined ? undefined : (/\blameduck\s+(\S+)/.exec(given.corefile)?.[1] ?? '0'));
     const lameduck = declared === undefined ? undefined : milliseconds(declared);
@@ -51,17 +57,18 @@ export const dns = relation({
           provider: given?.provider,
           replicas: given?.replicas ?? given?.pods?.length,
           pods: given?.pods?.length,
-          podsOnControlPlane: serving && !serving.includes(undefined) ? serving.filter(Boolean).length : undefined,
-          leavesControlPlane: leavesControlPlane(given?.pods ?? [], (whole ?? { timeline }).timeline.steps, serves),
+          ...initial,
+          startsOnControlPlane: initial.podsOnControlPlane === undefined ? undefined : initial.podsOnControlPlane === given?.pods?.length,
+          leavesControlPlane: leavesControlPlane(world.whole ?? world),
           spreading: given?.spreading,
           nodeLocalCache: given?.nodeLocalCache,
           lameduck: lameduck === undefined ? undefined : lameduck / 1000,
           plugins: given?.corefile === undefined ? undefined : pluginsIn(given.corefile),
           transferOption: given?.corefile === undefined ? undefined : /^\s*transfer[ \t]+to\s/m.test(given.corefile),
-          nodes: nodesOfPods(given?.pods),
           version: given?.version,
         },
         place: given ? placeOf(given) : placeOf(inventory, 'dns'),
+        pods: { groups: () => [groupOfDns(inventory)], valuesOf },
         // Request the Corefile, which provides the lameduck period and other facts too.
         ...(given?.corefile === undefined && { facts: { lameduck: 'dns/corefile' } }),
         ...(given && {
@@ -83,19 +90,14 @@ function pluginsIn(corefile: string): readonly string[] {
   return [...new Set(words)];
 }
 
-const STOPS = new Set<Action>([...actionsWith('stopsHost'), 'run']);
-
-/** Whether all DNS pods leave the control plane before a host stops. A replacement without a declared node may return there. */
-function leavesControlPlane(pods: readonly Pod[], steps: readonly TimelineStep[], serves: (name: string) => boolean | undefined): boolean {
-  const first = steps.find(({ action }) => STOPS.has(action));
-  const before = steps.filter(
-    (execution) => hasTrait(execution.action, 'evictsPods') && (first === undefined || execution.to <= first.from),
-  );
-  const moved = (pod: Pod) =>
-    before.some(({ nodes, step }) => {
-      const to = step.replacement?.node;
-      return to !== undefined && serves(to) === false && (nodes.includes(pod.node ?? '') || (step.pods?.includes(pod.name) ?? false));
-    });
-  const there = pods.filter(({ node }) => node !== undefined && serves(node) === true);
-  return there.length > 0 && there.every(moved);
+/** Whether all DNS pods leave the control plane before one of its hosts stops. A replacement that tolerates the taint may return there. */
+function leavesControlPlane(world: World): boolean {
+  const { inventory, timeline } = world;
+  const serves = apiServers(inventory);
+  const has = (node: string | undefined): boolean => node !== undefined && serves(node) === true;
+  if (!inventory.dns?.pods?.some(({ node }) => has(node))) return false;
+  const stops = timeline.steps.filter(({ action }) => hasTrait(action, 'stopsHost') || action === 'run');
+  const first = stops.find((execution) => serversOf(execution, inventory).length > 0) ?? timeline.steps.at(-1);
+  const controlPlane = { names: allNodeNames(inventory).filter(has), has };
+  return first !== undefined && !mayHavePodOn(world, groupOfDns(inventory), first, controlPlane);
 }

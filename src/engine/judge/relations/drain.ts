@@ -1,15 +1,14 @@
 import { actionsWith } from '../../../model/actions.js';
 import { milliseconds } from '../../../model/duration.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
-import { NodeSet } from '../../../model/node-set.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
-import { relation } from '../relation.js';
-import { partsOf } from '../facts/targets.js';
+import { relation, type World } from '../relation.js';
 import { type ProtectedWorkload, protectedWorkloads } from './budget.js';
-import { append } from '../../../model/collections.js';
+import { append, groupBy } from '../../../model/collections.js';
+import { mayHavePodOn, targetOf } from '../facts/pods.js';
 
 const namesOf = memoize((workloads: readonly { readonly name: string }[]) => workloads.map(({ name }) => name));
 
@@ -36,19 +35,34 @@ const protectedByNode = memoize((workloads: readonly ProtectedWorkload[]) => {
   return byNode;
 });
 
-/** The workloads with a budget and pods on a drain step's nodes. Undefined if none is found but some pods are not listed. */
-function guardedOf(
-  executions: readonly TimelineStep[],
-  inventory: Inventory,
-): (step: ActionStep) => readonly ProtectedWorkload[] | undefined {
+/**
+ * For each drain step, the workloads with a budget and pods on its nodes. Undefined if none is found but some pods are not listed.
+ * A pod that has moved may meet every later drain, so it counts only at the first one that bypasses its budget.
+ */
+function guardedByStep(world: World): ReadonlyMap<ActionStep, readonly ProtectedWorkload[] | undefined> {
+  const { inventory } = world;
   const all = protectedWorkloads(inventory);
   const byNode = protectedByNode(all);
-  return memoize((step) => {
-    const nodes = new NodeSet(executions.flatMap((execution) => (execution.step === step ? partsOf(execution, inventory) : [])));
-    const onNodes = new Set([...byNode].flatMap(([name, own]) => (nodes.hasName(inventory, name) ? own : [])));
+  const drains = (world.whole ?? world).timeline.steps.filter(({ action }) => action === 'drain');
+  const neverBypassed = new Set(all);
+  const guarded = new Map<ActionStep, readonly ProtectedWorkload[] | undefined>();
+  for (const [step, batches] of groupBy(drains, (execution) => execution.step)) {
+    const bypasses = step.flags?.disableEviction === true;
+    const onNodes = new Set<ProtectedWorkload>();
+    for (const batch of batches) {
+      const { names, has } = targetOf(batch, inventory);
+      const nodes = names.length < batch.nodeCount ? [...byNode.keys()].filter(has) : names;
+      const listed = nodes.flatMap((node) => byNode.get(node) ?? []);
+      for (const workload of bypasses ? [...listed, ...neverBypassed] : listed) {
+        if (onNodes.has(workload) || !mayHavePodOn(world, workload, batch)) continue;
+        onNodes.add(workload);
+        if (bypasses) neverBypassed.delete(workload);
+      }
+    }
     const found = all.filter((workload) => onNodes.has(workload));
-    return found.length === 0 && all.some(({ pods }) => pods === undefined) ? undefined : found;
-  });
+    guarded.set(step, found.length === 0 && all.some(({ pods }) => pods === undefined) ? undefined : found);
+  }
+  return guarded;
 }
 
 export const drain = relation({
@@ -74,9 +88,10 @@ export const drain = relation({
     },
     passesOver: { type: 'bool', what: 'whether it skips pods whose deletion is overdue (skipWaitForDeleteTimeout)' },
   },
-  rows: ({ timeline, inventory, whole }) => {
+  rows: (world) => {
+    const { timeline, inventory, whole } = world;
     const { steps } = (whole ?? { timeline }).timeline;
-    const guardedBy = guardedOf(steps, inventory);
+    const guardedBy = guardedByStep(world);
     return timeline.steps
       .filter(({ action }) => action === 'drain')
       .map((execution) => {
@@ -84,7 +99,7 @@ export const drain = relation({
         const notReadyNodes = notReady(execution, steps, inventory);
         const { flags = {} } = step;
         const on = (flag: string): boolean => flags[flag] === true;
-        const guarded = guardedBy(step);
+        const guarded = guardedBy.get(step);
         const timeout = typeof flags['timeout'] === 'string' ? milliseconds(flags['timeout']) : undefined;
         return {
           values: {

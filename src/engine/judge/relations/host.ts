@@ -3,7 +3,7 @@ import { milliseconds } from '../../../model/duration.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { kubeletGates } from './component.js';
-import { nameOfPart, namesOfPart, NodeSet, partNamed, sizeOfPart } from '../../../model/node-set.js';
+import { nameOfPart, namesOfPart, type NodePart, NodeSet, partNamed, sizeOfPart } from '../../../model/node-set.js';
 import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { placeOf } from '../../../model/place.js';
 import type { TimelineStep } from '../../../model/timeline.js';
@@ -11,8 +11,10 @@ import { EFFECT_TAGS } from '../../../model/effects.js';
 import { commandsOf, effectsOf } from '../facts/commands.js';
 import { withOsDefaults } from '../facts/os-defaults.js';
 import { emptiesNodes } from '../facts/empties-nodes.js';
-import { placesOf, relation, type Row } from '../relation.js';
+import { placesOf, relation, type Row, type World } from '../relation.js';
 import { partsOf } from '../facts/targets.js';
+import { groupOfWorkload, workloadsByKey } from '../facts/pod-groups.js';
+import { locationsOf, mayHavePodOn, targetOfParts } from '../facts/pods.js';
 
 const fields = {
   step: { type: 'string', what: "the step's id" },
@@ -22,7 +24,11 @@ const fields = {
   nodes: { type: 'list<string>', what: 'the node names, with groups expanded' },
   controlPlane: { type: 'bool', what: 'whether they run the control plane' },
   drained: { type: 'bool', what: 'whether each was drained before and not uncordoned since' },
-  busy: { type: 'bool', what: 'whether any has listed pods other than DaemonSet pods', fact: 'workloads' },
+  busy: {
+    type: 'bool',
+    what: 'whether any may have listed pods other than DaemonSet pods, or their replacements, when it stops',
+    fact: 'workloads',
+  },
   boots: { type: 'bool', what: 'whether each is rebooted, or shut down and started by a later step' },
   outage: { type: 'double', what: 'the likely downtime of each, in seconds' },
   at: { type: 'double', what: 'when the first of them stops, likely, in seconds after the start of the plan' },
@@ -77,10 +83,11 @@ export const host = relation({
         const node = withOsDefaults(entry, inventory);
         const name = nameOfPart(part);
         const isDrained = allDrained || drained.has(part);
-        const isBusy = busyNodes(inventory)?.hasSome(part);
+        const wasBusy = busyNodes(inventory)?.hasSome(part);
+        const isBusy = wasBusy === undefined ? undefined : isBusyAt(world, execution, part, isDrained);
         const boots = startedLater ? startedLater.hasSome(part) : execution.action === 'reboot';
         // Equal nodes share a row, which keeps large clusters cheap.
-        const key = `${stepKey}\0${isDrained}\0${isBusy}\0${boots}\0${nodeKey(node)}`;
+        const key = `${stepKey}\0${isDrained}\0${wasBusy}\0${isBusy}\0${boots}\0${nodeKey(node)}`;
         let group = groups.get(key);
         if (!group) {
           const row = rowOf(execution, name, node, isDrained, isBusy, earlier, boots);
@@ -174,11 +181,33 @@ const startsAfter = (steps: readonly TimelineStep[], inventory: Inventory) => {
     new NodeSet(starts.filter((one) => one.from >= from).flatMap((one) => partsOf(one, inventory)));
 };
 
-/** The nodes with listed pods that a drain would evict. Undefined if workloads are missing. */
-const busyNodes = memoize((inventory: Inventory): NodeSet | undefined => {
-  if (inventory.unsaid?.has('workloads')) return undefined;
+/** The nodes on which the input lists pods of these workloads that a drain would evict. */
+function nodesOfEvictable(workloads: Inventory['workloads'], inventory: Inventory): NodeSet {
   const names = new Set<string>();
-  for (const { kind, pods = [] } of inventory.workloads)
+  for (const { kind, pods = [] } of workloads)
     if (kind !== 'DaemonSet') for (const { node } of pods) if (node !== undefined) names.add(node);
   return new NodeSet([...names].map((name) => partNamed(inventory, name)));
+}
+
+/** Before the plan. Undefined if workloads are missing. */
+const busyNodes = memoize((inventory: Inventory): NodeSet | undefined =>
+  inventory.unsaid?.has('workloads') ? undefined : nodesOfEvictable(inventory.workloads, inventory),
+);
+
+/** The nodes of the workloads whose pods the plan never moves. */
+const alwaysBusyNodes = memoize((world: World): NodeSet => {
+  const { inventory } = world;
+  const changed = new Set(locationsOf(world).changed);
+  const unchanged = inventory.workloads.filter((workload) => !changed.has(groupOfWorkload(inventory, workload).key));
+  return nodesOfEvictable(unchanged, inventory);
 });
+
+function isBusyAt(world: World, execution: TimelineStep, part: NodePart, isDrained: boolean): boolean {
+  if (alwaysBusyNodes(world.whole ?? world).hasSome(part)) return true;
+  const { inventory } = world;
+  const { changed, changedOn } = locationsOf(world);
+  const target = targetOfParts([part], inventory);
+  const mayBeThere = (key: string): boolean =>
+    mayHavePodOn(world, { key, pods: workloadsByKey(inventory).get(key)?.pods }, execution, target);
+  return target.names.flatMap(changedOn).some(mayBeThere) || (!isDrained && changed.some(mayBeThere));
+}

@@ -7,8 +7,10 @@ import { type Place, placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { platformOfVersion } from '../../../kubernetes/platforms/detect.js';
-import { relation, type Row } from '../relation.js';
+import { relation, type Row, type World } from '../relation.js';
 import { isEverywhere, partsOf, nodeSetOf } from '../facts/targets.js';
+import { groupOfDns, groupOfWorkload } from '../facts/pod-groups.js';
+import { mayHavePodOn, nodesOfPods } from '../facts/pods.js';
 
 const fields = {
   step: { type: 'string', what: "the step's id" },
@@ -33,7 +35,8 @@ export const kubeletUpgrade = relation({
   what: 'A step that upgrades kubelets in place: one row for each version that they have now.',
   example: 'kubeletUpgrade.crossesMinor && !kubeletUpgrade.drained',
   fields,
-  rows({ inventory, timeline, whole }) {
+  rows(world) {
+    const { inventory, timeline, whole } = world;
     const upgrades = timeline.steps.filter(({ action, step }) => action === 'upgrade' && upgradesKubelets(step));
     const cleared = clearedBefore(upgrades, (whole ?? { timeline }).timeline.steps, inventory);
     return [...new Set(upgrades.map(({ step }) => step))].flatMap((step): Row<typeof fields>[] => {
@@ -48,7 +51,7 @@ export const kubeletUpgrade = relation({
           nodes: count,
           crossesMinor: crossesMinor(from, step.to),
           restartsContainers: restartsContainers(from, step.to),
-          drained: drained || executions.every((execution) => hasNoEvictablePods(execution, inventory)),
+          drained: drained || executions.every((execution) => hasNoEvictablePods(execution, world)),
           bundled: platformOfVersion(from)?.bundlesKubelet === true,
         },
         place: placeOf(step, 'action'),
@@ -96,9 +99,10 @@ function clearedBefore(upgrades: readonly TimelineStep[], all: readonly Timeline
 }
 
 /** Whether the targeted nodes are known to run only DaemonSet and static pods. */
-function hasNoEvictablePods(execution: TimelineStep, inventory: Inventory): boolean {
+function hasNoEvictablePods(execution: TimelineStep, world: World): boolean {
+  const { inventory } = world;
   if (isEverywhere(execution) || inventory.workloads.length === 0) return false;
-  const nodes = nodeSetOf(execution, inventory);
-  const moved = [...inventory.workloads.filter(({ kind }) => kind !== 'DaemonSet'), ...(inventory.dns ? [inventory.dns] : [])];
-  return moved.every(({ pods }) => pods?.every(({ node }) => node !== undefined && !nodes.hasName(inventory, node)));
+  const groups = inventory.workloads.filter(({ kind }) => kind !== 'DaemonSet').map((workload) => groupOfWorkload(inventory, workload));
+  if (inventory.dns) groups.push(groupOfDns(inventory));
+  return groups.every((group) => nodesOfPods(group.pods) !== undefined && !mayHavePodOn(world, group, execution));
 }

@@ -5,13 +5,15 @@ import { placeOf } from '../../../model/place.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { relation } from '../relation.js';
 import { coversName } from '../facts/targets.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { remainingPods } from '../facts/pods.js';
 
 const fields = {
   workload: { type: 'string', what: 'the workload, as namespace/name' },
   label: { type: 'string', what: 'the selected label that a node lacks', fact: 'nodeSelector' },
   node: { type: 'string', what: 'the first such node' },
   pods: { type: 'int', what: 'how many of its pods are on such nodes' },
-  step: { type: 'string', what: 'the first step that restarts the kubelet on such a node; empty if none' },
+  step: { type: 'string', what: 'the first step that restarts the kubelet on such a node while the pod is there; empty if none' },
 } as const;
 
 export const misfit = relation({
@@ -19,9 +21,13 @@ export const misfit = relation({
   what: 'A workload with pods on nodes whose known labels do not match its nodeSelector.',
   example: 'misfit.step == step.id',
   fields,
-  rows: ({ inventory, whole, ...own }) =>
-    misfits(inventory).map(({ values, place, nodes }) => {
-      const execution = (whole ?? own).timeline.steps.find((one) => startsKubelet(one) && nodes.some(coversName(one, inventory)));
+  rows: (world) =>
+    misfits(world.inventory).map(({ values, place, nodes, group }) => {
+      const findsPod = (one: TimelineStep): boolean => {
+        const reached = nodes.filter(coversName(one, world.inventory));
+        return reached.length > 0 && remainingPods(world, group, one).some(({ node = '' }) => reached.includes(node));
+      };
+      const execution = (world.whole ?? world).timeline.steps.find((one) => startsKubelet(one) && findsPod(one));
       return { values: { ...values, step: execution?.id ?? '' }, place, of: values.workload, ...(execution && { steps: [execution.id] }) };
     }),
 });
@@ -39,7 +45,8 @@ const misfits = memoize((inventory: Inventory) =>
     if (!first) return [];
     const name = [workload.namespace, workload.name].filter(Boolean).join('/');
     const values = { workload: name, label: first.label, node: first.name, pods: lacking.length };
-    return [{ values, place: placeOf(workload, 'nodeSelector'), nodes: [...new Set(lacking.map((one) => one.name))] }];
+    const nodes = [...new Set(lacking.map((one) => one.name))];
+    return [{ values, place: placeOf(workload, 'nodeSelector'), nodes, group: groupOfWorkload(inventory, workload) }];
   }),
 );
 

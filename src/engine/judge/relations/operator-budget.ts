@@ -1,9 +1,9 @@
 import { ownedBudgets } from '../../../kubernetes/addons/unknown-operators.js';
-import { partNamed, withoutPart } from '../../../model/node-set.js';
-import { groupBy } from '../../../model/collections.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { relation } from '../relation.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { mayHavePodOn } from '../facts/pods.js';
 
 export const operatorBudget = relation({
   name: 'operatorBudget',
@@ -14,19 +14,13 @@ export const operatorBudget = relation({
     owner: { type: 'string', what: 'the kind and name of its owner' },
     known: { type: 'bool', what: 'whether the operator is simulated' },
   },
-  rows({ inventory, timeline }) {
+  rows(world) {
+    const { inventory, timeline } = world;
     const budgets = ownedBudgets(inventory);
     if (budgets.length === 0) return [];
-    const drained = groupBy(
-      timeline.steps.flatMap(({ action, parts }) => (action === 'drain' ? parts : [])),
-      ({ entry }) => entry,
-    );
-    const isDrained = (node: string): boolean => {
-      const own = partNamed(inventory, node);
-      return drained.get(own.entry)?.some((part) => withoutPart(own, part).length === 0) ?? false;
-    };
+    const drains = timeline.steps.filter(({ action, parts }) => action === 'drain' && parts.length > 0);
     return budgets
-      .filter(({ workload }) => workload.pods?.some(({ node }) => node !== undefined && isDrained(node)) ?? drained.size > 0)
+      .filter(({ workload }) => drains.some((drain) => !workload.pods || mayHavePodOn(world, groupOfWorkload(inventory, workload), drain)))
       .map(({ workload: { namespace }, budget, owner, isKnown }) => {
         const name = qualifiedName({ namespace, name: budget.name! });
         return { values: { name, owner, known: isKnown }, place: placeOf(budget), of: name };

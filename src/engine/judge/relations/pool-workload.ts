@@ -5,8 +5,11 @@ import type { ActionStep } from '../../../model/plan.js';
 import { qualifiedName } from '../../../model/resource.js';
 import type { PoolRollout } from '../../../model/rollout.js';
 import type { TimelineStep } from '../../../model/timeline.js';
-import { relation, type Row } from '../relation.js';
+import { relation, type Row, type World } from '../relation.js';
 import { POD_START_TIME } from '../../simulate/engine/timing.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { type Target, targetOfParts, worstCasePods } from '../facts/pods.js';
+import { partNamed } from '../../../model/node-set.js';
 
 const fields = {
   step: { type: 'string', what: 'id of the step that updates the pool' },
@@ -28,6 +31,9 @@ interface Update {
   readonly step: ActionStep;
   readonly pool: PoolRollout;
   readonly includes: (node: string) => boolean;
+  readonly target: Target;
+  /** The first execution of the update, before which none of its nodes is drained. */
+  readonly first: TimelineStep;
   readonly from: number;
   readonly to: number;
 }
@@ -42,7 +48,7 @@ export const poolWorkload = relation({
     const updates = updatesOf(inventory, timeline.steps);
     return updates.flatMap((update) => {
       const concurrent = updates.filter((other) => other === update || (other.from < update.to && update.from < other.to));
-      return inventory.workloads.flatMap((workload) => rowOf(inventory, workload, update, concurrent) ?? []);
+      return inventory.workloads.flatMap((workload) => rowOf(world.whole ?? world, workload, update, concurrent) ?? []);
     });
   },
 });
@@ -54,14 +60,18 @@ function updatesOf(inventory: Inventory, executions: readonly TimelineStep[]): U
   return [...spans].map(([step, span]) => {
     const members = new Set(step.pool!.nodes);
     const includes = (node: string): boolean => members.has(node) || members.has(findNode(inventory, node)?.name ?? '');
-    return { step, pool: step.pool!, includes, ...span };
+    const parts = [...members].map((name) => partNamed(inventory, name));
+    const first = executions.find((execution) => execution.step.pool?.id === step.pool!.id)!;
+    return { step, pool: step.pool!, includes, target: targetOfParts(parts, inventory), first, ...span };
   });
 }
 
-function rowOf(inventory: Inventory, workload: Workload, update: Update, concurrent: readonly Update[]): Row<typeof fields> | undefined {
+function rowOf(world: World, workload: Workload, update: Update, concurrent: readonly Update[]): Row<typeof fields> | undefined {
   if (workload.kind === 'DaemonSet') return undefined;
-  const { pool, step } = update;
-  const nodes = [...new Set(workload.pods?.flatMap(({ node }) => node ?? []))];
+  const { inventory } = world;
+  const { pool, step, first, target } = update;
+  const pods = worstCasePods(world, [groupOfWorkload(inventory, workload)], first, target) ?? workload.pods;
+  const nodes = [...new Set(pods?.flatMap(({ node }) => node ?? []))];
   if (!nodes.some(update.includes)) return undefined;
   return {
     values: {

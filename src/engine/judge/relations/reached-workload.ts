@@ -13,6 +13,7 @@ export const reachedWorkload = relation({
   what: 'Workloads on the nodes of an upgrade, restart or run step, including those that move or whose location is unknown. One row per step, or one row of unknowns if workloads are missing.',
   example: 'workload.step == upgrade.planStep && "hostPath" in workload.volumes',
   fields: { ...REACH_FIELDS, ...workload.fields },
+  podFields: ['nodes'],
   rows: (world) => {
     const rows = workload.rows(world);
     const { inventory } = world;

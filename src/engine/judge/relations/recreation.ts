@@ -6,6 +6,8 @@ import { qualifiedName } from '../../../model/resource.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { coversName } from '../facts/targets.js';
 import { relation } from '../relation.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { likelyPods } from '../facts/pods.js';
 
 export interface Difference {
   readonly field: 'image' | 'revision';
@@ -66,7 +68,10 @@ export const recreation = relation({
   rows(world) {
     const { inventory, timeline } = world.whole ?? world;
     return outdatedOf(inventory.workloads).flatMap(({ workload, pods }) => {
-      const podAt = (execution: TimelineStep) => pods.find((pod) => recreates(execution, inventory, workload, pod));
+      const isReplaced = (pod: Pod, execution: TimelineStep): boolean =>
+        likelyPods(world, groupOfWorkload(inventory, workload), execution).some(({ listed, isNew }) => isNew && listed === pod);
+      const podAt = (execution: TimelineStep) =>
+        pods.find((pod) => recreates(execution, inventory, workload, pod) && !isReplaced(pod, execution));
       const execution = timeline.steps.find((one) => updates(one, workload) || podAt(one));
       const pod = execution && podAt(execution);
       if (!pod || !world.timeline.steps.includes(execution)) return [];

@@ -1,10 +1,11 @@
-import type { Inventory, Service, Workload } from '../../../model/inventory.js';
+import type { Inventory, Service } from '../../../model/inventory.js';
 import { podsBehind } from '../../../kubernetes/service-endpoints.js';
 import { placeOf } from '../../../model/place.js';
 import { unknownRow, relation, type Row } from '../relation.js';
 import { qualifiedName } from '../../../model/resource.js';
-import { nodesOfPods } from '../facts/pods.js';
+import { nodesOfPods, withMovingNodes } from '../facts/pods.js';
 import { memoize } from '../../../model/memoize.js';
+import { groupsOfService } from '../facts/pod-groups.js';
 
 const fields = {
   name: { type: 'string', what: 'its name, as namespace/name', fact: 'services' },
@@ -27,6 +28,7 @@ export const service = relation({
   what: 'A Service and its endpoints. One row of unknowns if Services are missing.',
   example: 'service.externalTrafficPolicy == "Local" && service.nodes.exists(node, node in step.nodes)',
   fields,
+  podFields: ['nodes'],
   rows: ({ inventory }) =>
     inventory.services.length === 0 && inventory.unsaid?.has('services')
       ? [unknownRow(fields, placeOf(inventory, 'services'), 'services')]
@@ -34,11 +36,11 @@ export const service = relation({
 });
 
 /** The variants of a plan share these rows. */
-const rowsOf = memoize(({ services, workloads }: Inventory) => services.map((one) => rowOf(one, workloads)));
+const rowsOf = memoize((inventory: Inventory) => inventory.services.map((one) => rowOf(one, inventory)));
 
-function rowOf(one: Service, workloads: readonly Workload[]): Row<typeof fields> {
+function rowOf(one: Service, inventory: Inventory): Row<typeof fields> {
   const name = qualifiedName(one);
-  const pods = podsBehind(one, workloads);
+  const pods = podsBehind(one, inventory.workloads);
   return {
     values: {
       name,
@@ -49,6 +51,7 @@ function rowOf(one: Service, workloads: readonly Workload[]): Row<typeof fields>
     },
     place: placeOf(one, 'name'),
     places: { externalTrafficPolicy: placeOf(one, 'externalTrafficPolicy'), endpoints: placeOf(one, 'endpoints') },
+    pods: withMovingNodes(() => groupsOfService(inventory, one)),
     of: name,
   };
 }

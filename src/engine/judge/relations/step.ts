@@ -1,18 +1,8 @@
 import { workloadRank } from '../../../kubernetes/dependencies/audience.js';
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { actionsWith, hasTrait, modeOf } from '../../../model/actions.js';
-import { append } from '../../../model/collections.js';
-import {
-  findNode,
-  isControlPlane,
-  isDns,
-  type Inventory,
-  isPinnedToNode,
-  type Workload,
-  workloadAliases,
-} from '../../../model/inventory.js';
+import { findNode, isControlPlane, type Inventory } from '../../../model/inventory.js';
 import { NodeSet } from '../../../model/node-set.js';
-import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Action, type ActionStep, actionsOf, isExcerpt } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
@@ -26,6 +16,7 @@ import { takenInBatches } from '../facts/batches.js';
 import { nodesOf, partsOf, stepsOnSameNodes } from '../facts/targets.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { STEP_FIELDS } from '../facts/step-fields.js';
+import { type SingleNodeWorkload, singleNodeWorkloads } from '../facts/single-node-workloads.js';
 
 const UNDOES = new Set<Action>([...actionsWith('clearsCordon'), 'shutdown']);
 
@@ -63,48 +54,13 @@ function drainedAt(steps: readonly TimelineStep[], inventory: Inventory): (at: n
   };
 }
 
-/** Actions that recreate a workload's pods, possibly on other nodes. */
-const MOVES_PODS = actionsWith('targetsPods', 'targetsWorkload');
+const nameOf = ({ workload }: SingleNodeWorkload): string => qualifiedName(workload);
 
-/** Whether an earlier step moved the workload's pods, so that their locations in the inventory are outdated. */
-const movedBefore =
-  (steps: readonly TimelineStep[]) =>
-  ({ aliases: words }: SingleNodeWorkload, at: number): boolean =>
-    steps.some(
-      ({ to, step: { workload, pods = [] } }) => to <= at && [workload ?? [], pods].flat().some((name) => words.has(name.toLowerCase())),
-    );
-
-interface SingleNodeWorkload {
-  readonly name: string;
-  readonly workload: Workload;
-  /** The names by which steps may refer to it, in lower case. */
-  readonly aliases: ReadonlySet<string>;
-  /** Whether it has several replicas for availability, and the cluster has another node for them. */
-  readonly several: boolean;
-}
-
-/** Workloads with all pods on one node and no budget, by node name. Undefined if workloads are missing. */
-const singleNodeWorkloads = memoize(
-  ({ workloads, dns, unsaid, nodes: all }: Inventory): ReadonlyMap<string, readonly SingleNodeWorkload[]> | undefined => {
-    if (workloads.length === 0 && unsaid?.has('workloads')) return undefined;
-    const alone = new Map<string, SingleNodeWorkload[]>();
-    const elsewhere = all.length > 1 || (all[0]?.count ?? 1) > 1;
-    for (const one of workloads) {
-      const nodes = new Set(one.pods?.map(({ node }) => node));
-      const [node] = nodes;
-      if (nodes.size !== 1 || node === undefined || one.budget) continue;
-      if (one.kind === 'DaemonSet' || isPinnedToNode(one) || (dns && isDns(one, dns))) continue;
-      const aliases = new Set(workloadAliases(one).map((word) => word.toLowerCase()));
-      const several = elsewhere && one.pods!.length > 1 && one.kind !== 'Job';
-      append(alone, node, { name: qualifiedName(one), workload: one, aliases, several });
-    }
-    return alone;
-  },
-);
+const hasReplicas = ({ workload, pods }: SingleNodeWorkload): boolean => pods > 1 && workload.kind !== 'Job';
 
 const mostFeltFirst = (workloads: readonly SingleNodeWorkload[], inventory: Inventory): string[] =>
   workloads
-    .map(({ name, workload }) => ({ name, rank: workloadRank(inventory, workload) }))
+    .map(({ workload }) => ({ name: qualifiedName(workload), rank: workloadRank(inventory, workload) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ name }) => name);
 
@@ -126,8 +82,7 @@ export const step = relation({
     const restarted = laterRestarts(world);
     const all = (whole ?? { timeline }).timeline;
     const empty = drainedAt(all.steps, inventory);
-    const alone = singleNodeWorkloads(inventory);
-    const moved = movedBefore(all.steps.filter(({ action }) => MOVES_PODS.has(action)));
+    const hasSeveralNodes = inventory.nodes.length > 1 || (inventory.nodes[0]?.count ?? 1) > 1;
     const counts = new Map<string, number>();
     const goneNodes = [
       ...new Set(all.steps.flatMap((execution) => (hasTrait(execution.action, 'discardsHost') ? nodesOf(execution, inventory) : []))),
@@ -152,8 +107,11 @@ export const step = relation({
       const names = nodesOf(execution, inventory);
       const drained = empty(from);
       const together = rounds > 1 ? names.slice(0, atOnce) : names;
-      const own = alone && (alone.size === 0 ? [] : names.flatMap((node) => alone.get(node) ?? []).filter((one) => !moved(one, from)));
       const isDrained = parts.length > 0 && drained.hasAll(parts);
+      const strands = hasTrait(given.action, 'stopsHost') && !isDrained;
+      const onOneNode = singleNodeWorkloads(world, execution, strands);
+      const alone = onOneNode?.filter(({ isGuess }) => !isGuess);
+      const maybeAlone = onOneNode?.filter(({ isGuess }) => isGuess);
       return {
         values: {
           id,
@@ -187,9 +145,11 @@ export const step = relation({
           upgradesPackages: hasTag(given, 'upgrades-packages'),
           leavesCordoned: leavesCordoned(execution) && !isCordonedAgain(execution),
           leavesDown: given.action === 'shutdown' && !given.retires && leaves(execution, STARTS),
-          alone: own?.map(({ name }) => name),
-          stranded: own && (hasTrait(given.action, 'stopsHost') && !isDrained ? mostFeltFirst(own, inventory) : []),
-          together: own?.flatMap(({ name, several }) => (several ? [name] : [])),
+          alone: alone?.map(nameOf),
+          stranded: alone && mostFeltFirst(strands ? alone : [], inventory),
+          maybeStranded: maybeAlone && mostFeltFirst(strands ? maybeAlone : [], inventory),
+          together: onOneNode?.filter((one) => hasSeveralNodes && hasReplicas(one)).map(nameOf),
+          respectsBudgets: given.action === 'drain' && given.flags?.disableEviction !== true,
           drained: isDrained,
           gates: given.gates.map((gate) => (typeof gate === 'string' ? gate : gate.command)),
           wait: (given.wait?.likely ?? 0) / 1000,

@@ -7,6 +7,8 @@ import { placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { partsOf } from '../facts/targets.js';
 import { relation } from '../relation.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { remainingPods } from '../facts/pods.js';
 
 /** The node of a pod that nothing recreates, unless the pod has finished or is already being deleted. */
 function nodeOfUnmanaged({ kind, recreated, pods }: Workload): string | undefined {
@@ -25,7 +27,8 @@ export const unmanagedPods = relation({
     force: { type: 'bool', what: 'whether the drain deletes them; otherwise they make it fail' },
     forceAssumed: { type: 'bool', what: 'whether --force is assumed because the step lists no flags' },
   },
-  rows({ inventory, timeline }) {
+  rows(world) {
+    const { inventory, timeline } = world;
     // An operator may own pods without being their controller.
     const isLost = (workload: Workload): boolean =>
       nodeOfUnmanaged(workload) !== undefined &&
@@ -36,8 +39,9 @@ export const unmanagedPods = relation({
     return [...groupBy(drains, ({ step }) => step)].flatMap(([step, batches]) => {
       const { id, flags } = step;
       const nodes = new NodeSet(batches.flatMap((batch) => partsOf(batch, inventory)));
+      const exists = (pod: Workload): boolean => remainingPods(world, groupOfWorkload(inventory, pod), batches[0]!).length > 0;
       const pods = [...remaining].filter(
-        (pod) => nodes.hasName(inventory, nodeOfUnmanaged(pod)!) && matchesSelectorString(pod.labels, flags?.podSelector),
+        (pod) => nodes.hasName(inventory, nodeOfUnmanaged(pod)!) && matchesSelectorString(pod.labels, flags?.podSelector) && exists(pod),
       );
       if (pods.length === 0) return [];
       const force = flags === undefined || flags.force === true;

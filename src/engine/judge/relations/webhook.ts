@@ -1,4 +1,4 @@
-import type { Inventory, Webhook } from '../../../model/inventory.js';
+import type { Inventory, Pod, Webhook } from '../../../model/inventory.js';
 import { LEADER_LEASE, seesObject } from '../../../kubernetes/maintenance-webhooks.js';
 import { distributionOf } from '../../../kubernetes/platforms/detect.js';
 import { writesAtStart } from '../../../kubernetes/settings/rewrites.js';
@@ -6,7 +6,9 @@ import { podsBehind, workloadsBehind } from '../../../kubernetes/service-endpoin
 import { placeOf } from '../../../model/place.js';
 import { interceptsPodCreation, namespaceOf } from '../../../kubernetes/webhooks.js';
 import { unknownRow, relation, type Row } from '../relation.js';
-import { nodesOfPods } from '../facts/pods.js';
+import { nodesOfPods, withMovingNodes } from '../facts/pods.js';
+import { groupOfWorkload, groupsOfService, type PodGroup, workloadsByKey } from '../facts/pod-groups.js';
+import { budgetKeepsPod } from './budget.js';
 
 const fields = {
   name: { type: 'string', what: 'its name', fact: 'webhooks' },
@@ -14,6 +16,7 @@ const fields = {
   failurePolicy: { type: 'string', what: 'how the API server handles a failed call', words: ['Fail', 'Ignore'], fact: 'failurePolicy' },
   service: { type: 'string', what: 'the backend Service as namespace/name; empty for an external URL' },
   nodes: { type: 'list<string>', what: 'names of the nodes that its pods run on; unknown if they are not listed', fact: 'services' },
+  budgetKeepsPod: { type: 'bool', what: 'whether a PodDisruptionBudget lets a drain evict some of its pods, but never all' },
   excludesOwnNamespace: { type: 'bool', what: "whether its own pods' namespace is exempt" },
   refusesOwnPods: { type: 'bool', what: 'whether its failure blocks the creation of its own pods' },
   refusesLeases: { type: 'bool', what: 'whether its failure keeps the controller manager and the scheduler from renewing their Leases' },
@@ -29,6 +32,7 @@ export const webhook = relation({
   what: 'An admission webhook. One row of unknowns if webhooks are missing.',
   example: 'webhook.failurePolicy == "Fail" && webhook.nodes.all(node, node in step.nodes)',
   fields,
+  podFields: ['nodes'],
   rows({ inventory }) {
     if (inventory.webhooks.length > 0 || !inventory.unsaid?.has('webhooks')) return inventory.webhooks.map((one) => rowOf(one, inventory));
     const row = unknownRow(fields, placeOf(inventory, 'webhooks'), 'webhooks');
@@ -44,13 +48,17 @@ function startKindsOf(one: Webhook | undefined, inventory: Inventory): string[] 
 }
 
 function rowOf(one: Webhook, inventory: Inventory): Row<typeof fields> {
+  const { pods, groups } = backendOf(one, inventory);
+  const nodes = pods?.length ? nodesOfPods(pods) : undefined;
+  const workloads = groups.flatMap(({ key }) => workloadsByKey(inventory).get(key) ?? []);
   return {
     values: {
       name: one.name,
       kind: one.kind,
       failurePolicy: one.failurePolicy,
       service: one.service ?? '',
-      nodes: one.service === undefined ? [] : nodesBehind(one.service, inventory),
+      nodes: one.service === undefined ? [] : nodes,
+      budgetKeepsPod: workloads.some((workload) => budgetKeepsPod(inventory, workload)),
       excludesOwnNamespace: one.excludesOwnNamespace,
       refusesOwnPods: interceptsOwnPods(one, inventory),
       refusesLeases: interceptsLeases(one, inventory),
@@ -58,6 +66,7 @@ function rowOf(one: Webhook, inventory: Inventory): Row<typeof fields> {
     },
     place: placeOf(one, 'name'),
     places: { failurePolicy: placeOf(one, 'failurePolicy'), excludesOwnNamespace: placeOf(one, 'excludesOwnNamespace') },
+    pods: withMovingNodes(() => groups),
     of: one.name,
   };
 }
@@ -80,10 +89,18 @@ function interceptsLeases(one: Webhook, inventory: Inventory): boolean | undefin
   return one.matchConditions?.length ? undefined : true;
 }
 
-/** The nodes of a Service's pods, or of the workload with the same name. Undefined if they are not listed. */
-function nodesBehind(service: string, { services, workloads }: Inventory): readonly string[] | undefined {
+interface Backend {
+  /** Undefined if they are not listed. */
+  readonly pods: readonly Pod[] | undefined;
+  readonly groups: readonly PodGroup[];
+}
+
+/** The pods of a webhook's Service, or of the workload with the same name. */
+function backendOf({ service }: Webhook, inventory: Inventory): Backend {
   const called = (one: { name: string; namespace?: string }) => `${one.namespace ?? 'default'}/${one.name}` === service;
-  const known = services.find(called);
-  const pods = (known && podsBehind(known, workloads)) ?? workloads.find(called)?.pods;
-  return pods?.length ? nodesOfPods(pods) : undefined;
+  const known = inventory.services.find(called);
+  const pods = known && podsBehind(known, inventory.workloads);
+  if (pods) return { pods, groups: groupsOfService(inventory, known) };
+  const workload = inventory.workloads.find(called);
+  return { pods: workload?.pods, groups: workload ? [groupOfWorkload(inventory, workload)] : [] };
 }

@@ -6,8 +6,10 @@ import { placeOf } from '../../../model/place.js';
 import { type ScaledToZero, scaledToZeroIn } from '../facts/scaled-to-zero.js';
 import { unknownRow, relation, type Row } from '../relation.js';
 import { qualifiedName } from '../../../model/resource.js';
-import { nodesOfPods } from '../facts/pods.js';
+import { nodesOfPods, withMovingNodes } from '../facts/pods.js';
 import { memoize } from '../../../model/memoize.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { budgetKeepsPod } from './budget.js';
 
 const fields = {
   name: { type: 'string', what: 'its name, as namespace/name', fact: 'workloads' },
@@ -17,8 +19,10 @@ const fields = {
   replicas: { type: 'int', what: 'how many pods it should have', fact: 'replicas' },
   pods: { type: 'int', what: 'how many pods are listed', fact: 'pods' },
   nodes: { type: 'list<string>', what: 'names of the nodes that its pods run on', fact: 'pods' },
+  initialNodes: { type: 'list<string>', what: 'the same before the plan, and so where its volumes and cached images are', fact: 'pods' },
   addsNodes: { type: 'bool', what: 'whether it is a node autoscaler: cluster-autoscaler, Karpenter' },
   budget: { type: 'bool', what: 'whether it has a PodDisruptionBudget' },
+  budgetKeepsPod: { type: 'bool', what: 'whether that budget lets a drain evict some of its pods, but never all' },
   volumes: { type: 'list<string>', what: 'types of its volumes: emptyDir, hostPath, persistentVolumeClaim, ...', fact: 'volumes' },
   spreading: { type: 'string', what: 'how strictly its pods are spread', words: ['none', 'preferred', 'required'] },
   grace: { type: 'double', what: 'terminationGracePeriodSeconds; defaults to 30' },
@@ -55,6 +59,7 @@ export const workload = relation({
   what: 'A workload. One row of unknowns if workloads are missing.',
   example: 'workload.kind == "StatefulSet" && "hostPath" in workload.volumes',
   fields,
+  podFields: ['nodes'],
   rows: (world) => {
     const { inventory } = world;
     if (inventory.workloads.length === 0 && inventory.unsaid?.has('workloads'))
@@ -76,6 +81,7 @@ const LOCATED: readonly (readonly [keyof typeof fields, keyof Workload])[] = [
 
 function rowOf(one: Workload, idle: ScaledToZero, inventory: Inventory): Row<typeof fields> {
   const name = qualifiedName(one);
+  const nodes = nodesOfPods(one.pods);
   return {
     values: {
       name,
@@ -84,9 +90,11 @@ function rowOf(one: Workload, idle: ScaledToZero, inventory: Inventory): Row<typ
       kind: one.kind,
       replicas: one.replicas ?? one.pods?.length,
       pods: one.pods?.length,
-      nodes: nodesOfPods(one.pods),
+      nodes,
+      initialNodes: nodes,
       addsNodes: isAutoscaler(one),
       budget: one.budget !== undefined,
+      budgetKeepsPod: budgetKeepsPod(inventory, one),
       volumes: one.volumes?.map(({ type }) => type),
       spreading: one.spreading,
       grace: one.terminationGracePeriodSeconds ?? 30,
@@ -103,6 +111,7 @@ function rowOf(one: Workload, idle: ScaledToZero, inventory: Inventory): Row<typ
     get places() {
       return Object.fromEntries(LOCATED.flatMap(([field, own]) => (one[own] === undefined ? [] : [[field, placeOf(one, own)]])));
     },
+    pods: withMovingNodes(() => [groupOfWorkload(inventory, one)]),
     of: name,
   };
 }

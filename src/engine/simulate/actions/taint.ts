@@ -41,7 +41,8 @@ export const taint: ActionHandler = {
   },
 };
 
-function taintsOf(step: ActionStep): { readonly taint: Taint; readonly on: boolean }[] {
+/** The taints that a step sets or removes. */
+export function taintsOf(step: ActionStep): { readonly taint: Taint; readonly on: boolean }[] {
   return textsOf(step).flatMap((text) => {
     const [, key, value, effect, off] =
       /^([^=:\s-][^=:\s]*?)(?:=([^:\s]*))?(?::(NoSchedule|PreferNoSchedule|NoExecute))?(-)?$/.exec(text) ?? [];

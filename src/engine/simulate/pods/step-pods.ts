@@ -31,6 +31,8 @@ import { missingGatesOf } from '../../../kubernetes/readiness-gates.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
 import { countWork } from '../../../model/work-counters.js';
 import { movedDataOf } from '../../../kubernetes/software/moved-data.js';
+import type { PodLocations } from './pod-locations.js';
+import { type LocationWatch, watchLocations } from './watch-locations.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
 const MAX_DRAINED_NODES = 10;
@@ -56,6 +58,7 @@ export interface WatchedRun {
   readonly run: Run;
   readonly population: Population;
   readonly pods: StepPods[];
+  readonly locations: PodLocations;
 }
 
 /** Pure and deterministic. Unless the list `isShown`, the pods that need no attention are sorted by name, which saves finding the users of their Services. */
@@ -66,14 +69,19 @@ export function simulateWithPods(
   isShown?: (steps: readonly TimelineStep[]) => boolean,
 ): WatchedRun {
   countWork('runs for pods', 1);
-  let watched: { readonly world: World; readonly watch: PodWatch } | undefined;
+  let watched: { readonly world: World; readonly watch: PodWatch; readonly locations: LocationWatch } | undefined;
   const run = simulateRun(inventory, plan, LIKELY_SCENARIO, population, false, (world) => {
-    watched = { world, watch: watchPods(world) };
-    return watched.watch.update;
+    const watch = watchPods(world);
+    const locations = watchLocations(world);
+    watched = { world, watch, locations };
+    return (execution) => {
+      watch.update(execution);
+      locations.update(execution);
+    };
   });
   const isRanked = isShown?.(run.steps) ? () => true : needsAttention;
-  const { world, watch } = watched!;
-  return { run, population: world.population, pods: describeSteps(run, world, watch, isRanked) };
+  const { world, watch, locations } = watched!;
+  return { run, population: world.population, pods: describeSteps(run, world, watch, isRanked), locations: locations.finish() };
 }
 
 export const podsOfSteps = (inventory: Inventory, plan: Plan): StepPods[] => simulateWithPods(inventory, plan, undefined, () => true).pods;

@@ -5,15 +5,15 @@ import { toleratesControlPlane } from '../../../kubernetes/scheduler/filters/tai
 import type { Cause } from '../../../model/timeline.js';
 import type { DisruptionReason, PodSet, RunningPod } from '../workload/pod-set.js';
 import { createAddedNodes } from './added-nodes.js';
-import { createDnsScenarios } from './dns-scenarios.js';
+import { createDnsScenarios, mayTolerateControlPlane } from './dns-scenarios.js';
 import { createFiltering, type Filtering } from './filtering.js';
 import { findGroupNode, namedLocation } from './group-placement.js';
 import { createInsufficientResources } from './insufficient-resources.js';
 import { createNodeSearch, onHost } from './node-search.js';
 import { staticFilter } from './static-filters.js';
-import type { AddedNodes, Cordon, Preemptor, ResourceShortage, SchedulerContext, SchedulingRequest } from './types.js';
+import type { AddedNodes, Cordon, PodBinding, Preemptor, ResourceShortage, SchedulerContext, SchedulingRequest } from './types.js';
 import { unschedulableReason, withSchedulerMessage } from './unschedulable-reason.js';
-import { hasLocalVolume, type PodLocation, volumeHostOf } from './volumes.js';
+import { hasLocalVolume, type PodLocation, volumeHostOf, volumeZoneOf } from './volumes.js';
 
 /** The scheduler of one run. */
 export interface Placement {
@@ -30,6 +30,9 @@ export interface Placement {
   readonly blockingCordon: (set: PodSet, replaced: RunningPod | undefined, since: number) => Cordon | undefined;
   /** Calls back when pods have moved that the last scheduling attempt of a set counted. */
   readonly whenOutdated: (listener: (set: PodSet) => void) => void;
+  /** Tells the listener of `whenBound`, if there is one. */
+  readonly reportBinding: (binding: Omit<PodBinding, 'fits'>) => void;
+  readonly whenBound: (listener: (binding: PodBinding) => void) => void;
   /** The claims are deleted, so volumes no longer restrict new pods. */
   readonly releaseVolumes: () => void;
   /** The same array until it changes. */
@@ -81,9 +84,21 @@ function findBlockingCordon(
   return cordonsAndTaints.cordonedGroups().find(({ at, nodes }) => at < since && nodes.some(staticFilter(facts)));
 }
 
+/** The result outlasts the run, so it must not refer to the context or to the set. */
+function nodeFilterOf({ inventory, labels }: SchedulerContext, request: SchedulingRequest, reason: DisruptionReason): PodBinding['fits'] {
+  const named = reason.replacement?.node;
+  if (named !== undefined) return ({ name }) => name === named;
+  if (volumeHostOf(request) !== undefined) return undefined;
+  const passes = staticFilter(request.set.facts, request.onControlPlane || mayTolerateControlPlane(request));
+  const deselected = labels.deselected(request.set.facts);
+  const zone = volumeZoneOf(inventory, request);
+  return (node) => passes(node) && !deselected.has(node) && (zone === undefined || (node.zone ?? zone) === zone);
+}
+
 export function createPlacement(context: SchedulerContext): Placement {
   const { inventory, population, workloads, machines, clock } = context;
   let onOutdated: ((set: PodSet) => void) | undefined;
+  let onBound: ((binding: PodBinding) => void) | undefined;
   let keepsVolumes = true;
   const filtering = createFiltering(context, (set) => onOutdated?.(set));
   const search = createNodeSearch(context, filtering);
@@ -149,6 +164,11 @@ export function createPlacement(context: SchedulerContext): Placement {
     },
     blockingCordon: (set, replaced, since) => findBlockingCordon(context, filtering, requestOf(set, replaced), since),
     whenOutdated: (listener) => void (onOutdated = listener),
+    reportBinding(binding) {
+      const { set, replaced, reason } = binding;
+      onBound?.({ ...binding, fits: nodeFilterOf(context, requestOf(set, replaced), reason) });
+    },
+    whenBound: (listener) => void (onBound = listener),
     releaseVolumes: () => void (keepsVolumes = false),
     preemptors: insufficient.preemptors,
     addedNodes,

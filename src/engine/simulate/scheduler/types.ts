@@ -24,6 +24,14 @@ export interface SchedulingRequest {
   readonly keepsVolumes: boolean;
 }
 
+/** A new pod that has got its node. */
+export interface PodBinding extends SelectedPod {
+  readonly replaced: RunningPod | undefined;
+  readonly reason: DisruptionReason;
+  /** Whether the pod's own constraints allow a node. Undefined if a volume leaves the scheduler no choice. */
+  readonly fits: ((node: Node) => boolean) | undefined;
+}
+
 /** A resource request, and the most that an otherwise feasible node has free. */
 export interface ResourceShortage {
   readonly resource: string;

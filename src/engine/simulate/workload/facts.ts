@@ -128,6 +128,9 @@ function factsOf(inventory: Inventory, workload: Workload, pods: readonly Pod[])
   };
 }
 
+/** The key of the facts of cluster DNS, whichever workload runs it. */
+export const DNS_KEY = 'dns';
+
 /** Cluster DNS; undefined if none of its pods is known. */
 export const dnsFacts = memoize((inventory: Inventory): WorkloadFacts | undefined => {
   const { dns, workloads } = inventory;
@@ -176,7 +179,7 @@ function dnsFactsOf(inventory: Inventory, dns: Dns, workload: Workload | undefin
   const nodeSelector = dns.nodeSelector ?? facts.nodeSelector;
   return {
     ...facts,
-    key: 'dns',
+    key: DNS_KEY,
     label: dns.workload ?? 'DNS',
     name: name ?? dns.provider ?? 'DNS',
     namespace,

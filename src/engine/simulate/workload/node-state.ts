@@ -36,6 +36,7 @@ export function createNodeState(parts: LifecycleParts, { rescheduledOnto }: PodQ
     taint(batch, taint, on) {
       for (const host of batch.hosts) cordonsAndTaints.taint(host, taint, on ? 1 : -1);
       for (const [nodeClass, count] of batch.classes) cordonsAndTaints.taint(nodeClass, taint, on ? count : -count);
+      cordonsAndTaints.recordTaintedNodes(batch, taint, on);
       if (!on) queue.retryAll();
     },
     setDrained(batch, isDrained) {

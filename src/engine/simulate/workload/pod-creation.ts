@@ -52,6 +52,7 @@ export function createPodCreation(run: RunContext, placement: Placement, queue: 
     const place = reason.replacementPlace ?? reason.place;
     const readyAt = clock.now + startTime;
     const pod = { name, address, inventoryEntry, host, nodeClass, zone, among, place, alive: true, terminating: false, readyAt: undefined };
+    placement.reportBinding({ set, pod, replaced, reason });
     starts.start(
       { set, pod },
       readyAt,

@@ -3,8 +3,9 @@ import type { Place } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { HostStop } from '../nodes/machines.js';
 import type { Batch } from '../plan/batches.js';
-import type { AddedNodes, Cordon, GroupCapacity, Preemptor, UnschedulablePod } from '../scheduler/types.js';
+import type { AddedNodes, Cordon, GroupCapacity, PodBinding, Preemptor, UnschedulablePod } from '../scheduler/types.js';
 import type { DisruptionReason, PodSet, SelectedPod } from './pod-set.js';
+import type { ClosedNodes } from '../scheduler/state/cordons-and-taints.js';
 
 /** `startTime` is how long a replacement takes to be Ready, in milliseconds, if the plan says so. */
 export interface PodOperations {
@@ -47,6 +48,9 @@ export interface PodQueries {
   readonly terminationLeft: (hosts: readonly string[]) => number;
   /** The first cordon from before `since` that keeps a pod of the set Pending. */
   readonly blockingCordon: (set: PodSet, since: number) => Cordon | undefined;
+  /** Calls one listener for each new pod that gets a node. */
+  readonly whenBound: (listener: (binding: PodBinding) => void) => void;
+  readonly closedNodes: () => ClosedNodes;
   readonly preemptors: () => readonly Preemptor[];
   readonly unschedulable: () => readonly UnschedulablePod[];
   /** The set of each pod that is wanted and not Ready yet. */

@@ -95,6 +95,8 @@ export function createPodQueries(parts: LifecycleParts): PodQueries {
       }
       return undefined;
     },
+    whenBound: placement.whenBound,
+    closedNodes: () => parts.cordonsAndTaints.closedNodes(),
     preemptors: placement.preemptors,
     unschedulable: queue.unschedulable,
     pending: starts.pending.all,

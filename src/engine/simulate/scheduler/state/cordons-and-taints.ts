@@ -31,6 +31,27 @@ const initialCordons = memoize(({ inventory, hostsOf }: Population) => {
 
 const excludes = (taint: Taint, facts: WorkloadFacts): boolean => noExecuteTolerationTime(facts, taint) !== null;
 
+/** The nodes that take no new pods at one moment. Later changes do not affect it. */
+export interface ClosedNodes {
+  readonly isUnschedulable: (node: string) => boolean;
+  readonly isTainted: (node: string, facts: WorkloadFacts) => boolean;
+}
+
+interface TaintedNodes {
+  readonly taint: Taint;
+  readonly nodes: NodeSet;
+}
+
+const closedNodesOf = (
+  inventory: Inventory,
+  hosts: ReadonlySet<string>,
+  groupNodes: NodeSet,
+  taints: readonly TaintedNodes[],
+): ClosedNodes => ({
+  isUnschedulable: (node) => hosts.has(node) || groupNodes.hasName(inventory, node),
+  isTainted: (node, facts) => taints.some(({ taint, nodes }) => nodes.hasName(inventory, node) && excludes(taint, facts)),
+});
+
 /** What keeps new pods off nodes during a run: cordons, taints that the plan adds, and nodes that are down. */
 export class CordonsAndTaints {
   readonly cordoned = new Map<string, Cordon>();
@@ -49,6 +70,8 @@ export class CordonsAndTaints {
   readonly #closedMismatches = new Map<string, number>();
   /** By host or class, with the number of tainted nodes. */
   readonly #taints = new Map<string, Map<string, { readonly taint: Taint; readonly count: number }>>();
+  readonly #taintedNodes = new Map<string, TaintedNodes>();
+  #snapshot: { readonly version: number; readonly closed: ClosedNodes } | undefined;
   #hasRemovedInitialTaint = false;
   #changes = 0;
 
@@ -139,6 +162,24 @@ export class CordonsAndTaints {
     const id = `${taint.key} ${taint.effect}`;
     this.#hasRemovedInitialTaint ||= count < 0 && !taints.has(id);
     taints.set(id, { taint, count: Math.max(0, (taints.get(id)?.count ?? 0) + count) });
+  }
+
+  /** Records which nodes have a taint. `taint` only counts those of a class. */
+  recordTaintedNodes({ parts }: Batch, taint: Taint, on: boolean): void {
+    const { nodes } = cached(this.#taintedNodes, `${taint.key} ${taint.effect}`, () => ({ taint, nodes: new NodeSet() }));
+    if (on) nodes.add(parts);
+    else nodes.remove(parts);
+  }
+
+  /** The same object until something changes. */
+  closedNodes(): ClosedNodes {
+    const version = this.version();
+    if (this.#snapshot?.version === version) return this.#snapshot.closed;
+    const down = this.#machines.all.filter(({ up }) => !up).map(({ host }) => host.name);
+    const taints = [...this.#taintedNodes.values()].map(({ taint, nodes }) => ({ taint, nodes: nodes.copy() }));
+    const closed = closedNodesOf(this.#inventory, new Set([...this.cordoned.keys(), ...down]), this.unschedulable.copy(), taints);
+    this.#snapshot = { version, closed };
+    return closed;
   }
 
   #changed(): void {
