@@ -1,5 +1,5 @@
 import type { Node } from '../model/inventory.js';
-import { compareMinors, compareVersions, parseVersion, defectStatus } from './versions.js';
+import { compareMinors, compareVersions, parseVersion, defectStatus, type Version } from './versions.js';
 import { FIXES } from './versions/defects.js';
 import type { Fix } from './versions/defects.js';
 import { type Environment, isHealthCheckDisabled, isHttp2Disabled } from './client-go-environment.js';
@@ -31,6 +31,13 @@ export function clientFacts(version: string | undefined, environment: Environmen
     checkMayHang: healthCheck && (pingFixed === undefined ? undefined : !pingFixed),
   };
 }
+
+/** Whether a client of unknown version has kubernetes#87615, because no patch of `newestMinor` or of an older minor has the fix. */
+export const mustHavePoolDefect = (newestMinor: Version): boolean =>
+  defectStatus(FIXES.deadConnectionPool, `${newestMinor.major}.${newestMinor.minor}.${LAST_PATCH}`) === 'affected';
+
+/** Later than any patch release. */
+const LAST_PATCH = 999;
 
 function hasFix(fix: Fix, version: string | undefined, oldestPossible: string | undefined): boolean | undefined {
   if (version === undefined && oldestPossible !== undefined) {

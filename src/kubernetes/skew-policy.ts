@@ -29,6 +29,10 @@ export const oldestBySkew = memoize((inventory: Inventory): Oldest | undefined =
   };
 });
 
+/** The version of kube-apiserver, whose minor no kubelet may exceed. Undefined if it is not known. */
+export const newestBySkew = ({ controlPlane, kubernetesVersion }: Inventory): Version | undefined =>
+  newest([controlPlane?.apiserver?.version ?? kubernetesVersion]);
+
 function newest(texts: readonly (string | undefined)[]): Version | undefined {
   let found: Version | undefined;
   for (const text of new Set(texts)) {

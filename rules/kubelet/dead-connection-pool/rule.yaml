@@ -7,7 +7,8 @@ when: >-
   client.component == "kubelet" && stop.mayBeAbrupt && client.balancer == stop.balancer && client.poolDefect != "fixed"
   && ("kubelet" in stop.leavesDead || stop.connectionsDeleted)
 say: >-
-  kubelet {{client.version}} on {{plural(client.count, "node")}} {{client.poolDefect == "affected" ? "can" : "may
+  kubelet {{has(client.version) ? client.version : "(no newer than kube-apiserver)"}}
+  on {{plural(client.count, "node")}} {{client.poolDefect == "affected" ? "can" : "may
   still"}} stay NotReady until restarted (kubernetes#87615)
 identity: '{{client.version}} {{plural(client.count, "node")}} {{client.poolDefect == "affected" ? "can keep" : "may still keep"}}'
 blame:
@@ -23,7 +24,7 @@ why: |
   predict which. No load balancer setting prevents this client bug. It is fixed in 1.18.18, 1.19.5 and 1.20.0, but not
   in 1.17. Part of the bug is in Go. Releases 1.18.18 to 1.18.20 use Go 1.13, where one vendor still saw it (warning).
   Releases 1.19 before 1.19.11 and 1.20 before 1.20.7 use Go older than 1.15.11 (informational). Vendor builds may
-  include the fix earlier.
+  include the fix earlier. A kubelet of unknown version is affected if kube-apiserver is older than 1.18.
 fix: |
   Stop kube-apiserver gracefully, or upgrade kubelets to 1.20.7 or later (or 1.19.11) first. Otherwise, after each stop,
   run `systemctl restart kubelet` on NotReady nodes that log "use of closed network connection", before their pods are evicted.

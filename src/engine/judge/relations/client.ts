@@ -1,8 +1,8 @@
-import { clientFacts, closesConnectionsOnHeartbeatFailure, DEFECT_STATES } from '../../../kubernetes/client-go.js';
+import { clientFacts, closesConnectionsOnHeartbeatFailure, DEFECT_STATES, mustHavePoolDefect } from '../../../kubernetes/client-go.js';
 import type { Node } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { apiPath, balancerOf, missingPath } from '../facts/api-path.js';
-import { oldestBySkew } from '../../../kubernetes/skew-policy.js';
+import { newestBySkew, oldestBySkew } from '../../../kubernetes/skew-policy.js';
 import { parseVersion, defectStatus } from '../../../kubernetes/versions.js';
 import { FIXES } from '../../../kubernetes/versions/defects.js';
 import { memoize } from '../../../model/memoize.js';
@@ -37,6 +37,8 @@ export const client = relation({
     const path = apiPath(inventory);
     const missing = missingPath(inventory, path);
     const least = oldestBySkew(inventory)?.onNodes;
+    const newest = newestBySkew(inventory);
+    const defectBySkew = newest && mustHavePoolDefect(newest) ? 'affected' : undefined;
     return groups(inventory.nodes).map(({ node, component, field, versionField: fact, count, entries }) => {
       const version = parseVersion(node[fact] ?? '') ? node[fact] : undefined;
       const environment = node[field]?.environment;
@@ -50,6 +52,7 @@ export const client = relation({
           version,
           balancer: balancerOf(path, node),
           ...facts,
+          poolDefect: facts.poolDefect ?? defectBySkew,
           checkOff:
             defectStatus(FIXES.http2HealthCheck, version ?? least) === 'unknown' ? undefined : switchedOff(version ?? least, environment),
           closesAll: component === 'kubelet' ? closesConnectionsOnHeartbeatFailure(version, node.kubelet) : false,
