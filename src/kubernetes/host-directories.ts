@@ -6,6 +6,10 @@ import { scalarAt } from '../model/values.js';
 /** A directory of a node that holds data. Directories with the same owner are copies or shards of it. */
 export interface HostDirectory {
   readonly owner: string;
+  /** Set if the owner stores volumes for others. Only the directories of the same volume are then copies. */
+  readonly volume?: { readonly name: string; readonly claim: string | undefined };
+  /** The data cannot be restored from this copy. */
+  readonly hasFailed?: boolean;
   readonly node: string;
   readonly path: string;
   readonly place: Place;

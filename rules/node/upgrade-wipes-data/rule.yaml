@@ -1,4 +1,4 @@
-severity: warning
+severity: 'data.everyCopy ? "error" : "warning"'
 meaning: harm
 confidence: high
 for: { data: erasedData }
@@ -11,7 +11,7 @@ blame:
   data.path: 'on the EPHEMERAL partition'
 why: |
   A Talos upgrade deletes the data on the node. Installers before Talos 1.8 wipe the EPHEMERAL partition, which is mounted at /var,
-  unless the upgrade has --preserve.
+  unless the upgrade has --preserve. It is an error if the plan wipes every copy of a volume, and a warning if another node keeps one.
 fix: |
   Add --preserve to talosctl upgrade.
 unless: |

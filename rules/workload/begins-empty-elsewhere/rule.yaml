@@ -1,15 +1,13 @@
 severity: warning
 meaning: harm
 confidence: low
-for: { step: step, workload: workload }
-when: >-
-  step.action == "drain" && workload.kind == "StatefulSet" && workload.initialNodes.exists(node, node in step.allNodes) &&
-  "hostPath" in workload.volumes && !("local" in workload.volumes) && !("kubernetes.io/hostname" in workload.selects)
+for: { step: step, data: abandonedData }
+when: step.action == "drain" && data.step == step.id && data.kind == "StatefulSet" && data.reached && data.onNodes
 say: >-
-  step {{step.id}} moves {{workload.name}} away from its hostPath data: the pod may start with an empty directory
-identity: '{{step.id}} {{workload.name}},'
+  step {{step.id}} moves {{data.name}} away from its hostPath data: the pod may start with an empty directory
+identity: '{{step.id}} {{data.name}},'
 blame:
-  workload.volumes: 'hostPath volume'
+  data.onNodes: 'hostPath volume'
   step: "moves the pod"
 why: |
   A pod with hostPath data moves to another node. hostPath does not restrict scheduling. On the new node, the directory
@@ -18,7 +16,7 @@ fix: |
   Pin the pod with a kubernetes.io/hostname nodeSelector or a local PersistentVolume, and schedule its downtime. Or copy
   the data first.
 unless: |
-  The pod selects its node by kubernetes.io/hostname, or the directory holds only files such as logs and sockets.
+  The pod cannot leave its node, its replicas copy the data, or the directory holds only files such as logs and sockets.
 inferred: |
   The StatefulSet is assumed to store application data in the hostPath volume.
 sources:

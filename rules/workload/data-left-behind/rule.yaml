@@ -1,16 +1,16 @@
-severity: 'data.nodes.all(node, node in step.goneNodes) ? "error" : "warning"'
+severity: 'data.everyCopy ? "error" : "warning"'
 meaning: harm
 confidence: medium
-for: { step: step, data: data }
+for: { step: step, data: abandonedData }
 when: >-
-  step.action in ["replace", "remove"] && data.nodes.exists(node, node in step.allNodes) && data.onNodes &&
+  step.action in ["replace", "remove"] && data.step == step.id && data.reached && data.onNodes &&
   !("deletes-volume-claims" in step.effectsBefore)
 say: >-
-  {{data.nodes.all(node, node in step.goneNodes) ? "the plan deletes every node with local data of " + data.name + ":
+  {{data.everyCopy ? "the plan deletes every node with local data of " + data.name + ":
   the data is lost unless it is replicated between steps" : "step " + step.id + " deletes a node with local data of " +
   data.name + ": the pod stays Pending or starts empty"}}
 identity: >-
-  {{data.nodes.all(node, node in step.goneNodes) ? "the plan " + data.name + ": none is left," : step.id + " takes a node " +
+  {{data.everyCopy ? "the plan " + data.name + ": none is left," : step.id + " takes a node " +
   data.name + ": the pod"}}
 blame:
   data.onNodes: "bound to its node"

@@ -17,6 +17,7 @@ import { budget } from './relations/budget.js';
 import { certificate } from './relations/certificate.js';
 import { client } from './relations/client.js';
 import { cluster } from './relations/cluster.js';
+import { abandonedData } from './relations/abandoned-data.js';
 import { data } from './relations/data.js';
 import { dependency } from './relations/dependency.js';
 import { departure } from './relations/departure.js';
@@ -99,6 +100,7 @@ export const RELATIONS: readonly Relation[] = [
   service,
   workload,
   data,
+  abandonedData,
   erasedData,
   emptiedBalancer,
   selection,

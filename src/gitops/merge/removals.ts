@@ -86,7 +86,8 @@ export function describeData({ outcome, holders }: AffectedData): string {
 export function dataFindings(cause: string, data: AffectedData | undefined, place: Place): Finding[] {
   if (!data || data.outcome === 'kept') return [];
   const text = `${shortName(cause)} is deleted: ${describeData(data)}`;
-  return [problem('manifest/data-deleted', place, identified(text, 'deleted-data', cause), 'deletes data', 'warning')];
+  const severity = data.outcome === 'deleted' ? 'error' : 'warning';
+  return [problem('manifest/data-deleted', place, identified(text, 'deleted-data', cause), 'deletes data', severity)];
 }
 
 const WHY_KEPT = {

@@ -83,6 +83,10 @@ test('deleting a Kustomization lists the objects that are deleted with it, and w
     outcomes.map((one) => `${one.effects[0]?.data} ${one.rules.join()}`),
     ['at-risk manifest/data-deleted', 'deleted manifest/data-deleted', 'kept '],
   );
+  assert.equal(
+    outcomes.map(({ findings }) => findings[0]?.severity),
+    ['warning', 'error', undefined],
+  );
   assert.equal(remove(database, false).actions, ['delete Kustomization flux-system/data', 'skip StatefulSet shop/db']);
 });
 

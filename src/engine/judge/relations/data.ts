@@ -1,13 +1,15 @@
 import { hasNodeLocalData } from '../../../kubernetes/pod-data.js';
-import { isPinnedToNode, type Workload } from '../../../model/inventory.js';
+import { type Inventory, isPinnedToNode, type Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { unknownRow, relation } from '../relation.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { groupBy } from '../../../model/collections.js';
+import { memoize } from '../../../model/memoize.js';
+import { nodesOfPods } from '../facts/pods.js';
 
 const fields = {
   name: { type: 'string', what: 'the workload as namespace/name; for a group, the first name and a count', fact: 'workloads' },
-  nodes: { type: 'list<string>', what: 'names of the nodes that the pods run on', fact: 'pods' },
+  nodes: { type: 'list<string>', what: 'names of the nodes that the pods run on before the plan', fact: 'pods' },
   onNodes: {
     type: 'bool',
     what: 'whether the data is node-local: a local volume, or a hostPath of a StatefulSet or of pods pinned by node name',
@@ -23,26 +25,33 @@ export const data = relation({
   rows: ({ inventory }) => {
     const { workloads, unsaid } = inventory;
     if (workloads.length === 0 && unsaid?.has('workloads')) return [unknownRow(fields, placeOf(inventory, 'workloads'), 'workloads')];
-    return groupsOf(workloads).map((group) => {
+    return dataOwnersOf(inventory).map(({ workloads: group, ...values }) => {
       const one = group[0]!;
-      const name = qualifiedName(one);
-      const nodes = group.flatMap(({ pods }) => pods?.map(({ node }) => node) ?? [undefined]);
       return {
-        values: {
-          name: group.length === 1 ? name : `${name} and ${group.length - 1} more`,
-          nodes: nodes.every((node) => node !== undefined) ? [...new Set(nodes)] : undefined,
-          onNodes: hasNodeLocalData(one),
-        },
+        values,
         place: placeOf(one, 'name'),
         places: { ...(one.volumes && { onNodes: placeOf(one, 'volumes') }) },
-        of: name,
+        of: qualifiedName(one),
       };
     });
   },
 });
 
-function groupsOf(workloads: readonly Workload[]): readonly (readonly Workload[])[] {
-  const owners = workloads.filter(({ kind }) => kind !== 'DaemonSet');
-  const groups = groupBy(owners, (one) => (one.budget && isPinnedToNode(one) ? one.budget : one));
-  return [...groups.values()];
+/** One workload, or node-pinned workloads that share a budget. The other fields are those of the relation. */
+export interface DataOwner {
+  readonly workloads: readonly Workload[];
+  readonly name: string;
+  readonly nodes: readonly string[] | undefined;
+  readonly onNodes: boolean | undefined;
 }
+
+export const dataOwnersOf = memoize((inventory: Inventory): readonly DataOwner[] => {
+  const owners = inventory.workloads.filter(({ kind }) => kind !== 'DaemonSet');
+  const groups = groupBy(owners, (one) => (one.budget && isPinnedToNode(one) ? one.budget : one));
+  return [...groups.values()].map((workloads) => {
+    const first = workloads[0]!;
+    const others = workloads.length === 1 ? '' : ` and ${workloads.length - 1} more`;
+    const nodes = workloads.every(({ pods }) => pods) ? nodesOfPods(workloads.flatMap(({ pods }) => pods!)) : undefined;
+    return { workloads, name: `${qualifiedName(first)}${others}`, nodes, onNodes: hasNodeLocalData(first) };
+  });
+});

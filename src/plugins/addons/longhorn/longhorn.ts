@@ -1,9 +1,7 @@
 /** Follows longhorn/longhorn-manager v1.12.1. `replicas.ts` names the functions. */
-import type { HostDirectory } from '../../../kubernetes/host-directories.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
-import { placeOfPath, resourcesOf } from '../../../model/resource.js';
-import { scalarAt } from '../../../model/values.js';
+import { resourcesOf } from '../../../model/resource.js';
 import type { Addon, Installation } from '../../../kubernetes/addons/addon.js';
 import {
   findResource,
@@ -16,7 +14,7 @@ import {
 } from '../../../kubernetes/addons/members.js';
 import { kubectlIn } from '../../../model/shell-words.js';
 import { simulateReplicas } from './replicas.js';
-import { DRAIN_POLICY, NODE, REPLICA, SETTING, storageOf, VOLUME } from './storage.js';
+import { DRAIN_POLICY, NODE, REPLICA, replicaDirectories, SETTING, storageOf, VOLUME } from './storage.js';
 
 const isInstanceManager = ({ kind, labels }: Workload): boolean =>
   kind === 'InstanceManager' || labels?.['longhorn.io/component'] === 'instance-manager';
@@ -24,12 +22,6 @@ const isInstanceManager = ({ kind, labels }: Workload): boolean =>
 const knowsReplicasIn = (inventory: Inventory, namespace: string | undefined): boolean =>
   resourcesOf(inventory, REPLICA).some((replica) => replica.namespace === namespace) ||
   inventory.emptySources?.includes(`replicas.${REPLICA.group}`) === true;
-
-const replicaDirectories = (inventory: Inventory): HostDirectory[] =>
-  resourcesOf(inventory, REPLICA).flatMap((replica) => {
-    const [node, path] = ['spec.nodeID', 'spec.diskPath'].map((field) => scalarAt(replica.content, field));
-    return node && path ? { owner: 'Longhorn', node, path, place: placeOfPath(replica, 'spec.diskPath') } : [];
-  });
 
 export const longhorn: Addon = {
   name: 'Longhorn',

@@ -2,10 +2,11 @@
 import { groupBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
-import { qualifiedName, type Resource, type ResourceRequest } from '../../../model/resource.js';
+import { placeOfPath, qualifiedName, type Resource, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { numberAt, scalarAt, textAt, valuesAt } from '../../../model/values.js';
 import type { Member } from '../../../kubernetes/addons/addon.js';
 import { findResource, resourcesIn } from '../../../kubernetes/addons/members.js';
+import type { HostDirectory } from '../../../kubernetes/host-directories.js';
 
 export const DRAIN_POLICY = 'node-drain-policy';
 /** The settings that are read, with their defaults (longhorn/longhorn-manager v1.12.1, `types/setting.go`). */
@@ -210,4 +211,22 @@ export function storageOf(members: readonly Member[], namespace: string | undefi
     usesCordonedNodes: setting('disable-scheduling-on-cordoned-node') === 'false',
     needsCordon: setting('kubernetes-cluster-autoscaler-enabled') !== 'true',
   };
+}
+
+function claimOfVolume({ content }: Resource): string | undefined {
+  const name = scalarAt(content, `${CLAIM}.pvcName`);
+  return name ? qualifiedName({ namespace: scalarAt(content, `${CLAIM}.namespace`), name }) : undefined;
+}
+
+/** The directory of each replica, including those of detached volumes. */
+export function replicaDirectories(inventory: Inventory): HostDirectory[] {
+  const claims = new Map(resourcesOf(inventory, VOLUME).map((volume) => [volume.name, claimOfVolume(volume)]));
+  return resourcesOf(inventory, REPLICA).flatMap((replica) => {
+    const node = scalarAt(replica.content, 'spec.nodeID');
+    const path = scalarAt(replica.content, 'spec.diskPath');
+    if (!node || !path) return [];
+    const name = scalarAt(replica.content, 'spec.volumeName') ?? replica.name;
+    const volume = { name, claim: claims.get(name) };
+    return { owner: 'Longhorn', volume, hasFailed: hasFailed(replica), node, path, place: placeOfPath(replica, 'spec.diskPath') };
+  });
 }
