@@ -69,7 +69,7 @@ export class NodeSet {
 
   copy(): NodeSet {
     const copied = new NodeSet();
-    for (const [entry, members] of this.#entries) copied.#entries.set(entry, members);
+    for (const [entry, members] of this.indexed()) copied.#entries.set(entry, members);
     return copied;
   }
 
@@ -120,7 +120,7 @@ export class NodeSet {
 
   /** The number of a part's nodes in the set. */
   common(part: NodePart): number {
-    const own = this.#entries.get(part.entry);
+    const own = this.indexed().get(part.entry);
     return own === undefined ? 0 : sizeOfMembers(overlap(own, membersOfPart(part)));
   }
 
