@@ -6,7 +6,7 @@ when: >-
   step.action in ["drain", "evict", "delete", "reboot", "shutdown", "replace", "rollout", "restart"] &&
   (step.component == "" || step.component == "coredns") && (step.workload == "" || step.workload.contains("dns"))
   && !["external-dns", "node-local-dns", "nodelocaldns"].exists(name, step.workload.contains(name))
-  && (size(step.nodes) == 0 ? step.component == "coredns" || step.workload.contains("dns") : dns.nodes.exists(node, node in step.allNodes)) && client.component == "kube-proxy" &&
+  && (size(step.nodes) == 0 ? step.component == "coredns" || step.workload.contains("dns") : dns.initialNodes.exists(node, node in step.allNodes)) && client.component == "kube-proxy" &&
   (affected("conntrackDeletedPods", client.version) || affected("conntrackReadiness", client.version)) &&
   !("deletes-conntrack-entries" in step.effectsAfter)
 say: >-

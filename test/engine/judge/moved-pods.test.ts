@@ -60,7 +60,6 @@ const TWINS = [
   ['kubelet/mount-becomes-local', { ...app('a', DATABASE), nodes: workers({ kubeletVersion: 'v1.28.5' }) }, 'a', 'reboot'],
   ['dns/no-lameduck', dns('a', { lameduck: '0s' }), 'a', 'drain'],
   ['dns/no-ready-plugin', dns('a', { corefile: '.:53 {\n health\n}' }), 'a', 'drain'],
-  ['dns/flows-outlive-pods', { ...dns('a'), nodes: workers({ kubeProxyVersion: 'v1.31.1' }) }, 'a', 'drain'],
   ['dns/overloaded-when-fewer', dns('ae', { peakQueriesPerSecond: 150, queriesPerSecondPerReplica: 100 }), 'a', 'reboot'],
 ];
 
@@ -142,6 +141,11 @@ test('CoreDNS leaves the control plane only if it cannot return, and may also mo
   assert.is(findings('dns/no-lameduck', dns('ab', { lameduck: '0s' }), [restart]).length, 1, 'the rollout itself moves the pods');
 });
 
+test('moving DNS pods first does not avoid stale conntrack entries, because every move leaves them', () => {
+  const spec = { ...dns('a'), nodes: workers({ kubeProxyVersion: 'v1.29.6' }) };
+  assert.is(findings('dns/flows-outlive-pods', spec, [move('coredns-0', 'c'), on('drain', 'a')]).length, 1);
+});
+
 test('rules about one pod end with that pod', () => {
   const counts = (rule, spec, first, last) => [[last], [first, last]].map((steps) => findings(rule, spec, steps).length);
   const nodes = workers().map((node) => ({ ...node, labels: { disk: node.name === 'a' ? 'hdd' : 'ssd' } }));
@@ -173,7 +177,7 @@ test('a volume stays in its zone, although the simulation assumes that it follow
   assert.is(findings('workload/volume-bound-to-zone', { nodes, ...app('a', DATABASE) }, steps).length, 1);
 });
 
-test('a custom rule sees moved pods in any order of its bindings, also if the caller does not follow the pods', () => {
+test('a custom rule sees moved pods in any order of its bindings, also if the caller lists no pods', () => {
   const text = JSON.stringify({
     ...{ severity: 'warning', confidence: 'high', for: { w: 'workload', s: 'step' }, when: '"c" in w.nodes && s.action == "reboot"' },
     ...{ say: '{{w.initialNodes}} to {{w.nodes}}', why: 'Why.', fix: 'Fix.', sources: ['https://example.com'] },
