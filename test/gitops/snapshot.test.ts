@@ -93,7 +93,7 @@ test('reports requests and anti-affinity that leave pods Pending in a rollout or
 
 test('without a budget, the replicas of a new workload meet on one of two workers, and are then evicted together', () => {
   const { status, rules } = diffOf(repository, { 'apps/api.yaml': deployment(2, {}, 'api') });
-  assert.equal([status, rules], [0, ['workload/no-ready-pod']]);
+  assert.equal([status, rules], [0, ['workload/no-ready-pod', 'workload/replicas-on-one-node']]);
 });
 
 test('harmless manifest changes cause no finding', () => {

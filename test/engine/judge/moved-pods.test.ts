@@ -41,7 +41,7 @@ const BUDGET = { budget: { maxUnavailable: 1 } };
 const ALERTS = { images: ['quay.io/prometheus/alertmanager:v0.27.0'] };
 
 /** The rule, its cluster with pods on some nodes, those nodes, and the step that harms the pods. */
-const TWINS = [
+const TWINS: [string, Record<string, unknown>, string, string, object?][] = [
   [
     'service/local-endpoints-stopped',
     { ...app('ab'), ...service({ type: 'LoadBalancer', externalTrafficPolicy: 'Local' }) },
@@ -65,7 +65,7 @@ const TWINS = [
 
 for (const [rule, spec, nodes, action, more] of TWINS) {
   test(`${rule} follows pods off a node and onto another`, () => {
-    const destinations = [...nodes].map((node) => ({ a: 'c', b: 'd' })[node]);
+    const destinations = nodes.split('').map((node) => ({ a: 'c', b: 'd' })[node]);
     const moves = destinations.map((node, index) => move(`${spec.dns ? 'coredns' : 'app'}-${index}`, node));
     const count = (before, target) => findings(rule, spec, [...before, on(action, [...new Set(target)], more)]).length;
     assert.equal([count([], nodes), count(moves, nodes), count([], destinations), count(moves, destinations)], [1, 0, 0, 1]);
@@ -105,12 +105,14 @@ test('a node that was cordoned or tainted during the move has no pod, until anot
 });
 
 test('a surge on each node keeps the only pod from every drain', () => {
-  const steps = [...'abcde'].flatMap((node) => [{ action: 'surge', node, pods: ['shop/app'] }, on('drain', node), on('uncordon', node)]);
+  const steps = 'abcde'
+    .split('')
+    .flatMap((node) => [{ action: 'surge', node, pods: ['shop/app'] }, on('drain', node), on('uncordon', node)]);
   assert.equal(hookFindings(...steps), []);
 });
 
 test('a rolling drain reports a pod once, and does not put spread replicas on one node', () => {
-  const rolling = [...'abcde'].flatMap((node) => [on('drain', node), on('reboot', node), on('uncordon', node)]);
+  const rolling = 'abcde'.split('').flatMap((node) => [on('drain', node), on('reboot', node), on('uncordon', node)]);
   assert.is(hookFindings(...rolling).length, 1);
   assert.equal(findings('webhook/backend-stopped', { ...app('ab'), ...hook() }, rolling), []);
   assert.equal(findings('workload/replicas-on-one-node', app('ab'), rolling), []);
@@ -131,7 +133,7 @@ test('a budget keeps a pod through a drain of all its nodes, unless the drain by
 });
 
 test('CoreDNS leaves the control plane only if it cannot return, and may also move there', () => {
-  const nodes = [...[...'xyz'].map((name) => ({ name, roles: ['control-plane'] })), ...workers()];
+  const nodes = [...'xyz'.split('').map((name) => ({ name, roles: ['control-plane'] })), ...workers()];
   const count = (pods, ...steps) =>
     findings('dns/replicas-on-control-plane', { nodes, ...dns(pods) }, [...steps, on('reboot', 'x')]).length;
   const restart = { action: 'rollout', workload: 'coredns', wait: '3m' };
@@ -160,7 +162,7 @@ test('rules about one pod end with that pod', () => {
 test('a kubelet upgrade finds the pods that are on its node then', () => {
   const spec = { ...app('a'), kubernetesVersion: 'v1.33.1', nodes: workers({ kubeletVersion: 'v1.32.1' }) };
   const upgrade = (node) => on('upgrade', node, { component: 'kubelet', to: 'v1.33.1' });
-  const counts = [...'ac'].map((node) => findings('upgrade/kubelet-in-place', spec, [move('app-0', 'c'), upgrade(node)]).length);
+  const counts = 'ac'.split('').map((node) => findings('upgrade/kubelet-in-place', spec, [move('app-0', 'c'), upgrade(node)]).length);
   assert.equal(counts, [0, 1]);
 });
 

@@ -27,11 +27,11 @@ test('the reclaim policy of the volume, or else of the class, decides whether th
   assert.is(deleting(claim(), observed(bound, volume('Delete'))).effects[0].data, 'deleted');
 });
 
-test('deleted data gives a warning at the deleted file, and kept data none', () => {
+test('deleted data gives an error at the deleted file, and kept data none', () => {
   const text = 'PersistentVolumeClaim shop/files is deleted: the data of PersistentVolumeClaim shop/files is deleted';
   assert.equal(deleting(claim()).messages, [`warning ${text} unless its reclaim policy is Retain`]);
   const { messages, findings } = deleting(claim(), { class: storageClass() });
-  assert.equal([messages, findings[0].evidence[0].place.file], [[`warning ${text}`], 'apps/value.yaml']);
+  assert.equal([messages, findings[0].evidence[0].place.file], [[`error ${text}`], 'apps/value.yaml']);
   const kept = deleting(claim(), { class: storageClass('Retain') });
   assert.equal([kept.messages, kept.effects[0].details], [[], ['the data of PersistentVolumeClaim shop/files is kept']]);
 });
@@ -49,7 +49,7 @@ test('deleting a Namespace deletes the data of its StatefulSets, whether they ar
     const { effects, messages } = deleting(NAMESPACE, { ...others, class: storageClass() });
     const details = ['the data of StatefulSet shop/web is deleted'];
     assert.equal(effects, [{ action: 'delete', object: 'Namespace shop', details, cascades: ['StatefulSet shop/web'], data: 'deleted' }]);
-    assert.is(messages[0], `warning Namespace shop is deleted: ${details[0]}`);
+    assert.is(messages[0], `error Namespace shop is deleted: ${details[0]}`);
   }
 });
 

@@ -8,7 +8,7 @@ import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { platformOfVersion } from '../../../kubernetes/platforms/detect.js';
 import { relation, type Row, type World } from '../relation.js';
-import { isEverywhere, partsOf, nodeSetOf } from '../facts/targets.js';
+import { isEverywhere, partsOf } from '../facts/targets.js';
 import { groupOfDns, groupOfWorkload } from '../facts/pod-groups.js';
 import { mayHavePodOn, nodesOfPods } from '../facts/pods.js';
 

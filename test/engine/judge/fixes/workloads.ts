@@ -47,5 +47,6 @@ export const WORKLOADS: FixCases = {
     ),
     cures('set failurePolicy', swap('failurePolicy: Fail', 'failurePolicy: Ignore')),
   ],
+  'node/upgrade-wipes-data': [cures('Add --preserve', from('node/upgrade-wipes-data/good'))],
   'workload/data-left-behind': [cures('Decommission ... delete its', from('workload/data-left-behind/good-claim-removed'))],
 };
