@@ -59,7 +59,13 @@ function* asWritten(cluster: ClusterWithRules, plan: Plan, depth: Depth): Simula
   const variations = depth.scenarios === 'facts' ? varyOneFactAtATime(watched.run.asked) : [];
   const others = yield variations.map((picks) => ({ inventory, plan, scenario: { picks, bias: 'likely' as const } }));
   const timeline = likelyTimeline(plan, watched, others);
-  const judged = judgeTimeline(harmRules(rules), { inventory, plan, timeline, ...(today !== undefined && { today }) });
+  const judged = judgeTimeline(harmRules(rules), {
+    inventory,
+    plan,
+    timeline,
+    podLocations: watched.locations,
+    ...(today !== undefined && { today }),
+  });
   return { plan, timeline, judged, run: watched.run };
 }
 

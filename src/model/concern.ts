@@ -1,6 +1,7 @@
 /** What a person accepts: one concern of a finding, within the bounds that were shown. */
 import type { BoundsDocument } from '../generated/documents.js';
 import type { Place } from './place.js';
+import type { Allowance } from './toleration.js';
 
 /** The fields that narrow an entry of `ignores`, an ignore comment or an entry of a baseline, as they are written. */
 export type Bounds = Readonly<BoundsDocument>;
@@ -20,8 +21,8 @@ export interface Concern {
   readonly bounds: Bounds;
   /** The target of its harms. Absent if it stands for the whole finding. */
   readonly target?: string;
-  /** See `Allowance.isOfNode`. */
-  readonly isOfNode?: true;
+  /** What an entry must allow in the worst scenario. `bounds` round that up. */
+  readonly needs?: Allowance;
   /** The entry that was meant for it and no longer applies, with a clause that says why. */
   readonly lapse?: { readonly place: Place; readonly why: string };
   /** The entry that accepts it, if that entry accepts more than any report has shown. */

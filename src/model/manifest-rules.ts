@@ -65,10 +65,10 @@ export const MANIFEST_RULES: readonly Description[] = [
     why: 'An object, key, port, route or DNS zone is gone or unreachable, and something still refers to it. Running pods often survive until their next restart. This is a warning if the need is inferred or new, or if a chart or operator in the same change may create what is missing.',
     fix: 'Change or remove the reference in the same change, or keep its target until nothing uses it.',
   }),
-  rule('data-deleted', 'warning', {
+  rule('data-deleted', 'error', {
     meaning: 'harm',
     what: 'A change deletes a PersistentVolumeClaim, or an upgrade of a release deletes a CustomResourceDefinition',
-    why: 'The claim is pruned, recreated, or deleted with its Namespace or owner. A provisioned volume is deleted with its claim, unless its reclaim policy is Retain. A definition takes all its objects along, also if the chart only moves it to crds/.',
+    why: 'The claim is pruned, recreated, or deleted with its Namespace or owner. A provisioned volume is deleted with its claim, unless its reclaim policy is Retain. A definition takes all its objects along, also if the chart only moves it to crds/. This is a warning unless the data is known to be deleted.',
     fix: 'Back up the data, set the reclaim policy of the volume to Retain, or exclude the claim from pruning. Give a definition the annotation helm.sh/resource-policy: keep in an earlier release.',
   }),
   rule('release-reinstalled', 'warning', {

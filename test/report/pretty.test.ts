@@ -67,7 +67,7 @@ test('the verdict separates predicted impact from advice', () => {
   const likely = { impacts: [impact('dns-resolution', 0, 60)] };
   assert.match(print([advice, outage], likely), /^Predicted impact:\nwarning\[outage[^]*^Advice.*\nwarning\[plan[^]*^REVIEW FIRST/m);
   assert.match(print([outage], { impacts: [impact('dns-resolution', 0, 60, { certainty: 'possible' })] }), /^REVIEW FIRST/m);
-  assert.match(print([warning('workload/data-left-behind')]), /^REVIEW FIRST/m);
+  assert.match(print([warning('workload/data-left-behind', { meaning: 'harm' })]), /^REVIEW FIRST/m);
   assert.match(print([advice]), /^NO IMPACT PREDICTED/m);
   assert.match(print([advice], likely), /^REVIEW FIRST: an impact is predicted/m);
   assert.match(print([advice, warning('input/plan')]), /^REVIEW FIRST/m);

@@ -48,7 +48,7 @@ test('the verdict mentions predicted impacts whose findings are suppressed or th
       },
     },
   ];
-  assert.match(lastLine({ ...report([], [hit]), suppressed: apart(false) }), 'NO IMPACT PREDICTED: none beyond what you have accepted.');
+  assert.match(lastLine({ ...report([], [hit]), suppressed: apart(false) }), 'ONLY ACCEPTED RISKS: 1 ');
   assert.match(
     lastLine({ ...report([], [hit]), suppressed: apart(true) }),
     'REVIEW FIRST: an impact is predicted, but the rule outage/dns-resolution is turned off',

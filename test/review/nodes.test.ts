@@ -145,7 +145,7 @@ test('t needs a reason and a confirmation, creates the configuration, and leaves
       await after("j enter t t 'agreed' enter W y 6"),
       /1 blocked, 4 safe[^]*> w-2 +safe .*tolerated: [^]*\(tolerated:\sagreed\)/,
     );
-    assert.match(readFileSync(config, 'utf8'), /^tolerate:\n {2}- workloads: \[shop\/db\]\n {4}downtime: \d+s\n {4}reason: agreed\n$/);
+    assert.match(readFileSync(config, 'utf8'), /^tolerate:\n {2}- workloads: \[shop\/db\]\n {4}downtime: 2m\n {4}reason: agreed\n$/);
   }));
 
 const CONFIGURATIONS = {

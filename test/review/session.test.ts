@@ -175,15 +175,15 @@ session('a finding can be accepted in a new configuration file or with an ignore
   const done = await pressed(diff, 'y', host);
   assert.match(done.notice?.text ?? '', /written/);
   assert.is(
-    readFileSync(config, 'utf8'),
-    `ignores:\n  - rule: ${rule}\n    paths: plan.yaml\n    reason: one night only\n    owner: me\n    ticket: OPS-7\n    until: 2027-01-31\n`,
+    readFileSync(config, 'utf8').replace(/\w{32}/, 'ID'),
+    `ignores:\n  - rule: ${rule}\n    finding: ID\n    severity: warning\n    reason: one night only\n    owner: me\n    ticket: OPS-7\n    until: 2027-01-31\n`,
   );
   rmSync(config);
   const again = hostOf(file);
   const chosen = await pressed(await stateOf(again), `/ '${rule}' enter g`, again);
   const comment = await pressed(chosen, "a 'known' tab tab tab tab ' ' enter y", again);
   assert.match(comment.notice?.text ?? '', /plan\.yaml/);
-  assert.match(readFileSync(file, 'utf8'), /^ *# premortem-ignore: dns\/replicas-on-control-plane -- known\n.*coredns-a/m);
+  assert.match(readFileSync(file, 'utf8'), /^ *# premortem-ignore: dns\/replicas-on-control-plane finding=\w{32} severity=warning -- known\n.*coredns-a/m);
 });
 
 session('accepted findings are listed with their expiry date, and can be withdrawn after confirming the diff', async ({ folder }) => {

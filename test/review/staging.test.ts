@@ -124,7 +124,7 @@ test('there is no script for an incomplete input until its doubt is ignored, or 
     assert.match(await after('W'), /NO SCRIPT, because the snapshot is missing/);
     const shown = await after("7 enter enter 'none here' enter W y");
     assert.match(shown, 'written: premortem.yaml, maintain.sh', shown);
-    assert.match(read('premortem.yaml'), /^ignores:[^]*cluster\.json[^]*until: .?2026-12-01[^]*none here/);
+    assert.match(read('premortem.yaml'), /^ignores:[^]*doubt: .?\w{32}[^]*until: .?2026-12-01[^]*none here/);
     assert.match(await after("8 r 'if true' enter"), /no script, because a command of the work is not valid Bash/);
   }));
 

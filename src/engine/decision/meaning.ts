@@ -14,11 +14,12 @@ const MEANINGS_WITHOUT_FILE = new Map(INPUT_RULES.map(({ id, meaning }) => [id, 
 /** Undefined for a custom rule that declares no meaning. */
 export const declaredMeaning = ({ meaning, rule }: Finding): Meaning | undefined => meaning ?? MEANINGS_WITHOUT_FILE.get(rule);
 
-/** Without a declaration, a custom rule about plans gives advice, and one about outages or manifests reports a harm. */
-export function meaningOf(finding: Finding): Meaning {
-  const reportsHarm = finding.rule.startsWith('outage/') || finding.plan === undefined;
-  return declaredMeaning(finding) ?? (reportsHarm ? 'harm' : 'advice');
-}
+/** Without a declaration, a custom rule gives advice unless it reports an outage. */
+export const meaningOf = (finding: Finding): Meaning =>
+  declaredMeaning(finding) ?? (finding.rule.startsWith('outage/') ? 'harm' : 'advice');
+
+/** Lets the warning of a custom rule without a meaning count, as it does under `review-first` and in a check of manifests. */
+export const assumeHarm = (finding: Finding): Finding => (declaredMeaning(finding) ? finding : { ...finding, meaning: 'harm' });
 
 const isOwnError = ({ severity, isRaised }: Finding): boolean => severity === 'error' && !isRaised;
 

@@ -11,7 +11,7 @@ import { namesOfPart } from '../../model/node-set.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { StepPod } from '../../model/step-pods.js';
-import type { Impact, Timeline } from '../../model/timeline.js';
+import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
 import { plainHarm } from './harms.js';
 import { allowanceFor, takesNodeAway, ANY_DOWNTIME } from './needs.js';
 import { gapOf, lossOf } from './pod-notes.js';
@@ -95,13 +95,17 @@ const isAwaited = ({ kind, namespace = 'default', name }: Workload, steps: Timel
         objects.named.some((one) => /^jobs?\b/i.test(one.kind) && [name, '*'].includes(one.name)),
     );
 
-function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline): PodHarm[] {
+/** Whether a workload may still have a pod on the nodes of a step. */
+type IsPresent = (workload: Workload, execution: TimelineStep) => boolean;
+
+function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline, isPresent: IsPresent): PodHarm[] {
   const byNode = protectedPodsByNode(inventory);
-  return (byNode.size === 0 ? [] : steps.filter(({ action }) => action === 'drain')).flatMap(({ id, from, parts, step }) =>
-    parts
+  return (byNode.size === 0 ? [] : steps.filter(({ action }) => action === 'drain')).flatMap((execution) => {
+    const { id, from, parts, step } = execution;
+    return parts
       .flatMap(namesOfPart)
       .flatMap((node) => byNode.get(node) ?? [])
-      .filter(({ workload }) => !isAwaited(workload, steps, from))
+      .filter(({ workload }) => !isAwaited(workload, steps, from) && isPresent(workload, execution))
       .filter(({ workload, pod }) => matchesSelectorString(pod.labels ?? workload.labels, step.flags?.podSelector))
       .map(({ workload, pod }): PodHarm => {
         const [target, isJob] = [qualifiedName(workload), workload.kind === 'Job'];
@@ -112,12 +116,12 @@ function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline): PodHar
           harm: { ...harm, isAlone: true, needs: isJob ? { dataLoss: true } : ANY_DOWNTIME },
           place: placeOf(pod),
         };
-      }),
-  );
+      });
+  });
 }
 
 /** Downtime and lost data are found only if the timeline lists the pods of its steps. */
-export const podHarmsOf = (inventory: Inventory, timeline: Timeline): PodHarm[] => [
+export const podHarmsOf = (inventory: Inventory, timeline: Timeline, isPresent: IsPresent): PodHarm[] => [
   ...harmsOfStoppedPods(inventory, timeline),
-  ...harmsOfProtectedPods(inventory, timeline),
+  ...harmsOfProtectedPods(inventory, timeline, isPresent),
 ];

@@ -10,7 +10,7 @@ import { type AcceptedRisk, type Verdict, type Grounds, type VerdictCode, VERDIC
 import { acceptedRisks } from './accepted-risks.js';
 import { type Findings, decide, harmsAfterPolicy } from './decide.js';
 import { isAbout, timelinesOf } from './doubt-scope.js';
-import { verdictCodeOf, isUnreadable } from './meaning.js';
+import { verdictCodeOf, isUnreadable, assumeHarm } from './meaning.js';
 import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm } from './reasons.js';
 
 type Judged = Findings & Pick<Report, 'invalid' | 'timelines' | 'scope'>;
@@ -71,7 +71,7 @@ function concernsWithoutPlan(report: Judged): Concerns {
   const invalid = invalidInput(findings, report);
   if (invalid.length > 0) return { open: invalid, accepted: [] };
   const reasons = findings.flatMap((finding) => {
-    const code = verdictCodeOf(finding, []);
+    const code = verdictCodeOf(report.scope?.endsWith('manifests') ? assumeHarm(finding) : finding, []);
     return code === 'start-only-if' ? conditionsOf(finding) : reasonOfFinding(code, finding);
   });
   const suppressed = report.suppressed.filter(({ finding }) => isOutside(finding));

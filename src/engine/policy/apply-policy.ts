@@ -1,6 +1,7 @@
 /** Takes findings to their concerns, and through the acceptances of a project. */
 import { compareText } from '../../model/compare-text.js';
 import type { Finding } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
 import { samePlace } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression, Suppressed } from '../../model/suppression.js';
@@ -8,15 +9,17 @@ import type { Toleration } from '../../model/toleration.js';
 import { folderOf } from '../../source/paths.js';
 import type { Findings } from '../decision/decide.js';
 import { timelinesOf } from '../decision/doubt-scope.js';
+import { assumeHarm } from '../decision/meaning.js';
 import { orderFindings, summarize, compareFindings } from '../judge/findings/order.js';
 import type { AcceptanceReader } from './acceptances/acceptance.js';
 import { type AcceptanceTerms, applyAcceptances } from './acceptances/apply.js';
 import { readBaselines } from './acceptances/baselines.js';
+import { toleratedCauses } from './acceptances/causes.js';
 import { ignoreProblems } from './acceptances/ignore-problems.js';
 import { disabledRules, ignoreEntries } from './acceptances/ignores.js';
 import { withSubjects, readTolerations, tolerationsFor } from './acceptances/tolerations.js';
 import { withConcerns } from './concerns.js';
-import { withDoubtId, raiseDoubt, assumeHarm } from './doubts.js';
+import { withDoubtId, raiseDoubt } from './doubts.js';
 import type { MaskedLines, FindingOrigin } from './finding-id.js';
 import { lockOf, isLocked, configuredSeverity } from './rule-settings.js';
 import type { Configuration, Baselines, Settings } from './settings.js';
@@ -58,6 +61,7 @@ export function applyPolicy(report: Judged, problems: readonly Finding[], policy
   const { configuration, today, baselines, isFullyChecked } = policy;
   const { timelines } = report;
   const pairOf = new Map(timelines.map((timeline, index) => [timeline, pairs[index]!]));
+  const inventoryOf = (finding: Finding): Inventory | undefined => pairOf.get(timelinesOf(finding, timelines)[0]!)?.inventory;
   const settingsOf = ({ evidence }: Finding): Settings => configuration.of(evidence[0].place.file);
   const isStrict = (finding: Finding): boolean => needsCleanVerdict(finding, timelines, policy.thresholdsAt);
   const terms: AcceptanceTerms = { today, needsCleanVerdict: isStrict, lockOf: (rule, file) => lockOf(configuration.of(file), rule) };
@@ -90,7 +94,8 @@ export function applyPolicy(report: Judged, problems: readonly Finding[], policy
   const described = configuredFindings(report.findings, problems, policy).map(describe);
   // A toleration can settle a doubt, so it comes before doubts are raised. A baseline records what the other spellings leave.
   const tolerated = applyAcceptances(described, tolerations, terms);
-  const enabled = applyAcceptances(tolerated.findings.map(underThreshold), disabledRules(configuration, failsOnDoubt), terms);
+  const explained = applyAcceptances(tolerated.findings, toleratedCauses(tolerated, inventoryOf), terms);
+  const enabled = applyAcceptances(explained.findings.map(underThreshold), disabledRules(configuration, failsOnDoubt), terms);
   const entries = policy.ignores ? [...policy.comments, ...new Set(configuration.all().flatMap(({ ignores }) => ignores))] : [];
   const ignored = applyAcceptances(enabled.findings, ignoreEntries(entries, { configuration, sources: policy, timelines }), terms);
   const rest = { findings: ignored.findings, suppressed: [...enabled.suppressed, ...ignored.suppressed] };

@@ -34,12 +34,18 @@ export interface Compared {
   readonly better: readonly string[];
 }
 
+/** For an entry whose concerns limit the length. */
+const withAnyLength = (entry: AcceptedDocument): AcceptedDocument =>
+  entry.impact ? { ...entry, impact: { ...entry.impact, seconds: null, worst: null } } : entry;
+
 /** Compares each finding that has an entry in a baseline. An entry with concerns is bound to these, as a narrow ignore is. */
 export function compareWithBaseline(findings: readonly Named[], baseline: Baseline, timelines: readonly Timeline[]): Compared[] {
   return [...matchEntries(baseline, findings, timelines)].map(([finding, { entry, index }]) => {
     const now = entryOf({ finding, name: entry.fingerprint }, timelines);
-    const larger = worsened(entry, now);
-    const worse = larger.length === 0 && entry.concerns ? howConcernsGrew(entry.concerns, openConcerns(finding)) : larger;
+    const beyond = entry.concerns ? howConcernsGrew(entry.concerns, openConcerns(finding)) : [];
+    const isWithinDowntime = beyond.length === 0 && entry.concerns?.some(({ downtime }) => /^\d/.test(downtime ?? ''));
+    const larger = worsened(isWithinDowntime ? withAnyLength(entry) : entry, now);
+    const worse = larger.length > 0 ? larger : beyond;
     return { finding, index, worse, better: lessened(entry, now) };
   });
 }
@@ -140,9 +146,12 @@ export function pruned(
     const { impact: _, count: __, ...rest } = entry;
     const count = Math.min(entry.count ?? 1, there.count ?? 1);
     const impact = entry.impact && there.impact ? lesser(entry.impact, there.impact) : undefined;
+    const concerns = there.concerns?.map((bounds) => ({ bounds }));
+    const isNarrower = entry.concerns && concerns && howConcernsGrew(entry.concerns, concerns).length === 0;
     return [
       {
         ...rest,
+        ...(isNarrower && { concerns: there.concerns! }),
         fingerprint: there.fingerprint,
         ...(there.likeness !== undefined && { likeness: there.likeness }),
         severity: SEVERITY_RANK[there.severity] < SEVERITY_RANK[entry.severity] ? there.severity : entry.severity,

@@ -19,7 +19,7 @@ export const allowanceIn = ({ downtime, dataLoss }: Bounds): Allowance => ({
   ...(dataLoss && { dataLoss: true }),
 });
 
-export const needsOf = ({ bounds, isOfNode }: Concern): Allowance => ({ ...allowanceIn(bounds), ...(isOfNode && { isOfNode }) });
+export const needsOf = ({ bounds, needs }: Concern): Allowance => needs ?? allowanceIn(bounds);
 
 export const describeShortfall = (given: Allowance, needed: Allowance): string =>
   `it accepts ${describeAllowance(given) || 'no downtime'}, and the plan needs ${describeAllowance(needed)}`;

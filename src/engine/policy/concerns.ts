@@ -6,6 +6,7 @@ import type { Finding } from '../../model/finding.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Downtime, toWholeMinutes, combineAllowances, formatDowntime } from '../../model/toleration.js';
+import { definedFields } from '../../model/values.js';
 import { isPodData, harmsOf, ALWAYS } from '../decision/harms.js';
 import { type FindingOrigin, idOfFinding } from './finding-id.js';
 import { sizeOf } from './impact-size.js';
@@ -25,21 +26,26 @@ function shareOf(impacts: readonly Impact[]): Pick<Bounds, 'share'> {
 function worstDowntime(needed: Downtime | undefined, impacts: readonly Impact[]): Downtime {
   if (typeof needed === 'string') return needed;
   const longest = impacts.length === 0 ? needed : longestOutage(impacts);
-  return typeof longest === 'number' ? toWholeMinutes(Math.max(longest, needed ?? 0)) : 'any';
+  return typeof longest === 'number' ? Math.ceil(Math.max(longest, needed ?? 0) / 1000) * 1000 : 'any';
 }
+
+/** In milliseconds. The worst case moves by some seconds from one snapshot to the next. The project's own choice. */
+const HEADROOM = 10_000;
+
+const withHeadroom = (worst: Downtime): Downtime => (typeof worst === 'number' ? toWholeMinutes(worst + HEADROOM) : worst);
 
 function concernOfTarget(target: string, harms: readonly Harm[], impacts: readonly Impact[]): Concern {
   const { downtime, dataLoss, isOfNode } = combineAllowances(harms.flatMap(({ needs }) => needs ?? []));
   const isEphemeral =
     impacts.every(isPodData) &&
     harms.every((harm) => !harm.needs?.dataLoss || harm.isPodData || harm.isEmptyDir || harm.kind === 'protected-pod');
-  const hasLength = downtime !== undefined || !dataLoss;
+  const worst = downtime === undefined && dataLoss ? undefined : worstDowntime(downtime, impacts);
   const bounds: Bounds = {
     target: target || WHOLE_CLUSTER,
-    ...(hasLength && { downtime: formatDowntime(worstDowntime(downtime, impacts)), ...shareOf(impacts) }),
+    ...(worst !== undefined && { downtime: formatDowntime(withHeadroom(worst)), ...shareOf(impacts) }),
     ...(dataLoss && { dataLoss: isEphemeral ? 'ephemeral' : 'persistent' }),
   };
-  return { target, bounds, ...(isOfNode && { isOfNode }) };
+  return { target, bounds, needs: definedFields({ downtime: worst, dataLoss, isOfNode }) };
 }
 
 function concernsOfTargets(finding: Finding, timeline: Timeline): Concern[] {

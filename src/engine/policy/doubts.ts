@@ -6,7 +6,7 @@ import type { Timeline } from '../../model/timeline.js';
 import { widestUse } from '../../model/use.js';
 import { harmsAfterPolicy, type Findings } from '../decision/decide.js';
 import { timelinesOf } from '../decision/doubt-scope.js';
-import { declaredMeaning } from '../decision/meaning.js';
+import { assumeHarm } from '../decision/meaning.js';
 import { concernId } from './concern-id.js';
 
 /** A lower severity gives no reason, and so settles no doubt. A toleration does. */
@@ -33,9 +33,6 @@ export function raiseDoubt(finding: Finding): Finding {
   const { doubtId, severity, ruled = severity } = finding;
   return doubtId && severity !== 'error' ? { ...finding, severity: 'error', ruled, isRaised: true } : finding;
 }
-
-/** Under `review-first`, the warning of a custom rule without a meaning counts. */
-export const assumeHarm = (finding: Finding): Finding => (declaredMeaning(finding) ? finding : { ...finding, meaning: 'harm' });
 
 /** What `review-first` makes of findings to which a milder policy has been applied, as those of shards may be. */
 export function underReviewFirst({ findings, suppressed }: Findings): Findings {

@@ -58,7 +58,7 @@ function identitiesOf(finding: Finding, { timeline, inventory, plan }: FindingOr
 }
 
 /** The workloads that a finding names. Its identity may have only some of them. */
-function victimsOf({ message, conditions = [] }: Finding, { inventory }: FindingOrigin): string[] {
+export function victimsOf({ message, conditions = [] }: Finding, inventory: Inventory | undefined): string[] {
   const names = [message, ...conditions].join(' ').match(/[\w-]+\/[\w.-]*\w/g) ?? [];
   return inventory ? names.filter((name) => workloadsNamed(inventory, name).length > 0) : [];
 }
@@ -76,7 +76,7 @@ function stepsOf({ steps = [], evidence }: Finding, { timeline, inventory, plan 
 function contentOfRule(finding: Finding, origin: FindingOrigin): DoubtContent {
   const steps = stepsOf(finding, origin);
   const fields = steps.flatMap(([step]) => stepContent(step)).map((text) => withoutPodNames(text, origin.inventory!));
-  const texts = [...identitiesOf(finding, origin), ...victimsOf(finding, origin), ...fields];
+  const texts = [...identitiesOf(finding, origin), ...victimsOf(finding, origin.inventory), ...fields];
   return { subject: '', texts, use: widestUse(steps.map(([, use]) => use)) };
 }
 

@@ -91,7 +91,7 @@ function shortened(findings: readonly Finding[]): readonly Finding[] {
 export function acceptanceBlock(report: Judged, sources: Sources, columns: number, isBrief = false): Line[] {
   const risks = report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
   const shown = isBrief && !report.listsAllConcerns ? shortened(risks) : risks;
-  if (shown.length === 0) return [];
+  if (countOf(shown) === 0) return [];
   const printed = new Set<string>();
   const entries = shown.flatMap((finding) => {
     const own = openEntries(finding)

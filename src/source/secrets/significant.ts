@@ -27,7 +27,7 @@ export function significantText(text: string): string {
   return maskSpans(code, spans).replaceAll(/\*{2,}/g, '**');
 }
 
-const CREDENTIAL_NAME = /pass|pw|secret|token|cred|key|vault/i;
+const CREDENTIAL_NAME = /pass|pw|secret|token|cred|key/i;
 
 /** The same for a file. If its name or its option suggests a credential, lines of a single word are left out too. */
 export function significantContent(name: string, text: string): string {

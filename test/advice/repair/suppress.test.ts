@@ -10,7 +10,7 @@ import { suppressionsOf } from '../../../src/input/read/suppressions.js';
 const suppress = suite('writing suppressions');
 const ignore = {
   rule: 'dns/no-lameduck',
-  paths: ['a b/*.yaml'],
+  target: 'shop/web from outside',
   reason: 'known: "old" #1',
   owner: 'team a',
   ticket: 'OPS-1',
@@ -36,8 +36,7 @@ for (const [what, text] of Object.entries(CONFIGS)) {
     const { config, findings } = readConfig(parseInput({ file: 'premortem.yaml', text: after as string }));
     assert.equal(findings, [], after as string);
     const old = (before?.documents[0] as { ignores?: unknown[] } | undefined)?.ignores ?? [];
-    const { paths, ...rest } = ignore;
-    assert.equal(config.ignores, [...old, { ...rest, paths: paths[0] }], after as string);
+    assert.equal(config.ignores, [...old, ignore], after as string);
     for (const line of (text ?? '').split('\n').filter((one) => !one.startsWith('ignores: []')))
       assert.ok((after as string).includes(line), line);
   });
@@ -53,7 +52,7 @@ suppress('adds an ignore comment above its line, which is parsed back', () => {
   const edit = ignoreInDocument(source, syntax, text.indexOf('abrupt'), { ...ignore, reason: 'known' });
   assert.ok('start' in edit);
   const after = text.slice(0, edit.start) + edit.text + text.slice(edit.end);
-  assert.is(after.split('\n')[3], '      # premortem-ignore: dns/no-lameduck until=2027-01-31 owner="team a" ticket=OPS-1 -- known');
+  assert.is(after.split('\n')[3], '      # premortem-ignore: dns/no-lameduck target="shop/web from outside" until=2027-01-31 owner="team a" ticket=OPS-1 -- known');
   const { suppressions, findings } = suppressionsOf(parseInput({ file: 'plan.yaml', text: after }));
   assert.equal(findings, []);
   assert.equal(

@@ -122,7 +122,8 @@ test('a pod that asks not to be disrupted makes its node unsafe, and a short tol
     app('shop/web', [2, 3], { podAnnotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } }),
   ]);
   const [job, web] = ['worker-1', 'worker-2'].map((name) => drainable(files, name, '--tolerate', '1h'));
-  assert.equal([job.result, web.result, web.tolerate], ['data loss', 'downtime', ['shop/web=any']]);
+  assert.equal([job.result, web.result, web.tolerate], ['data loss', 'downtime', []]);
+  assert.is(drainable(files, 'worker-2', '--tolerate', 'shop/web=any').result, 'safe');
   assert.match(job.harms[0].message, 'ops/backup asks not to be disrupted (karpenter.sh/do-not-disrupt=true)');
   assert.match(web.harms[0].message, 'safe-to-evict=false');
   const leftOut = (...args: string[]) => json(files, 'waves', 'cluster.json', ...args).leftOut.map(({ node }) => node);

@@ -61,7 +61,7 @@ test('the founding incident: a harm that waiting does not end hides no error, an
   const { text } = gate('master-1', incident(rebootMaster3, 6));
   assert.match(
     text,
-    /not safe: error\[outage\/dns-resolution\].* warning\[outage\/node-not-ready\].* add outage\/node-not-ready to ignores/,
+    /not safe: error\[outage\/dns-resolution\].* warning\[outage\/node-not-ready\].* only an entry of ignores accepts this/,
   );
   assert.equal([text.includes('--tolerate any'), text.includes('is not safe now')], [false, true]);
 });

@@ -2,6 +2,8 @@ import { podHarmsOf } from '../../decision/pod-harms.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { combineAllowances } from '../../../model/toleration.js';
+import { groupOfWorkload } from '../facts/pod-groups.js';
+import { mayHavePodOn } from '../facts/pods.js';
 import { relation, type Row, type World } from '../relation.js';
 
 const fields = {
@@ -10,9 +12,14 @@ const fields = {
   description: { type: 'string', what: 'the harm, as a clause that names the workload' },
 } as const;
 
+function harmsIn(world: World): ReturnType<typeof podHarmsOf> {
+  const { inventory, timeline } = world;
+  return podHarmsOf(inventory, timeline, (workload, execution) => mayHavePodOn(world, groupOfWorkload(inventory, workload), execution));
+}
+
 /** Every phase has the rows of the whole plan. */
-const rowsOf = memoize(({ inventory, timeline }: World): Row<typeof fields>[] =>
-  [...groupBy(podHarmsOf(inventory, timeline), ({ harm }) => `${harm.kind} ${harm.target}`).values()].map((own) => {
+const rowsOf = memoize((world: World): Row<typeof fields>[] =>
+  [...groupBy(harmsIn(world), ({ harm }) => `${harm.kind} ${harm.target}`).values()].map((own) => {
     const { harm, place } = own[0]!;
     const needs = combineAllowances(own.map((one) => one.harm.needs!));
     return {

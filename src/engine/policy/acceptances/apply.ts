@@ -110,9 +110,9 @@ function acceptTargets(finding: Finding, matches: readonly Match[]): Findings {
   }));
   const tolerated = uniqueBy([...(finding.tolerated ?? []), ...added], ({ target }) => target);
   const marked = { ...finding, identity: identityText(finding), tolerated };
-  const accepted = new Set<string | undefined>(tolerated.map(({ target }) => target));
+  const accepted = new Set(tolerated.map(({ target }) => target));
   const { source } = matches[0]!;
-  if ((finding.doubt ? subjects : concerns).some(({ target }) => !accepted.has(target))) {
+  if ((finding.doubt ? subjects : concerns).some(({ target = finding.rule }) => !accepted.has(target))) {
     const names = firstOf([...new Set(added.map(({ target }) => target))], MAX_NAMED);
     return {
       findings: [{ ...marked, message: `${message}; ${isSuppression(source) ? 'accepted' : 'tolerated'} only for ${names}` }],
