@@ -154,7 +154,8 @@ test('the verdict names an outage before an annotation', () => {
 });
 
 test('a toleration also accepts the warning that explains its outage, unless that names another workload', () => {
-  const statusWith = (...apps) => run(withScript(`${DRAIN}\nkubectl uncordon worker-1`, {}, apps), 'lint', '--tolerate', 'shop/web=5m').status;
+  const statusWith = (...apps) =>
+    run(withScript(`${DRAIN}\nkubectl uncordon worker-1`, {}, apps), 'lint', '--tolerate', 'shop/web=5m').status;
   assert.is(statusWith(app('shop/web', [1, 1])), 0);
   assert.is(statusWith(app('shop/web', [1, 1]), app('shop/queue', [1, 1], { service: false })), 1);
 });
@@ -162,7 +163,10 @@ test('a toleration also accepts the warning that explains its outage, unless tha
 test('a protected pod that has left its node is not reported', () => {
   const apps = [app('shop/web', [1, 2], { podAnnotations: { 'karpenter.sh/do-not-disrupt': 'true' } })];
   const move = 'kubectl cordon worker-1\nkubectl -n shop rollout restart deploy/web\nkubectl -n shop rollout status deploy/web\n';
-  assert.equal(['', move].map((first) => textOf(withScript(first + DRAIN, {}, apps)).includes('protected-pod')), [true, false]);
+  assert.equal(
+    ['', move].map((first) => textOf(withScript(first + DRAIN, {}, apps)).includes('protected-pod')),
+    [true, false],
+  );
 });
 
 test.run();

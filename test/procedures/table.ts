@@ -28,7 +28,8 @@ const ONE_DNS_POD = {
   'dns/no-lameduck': 'That pod stops answering before it has left the Service rules.',
 };
 const AGENT_BALANCER = {
-  'outage/node-not-ready': 'Kubelets are simulated behind the slow HAProxy, although each agent has a load balancer of its own.',
+  'outage/node-not-ready':
+    'Kubelets are simulated behind the slow HAProxy, although each agent has its own load balancer. That one is not modelled, and can also leave agents NotReady (rancher/rke2#6376).',
 };
 
 export const PROCEDURES: readonly Procedure[] = [
@@ -78,13 +79,19 @@ export const PROCEDURES: readonly Procedure[] = [
       'outage/dns-resolution': 'That pod then leaves the endpoints.',
     },
     falseAlarms: { 'outage/pod-eviction': 'The rotation is taken to last up to five minutes, as if a person typed it.' },
+    doubts: { 'input/plan': 'k3s certificate rotate is not simulated.' },
   },
   {
     script: 'rke2-upgrade',
     cluster: 'rke2',
     twin: replacing('agents first', /^(for node in cp[\s\S]*?^done\n)([\s\S]*)/m, '$2$1', 'kubelet/newer-than-apiserver'),
   },
-  { script: 'rke2-certificates', cluster: 'rke2', twin: withoutLines('systemctl start', 'outage/node-not-ready') },
+  {
+    script: 'rke2-certificates',
+    cluster: 'rke2',
+    twin: withoutLines('systemctl start', 'outage/node-not-ready'),
+    doubts: { 'input/plan': 'rke2 certificate rotate is not simulated.' },
+  },
   { script: 'talos-upgrade', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
   {
     script: 'talos-kubernetes-upgrade',

@@ -183,7 +183,10 @@ session('a finding can be accepted in a new configuration file or with an ignore
   const chosen = await pressed(await stateOf(again), `/ '${rule}' enter g`, again);
   const comment = await pressed(chosen, "a 'known' tab tab tab tab ' ' enter y", again);
   assert.match(comment.notice?.text ?? '', /plan\.yaml/);
-  assert.match(readFileSync(file, 'utf8'), /^ *# premortem-ignore: dns\/replicas-on-control-plane finding=\w{32} severity=warning -- known\n.*coredns-a/m);
+  assert.match(
+    readFileSync(file, 'utf8'),
+    /^ *# premortem-ignore: dns\/replicas-on-control-plane finding=\w{32} severity=warning -- known\n.*coredns-a/m,
+  );
 });
 
 session('accepted findings are listed with their expiry date, and can be withdrawn after confirming the diff', async ({ folder }) => {

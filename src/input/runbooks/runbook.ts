@@ -77,6 +77,8 @@ export interface Invocation {
   readonly texts: () => readonly string[];
   /** Where the files that it names may be, apart from the folder of `at`. */
   readonly folders: readonly string[];
+  /** The working directory of a command. */
+  readonly directory?: string;
   /** The path that it copies a file to. */
   readonly destination?: string | undefined;
   /** The values of the variables that a template refers to. */

@@ -52,7 +52,10 @@ suppress('adds an ignore comment above its line, which is parsed back', () => {
   const edit = ignoreInDocument(source, syntax, text.indexOf('abrupt'), { ...ignore, reason: 'known' });
   assert.ok('start' in edit);
   const after = text.slice(0, edit.start) + edit.text + text.slice(edit.end);
-  assert.is(after.split('\n')[3], '      # premortem-ignore: dns/no-lameduck target="shop/web from outside" until=2027-01-31 owner="team a" ticket=OPS-1 -- known');
+  assert.is(
+    after.split('\n')[3],
+    '      # premortem-ignore: dns/no-lameduck target="shop/web from outside" until=2027-01-31 owner="team a" ticket=OPS-1 -- known',
+  );
   const { suppressions, findings } = suppressionsOf(parseInput({ file: 'plan.yaml', text: after }));
   assert.equal(findings, []);
   assert.equal(

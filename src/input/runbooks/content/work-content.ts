@@ -90,10 +90,11 @@ function workAt(place: Place, pair: Pair, source: PlanSource): Work {
   };
   const files = usedFiles(commands.map(significantText), [...folders, ''], search);
   const variables = [...files.values()].flatMap((text) => invocations.flatMap(({ variablesIn }) => variablesIn?.(text) ?? []));
+  const directories = own.flatMap(({ directory }) => (directory === undefined ? [] : `cd ${directory || '.'}/`));
 
   // The folder of a plan depends on where premortem is started.
   const withoutHome = (text: string): string => (home ? text.replaceAll(`${home}/`, '') : text).replaceAll(/(?<!\.)\.\//g, '');
-  const portable = [...new Set([...commands, ...variables])].map((text) =>
+  const portable = [...new Set([...commands, ...variables, ...directories])].map((text) =>
     withoutNodeNames(withoutPodNames(withoutHome(text), inventory), inventory),
   );
   const uses = steps.length > 0 ? steps.map(([, use]) => use) : usesOfInvocations(own, inventory);

@@ -41,12 +41,11 @@ export function recordInvocation(state: State, command: SimpleCommand): void {
   function texts(): string[] {
     const paths = words.flatMap((word) => word.split(/[=@]/));
     const own = [formatCommand(command), input, ...paths.map((path) => written.get(path) ?? '')];
-    const workingDirectory = `cd ${directory || '.'}/`;
     const unknown = [...values].filter(([, value]) => hasUnknown(value)).map(([name]) => `${name}=`);
     const computed = [...words, ...own].some(hasUnknown) ? [commandText, ...unknown] : unknown;
     const environment = [...values].map(([name, value]) => `${name}=${quoteWord(value)}`);
-    return [...own, ...environment, workingDirectory, ...computed.flatMap((text) => linesComputing(script, text))];
+    return [...own, ...environment, ...computed.flatMap((text) => linesComputing(script, text))];
   }
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
-  session.context.invocations.push({ at, hosts, texts, folders: [directory], destination });
+  session.context.invocations.push({ at, hosts, texts, folders: [directory], directory, destination });
 }
