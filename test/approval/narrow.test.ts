@@ -91,6 +91,21 @@ const PINNED = [app('shop/billing', [1], { spec: { nodeSelector: { 'kubernetes.i
 const DRAIN = drainCommand('worker-1');
 const scale = (replicas: number) => `kubectl -n shop scale deploy/billing --replicas=${replicas}`;
 
+test('the entries that waves prints also accept its plan, its script and its next wave', () => {
+  const files = { ...filesOf([app('shop/worker', [1, 1], { service: false })]), 'premortem.yaml': STRICT };
+  const refused = run(files, 'waves', 'cluster.json');
+  assert.is(refused.status, 1);
+  assert.match(refused.stdout, 'rule: workload/replicas-on-one-node, finding:');
+  const settled = pasted(files, `ignores:\n${refused.stdout.match(/^ {2}- \{.*\n/gm).join('')}`);
+  for (const [form, file] of Object.entries({ plan: 'plan.yaml', shell: 'plan.sh' })) {
+    const emitted = run(settled, 'waves', 'cluster.json', '--emit', form).stdout;
+    assert.match(textOf({ ...settled, [file]: emitted }, file, 'cluster.json'), 'ONLY ACCEPTED RISKS');
+  }
+  const next = run(settled, 'waves', 'worker-1', '--next', '--since', 'cluster.json', '--current', 'cluster.json');
+  assert.is(next.status, 0, next.stderr);
+  assert.match(next.stdout, 'worker-1');
+});
+
 test('until-node-returns accepts the absence of a node, and no other outage', () => {
   const option = 'shop/billing=until-node-returns';
   assert.equal(drainable(filesOf(PINNED), 'worker-1').tolerate, [option]);

@@ -32,7 +32,7 @@ export interface FindingOrigin {
   readonly sources: MaskedLines;
   readonly timeline?: Timeline | undefined;
   readonly inventory?: Inventory | undefined;
-  /** Absent if the command has generated the plan, whose steps then differ from wave to wave. */
+  /** Absent for a single drain or wave, whose steps differ from those of the next. */
   readonly plan?: Plan | undefined;
 }
 

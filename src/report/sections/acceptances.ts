@@ -3,7 +3,7 @@ import { describeDoubt } from '../../engine/decision/conditions.js';
 import { verdictCodeOf } from '../../engine/decision/meaning.js';
 import { isNeverHidden } from '../../engine/policy/rule-settings.js';
 import { sumOf, uniqueBy, groupBy } from '../../model/collections.js';
-import { type NarrowEntry, boundsOf } from '../../model/concern.js';
+import { type Concern, type NarrowEntry, boundsOf } from '../../model/concern.js';
 import { escapeJson } from '../../model/escape.js';
 import { type Finding, openConcerns, openEntries } from '../../model/finding.js';
 import { list } from '../../model/list.js';
@@ -47,8 +47,8 @@ function positionOf(place: Place, sources: Sources): string {
 }
 
 /** The entries that no longer accept a finding, as sentences. */
-export function lapseSentences(finding: Finding, sources: Sources): string[] {
-  const lapses = openConcerns(finding).flatMap(({ lapse }) => lapse ?? []);
+export function lapseSentences(finding: Finding, sources: Sources, concerns: readonly Concern[] = openConcerns(finding)): string[] {
+  const lapses = concerns.flatMap(({ lapse }) => lapse ?? []);
   return [...new Set(lapses.map(({ place, why }) => `The entry at ${positionOf(place, sources)} no longer applies: ${why}.`))];
 }
 
@@ -65,7 +65,6 @@ function commentsOn(finding: Finding, sources: Sources): string[] {
   return [
     ...(needsDescription ? [`${positionOf(evidence[0].place, sources)}: ${describeDoubt(finding)}`] : []),
     ...memberSentences(finding, sources),
-    ...lapseSentences(finding, sources),
     ...(canBeAccepted(finding) ? [] : [`This cannot be accepted${isLocked ? `, because ${rule} is locked` : ''}.`]),
   ];
 }
@@ -93,16 +92,19 @@ export function acceptanceBlock(report: Judged, sources: Sources, columns: numbe
   const shown = isBrief && !report.listsAllConcerns ? shortened(risks) : risks;
   if (countOf(shown) === 0) return [];
   const printed = new Set<string>();
+  const comment = (text: string): Line[] => wrap(text.replaceAll(/\s+/g, ' '), columns - 4).map((part) => line(`  # ${part}`, 'dim'));
   const entries = shown.flatMap((finding) => {
-    const own = openEntries(finding)
-      .map((entry) => ignoreEntry(entry))
-      .filter((entry) => !printed.has(entry));
+    const own = openConcerns(finding)
+      .map((concern) => ({ concern, entry: ignoreEntry({ rule: finding.rule, ...concern.bounds }) }))
+      .filter(({ entry }) => !printed.has(entry));
     if (own.length === 0) return [];
-    for (const entry of own) printed.add(entry);
-    const comments = commentsOn(finding, sources).flatMap((text) => wrap(text.replaceAll(/\s+/g, ' '), columns - 4));
+    for (const { entry } of own) printed.add(entry);
     return [
-      ...comments.map((text) => line(`  # ${text}`, 'dim')),
-      ...(canBeAccepted(finding) ? own : []).map((entry) => line(`  ${entry}`)),
+      ...commentsOn(finding, sources).flatMap(comment),
+      ...(canBeAccepted(finding) ? own : []).flatMap(({ concern, entry }) => [
+        ...lapseSentences(finding, sources, [concern]).flatMap(comment),
+        line(`  ${entry}`),
+      ]),
     ];
   });
   const hidden = countOf(risks) - countOf(shown);

@@ -33,7 +33,8 @@ export function useOfHosts(hosts: readonly string[], atOnce: number, isDrained: 
 
 /** The fields of a step that say what it does, apart from its hosts and its timing. */
 export function stepContent(step: ActionStep): string[] {
-  const { action, command, manifest, component, workload, pods, to, replicas, set, loadBalancer, member, operation, flags, mode } = step;
+  const { action, command, manifest, component, workload, pods, to, replicas, set, loadBalancer, member, operation, mode } = step;
+  const flags = step.flags && { ...step.flags, timeout: undefined };
   const fields = { action, manifest, component, workload, pods, to, replicas, set, loadBalancer, member, operation, flags, mode };
   const checks = step.gates.flatMap((gate) => (typeof gate === 'object' && looksDisruptive(gate.command) ? gate.command : []));
   return [command ?? '', ...checks, JSON.stringify({ ...fields, affects: step.affects })];
