@@ -128,4 +128,16 @@ test('the condition goes away with a step that stops kube-apiserver, or with the
     assert.equal([report.status, report.findings.filter(({ conditions }) => conditions)], [0, []]);
 });
 
+test('the verdict names a long outage of the ingress before an internal outage, and an annotation last', () => {
+  const probed = (initialDelaySeconds: number) => ({
+    containers: [{ name: 'main', image: 'app:1', readinessProbe: { exec: {}, initialDelaySeconds } }],
+  });
+  const ingress = app('z/ingress', [1], { spec: probed(900) });
+  ingress.at(-1).spec.type = 'LoadBalancer';
+  const annotated = app('a/annotated', [1, 2], { podAnnotations: { 'karpenter.sh/do-not-disrupt': 'true' } });
+  const files = filesOf([annotated, app('b/internal', [1], { spec: probed(1200) }), ingress], { severity: { 'outage/*': 'warning' } });
+  const names = lintDrain(files, 'worker-1').verdict.reasons.map((reason: string) => /\b[abz]\/[a-z]+/.exec(reason)?.[0]);
+  assert.equal([...new Set(names)], ['z/ingress', 'b/internal', 'a/annotated']);
+});
+
 test.run();

@@ -80,7 +80,7 @@ export function usedFiles(texts: readonly string[], folders: readonly string[], 
         if (found.has(file) || search.inputs.has(file) || OWN_FILES.test(baseName(file))) continue;
         const written = search.files.read(file);
         // A digest in one word would be masked as a credential.
-        const digest = (): string => [...(search.files.digest?.(file) ?? '')].join(' ');
+        const digest = (): string => search.files.digest?.(file)?.split('').join(' ') ?? '';
         const content = written === undefined ? digest() : significantContent(`${option} ${baseName(file)}`, written);
         found.set(file, content);
         pending.push({ text: content, homes: [folderOf(file), ...folders], isFile: true });

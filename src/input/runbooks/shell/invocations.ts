@@ -32,7 +32,7 @@ const linesComputing = memoizePerKey((script: Script, command: string): string[]
 });
 
 export function recordInvocation(state: State, command: SimpleCommand): void {
-  const { at, hosts = [], directory, written, script, session, commandText = '' } = state;
+  const { at, hosts = [], directory, written, script, session, commandText } = state;
   const { words, input = '' } = command;
   const exported = exportedIn(session);
   for (const name of Object.keys(command.environment)) exported.add(name);
