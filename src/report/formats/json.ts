@@ -1,5 +1,5 @@
 import { decide } from '../../engine/decision/decide.js';
-import { meaningOf } from '../../engine/decision/meaning.js';
+import { declaredMeaning } from '../../engine/decision/meaning.js';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
@@ -67,7 +67,7 @@ function findingJson(finding: Finding, fingerprint: string, report: Report, sour
   return {
     rule,
     severity,
-    meaning: meaningOf(finding),
+    meaning: declaredMeaning(finding),
     confidence,
     plan,
     cluster,
