@@ -34,6 +34,24 @@ function expectedStatus(code: string, findings, { failOn, failOnDoubt = false })
   return Number(findings.some(({ severity }) => SEVERITIES.indexOf(severity) >= SEVERITIES.indexOf(failOn)));
 }
 
+/** `waves` and `upgradable` write their own plans, so they judge the cluster of a case. They refuse one that lacks nodes or versions. */
+function checkCluster(run, { failOn }) {
+  function answer(...args: string[]) {
+    const { status, stdout } = run(...args, '-f', 'json');
+    return status === 2 ? undefined : { status, ...JSON.parse(stdout) };
+  }
+  const waves = answer('waves');
+  const isClean = waves?.verdict.code === CLEAN;
+  if (waves?.verdict.code === 'do-not-start' && failOn !== 'never') assert.is(waves.status, 1, 'waves');
+  if (isClean && ['error', 'never'].includes(failOn)) assert.is(waves.status, 0, 'waves');
+  if (failOn !== 'review-first') return;
+  if (waves) assert.is(waves.status, Number(!isClean), `waves says ${waves.verdict.code}`);
+  const { status, upgrade } = answer('upgradable') ?? {};
+  if (upgrade?.verdict !== 'NOT READY') return;
+  assert.is(status, 1, 'upgradable');
+  assert.is.not(answer('waves', '--to', upgrade.path[0])?.verdict.code, CLEAN, 'upgradable says NOT READY');
+}
+
 async function checkCase(file: string, settings, isThorough: boolean) {
   const config = JSON.stringify(settings);
   const { folder, remove } = folderWith({
@@ -70,6 +88,7 @@ async function checkCase(file: string, settings, isThorough: boolean) {
       const { stdout } = premortem(['review', '--plain', '--today', TODAY], { cwd, input: '' });
       assert.match(stdout, linted.code === CLEAN ? /NO IMPACT PREDICTED|ONLY ACCEPTED/ : linted.code.replaceAll('-', ' ').toUpperCase());
     }
+    checkCluster(run, settings);
     const fixed = run('fix', '--write');
     assert.is(fixed.status, judged('lint').status, `fix with ${config}: ${fixed.stderr}`);
     return linted.code;
