@@ -90,7 +90,8 @@ const CLUSTERS: readonly (readonly [string, readonly string[], string, readonly 
     'three kURL nodes',
     [...named('k8s-nodes', 'sbctl'), ...named('k8s-pods', 'sbctl.pods.kube-system'), ...named('k8s-deployments', 'sbctl.deployments.kurl')],
     'v1.24.17',
-    ['dns/replicas-on-control-plane', ...ALONE, 'outage/pods-pending'],
+    // The drain moves CoreDNS off that node before the reboot.
+    [...ALONE, 'outage/pods-pending'],
     [...UPGRADED, 'outage/pods-pending', 'upgrade/dockershim-gone', 'upgrade/removed-label'],
   ],
   [

@@ -80,7 +80,6 @@ test('json: absent facts are left out, an endless outage is null, times are seco
   assert.equal(Object.keys(json.findings[0]), [
     'rule',
     'severity',
-    'meaning',
     'confidence',
     'cluster',
     'fingerprint',

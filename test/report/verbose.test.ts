@@ -55,8 +55,8 @@ test('the verdict mentions predicted impacts whose findings are suppressed or th
   );
   const one = report([], [timeline()]);
   assert.match(
-    lastLine({ ...one, suppressed: [{ ...apart(false)[0], finding: finding('a/b', 'advice', [here]) }] }),
-    'NO IMPACT PREDICTED: none beyond what you have accepted.',
+    lastLine({ ...one, suppressed: [{ ...apart(false)[0], finding: finding('a/b', 'a hazard', [here]) }] }),
+    'ONLY ACCEPTED RISKS: 1 known hazard.',
   );
 });
 

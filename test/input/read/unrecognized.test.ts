@@ -165,7 +165,7 @@ test('an unrecognized disruptive step passes only if it is suppressed with a rea
   withPlan(`${HEAD}    # premortem-ignore: input/plan -- reboots printers\n${step}`, (cli) => {
     const { status, stdout } = cli('lint', '-f', 'concise');
     assert.is(status, 0, stdout);
-    assert.match(stdout, 'ONLY ACCEPTED RISKS: 1 step that was not simulated. 0 of 1 plan step simulated, 1 accepted without simulation');
+    assert.match(stdout, 'ONLY ACCEPTED RISKS: 0 of 1 plan step simulated, 1 accepted without simulation');
   });
 });
 
