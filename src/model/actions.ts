@@ -34,6 +34,8 @@ export type ActionTrait =
   | 'requiresNodes'
   /** Acts on a Node object, so it cannot apply to a machine outside the cluster. */
   | 'targetsNodeObject'
+  /** Writes to the API, and so fails while that is unavailable. */
+  | 'callsApi'
   /** Acts on the step's `pods`. */
   | 'targetsPods'
   /** Acts on the step's `workload`. */
@@ -64,19 +66,28 @@ const TRAITS: Readonly<Record<Action, readonly ActionTrait[]>> = {
   add: ['restoresCapacity', 'requiresNodes', 'mayBlock'],
   remove: ['stopsHost', 'discardsHost', 'clearsCordon', 'affectsNodePods', 'requiresNodes', 'irreversible'],
   disconnect: ['stopsHost', 'affectsNodePods', 'requiresNodes'],
-  cordon: ['cordons', 'keepsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
-  uncordon: ['restoresCapacity', 'clearsCordon', 'keepsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'needsNoDuration'],
-  drain: ['cordons', 'evictsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
-  label: ['keepsPods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
-  taint: ['affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
-  evict: ['evictsPods', 'mayEmptyWorkload', 'affectsNodePods', 'targetsPods'],
-  delete: ['evictsPods', 'mayEmptyWorkload', 'affectsNodePods', 'targetsPods'],
+  cordon: ['callsApi', 'cordons', 'keepsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
+  uncordon: [
+    'callsApi',
+    'restoresCapacity',
+    'clearsCordon',
+    'keepsPods',
+    'affectsNodePods',
+    'requiresNodes',
+    'targetsNodeObject',
+    'needsNoDuration',
+  ],
+  drain: ['callsApi', 'cordons', 'evictsPods', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
+  label: ['callsApi', 'keepsPods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
+  taint: ['callsApi', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'needsNoDuration'],
+  evict: ['callsApi', 'evictsPods', 'mayEmptyWorkload', 'affectsNodePods', 'targetsPods'],
+  delete: ['callsApi', 'evictsPods', 'mayEmptyWorkload', 'affectsNodePods', 'targetsPods'],
   restart: ['restartsProcess', 'restartsInPlace', 'restoresCapacity'],
   upgrade: ['restartsProcess', 'restartsInPlace', 'mayBreakNode'],
-  scale: ['mayEmptyWorkload', 'targetsWorkload', 'clusterScoped'],
-  rollout: ['targetsWorkload', 'clusterScoped'],
-  surge: ['cordons', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
-  apply: ['clusterScoped'],
+  scale: ['callsApi', 'mayEmptyWorkload', 'targetsWorkload', 'clusterScoped'],
+  rollout: ['callsApi', 'targetsWorkload', 'clusterScoped'],
+  surge: ['callsApi', 'cordons', 'affectsNodePods', 'requiresNodes', 'targetsNodeObject', 'preparatory', 'mayBlock'],
+  apply: ['callsApi', 'clusterScoped'],
   configure: ['keepsPods', 'clusterScoped'],
   'lb-member': ['keepsPods', 'targetsPoolMember'],
   'lb-connections': ['keepsPods', 'targetsPoolMember'],

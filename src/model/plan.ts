@@ -104,6 +104,12 @@ export interface InstallerOptions {
   readonly skippedPhases: readonly string[];
 }
 
+/**
+ * What a plan does after a step has failed. `skip-node`: it leaves out the further steps on the nodes that failed, and continues with the
+ * other nodes. `unknown`: it runs steps that are not simulated.
+ */
+export type OnFailure = 'stop' | 'continue' | 'skip-node' | 'unknown';
+
 /** An action and its target. Fields have their names from the document, and are absent unless the step or `defaults` sets them. */
 export interface ActionStep extends StepBase {
   readonly kind: 'action';
@@ -152,10 +158,8 @@ export interface ActionStep extends StepBase {
    */
   readonly operation?: string;
   readonly flags?: Readonly<Record<string, unknown>>;
-  /** `drain`: continues after the timeout; the remaining pods stop with the node. */
-  readonly insists?: true;
-  /** `drain`: the plan stops if it fails. Without this or `insists`, both outcomes are explored. */
-  readonly abortsOnFailure?: true;
+  /** Without it, a failed drain is explored both ways, and a failed call of the API is repeated until it succeeds. */
+  readonly onFailure?: OnFailure;
   /** `drain`: the pods of these workloads, as namespace/name, are deleted without an eviction. */
   readonly forcedWorkloads?: readonly string[];
   /** `drain`: it is run again until it succeeds. */

@@ -7,7 +7,18 @@ import { executionsOf, leafExecutions } from '../../engine/simulate/plan/executi
 import { stepDocument } from '../repair/step-document.js';
 
 /** Fields that say when a step runs. All others say what it does, or state facts such as `mode` and `duration`. */
-const SCHEDULING: ReadonlySet<string> = new Set(['id', 'node', 'nodes', 'batch', 'maxUnavailable', 'gate', 'wait', 'async', 'flags']);
+const SCHEDULING: ReadonlySet<string> = new Set([
+  'id',
+  'node',
+  'nodes',
+  'batch',
+  'maxUnavailable',
+  'gate',
+  'wait',
+  'async',
+  'onFailure',
+  'flags',
+]);
 
 const operationOf = memoize((step: ActionStep): string =>
   JSON.stringify(Object.entries(stepDocument(step)).filter(([field]) => !SCHEDULING.has(field))),

@@ -25,6 +25,7 @@ const PLAIN = [
   'maxUnavailable',
   'replacement',
   'async',
+  'onFailure',
 ] as const;
 
 /** A step as a document, with its fields in the conventional order. It is built from the model, so masked secrets stay masked. */

@@ -34,7 +34,7 @@ export function serialPlan(inventory: Inventory, work: NodeMaintenance, nodes: r
 const withDrainTimeouts = (plan: Plan): Plan => ({
   ...plan,
   steps: mapSteps(plan.steps, (step) =>
-    step.kind === 'action' && step.action === 'drain' ? { ...step, insists: true, flags: { ...step.flags, timeout: '1h' } } : step,
+    step.kind === 'action' && step.action === 'drain' ? { ...step, onFailure: 'continue', flags: { ...step.flags, timeout: '1h' } } : step,
   ),
 });
 

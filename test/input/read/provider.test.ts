@@ -124,7 +124,7 @@ test('GKE continues after a drain times out, and other providers stop', () => {
     const steps = [{ id: 's', action: 'upgrade', component: 'kubelet', role: 'worker', to: 'v1.32.2' }];
     const pool = head('ClusterInventory', { controlPlane: { managed: true }, nodes: [{ name: 'a-1', labels: { [label]: 'a' } }] });
     const { plan } = readPair(pool, head('ChangePlan', { inventory: 'inventory.json', steps }));
-    return actionsOf(plan.steps).map(({ action, flags, insists }) => [action, flags?.['timeout'], insists]);
+    return actionsOf(plan.steps).map(({ action, flags, onFailure }) => [action, flags?.['timeout'], onFailure === 'continue' || undefined]);
   };
   assert.equal(drains('cloud.google.com/gke-nodepool')[0], ['drain', '1h', true]);
   assert.equal(drains('eks.amazonaws.com/nodegroup')[0], ['drain', '15m', undefined]);

@@ -118,8 +118,8 @@ export class EvictionLoop {
   fail(): void {
     const { world, step, reason } = this.#drain;
     const continues =
-      step.insists ||
-      (!step.abortsOnFailure &&
+      step.onFailure === 'continue' ||
+      (step.onFailure !== 'stop' &&
         world.choices.fact({
           key: `after ${step.id}`,
           options: ['the plan stops there', 'the plan continues'],

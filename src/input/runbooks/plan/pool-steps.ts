@@ -35,7 +35,7 @@ export function platformDrain(step: ActionStep, { drainTimeout, onDrainTimeout, 
   return derivedStep(step, 'drain', {
     at: { ...step.at, fields: { ...step.at.fields, flags: source, 'flags/timeout': source } },
     flags: { ignoreDaemonsets: true, deleteEmptydirData: true, force: true, ...(hasTimeout && { timeout: drainTimeout }) },
-    ...(onDrainTimeout && (onDrainTimeout === 'continue' && hasTimeout ? { insists: true } : { abortsOnFailure: true })),
+    ...(onDrainTimeout && { onFailure: hasTimeout && onDrainTimeout === 'continue' ? 'continue' : 'stop' }),
     ...pause(soak),
   });
 }

@@ -3,7 +3,7 @@ import { actionsWith, hasTrait } from '../../../model/actions.js';
 import { type Range, range } from '../../../model/duration.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Origin, Place } from '../../../model/place.js';
-import type { Action, ActionStep, Gate, NodeTarget, Step, TypedCommand, WrittenCommand } from '../../../model/plan.js';
+import type { Action, ActionStep, Gate, NodeTarget, Step, TypedCommand, WrittenCommand, OnFailure } from '../../../model/plan.js';
 import { definedFields } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { below, problem, unusedInput } from '../../read/explain/problem.js';
@@ -184,6 +184,7 @@ export function stepsOf(
         caveats: caveats.length > 0 ? caveats : undefined,
         affects: get<NonNullable<ActionStep['affects']>>('affects'),
         continueAfter: readRange(filled, 'continueAfter', origin)?.likely,
+        onFailure: get<OnFailure>('onFailure'),
         async: get<boolean>('async'),
       }),
       ...(name === 'reboot' && filled['async'] === undefined && lacksWaitForHost(whole) && { unawaited: true as const }),

@@ -98,7 +98,7 @@ function replacement(
   // Karpenter's Terminator sets this label before it evicts the first pod.
   const exclude = action('label', { operation: `${EXCLUDE_LABEL}=${TERMINATING}` });
   const flags = { ignoreDaemonsets: true, deleteEmptydirData: true, force: true };
-  const drain = action('drain', timeout ? { flags: { ...flags, timeout }, insists: true } : { flags });
+  const drain = action('drain', timeout ? { flags: { ...flags, timeout }, onFailure: 'continue' } : { flags });
   const remove = action('remove', { mode: 'graceful' });
   return isDrift
     ? [taint, add, exclude, drain, remove]

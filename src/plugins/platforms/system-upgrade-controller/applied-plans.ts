@@ -118,7 +118,7 @@ export function upgradeBy(
   const part = (action: ActionStep['action'], more?: Partial<ActionStep>): ActionStep => derivedStep({ id, at }, action, more);
   if (nodes.length === 0) return [part('gate', { id, caveats })];
   const wait = range(one.postCompleteDelay);
-  const closes = drain ? [part('drain', { flags: drain, abortsOnFailure: true })] : cordon ? [part('cordon')] : [];
+  const closes = drain ? [part('drain', { flags: drain, onFailure: 'stop' })] : cordon ? [part('cordon')] : [];
   const upgrade = part('upgrade', { component, ...(version !== undefined && { to: version }), ...(wait && { wait }) });
   return [
     {
