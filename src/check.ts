@@ -1,3 +1,5 @@
+import { withoutGuessedPauses } from './advice/hidden-harms/guessed-pauses.js';
+import { withWorstCases } from './engine/judge/findings/unknown-work.js';
 import { type Cost, type Judgement, judge } from './engine/judge/judge.js';
 import type { World } from './engine/judge/relation.js';
 import type { Rule } from './engine/judge/rule/rule.js';
@@ -84,8 +86,8 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
-  const pair = { plan: options.adapt?.(written, inventory) ?? written, inventory };
-  const result = yield* simulateAndJudge(pair, rules, options);
+  const result = yield* judgeWithoutGuesses({ plan: options.adapt?.(written, inventory) ?? written, inventory }, rules, options);
+  const pair = { plan: result.plan, inventory };
   const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, result, rules, options);
   const hasAdvice = options.rechecks !== false && result.timeline.counterfactuals.some(({ helps }) => helps);
   const timeline = hasAdvice ? yield* verifyAdvice(pair, result, rules, options) : result.timeline;
@@ -105,9 +107,22 @@ const judgeVariation = (pair: Pair, rules: readonly Rule[], options: Options): S
     purpose: 'verification',
   });
 
+function* judgeWithoutGuesses({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
+  const result = yield* simulateAndJudge({ plan, inventory }, rules, options);
+  const hurried = yield* withoutGuessedPauses(plan, result.judged.findings, function* (changed) {
+    const { judged } = yield* judgeVariation({ plan: changed, inventory }, rules.filter(reportsHarms), {
+      ...options,
+      runs: 1,
+      pods: false,
+    });
+    return judged.findings;
+  });
+  return hurried ? yield* simulateAndJudge({ plan: hurried, inventory }, rules, options) : result;
+}
+
 function verifyAdvice(pair: Pair, result: JudgedPair, rules: readonly Rule[], options: Options): SimulationTask<Timeline> {
   const linted = ({ plan, inventory }: Pair, judged: JudgedPair): Linted =>
-    asLinted(withMoreFindings(judged, consistencyProblems(plan, inventory, options.today)));
+    asLinted(withMoreFindings(judged, withWorstCases(consistencyProblems(plan, inventory, options.today), [{ plan, inventory }])));
   return recheckAdvice(pair, linted(pair, result), function* (changed) {
     return linted(changed, yield* judgeVariation(changed, rules, options));
   });
@@ -168,7 +183,7 @@ export function buildReport(
   // If no step was simulated, no rule counts as checked.
   const simulatedNothing = judged.every(({ timeline }) => timeline.steps.length === 0);
   const unknown = judged.reduce((most, pair) => Math.max(most, pair.judged.unknown), 0);
-  const all = [...findings, ...judged.flatMap((pair) => pair.judged.findings)];
+  const all = [...withWorstCases(findings, pairs), ...judged.flatMap((pair) => pair.judged.findings)];
   const scoped = all.map((finding) => asNoteUnlessReached(finding, timelines));
   const ordered = orderFindings(scoped, timelines);
   return {

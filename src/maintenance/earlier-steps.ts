@@ -48,7 +48,7 @@ function fromStart(timeline: Timeline, start: number, plan: Plan): Timeline {
   const steps = timeline.steps
     .filter(({ step }) => !step.observed)
     .map((step) => ({ ...step, from: shift(step.from), to: shift(step.to) }));
-  const { duration, stuck, fullest } = timeline;
+  const { duration, stuck, failedCalls, fullest } = timeline;
   return {
     ...timeline,
     steps,
@@ -61,6 +61,7 @@ function fromStart(timeline: Timeline, start: number, plan: Plan): Timeline {
       cause: impact.cause.map((cause) => ({ ...cause, at: shift(cause.at) })),
     })),
     ...(stuck && { stuck: { ...stuck, since: shift(stuck.since) } }),
+    ...(failedCalls && { failedCalls: failedCalls.map((call) => ({ ...call, since: shift(call.since) })) }),
     ...(fullest && { fullest: { ...fullest, at: shift(fullest.at) } }),
   };
 }

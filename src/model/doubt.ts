@@ -15,6 +15,8 @@ export interface Doubt {
   readonly cause?: 'unread-text' | 'guess' | 'condition' | 'unjudged-edit' | 'rule';
   /** For a part of a plan, or an edit of a repository: what an acceptance of the doubt is bound to. */
   readonly content?: DoubtContent;
+  /** The ids of the steps whose unknown work stays on their hosts. The doubt ends if the plan contains the loss of those hosts. */
+  readonly hostWork?: readonly string[];
   /** Steps that stop a pod of these workloads, as namespace/name. */
   readonly workloads?: readonly string[];
   /** Steps that stop a pod in these namespaces. */

@@ -262,6 +262,8 @@ export interface Plan extends Located {
   /** By step id, like `commands`. */
   readonly typed?: ReadonlyMap<string, TypedCommand>;
   readonly course?: PlanProgress;
+  /** In the likely scenario, its commands of unknown length return at once. */
+  readonly isHurried?: true;
   /** It was read from a Markdown runbook or a step table. */
   readonly isProse?: true;
 }

@@ -367,4 +367,6 @@ export interface Timeline {
   readonly etcdMembers?: number;
   /** A gate at which the plan waits for ever, in the likely run or, where that passes, in some: what comes after it is never done. */
   readonly stuck?: Stuck;
+  /** For each reason why calls of the API fail, the first such call. */
+  readonly failedCalls?: readonly Stuck[];
 }

@@ -30,6 +30,7 @@ import { drain } from './relations/drain.js';
 import { emptiedBalancer } from './relations/emptied-balancer.js';
 import { erasedData } from './relations/erased-data.js';
 import { etcd } from './relations/etcd.js';
+import { failedCall } from './relations/failed-call.js';
 import { gate } from './relations/gate.js';
 import { halt } from './relations/halt.js';
 import { healthCheck } from './relations/health-check.js';
@@ -148,6 +149,7 @@ export const RELATIONS: readonly Relation[] = [
   rewrite,
   gate,
   halt,
+  failedCall,
   outage,
   ...MANIFEST_RELATIONS,
 ];

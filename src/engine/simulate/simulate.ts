@@ -1,11 +1,11 @@
 import { isSimulatedGate } from '../../kubernetes/addons/recovery.js';
 import type { Inventory } from '../../model/inventory.js';
 import { isOnlyFailures, type Plan } from '../../model/plan.js';
-import type { Impact, Lane, Stuck, Timeline, TimelineStep } from '../../model/timeline.js';
+import type { Impact, Lane, Timeline, TimelineStep } from '../../model/timeline.js';
 import { definedFields } from '../../model/values.js';
-import { identityText, worded } from '../../model/wording.js';
 import { siteOf } from '../../kubernetes/procedure/site.js';
 import { impactsByLane, impactsInTimeOrder } from './results/aggregate.js';
+import { interruptionsOf } from './results/interruptions.js';
 import { analyzeWhatIf } from './results/what-if/what-if.js';
 import { collectAssumptions } from './results/assumptions.js';
 import type { Population } from './nodes/population.js';
@@ -117,7 +117,7 @@ export function* simulatePlan(
       ...(exploration.seed !== undefined && { seed: exploration.seed }),
     },
     ...definedFields({ fullest: likely.busiestApiServer, etcdMembers: likely.members }),
-    ...blockedStep(exploration),
+    ...interruptionsOf(exploration),
   };
   return { timeline, exploration };
 }
@@ -145,26 +145,6 @@ const initialOutagesOf = ({ likely, runs }: Exploration): NonNullable<Timeline['
     cause: causes,
     certainty: runs.every(({ initial }) => initial.some((other) => other.kind === kind)) ? 'certain' : 'likely',
   }));
-
-/** What blocks the likely run indefinitely, or else any other run. */
-function blockedStep({ likely, runs, exhaustive }: Exploration): { readonly stuck?: Stuck } {
-  const run = likely.stuck ? likely : runs.find(({ stuck }) => stuck !== undefined);
-  if (!run?.stuck) return {};
-  const { step, gate, why, since, place, failed } = run.stuck;
-  const isInEveryRun = exhaustive && runs.every(({ stuck }) => stuck?.step === step && stuck.gate === gate);
-  return {
-    stuck: {
-      step: step.id,
-      gate,
-      why: worded(why).message,
-      identity: identityText(worded(why)),
-      since,
-      certainty: isInEveryRun ? 'certain' : run === likely ? 'likely' : 'possible',
-      place,
-      ...(failed && { failed }),
-    },
-  };
-}
 
 /** Describes which scenarios a non-exhaustive exploration covered. */
 function describeCoverage({ runs, uncertainties, extremes, seed, screened }: Exploration): string {

@@ -2,7 +2,7 @@
 import { asUnread, type Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { tokens, samePlace } from '../../model/place.js';
-import type { Pair, Plan, Step } from '../../model/plan.js';
+import { type Pair, type Plan, type Step, actionsOf } from '../../model/plan.js';
 import type { RunbookReading } from '../../model/reading.js';
 import { showUnknown } from '../../source/shell.js';
 import { syntaxFinding } from '../read/explain/problem.js';
@@ -16,7 +16,6 @@ import { placeAt, problemFinding, unresolvedFindings } from './problems.js';
 import { guessFinding } from './readings/guesses.js';
 import { needsInventory } from './run-step.js';
 import { RunbookError, type RunbookStep, type RunbookProblem, type Invocation } from './runbook.js';
-import { nodeStatesByCommand } from './plan/command-places.js';
 
 interface Expanded {
   readonly plan?: Plan;
@@ -55,12 +54,13 @@ function relocate(step: Step, written: readonly RunbookStep[]): Step {
     : { ...step, at: origin, steps: step.steps.map((inner) => relocate(inner, written)) };
 }
 
-/** Work during a drain is no doubt if a reboot and a gate follow that drain. */
-function withoutGatedDoubt(problem: RunbookProblem, plan: Plan, inventory: Inventory): RunbookProblem {
-  if (!problem.drains?.length) return problem;
+/** Tasks that are no steps are judged as work that directly follows the drains of their nodes. */
+function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
+  const finding = problemFinding(problem, placeAt(problem.at));
+  if (!plan || !problem.drains?.length) return finding;
   const places = problem.drains.map(placeAt);
-  const drains = [...nodeStatesByCommand(plan, inventory)].filter(([step]) => places.some((place) => samePlace(place, step.at)));
-  return { ...problem, isDoubt: drains.length === 0 || drains.some(([, { isGated }]) => !isGated) };
+  const drains = actionsOf(plan.steps).filter(({ action, at }) => action === 'drain' && places.some((place) => samePlace(place, at)));
+  return { ...finding, doubt: { ...finding.doubt, hostWork: drains.map(({ id }) => id) } };
 }
 
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
@@ -78,7 +78,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       .filter(({ answer }) => !answer)
       .map((guess) => guessFinding(guess, guess.place, 'confirm, correct or skip it with premortem review'));
     const { isProse } = runbook.reader;
-    const found = problems.map((one) => problemFinding(plan ? withoutGatedDoubt(one, plan, inventory) : one, placeAt(one.at)));
+    const found = problems.map((one) => findingOf(one, plan));
     const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
     return {
       reading,

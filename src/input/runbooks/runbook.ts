@@ -33,7 +33,7 @@ export interface RunbookProblem {
   readonly advice: string;
   /** An assumption that may hide a harm. Every warning and error is a doubt too. */
   readonly isDoubt?: boolean | undefined;
-  /** The doubt is only about work on nodes that these drains have emptied. A reboot and a gate after each drain settle it. */
+  /** The doubt is only about work on nodes that these drains have emptied. Its worst case may settle it. */
   readonly drains?: readonly FileSpan[];
   /** The tasks for which it stands, if it merges several. */
   readonly members?: readonly { readonly name: string; readonly at: FileSpan }[];

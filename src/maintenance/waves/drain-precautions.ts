@@ -54,7 +54,7 @@ export function addDrainPrecautions(
     collectHarms(runSerialTrial(assessor, work, nodes)),
     (candidates) => {
       const trial = runSerialTrial(assessor, { ...work, remedies: [...deletions, ...candidates] }, nodes);
-      return trial.run.stuck && trial.run.steps.at(-1)!.action === 'surge' ? undefined : collectHarms(trial);
+      return trial.run.stuck && trial.run.steps.at(-1)?.action === 'surge' ? undefined : collectHarms(trial);
     },
     prepares,
   );

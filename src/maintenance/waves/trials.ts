@@ -124,7 +124,7 @@ export function createWavesSimulator(
       );
     });
     const halt = stuck && {
-      wave: parseWaveIndex(trial.run.steps.at(-1)!.id),
+      wave: parseWaveIndex((trial.run.steps.at(-1) ?? stuck.step).id),
       obstacle: 'the room for the evicted pods',
       isCapacity: true,
     };

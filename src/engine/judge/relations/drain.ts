@@ -5,6 +5,7 @@ import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
+import { runsDespiteFailure, earlyUncordon } from '../facts/drain-protection.js';
 import { relation, type World } from '../relation.js';
 import { type ProtectedWorkload, protectedWorkloads } from './budget.js';
 import { append, groupBy } from '../../../model/collections.js';
@@ -86,6 +87,9 @@ export const drain = relation({
       what: 'workloads with a PodDisruptionBudget and pods in any batch of the step, as namespace/name',
       fact: 'pods',
     },
+    despiteFailure: { type: 'string', what: 'id of the step that stops or upgrades its nodes even if it fails; empty if there is none' },
+    earlyUncordon: { type: 'string', what: 'id of the step that uncordons its nodes before they are down; empty if there is none' },
+    planStep: { type: 'string', what: 'its id in the plan, across all batches' },
     passesOver: { type: 'bool', what: 'whether it skips pods whose deletion is overdue (skipWaitForDeleteTimeout)' },
   },
   rows: (world) => {
@@ -101,9 +105,14 @@ export const drain = relation({
         const on = (flag: string): boolean => flags[flag] === true;
         const guarded = guardedBy.get(step);
         const timeout = typeof flags['timeout'] === 'string' ? milliseconds(flags['timeout']) : undefined;
+        const unprotected = runsDespiteFailure(execution, steps, inventory)?.step;
+        const uncordon = earlyUncordon(execution, steps, inventory)?.step;
         return {
           values: {
             step: id,
+            planStep: step.id,
+            despiteFailure: unprotected?.id ?? '',
+            earlyUncordon: uncordon?.id ?? '',
             nodes,
             nodeCount: Math.ceil(nodeCount / rounds),
             ignoreDaemonsets: on('ignoreDaemonsets'),
@@ -123,6 +132,8 @@ export const drain = relation({
                 flags[flag] === undefined ? [] : [[flag, placeOf(step, `flags/${flag}`)]],
               ),
             ),
+            ...(unprotected && { despiteFailure: placeOf(unprotected, 'action') }),
+            ...(uncordon && { earlyUncordon: placeOf(uncordon, 'action') }),
             ...(notReadyNodes[0] && { notReady: placeOf(notReadyNodes[0], 'ready') }),
             ...(guarded?.[0] && { guarded: placeOf(guarded[0].budget) }),
           },

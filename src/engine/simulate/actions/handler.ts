@@ -13,6 +13,8 @@ export interface OngoingAction {
   readonly waitsFor: () => Wording | undefined;
   /** When it failed with an error that stops the plan. */
   readonly failedAt: () => number | undefined;
+  /** The nodes on which it has failed, if the plan continues. */
+  readonly failedNodes?: () => readonly string[];
   readonly place: Place;
 }
 

@@ -220,7 +220,8 @@ export function stopEtcdMember(world: World, host: string, step: ActionStep): vo
 export function startEtcdMember(world: World, host: string): void {
   world.etcd?.hostReady(host);
   scheduleRejoinCheck(world);
-  if (world.etcd?.stacked) startApiserver(world, host);
+  const isStopped = world.stoppedProcesses.some(({ component, hosts }) => component === 'kube-apiserver' && hosts.has(host));
+  if (world.etcd?.stacked && !isStopped) startApiserver(world, host);
 }
 
 /** Sets the client version of the fully upgraded classes. A partly upgraded class keeps its old version, as the worse case. */

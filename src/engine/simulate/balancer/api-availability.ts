@@ -1,3 +1,4 @@
+import { KUBERNETES_SERVICE_PATH } from '../connections/clients/watcher.js';
 import type { Etcd } from '../control-plane/etcd.js';
 import type { Machines } from '../nodes/machines.js';
 import type { Rotation } from './rotation.js';
@@ -12,6 +13,8 @@ export interface ApiAvailability {
   readonly isFailingOver: () => boolean;
   /** Clients can write through the balancers. */
   readonly takesWrites: () => boolean;
+  /** A request from outside the cluster succeeds through some endpoint, at the latest after a failover. */
+  readonly answers: () => boolean;
 }
 
 /** Queried at every event, so the result is cached until a machine or the rotation changes. */
@@ -32,7 +35,14 @@ export function watchApiAvailability(machines: Machines, rotation: Rotation, etc
       };
     return known.reached;
   };
+  const hasEndpoint = (): boolean =>
+    rotation
+      .balancers()
+      .filter(({ name }) => name !== KUBERNETES_SERVICE_PATH)
+      .filter((balancer) => balancer.downCauses().length === 0 || balancer.isFailingOver())
+      .some(({ members }) => members.length === 0 || members.some((host) => machines.get(host)?.serving));
   return {
+    answers: () => hasQuorum() && (isReached() || hasEndpoint()),
     serves: () => hasQuorum() && machines.all.some(({ host, serving }) => host.controlPlane && serving),
     isReached,
     isFailingOver: () => rotation.balancers().some((balancer) => balancer.isFailingOver()),

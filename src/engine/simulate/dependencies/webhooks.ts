@@ -9,6 +9,25 @@ import type { ServiceFacts } from '../service/services.js';
 import type { DisruptionReason, PodSet, Workloads } from '../workload/pod-set.js';
 import { type Dependency, hasReadyPod } from './dependency.js';
 
+/** Finds the simulated pods without which a webhook rejects requests. */
+export function webhookPods(
+  inventory: Inventory,
+  workloads: Workloads,
+  services: readonly ServiceFacts[],
+): (webhook: Webhook) => readonly PodSet[] {
+  /** A simulated Service may have endpoints that belong to no known workload, so it goes first. */
+  function findBackends(service: string): readonly PodSet[] {
+    const keys =
+      services.find(({ service: own }) => nameOf(own) === service)?.behind ??
+      webhookBackends(inventory, service).workloads.map((workload) => workloadKey(inventory, workload));
+    return workloads.sets.filter(({ facts }) => keys.includes(facts.key));
+  }
+
+  const backends = new Map<string, readonly PodSet[]>();
+  return ({ failurePolicy, service }) =>
+    failurePolicy === 'Ignore' || service === undefined ? [] : cached(backends, service, () => findBackends(service));
+}
+
 /**
  * A webhook with failurePolicy Fail, the default, rejects matching pods while it has no backend
  * (https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/).
@@ -20,16 +39,7 @@ export function webhookDependencies(
   services: readonly ServiceFacts[],
   choices: ScenarioChoices,
 ): (webhooks: readonly Webhook[]) => readonly Dependency[] {
-  /** A simulated Service may have endpoints that belong to no known workload, so it goes first. */
-  function findBackends(service: string): readonly PodSet[] {
-    const keys =
-      services.find(({ service: own }) => nameOf(own) === service)?.behind ??
-      webhookBackends(inventory, service).workloads.map((workload) => workloadKey(inventory, workload));
-    return workloads.sets.filter(({ facts }) => keys.includes(facts.key));
-  }
-
-  const backends = new Map<string, readonly PodSet[]>();
-  const behind = (service: string): readonly PodSet[] => cached(backends, service, () => findBackends(service));
+  const podsOf = webhookPods(inventory, workloads, services);
 
   function isAsked(webhook: Webhook, set: PodSet): boolean {
     const namespace = set.facts.namespace ?? (set.facts.dns ? 'kube-system' : 'default');
@@ -72,7 +82,7 @@ export function webhookDependencies(
     }) === 0;
 
   function dependencyOn(webhook: Webhook): Dependency[] {
-    const providers = webhook.failurePolicy === 'Ignore' || webhook.service === undefined ? [] : behind(webhook.service);
+    const providers = podsOf(webhook);
     if (providers.length === 0) return [];
     const isTerminating = (): boolean => providers.some((set) => set.living() > 0);
     return [

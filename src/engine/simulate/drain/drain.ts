@@ -66,7 +66,14 @@ export function startDrain(world: World, step: ActionStep, batch: Batch, { durat
     if (rounds.length === 0) loop.finishIfEmpty();
   }
 
+  function failedNodes(): readonly string[] {
+    if (!loop.hasFailed) return [];
+    if (batch.count === 1) return batch.names;
+    return selected.flatMap(({ set, pod }) => (set.named(pod.name)?.host === pod.host ? (pod.host ?? []) : []));
+  }
+
   return {
+    failedNodes,
     look: () => loop.update(),
     waitsFor: () =>
       refusal && loop.abortedAt !== undefined

@@ -50,7 +50,7 @@ export class EvictionLoop {
   readonly #possibleHolds: Hold[] = [];
   /** In milliseconds; 0 for none. */
   readonly #timeout: number;
-  #hasFailed = false;
+  hasFailed = false;
   #nextRetry = -1;
 
   constructor(drain: Drain, evictablePods: number, hasUnevictablePods: boolean) {
@@ -75,7 +75,7 @@ export class EvictionLoop {
 
   /** Each round has the whole timeout. */
   beginRound(pods: readonly SelectedPod[]): void {
-    if (this.#hasFailed) return;
+    if (this.hasFailed) return;
     const { clock } = this.#drain.world;
     this.#podsInLaterRounds -= pods.length;
     this.#evict([...this.#refused, ...pods]);
@@ -87,19 +87,19 @@ export class EvictionLoop {
     const { world, at } = this.#drain;
     const { clock } = world;
     if (this.#holds.size > 0) this.#releaseHolds();
-    if (this.#hasFailed || this.#nextRetry > clock.now) return;
+    if (this.hasFailed || this.#nextRetry > clock.now) return;
     const canProceed = this.#refused.some(({ set, pod: { name } }) => {
       const pod = set.named(name);
       return !pod || this.#isAllowed(set, pod);
     });
     if (!canProceed) return;
     this.#nextRetry = at + Math.ceil((clock.now - at + 1) / EVICTION_RETRY_DELAY) * EVICTION_RETRY_DELAY;
-    clock.schedule(this.#nextRetry, EVENT_RANK.control, () => !this.#hasFailed && this.#evict(this.#refused));
+    clock.schedule(this.#nextRetry, EVENT_RANK.control, () => !this.hasFailed && this.#evict(this.#refused));
   }
 
   waitsFor(): Wording | undefined {
     const { id } = this.#drain;
-    if (this.#hasFailed) return this.abortedAt === undefined ? undefined : identified(`${id} has failed`, 'drain-failed', id);
+    if (this.hasFailed) return this.abortedAt === undefined ? undefined : identified(`${id} has failed`, 'drain-failed', id);
     if (this.#podsInLaterRounds > 0) return identified(`${this.#podsInLaterRounds} pods are waiting for eviction`, 'evictions-waiting');
     const blocked = [...new Set(this.#refused.map(({ set }) => set.facts.label))].join(', ');
     if (this.#refused.length > 0) return identified(`no pod of ${blocked} can be evicted`, 'eviction-blocked', blocked);
@@ -109,7 +109,7 @@ export class EvictionLoop {
   }
 
   finishIfEmpty(): void {
-    if (this.#hasFailed || this.#podsInLaterRounds + this.#refused.length + this.#terminating.size + this.#holds.size > 0) return;
+    if (this.hasFailed || this.#podsInLaterRounds + this.#refused.length + this.#terminating.size + this.#holds.size > 0) return;
     if (this.#hasUnevictablePods) this.fail();
     else this.#drain.world.nodeState.setDrained(this.#drain.batch, true);
   }
@@ -119,6 +119,7 @@ export class EvictionLoop {
     const { world, step, reason } = this.#drain;
     const continues =
       step.onFailure === 'continue' ||
+      step.onFailure === 'skip-node' ||
       (step.onFailure !== 'stop' &&
         world.choices.fact({
           key: `after ${step.id}`,
@@ -127,7 +128,7 @@ export class EvictionLoop {
           clauses: [`the plan stops when ${step.id} fails`, `the plan continues after ${step.id} has failed`],
           place: reason.place,
         }) === 1);
-    this.#hasFailed = true;
+    this.hasFailed = true;
     if (!continues) this.abortedAt = world.clock.now;
   }
 
@@ -217,7 +218,7 @@ export class EvictionLoop {
   }
 
   #timeOut(round: ReadonlySet<SelectedPod>): void {
-    if (this.#hasFailed) return;
+    if (this.hasFailed) return;
     const isWaiting = this.#holds.size > 0 || [...this.#refused, ...this.#terminating].some((pod) => round.has(pod));
     if (!isWaiting) {
       if (this.#possibleHolds.length > 0)

@@ -173,6 +173,8 @@ export function createWorld(inventory: Inventory, population: Population, choice
     kubeletsCutOff: (who, cause, duration) => clients.kubelets.cutOff(who, cause, duration, (one) => versions.clientOf(one, 'kubelet')),
     grace,
     apiWorks: api.takesWrites,
+    apiAnswers: api.answers,
+    restarts: new Set(),
     busiestApiServer: reconnects.busiest,
     assumed,
     assume,

@@ -38,6 +38,7 @@ export interface Run {
   readonly members?: number;
   /** What blocks the plan indefinitely. */
   readonly stuck?: PlanBlocker;
+  readonly failedCalls?: readonly PlanBlocker[];
   /** The expected number of nodes whose kube-proxy is connected to each API server at the start. */
   readonly shares: ReadonlyMap<string, number>;
   /** The periods in which each service had no redundant replica. Like `left`, only recorded with `tracksRedundancy`. */
@@ -112,6 +113,7 @@ export function simulateRun(
     ...(busiestApiServer && { busiestApiServer }),
     ...(world.etcd?.isUndeclared === false && { members: world.etcd.members().filter((host) => !isHostRemoved(world, host)).length }),
     ...(blocker && { stuck: blocker }),
+    ...(execution.failedCalls.size > 0 && { failedCalls: [...execution.failedCalls] }),
     ...(spare && { spare: spare.close(), left: leftoverState(world) }),
   };
 }

@@ -88,6 +88,12 @@ export const APISERVER_START_TIME: Range = { least: 0, likely: 10 * s, most: 60 
  */
 export const STATIC_POD_UPGRADE_DOWNTIME: Range = { least: 5 * s, likely: 20 * s, most: 60 * s };
 
+/**
+ * From an edit of a static Pod's manifest until the old process fails its health check. The longest is the kubelet's `fileCheckFrequency`,
+ * and the others are measured (docs/development/lab.md).
+ */
+export const MANIFEST_NOTICE_TIME: Range = { least: 0, likely: 1 * s, most: 20 * s };
+
 /** etcd's `--election-timeout`. Followers start an election after one to two timeouts, at random (etcd tuning guide). */
 export const ETCD_ELECTION_TIMEOUT = 1 * s;
 

@@ -1,5 +1,6 @@
 import type { Inventory } from '../../../model/inventory.js';
 import type { Assumption, Cause, BusiestApiServer } from '../../../model/timeline.js';
+import type { BackgroundRestart } from '../control-plane/background-restarts.js';
 import type { Workloads } from '../workload/pod-set.js';
 import type { RunAssumptions } from './run-assumptions.js';
 import type { DownNodes } from '../nodes/down-nodes.js';
@@ -77,6 +78,10 @@ export interface World {
   readonly upgrade: (component: Component, classes: readonly string[], traits: (nodeClass: NodeClass) => ClientTraits) => void;
   /** Whether the API accepts writes. */
   readonly apiWorks: () => boolean;
+  /** Whether the operator reaches it, even if some nodes do not. */
+  readonly apiAnswers: () => boolean;
+  /** The restarts of static Pods that are under way while the plan continues. */
+  readonly restarts: Set<BackgroundRestart>;
   readonly busiestApiServer: () => BusiestApiServer | undefined;
   readonly assume: RunAssumptions['assume'];
   readonly assumed: readonly Assumption[];

@@ -38,7 +38,11 @@ export function createInfluence(trackedEnd: TrackedEnd): ImpactInfluences {
 
   function isSame(lane: string, one: Run, other: Run): boolean {
     if (lane === PLAN_END_KEY)
-      return one.stuck?.step.id === other.stuck?.step.id && (trackedEnd === 'blocked step' || one.end === other.end);
+      return (
+        one.stuck?.step.id === other.stuck?.step.id &&
+        one.failedCalls?.length === other.failedCalls?.length &&
+        (trackedEnd === 'blocked step' || one.end === other.end)
+      );
     // Whether a run needs an unknown is tracked like an impact, to find the other unknowns that decide that.
     if (lane.startsWith(UNKNOWN_USED_PREFIX))
       return one.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length)) === other.taken.has(lane.slice(UNKNOWN_USED_PREFIX.length));

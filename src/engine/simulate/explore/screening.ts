@@ -102,8 +102,9 @@ function collectUncertainties(runs: readonly Run[], sample: Exploration): Readon
 }
 
 /** Scores the reportable outcomes of a run for comparison: the size of each impact, each distinct cause of it, and a blocked plan. */
-const weighOutcomes = memoize(({ intervals, stuck }: Run): ReadonlyMap<string, number> => {
+const weighOutcomes = memoize(({ intervals, stuck, failedCalls = [] }: Run): ReadonlyMap<string, number> => {
   const outcomes = new Map<string, number>();
+  for (const { step } of failedCalls) outcomes.set(`failed ${step.id}`, 1);
   if (stuck) outcomes.set(`stuck ${stuck.step.id} ${stuck.gate}`, 1);
   for (const [lane, own] of groupByImpact(intervals))
     for (const interval of own) {

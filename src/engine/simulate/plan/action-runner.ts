@@ -4,6 +4,7 @@ import { placeOf } from '../../../model/place.js';
 import type { TimelineStep, SimulationGap } from '../../../model/timeline.js';
 import { ACTION_HANDLERS, ACTION_ACCOUNTS } from '../actions/handlers.js';
 import type { OngoingAction } from '../actions/handler.js';
+import { restartsStaticPod } from '../control-plane/background-restarts.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { type Batch, batchesOf, batchWithout } from './batches.js';
 import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
@@ -15,6 +16,8 @@ import { nodeSettingGaps } from '../actions/gaps/node-settings.js';
 import { fieldGaps } from '../actions/gaps/fields.js';
 import { overlapGaps } from '../actions/gaps/network-cuts.js';
 import { serverGaps } from '../actions/gaps/servers.js';
+import { type Failures, createFailures } from './failures.js';
+import { hasGuessedPause, hurried } from './guessed-pauses.js';
 
 /** Runs actions on batches of nodes, and records when each began and ended. */
 export interface ActionRunner {
@@ -24,6 +27,7 @@ export interface ActionRunner {
   /** The steps that have begun and not ended. A drain lasts beyond its `to` until its pods are gone. */
   readonly running: () => readonly TimelineStep[];
   readonly ongoing: ReadonlySet<OngoingAction>;
+  readonly failedCalls: Failures['calls'];
 }
 
 /** The nodes that a step names and that are neither in the inventory nor joining the control plane. */
@@ -38,13 +42,14 @@ function withAddedNodes(world: World, step: ActionStep, batch: Batch): Batch {
   return names.length === 0 ? batch : { ...batch, names: [...batch.names, ...names], count: batch.count + names.length, newcomers: names };
 }
 
-export function createActionRunner(world: World, course: Plan['course'], blockers: Blockers): ActionRunner {
+export function createActionRunner(world: World, { course, isHurried }: Plan, blockers: Blockers): ActionRunner {
   const { clock, choices, population } = world;
   const steps: TimelineStep[] = [];
   const running = new Set<number>();
   const ongoing = new Set<OngoingAction>();
   /** Hosts with an injected fault. Later steps skip them, so they stay down. */
   const failed = new Set<string>();
+  const failures = createFailures(world, blockers);
   const stoppedHostGaps = trackStoppedHosts();
   // In a plan that is under way, the remaining steps follow those that are inserted at the present time.
   const resumesAt =
@@ -63,11 +68,17 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     if (begins !== undefined && begins > from && !step.fault)
       return clock.schedule(begins, EVENT_RANK.plan, () => run(step, planned, id, done));
     for (const fault of course?.lost ?? []) if (fault.at === id) injectFault(fault.step);
-    const batch = withAddedNodes(world, step, failed.size === 0 ? planned : batchWithout(world.inventory(), population, planned, failed));
-    if (batch.count > 0 || planned.count === 0) return begin(step, batch, id, done);
+    const alive = failed.size === 0 ? planned : batchWithout(world.inventory(), population, planned, failed);
+    const batch = withAddedNodes(world, step, failures.withoutSkipped(alive));
+    const start = (): void => begin(step, batch, id, done);
+    if (batch.count > 0 || planned.count === 0) {
+      const hasHappened = known !== undefined || step.observed || step.fault;
+      return hasHappened ? start() : failures.attempt(step, batch, start, () => blockers.afterStep(step, batch, id, 1, done));
+    }
     // All of its nodes have failed, so the step is skipped with its gates and wait.
-    steps.push({ id, action: step.action, from, to: from, nodes: [], nodeCount: 0, parts: [], lost: planned.names, step });
-    clock.schedule(from, EVENT_RANK.plan, done);
+    if (alive.count === 0)
+      steps.push({ id, action: step.action, from, to: from, nodes: [], nodeCount: 0, parts: [], lost: planned.names, step });
+    blockers.skip(id, done);
   }
 
   const gapsOf = (step: ActionStep, batch: Batch): SimulationGap[] => [
@@ -82,7 +93,8 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
   function begin(step: ActionStep, batch: Batch, id: string, done: () => void): void {
     const known = course?.known?.get(id);
     const handler = ACTION_HANDLERS[step.action];
-    const range = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DEFAULT_ACTION_DURATIONS[step.action];
+    const estimate = known?.lasts ?? step.duration ?? handler.lasts?.(world, step, batch) ?? DEFAULT_ACTION_DURATIONS[step.action];
+    const range = isHurried && !known?.lasts && hasGuessedPause(step) ? hurried(estimate) : estimate;
     const name = known?.lasts ? id : step.id;
     const once = choices.range(
       `duration ${name}`,
@@ -102,7 +114,11 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     const proceed = () => blockers.afterStep(step, batch, id, 1, done);
     const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);
     if (isAsync) clock.schedule(from, EVENT_RANK.plan, proceed);
+    const restart = isAsync && restartsStaticPod(step) ? { step, hosts: batch.hosts, from } : undefined;
+    if (restart) world.restarts.add(restart);
     const end = () => {
+      if (restart) world.restarts.delete(restart);
+      if (typeof begun === 'object' && step.onFailure === 'skip-node') failures.skipNodes(begun.failedNodes?.() ?? []);
       if (typeof begun === 'object') ongoing.delete(begun);
       running.delete(index);
       steps[index] = { ...steps[index]!, to: clock.now };
@@ -115,7 +131,7 @@ export function createActionRunner(world: World, course: Plan['course'], blocker
     });
   }
 
-  return { run, steps, running: () => [...running].map((index) => steps[index]!), ongoing };
+  return { run, steps, running: () => [...running].map((index) => steps[index]!), ongoing, failedCalls: failures.calls };
 }
 
 /** Merged batches of equivalent nodes run one after the other. */

@@ -30,6 +30,8 @@ export interface Blockers {
   readonly add: (condition: Condition) => void;
   /** Waits for a step's gates in order, and then for its wait, once per round. Then calls `done`. */
   readonly afterStep: (step: Step, batch: Batch, id: string, rounds: number, done: () => void) => void;
+  /** Continues at once after a step that is left out. */
+  readonly skip: (id: string, done: () => void) => void;
   readonly first: () => PlanBlocker | undefined;
   readonly isEmpty: () => boolean;
   /** Continues the plan wherever a condition now holds. */
@@ -67,6 +69,7 @@ export function createBlockers(world: World, course: Plan['course'], stop: () =>
       };
       nextGate();
     },
+    skip: (id, done) => clock.schedule(clock.now, EVENT_RANK.plan, id === course?.until ? stop : done),
     first() {
       if (!waiting[0]) return undefined;
       const { condition, why, since } = waiting[0];

@@ -27,7 +27,7 @@ export interface StepExecution {
   /** The ids of the enclosing groups, outermost first, such as `workers#2`. */
   readonly within: readonly string[];
   /** The groups that end with it, innermost first. */
-  readonly closes: readonly { readonly id: string; readonly step: EachStep | SequenceStep }[];
+  readonly closes: readonly { readonly id: string; readonly step: EachStep | SequenceStep; readonly batch: Batch }[];
   /** Its batch number at each level that has several, outermost first. The innermost is the first of `batch.rounds` numbers. */
   readonly numbers: readonly number[];
 }
@@ -102,7 +102,7 @@ export function executionsOf(inventory: Inventory, plan: Plan): StepExecution[] 
     }
     if (step.kind === 'sequence') {
       const id = step.id + suffix;
-      return closing(sequence(step.steps, { ...enclosing, within: [...within, id] }), id, step);
+      return closing(sequence(step.steps, { ...enclosing, within: [...within, id] }), id, step, batch);
     }
     if (step.kind === 'action' && !hasNodes(step))
       return [{ id: step.id + suffix, step, batch, branches: [], within, closes: [], numbers }];
@@ -122,15 +122,15 @@ export function executionsOf(inventory: Inventory, plan: Plan): StepExecution[] 
     return batches.flatMap((turn) => {
       const id = step.id + turn.suffix;
       const own = sequence(step.steps, { ...turn, within: [...within, id], numbers: numbered(turn.number) });
-      return closing(own, id, step);
+      return closing(own, id, step, turn.batch);
     });
   }
   return sequence(plan.steps, { batch: EMPTY_BATCH, within: [], numbers: [], suffix: '' });
 }
 
 /** Records that a group ends with the last of its executions. */
-const closing = (executions: readonly StepExecution[], id: string, step: EachStep | SequenceStep): StepExecution[] =>
-  executions.map((one, index) => (index === executions.length - 1 ? { ...one, closes: [...one.closes, { id, step }] } : one));
+const closing = (executions: readonly StepExecution[], id: string, step: EachStep | SequenceStep, batch: Batch): StepExecution[] =>
+  executions.map((one, index) => (index === executions.length - 1 ? { ...one, closes: [...one.closes, { id, step, batch }] } : one));
 
 export const hasNodes = (step: ActionStep): step is ActionStep & Required<Pick<ActionStep, 'nodes'>> => step.nodes !== undefined;
 

@@ -6,7 +6,7 @@ import type { World } from '../engine/world.js';
 import { type ActionRunner, createActionRunner } from './action-runner.js';
 import { type PlanBlocker, createBlockers } from './blockers.js';
 
-export interface PlanExecution extends Pick<ActionRunner, 'steps' | 'running'> {
+export interface PlanExecution extends Pick<ActionRunner, 'steps' | 'running' | 'failedCalls'> {
   readonly blocker: () => PlanBlocker | undefined;
   /** Advances ongoing actions and tests gates. Called after each step of the clock. */
   readonly update: () => void;
@@ -48,12 +48,13 @@ function createBackgroundSteps(): BackgroundSteps {
  * Starts a plan, which the world's clock then drives. Each step begins when the previous one has ended, its gates hold and its wait has
  * passed, unless `course` overrides that.
  */
-export function executeSteps(world: World, { steps, course }: Plan): PlanExecution {
+export function executeSteps(world: World, plan: Plan): PlanExecution {
+  const { steps, course } = plan;
   const { clock, population } = world;
   let finished = false;
   const finish = (): void => void (finished = true);
   const blockers = createBlockers(world, course, finish);
-  const actions = createActionRunner(world, course, blockers);
+  const actions = createActionRunner(world, plan, blockers);
   const background = createBackgroundSteps();
 
   const sequence = (list: readonly Step[], batch: Batch, suffix: string, done: () => void): void =>
@@ -93,6 +94,7 @@ export function executeSteps(world: World, { steps, course }: Plan): PlanExecuti
   return {
     steps: actions.steps,
     running: actions.running,
+    failedCalls: actions.failedCalls,
     blocker: blockers.first,
     done: () => finished && (background.isIdle() || course?.until !== undefined),
     update() {

@@ -1,5 +1,5 @@
 import type { Inventory } from '../../../model/inventory.js';
-import type { ActionStep, Plan } from '../../../model/plan.js';
+import type { ActionStep, Plan, Step } from '../../../model/plan.js';
 import { findExecutions, executionsOf } from './executions.js';
 
 /** An injected failure: a host dies abruptly and permanently when a step, or one of its batches, begins. */
@@ -13,18 +13,7 @@ export interface Fault {
 export function withFault(inventory: Inventory, plan: Plan, { host, step: name }: Fault): Plan | undefined {
   const [found] = findExecutions(inventory, executionsOf(inventory, plan), name);
   if (!found) return undefined;
-  const { at } = found.execution.step;
-  const step: ActionStep = {
-    kind: 'action',
-    id: `failure of ${host}`,
-    action: 'shutdown',
-    fault: true,
-    nodes: { names: [host] },
-    mode: 'abrupt',
-    duration: { least: 0, likely: 0, most: 0 },
-    gates: [],
-    at: { ...at, fields: { ...at.fields, mode: { file: at.file, pointer: at.pointer } } },
-  };
+  const step = failureOf([host], found.execution.step);
   const { course } = plan;
   return {
     ...plan,
@@ -35,3 +24,16 @@ export function withFault(inventory: Inventory, plan: Plan, { host, step: name }
     },
   };
 }
+
+/** The step in which hosts fail abruptly and permanently, at the place of the step that is blamed for it. */
+export const failureOf = (names: readonly string[], { at }: Step): ActionStep => ({
+  kind: 'action',
+  id: `failure of ${names[0]}`,
+  action: 'shutdown',
+  fault: true,
+  nodes: { names },
+  mode: 'abrupt',
+  duration: { least: 0, likely: 0, most: 0 },
+  gates: [],
+  at: { ...at, fields: { ...at.fields, mode: { file: at.file, pointer: at.pointer } } },
+});

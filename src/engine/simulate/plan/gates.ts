@@ -2,6 +2,7 @@ import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
 import { placeOf } from '../../../model/place.js';
 import type { Gate, Step } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
+import { hostsWithOldProcess, isApiserverRestarting } from '../control-plane/background-restarts.js';
 import { usesLocalEtcd } from '../control-plane/local-apiserver.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { type Batch, EMPTY_BATCH } from './batches.js';
@@ -114,8 +115,11 @@ function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly str
 
 function apiserversNotReady(world: World, own: readonly string[]): Worded | undefined {
   const serves = new Set(world.rotation.balancers().flatMap(({ members: names }) => names));
-  const down = own.find((host) => serves.has(host) && world.machines.get(host)?.serving === false);
+  const stale = hostsWithOldProcess(world);
+  const isDown = (host: string): boolean => world.machines.get(host)?.serving === false || isApiserverRestarting(world, host);
+  const down = own.find((host) => serves.has(host) && !stale.includes(host) && isDown(host));
   if (down !== undefined) return identified(`kube-apiserver on ${down} is not serving`, 'api-server-down', down);
+  if (stale.length > 0) return undefined;
   if (!world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
   // These API servers are now known to have started.
   for (const host of own) world.readySince.delete(host);
@@ -135,6 +139,7 @@ function etcdNotHealthy(world: World, step: Step): Worded | undefined {
     });
     return undefined;
   }
+  if (hostsWithOldProcess(world).length > 0) return undefined;
   const at = world.etcd.allRejoinedAt();
   const [dead] = world.etcd.dead();
   if (dead !== undefined)

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../model/collections.js';
 import { asUnread, type Finding, type Severity } from '../../../model/finding.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
@@ -14,8 +15,6 @@ import { declarationAdvice } from './declaration-advice.js';
 
 const MATCH_BALANCER =
   "Correct the command, or add the load balancer's configuration to the input. In an inventory, set its pool, its hosts, and the name or address of each member.";
-const ADD_GATE =
-  'After the reboot, wait until the node has a new boot ID and is Ready, as with `gate: [node-rebooted, node-ready]`. A node stays Ready for a while after it stops.';
 
 /** Reports steps that cannot be simulated. A step that looks disruptive is an error, because the plan would otherwise pass unchecked. */
 export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
@@ -32,11 +31,20 @@ export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Findin
 
 /** Drops repeated findings of a runbook line, which yields a step per loop iteration. The step id in a message is ignored. */
 function oncePerLine(findings: readonly Finding[]): Finding[] {
-  const seen = new Set<string>();
-  return findings.filter(({ evidence: [{ place }], severity, message }) => {
-    const key = [place.file, place.pointer, severity, message.replace(/^(?:the gate of )?\S+/, '')].join();
-    return !place.pointer.startsWith('/#') || (!seen.has(key) && seen.add(key));
-  });
+  const keyOf = (finding: Finding): string | Finding => {
+    const {
+      evidence: [{ place }],
+      severity,
+      message,
+    } = finding;
+    return place.pointer.startsWith('/#')
+      ? [place.file, place.pointer, severity, message.replace(/^(?:the gate of )?\S+/, '')].join()
+      : finding;
+  };
+  return [...groupBy(findings, keyOf).values()].map(
+    (same) =>
+      same.find(({ doubt }) => !doubt?.hostWork) ?? { ...same[0]!, doubt: { hostWork: same.flatMap(({ doubt }) => doubt!.hostWork!) } },
+  );
 }
 
 const caveatProblems = (step: Step): Finding[] =>
@@ -102,15 +110,14 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   const wording = (ending: string): Wording => identified(text + ending, isPartial ? partialKey : wholeKey, step.id);
   if (step.unknownPart !== undefined && callsOf(step).some(({ balancer }) => balancer))
     return unusedInput('input/plan', place, wording(''), 'not simulated', { severity, doubt: {}, remediation: MATCH_BALANCER });
-  if (unrecognized.staysOnHost && where?.isGated && severity !== 'error') {
-    const irrelevant = 'its node is drained and then rebooted, and the plan waits until the node is Ready';
-    return unusedInput('input/plan', place, wording(`, but ${irrelevant}`), 'runs on a drained node', { severity, irrelevant });
-  }
-  const declaration = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
-  const lacksOnlyGate = unrecognized.staysOnHost && where?.precedesReboot && severity !== 'error';
-  const remediation = lacksOnlyGate ? ADD_GATE : declaration;
-  return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: {}, remediation });
+  const remediation = step.unknownPart === undefined ? declarationAdvice(step) : REVIEW_AND_ACCEPT;
+  const doubt = where && isHostWork(unrecognized, where) ? { hostWork: [step.id] } : {};
+  return unusedInput('input/plan', place, wording(reason), label, { severity, doubt, remediation });
 }
+
+/** A wait for a Ready node does not notice a broken static Pod, so work on the files of the control plane is not judged that way. */
+const isHostWork = ({ staysOnHost, endangersNode }: UnrecognizedStep, { namesOtherHost, onControlPlane }: CommandNodeState): boolean =>
+  staysOnHost === true && !namesOtherHost && !(endangersNode && onControlPlane);
 
 /** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */
 function uncheckedUpgrade(step: ActionStep): Finding | undefined {

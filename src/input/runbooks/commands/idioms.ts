@@ -13,7 +13,8 @@ export function hostStepOf(call: Call | undefined): StepDocument {
   if (call?.effect.kind === 'host-step') return call.effect.document;
   if (call?.effect.kind !== 'manifests' || call.effect.component === undefined) return {};
   const { component, operation } = call.effect;
-  return { action: 'restart', component, ...(operation !== 'restart' && { operation }) };
+  // The command only changes a file, and the kubelet acts on that later.
+  return { action: 'restart', component, async: true, ...(operation !== 'restart' && { operation }) };
 }
 
 /** The step of the last call, if the calls before it only prepare it. */
@@ -61,5 +62,5 @@ export function stoppedContainers(calls: readonly Call[]): StepDocument | undefi
   if (!kinds.includes('stop-containers') || kinds.includes('host-step')) return undefined;
   const selecting = calls.filter(({ effect }) => effect.kind === 'read-only' || effect.kind === 'stop-containers');
   const components = [...new Set(selecting.flatMap(({ staticPods = [] }) => staticPods))];
-  return components.length === 0 ? undefined : { affects: { components }, duration: BRIEF_DOWNTIME };
+  return components.length === 0 ? undefined : { affects: { components }, duration: BRIEF_DOWNTIME, async: true };
 }

@@ -1,6 +1,7 @@
 /** Rewrites a `run` step as the step that its command is equivalent to, as far as that is possible without the inventory. */
 import { type Call, type CommandEffects, type Effect, isReadOnlyCall } from '../../../model/effects.js';
 import type { Gate } from '../../../model/plan.js';
+import { definedFields } from '../../../model/values.js';
 import { hasUnknown } from '../../../source/shell.js';
 import type { StepDocument } from '../runbook.js';
 import { preparedStep, stoppedContainers, temporaryStop } from './idioms.js';
@@ -86,7 +87,7 @@ function onHost(document: StepDocument, calls: readonly Call[], flow: CommandEff
   if (flow === 'complex' || (flow === 'unchecked' && !stopsHost)) return undefined;
   // An edit is applied once the inventory is known.
   const own = calls.at(-1)?.edit ? document : withoutCommand(document);
-  if (step) return { ...own, ...step, ...(document['mode'] !== undefined && { mode: document['mode'] }) };
+  if (step) return { ...own, ...step, ...definedFields({ mode: document['mode'], async: document['async'] }) };
   const needsHost = ({ effect, installs }: Call): boolean =>
     installs !== undefined || NEEDS_HOST.has(effect.kind) || (effect.kind === 'install-packages' && effect.kubelet !== undefined);
   return calls.some(needsHost) || calls.every(isReadOnlyCall) ? document : undefined;

@@ -114,7 +114,15 @@ export function withEdits(plan: Plan, initial: Inventory): Plan {
       ...step.at,
       fields: { ...step.at.fields, action: 'command', component: 'command', ...(target !== step.nodes && { nodes: 'command' }) },
     };
-    const restart: ActionStep = { ...shared, id: `${step.id}/restart`, at, unwritten: true, action: 'restart', component: file.component! };
+    const restart: ActionStep = {
+      async: true,
+      ...shared,
+      id: `${step.id}/restart`,
+      at,
+      unwritten: true,
+      action: 'restart',
+      component: file.component!,
+    };
     return [...applied, { ...command, gates: [], duration: NO_TIME }, { ...restart, ...(target && { nodes: target }) }];
   }
 

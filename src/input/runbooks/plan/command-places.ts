@@ -5,7 +5,6 @@ import type { ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js'
 import { targetMatchesNode } from '../../../model/targets.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { isNodeVariable } from '../commands/parse.js';
-import { trackRebootGates } from './reboot-gates.js';
 
 export interface CommandNodeState {
   readonly onControlPlane: boolean;
@@ -13,8 +12,8 @@ export interface CommandNodeState {
   readonly isDrained: boolean;
   /** The command's nodes are drained, and are rebooted or shut down before their uncordon, so stopping a service there adds no outage. */
   readonly precedesReboot: boolean;
-  /** After that reboot, the plan waits for the nodes to be Ready before it takes others down. The command names no other node. */
-  readonly isGated: boolean;
+  /** The command acts on, or mentions, a host on which its step does not run. */
+  readonly namesOtherHost: boolean;
 }
 
 /** The nodes that a step acts on. `isBatch`: they come from an enclosing loop, so the step acts on only one batch at a time. */
@@ -28,15 +27,11 @@ type DrainedNodes = Map<string, boolean>;
 
 const STOPS_HOST = new Set(['reboot', 'shutdown', 'replace', 'remove']);
 
-/**
- * For each `run` step on nodes: whether those nodes are in the control plane, are drained, and are rebooted afterwards.
- * The entry of a `drain` step is that of a command which directly follows the drain.
- */
+/** For each `run` step on nodes: whether those nodes are in the control plane, are drained, and are rebooted afterwards. */
 export function nodeStatesByCommand(plan: Plan, inventory: Inventory): ReadonlyMap<ActionStep, CommandNodeState> {
   const places = new Map<ActionStep, CommandNodeState>();
   /** Maps each command that ran on drained nodes to those of its nodes that have not been rebooted or shut down since. */
   const pending = new Map<ActionStep, Set<string>>();
-  const gates = trackRebootGates();
   const isServer = (name: string): boolean => {
     const node = findNode(inventory, name);
     return node !== undefined && isControlPlane(node);
@@ -57,12 +52,10 @@ export function nodeStatesByCommand(plan: Plan, inventory: Inventory): ReadonlyM
     const isDrained =
       !hosts.some(hasUnknown) &&
       names.every((name) => drained.get(name) === false || (drained.has(name) && own.isBatch && !hosts.includes(name)));
-    places.set(step, { onControlPlane: names.some(isServer), isDrained, precedesReboot: false, isGated: false });
-    if (!isDrained) return;
-    pending.set(step, new Set(names));
-    const words = step.command?.split(/[^\w.-]+/) ?? [];
-    const namesOtherNode = words.some((word) => findNode(inventory, word) && !names.includes(word));
-    if (!namesOtherNode) gates.worked(step, names);
+    const mentioned = step.command?.split(/[^\w.-]+/).filter((word) => findNode(inventory, word)) ?? [];
+    const namesOtherHost = [...hosts, ...mentioned].some((name) => own.names.length !== 1 || own.names[0] !== name);
+    places.set(step, { namesOtherHost, onControlPlane: names.some(isServer), isDrained, precedesReboot: false });
+    if (isDrained) pending.set(step, new Set(names));
   }
 
   function recordStop(step: ActionStep, { names }: StepNodes): void {
@@ -80,9 +73,8 @@ export function nodeStatesByCommand(plan: Plan, inventory: Inventory): ReadonlyM
   }
 
   function visitAction(step: ActionStep, target: StepNodes, drained: DrainedNodes): void {
-    gates.acted(step, target.names);
     if (step.action === 'drain') for (const name of target.names) drained.set(name, target.isBatch);
-    if (step.action === 'run' || step.action === 'drain') recordCommand(step, target, drained);
+    if (step.action === 'run') recordCommand(step, target, drained);
     else if (STOPS_HOST.has(step.action)) recordStop(step, target);
     else if (step.action === 'uncordon') {
       for (const name of target.names) drained.delete(name);
@@ -102,11 +94,9 @@ export function nodeStatesByCommand(plan: Plan, inventory: Inventory): ReadonlyM
       for (const [name, isBatch] of branches.flatMap((branch) => [...branch])) drained.set(name, isBatch);
       for (const name of uncordoned) drained.delete(name);
     } else if (step.kind === 'each') for (const name of inner) if (drained.has(name)) drained.set(name, false);
-    if (step.kind === 'each' && inner.length > step.batch) gates.movedOn(inner);
-    gates.waited(step, inner);
   }
 
   const drained: DrainedNodes = new Map();
   for (const step of plan.steps) visit(step, [], drained);
-  return new Map([...places].map(([step, state]) => [step, { ...state, isGated: state.precedesReboot && gates.isGated(step) }]));
+  return places;
 }

@@ -42,8 +42,12 @@ export const docker: Program = defineProgram({
 
 export const kill: Program = defineProgram({ subcommands: { '': signal } });
 
+const SIGTERM = /^(?:(?:SIG)?TERM|15)$/;
+
 /** SIGTERM to the process of a static Pod stops its container, as `crictl stop` does. */
 export const pkill: Program = (words, command) => {
-  const args = parseArguments(words, 'x|exact');
-  return args.unknown.length === 0 && /^kube-(?:apiserver|scheduler)$/.test(args.operands.join()) ? stop.read(args) : kill(words, command);
+  const others = words.filter((word) => !word.startsWith('-') || !SIGTERM.test(word.slice(1)));
+  const args = parseArguments(others, 'x|exact f|full s|signal=');
+  const terminates = args.unknown.length === 0 && SIGTERM.test(args.value('signal') ?? 'TERM');
+  return terminates && /^kube-(?:apiserver|scheduler)$/.test(args.operands.join()) ? stop.read(args) : kill(words, command);
 };

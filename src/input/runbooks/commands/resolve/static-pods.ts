@@ -27,7 +27,7 @@ export function withManifests(plan: Plan): Plan {
     const controllers = emptied.has(target) ? CONTROLLERS : [];
     if (operation === 'start') emptied.delete(target);
     const [first, last] = operation === 'stop' ? (['kube-apiserver', 'etcd'] as const) : (['etcd', 'kube-apiserver'] as const);
-    const restart = simulatedAs(step, { action: 'restart', operation, component: last });
+    const restart = simulatedAs(step, { action: 'restart', operation, component: last, async: step.async ?? true });
     const { wait: _wait, caveats: _caveats, ...before } = restart;
     const implied = { ...before, gates: [], duration: NO_TIME, unwritten: true as const };
     return [...[first, ...controllers].map((component) => ({ ...implied, id: `${step.id}/${component}`, component })), restart];

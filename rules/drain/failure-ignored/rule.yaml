@@ -1,0 +1,19 @@
+severity: warning
+meaning: harm
+confidence: high
+for: { drain: drain }
+when: drain.despiteFailure != ""
+say: step {{drain.despiteFailure}} runs even if the drain in step {{drain.planStep}} fails
+identity: '{{drain.planStep}} {{drain.despiteFailure}}'
+blame:
+  drain: 'its failure is ignored'
+  drain.despiteFailure: 'affects the pods that are left'
+why: |
+  The plan continues after a failed drain. kubectl drain exits with an error when it times out or cannot evict a pod, and
+  the remaining pods then stop with their node. No PodDisruptionBudget can hold the maintenance back.
+fix: |
+  Stop when the drain fails. In a script, end the command with `|| exit 1`. In a playbook, remove ignore_errors.
+unless: |
+  The plan skips the node or repeats the drain.
+sources:
+  - https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/

@@ -1,0 +1,48 @@
+/** The ways in which a drain does not protect the step that it is meant for. */
+import { hasTrait } from '../../../model/actions.js';
+import { declaresStop } from '../../../model/effects.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { memoize } from '../../../model/memoize.js';
+import type { TimelineStep } from '../../../model/timeline.js';
+import { notReadyDelay } from '../../simulate/nodes/eviction-policy.js';
+import { nodeSetOf, stepsOnSameNodes, partsOf } from './targets.js';
+
+const positionsIn = memoize((steps: readonly TimelineStep[]) => new Map(steps.map(({ id }, index) => [id, index])));
+
+/** The steps after a drain on any of its nodes, in order, up to their next drain. */
+function stepsAfter(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep[] {
+  const positionOf = ({ id }: TimelineStep): number => positionsIn(steps).get(id)!;
+  const nodes = nodeSetOf(drain, inventory);
+  const later = stepsOnSameNodes(steps, drain, inventory)
+    .filter((other) => positionOf(other) > positionOf(drain) && partsOf(other, inventory).some((part) => nodes.hasSome(part)))
+    .sort((a, b) => positionOf(a) - positionOf(b));
+  const next = later.findIndex(({ action }) => action === 'drain');
+  return next < 0 ? later : later.slice(0, next);
+}
+
+const stopsPods = ({ action, step }: TimelineStep): boolean =>
+  !step.fault &&
+  (hasTrait(action, 'stopsHost') || step.stopsContainers === true || (declaresStop(step) && !step.affects?.components?.length));
+
+const needsEmptyNode = (execution: TimelineStep): boolean =>
+  stopsPods(execution) || (execution.action === 'upgrade' && execution.step.component === 'kubelet');
+
+/** The step that relies on a drain, and runs even if the drain fails. The policy of a platform is not up to the plan. */
+export function runsDespiteFailure(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
+  const { onFailure, repeats, unwritten, pool } = drain.step;
+  if (onFailure !== 'continue' || repeats || unwritten || pool) return undefined;
+  return stepsAfter(drain, steps, inventory).find(needsEmptyNode);
+}
+
+/** An uncordon after which the scheduler can use a drained node that is about to stop, or that has stopped and is still Ready. */
+export function earlyUncordon(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
+  const later = stepsAfter(drain, steps, inventory);
+  const stops = later.filter(stopsPods);
+  return later.find((uncordon, index) => {
+    if (uncordon.action !== 'uncordon' || uncordon.step.unwritten) return false;
+    const stop = stops.find((one) => partsOf(one, inventory).some((part) => nodeSetOf(uncordon, inventory).hasSome(part)));
+    if (!stop) return false;
+    const isNoticed = uncordon.from >= Math.min(stop.to, stop.from + notReadyDelay(inventory));
+    return later.indexOf(stop) > index || !isNoticed;
+  });
+}

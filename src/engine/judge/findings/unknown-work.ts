@@ -1,0 +1,75 @@
+/** Judges unknown work by its worst case: that it breaks each host on which it runs. */
+import { hasTrait } from '../../../model/actions.js';
+import { sumOf } from '../../../model/collections.js';
+import type { Finding } from '../../../model/finding.js';
+import { KINDS } from '../../../model/impacts/kinds.js';
+import { plural } from '../../../model/list.js';
+import { memoize } from '../../../model/memoize.js';
+import { NodeSet, sizeOfMembers } from '../../../model/node-set.js';
+import type { Pair } from '../../../model/plan.js';
+import { executionsOf, type StepExecution } from '../../simulate/plan/executions.js';
+import { damageIn } from '../../simulate/results/unknown-work/damage.js';
+import { spreadOf } from '../../simulate/results/unknown-work/spread.js';
+
+interface WorstCase {
+  /** What then happens, as a clause. */
+  readonly outcome: string;
+  /** What would contain it, as an imperative. Absent if the plan does. */
+  readonly containment?: string;
+}
+
+const DRAIN = 'drain each node first and stop if that fails';
+const WAIT = 'before the next node, wait for a new boot ID or pause for a minute, and then stop unless the node is Ready';
+
+const analysisOf = memoize((pair: Pair) => ({ planned: executionsOf(pair.inventory, pair.plan), damageOf: damageIn(pair) }));
+
+const hostsIn = (executions: readonly StepExecution[]): NodeSet => new NodeSet(executions.flatMap(({ batch }) => batch.parts));
+
+function countHosts(executions: readonly StepExecution[]): number {
+  const hosts = hostsIn(executions);
+  return sumOf(hosts.entries(), (entry) => sizeOfMembers(hosts.of(entry)));
+}
+
+/** If the plan itself reboots the hosts together, its other findings already show what their loss does. */
+const isRebootedAtOnce = (lost: readonly StepExecution[]): boolean =>
+  lost.some(({ step, batch }) => step.kind === 'action' && hasTrait(step.action, 'bootsHost') && batch.count >= countHosts(lost));
+
+function worstCaseOf(ids: readonly string[], pair: Pair): WorstCase | undefined {
+  const { planned, damageOf } = analysisOf(pair);
+  const { work, stops, isUnnoticed, isUndrained } = spreadOf(planned, new Set(ids), pair.inventory);
+  if (countHosts(work) === 0 || !ids.every((id) => work.some(({ step }) => step.id === id))) return undefined;
+  if (isUnnoticed) {
+    const damage = damageOf(work);
+    const loss = damage ? KINDS[damage].noun : `it loses ${plural(countHosts(work), 'host')}`;
+    return { outcome: `nothing stops the plan in time, and ${loss}`, containment: isUndrained ? `${DRAIN}. Then, ${WAIT}` : WAIT };
+  }
+  if (isUndrained) return { outcome: 'the plan stops, but the host may still have pods', containment: DRAIN };
+  const [damage] = stops.flatMap((lost) => (isRebootedAtOnce(lost) ? [] : (damageOf(lost) ?? [])));
+  if (damage)
+    return {
+      outcome: `the plan stops, but ${KINDS[damage].noun}`,
+      containment: 'work on no more hosts at once than the cluster can lose',
+    };
+  const most = Math.max(...stops.map((lost) => lost[0]!.batch.turn ?? countHosts(lost)));
+  return { outcome: `the plan stops with ${plural(most, 'empty host')} down` };
+}
+
+function withWorstCase(finding: Finding, { outcome, containment }: WorstCase): Finding {
+  const message = `${finding.message}. If the work breaks its host, ${outcome}`;
+  const { doubt: _doubt, remediation = '', evidence, ...rest } = finding;
+  if (containment) return { ...finding, message, remediation: `${remediation.replace(/\.?$/, '.')} To contain the work instead, ${containment}.` };
+  const [first, ...others] = evidence;
+  return { ...rest, message, severity: 'info', evidence: [{ ...first, label: 'assumed to affect only its own host' }, ...others] };
+}
+
+/** Work that the plan contains becomes a note. The other doubts about work on hosts name their worst case. */
+export function withWorstCases(findings: readonly Finding[], pairs: readonly Pair[]): Finding[] {
+  return findings.map((finding) => {
+    const ids = finding.doubt?.hostWork;
+    if (!ids) return finding;
+    const own = pairs.filter(({ plan, inventory }) => plan.name === finding.plan && inventory.name === finding.cluster);
+    const pair = own.length === 1 ? own[0] : own.find(({ plan }) => plan.at.file === finding.evidence[0].place.file);
+    const worstCase = pair && worstCaseOf(ids, pair);
+    return worstCase ? withWorstCase(finding, worstCase) : finding;
+  });
+}

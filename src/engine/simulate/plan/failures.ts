@@ -1,0 +1,69 @@
+/** What a plan does when one of its steps fails. */
+import { namesOfPart } from '../../../model/node-set.js';
+import { placeOf } from '../../../model/place.js';
+import type { ActionStep } from '../../../model/plan.js';
+import { type Wording, worded } from '../../../model/wording.js';
+import { EVENT_RANK } from '../engine/clock.js';
+import type { World } from '../engine/world.js';
+import { callFailure, callsApi, API_CALL } from './api-calls.js';
+import { type Batch, batchWithout } from './batches.js';
+import type { PlanBlocker, Blockers } from './blockers.js';
+
+export interface Failures {
+  /** The calls of the API that have failed, and that no repetition has made up for. */
+  readonly calls: ReadonlySet<PlanBlocker>;
+  /** Calls `begin` if the API accepts the step, `skip` if the plan continues without it, and neither if the plan stops. */
+  readonly attempt: (step: ActionStep, batch: Batch, begin: () => void, skip: () => void) => void;
+  readonly skipNodes: (names: readonly string[]) => void;
+  /** A failed node is skipped only until the plan turns to other nodes, because a later loop may include it again. */
+  readonly withoutSkipped: (batch: Batch) => Batch;
+}
+
+export function createFailures(world: World, blockers: Blockers): Failures {
+  const { clock, population } = world;
+  const calls = new Set<PlanBlocker>();
+  const skipped = new Set<string>();
+
+  function skipNodes(names: readonly string[]): void {
+    for (const name of names) skipped.add(name);
+  }
+
+  function attempt(step: ActionStep, batch: Batch, begin: () => void, skip: () => void): void {
+    const test = (): Wording | undefined => callFailure(world, step, batch);
+    if (!callsApi(step) || test() === undefined) return begin();
+    // A component that the previous step has restarted returns at the end of this instant.
+    clock.schedule(clock.now, EVENT_RANK.late, () => {
+      const why = test();
+      if (why === undefined) return begin();
+      const failure = { step, gate: API_CALL, why, since: clock.now, place: placeOf(step, 'action') };
+      calls.add(failure);
+      if (step.onFailure === undefined || step.repeats || step.pool) return repeat(failure, test, begin);
+      if (step.onFailure === 'stop') return blockers.add({ ...failure, test: () => why, then: skip, failedAt: () => failure.since });
+      if (step.onFailure === 'skip-node') skipNodes(batch.parts.flatMap(namesOfPart));
+      skip();
+    });
+  }
+
+  function repeat(failure: PlanBlocker, test: () => Wording | undefined, begin: () => void): void {
+    const then = (): void => {
+      calls.delete(failure);
+      world.assume({
+        fact: `what happens when ${failure.step.id} fails`,
+        assumed: 'it is repeated until it succeeds',
+        why: `at first, ${worded(failure.why).message}`,
+        place: failure.place,
+      });
+      clock.schedule(clock.now, EVENT_RANK.plan, begin);
+    };
+    blockers.add({ ...failure, test, then });
+  }
+
+  function withoutSkipped(batch: Batch): Batch {
+    if (skipped.size === 0 || batch.count === 0) return batch;
+    const rest = batchWithout(world.inventory(), population, batch, skipped);
+    if (rest === batch) skipped.clear();
+    return rest;
+  }
+
+  return { calls, attempt, skipNodes, withoutSkipped };
+}

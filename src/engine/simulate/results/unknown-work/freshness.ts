@@ -1,0 +1,63 @@
+/** Whether a wait would notice that a host has broken. */
+import { clusterGateSettleTime } from '../../../../kubernetes/addons/recovery.js';
+import { hasTrait } from '../../../../model/actions.js';
+import { type Inventory, findNode, etcdHost } from '../../../../model/inventory.js';
+import { NodeSet, type NodePart } from '../../../../model/node-set.js';
+import type { ActionStep, Gate } from '../../../../model/plan.js';
+import { notReadyDelay } from '../../nodes/eviction-policy.js';
+import type { Batch } from '../../plan/batches.js';
+import type { StepExecution } from '../../plan/executions.js';
+
+/** The hosts of one step, from the moment at which they may have broken. */
+export class Suspect {
+  readonly execution: StepExecution;
+  readonly #inventory: Inventory;
+  readonly #unchecked: NodeSet;
+  /** The nodes whose Ready condition cannot date from before the step. */
+  readonly #fresh = new NodeSet();
+  readonly #seenDown = new NodeSet();
+  /** Only the waits of the plan count, and not the estimated durations of its commands. */
+  #waited = 0;
+
+  constructor(execution: StepExecution, inventory: Inventory) {
+    this.execution = execution;
+    this.#inventory = inventory;
+    this.#unchecked = new NodeSet(execution.batch.parts);
+  }
+
+  get isNoticed(): boolean {
+    return this.#unchecked.isEmpty();
+  }
+
+  pause(milliseconds: number): void {
+    this.#waited += milliseconds;
+  }
+
+  act({ action, async, unawaited }: ActionStep, parts: readonly NodePart[]): void {
+    if (hasTrait(action, 'discardsHost')) this.#unchecked.remove(parts);
+    if (hasTrait(action, 'bootsHost') && !async && !unawaited) this.#fresh.add(parts);
+  }
+
+  /** A gate without nodes checks all. With `continueAfter`, it does not stop the plan. */
+  check(gate: Gate, batch: Batch, continueAfter = Infinity): void {
+    const delay = notReadyDelay(this.#inventory);
+    const own = this.execution.batch.parts;
+    const parts = batch.count === 0 ? own : batch.parts;
+    if (gate === 'host-down') this.#seenDown.add(parts);
+    const seesStop = gate === 'node-not-ready' || gate === 'node-rebooted' || (gate === 'host-up' && this.#seenDown.hasAll(parts));
+    if (seesStop && this.#waited + continueAfter >= delay) this.#fresh.add(parts);
+    if (continueAfter < Infinity) return;
+    if (gate === 'etcd-healthy') this.#unchecked.remove(own.filter((part) => isEtcdMachine(this.#inventory, part)));
+    const settleTime = typeof gate === 'object' ? clusterGateSettleTime(gate.command) : undefined;
+    if (gate !== 'node-ready' && settleTime === undefined) return;
+    this.pause(settleTime ?? 0);
+    const nodes = (settleTime === undefined ? parts : own).filter(({ entry }) => findNode(this.#inventory, entry));
+    this.#unchecked.remove(this.#waited >= delay ? nodes : nodes.flatMap((part) => this.#fresh.partsIn(part)));
+  }
+}
+
+/** A machine of an external etcd has no pods to drain, and no Ready condition. */
+export function isEtcdMachine(inventory: Inventory, { entry }: NodePart): boolean {
+  const { etcd } = inventory;
+  return !findNode(inventory, entry) && (etcd?.members?.some((member) => etcdHost(etcd, member) === entry) ?? false);
+}
