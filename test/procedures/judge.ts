@@ -23,7 +23,7 @@ export const filesOf = (cluster: Cluster) => ({
 export function runOn(command: string, files: Files, options: readonly string[]) {
   const { folder, remove } = folderWith(files);
   try {
-    return premortem([command, ...Object.keys(files), ...options], { cwd: folder });
+    return premortem([command, ...Object.keys(files).filter((file) => file !== 'premortem.yaml'), ...options], { cwd: folder });
   } finally {
     remove();
   }

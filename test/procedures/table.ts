@@ -39,7 +39,6 @@ export const PROCEDURES: readonly Procedure[] = [
     script: 'kubeadm-upgrade-by-node',
     cluster: 'kubeadm',
     twin: replacing('a worker before the last servers', 'cp-2 cp-3 worker-1', 'worker-1 cp-2 cp-3', 'kubelet/newer-than-apiserver'),
-    doubts: { 'input/plan': 'killall is not simulated.' },
   },
   { script: 'kubespray-order', cluster: 'kubeadm', twin: withoutLines('kubectl drain', 'kubelet/newer-than-apiserver') },
   { script: 'kubeadm-certificates', cluster: 'kubeadm', twin: withoutLines('sudo mv', 'certificate/renewed-not-loaded') },
@@ -79,7 +78,6 @@ export const PROCEDURES: readonly Procedure[] = [
       'outage/dns-resolution': 'That pod then leaves the endpoints.',
     },
     falseAlarms: { 'outage/pod-eviction': 'The rotation is taken to last up to five minutes, as if a person typed it.' },
-    doubts: { 'input/plan': 'k3s certificate rotate is not simulated.' },
   },
   {
     script: 'rke2-upgrade',
@@ -90,7 +88,6 @@ export const PROCEDURES: readonly Procedure[] = [
     script: 'rke2-certificates',
     cluster: 'rke2',
     twin: withoutLines('systemctl start', 'outage/node-not-ready'),
-    doubts: { 'input/plan': 'rke2 certificate rotate is not simulated.' },
   },
   { script: 'talos-upgrade', cluster: 'talos', twin: allAtOnce(NO_QUORUM) },
   {
@@ -121,7 +118,6 @@ export const PROCEDURES: readonly Procedure[] = [
     script: 'etcd-upgrade',
     cluster: 'external-etcd',
     twin: allAtOnce(NO_QUORUM),
-    doubts: { 'input/plan': 'The version of the copied binary is unknown.' },
   },
   {
     script: 'etcd-replace-member',

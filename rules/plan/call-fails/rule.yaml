@@ -12,9 +12,8 @@ blame:
 why: |
   A step calls the API while the request cannot succeed. That needs an API server, the quorum of etcd, and a Ready pod of
   each matching webhook whose failurePolicy is Fail. If the plan gets no further, its later steps are not simulated.
-fix:
-  - Move the step before the outage, or wait until the API and its webhooks are back.
-  - Run a second replica of such a webhook on another node.
+fix: |
+  Move the step to a time at which the API and its webhooks work. A webhook keeps working if it has a replica on another node.
 unless: |
   The step is repeated, and the API returns without a later step.
 sources:

@@ -10,7 +10,7 @@ import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
 import type { ClientTraits } from '../connections/clients/traits.js';
 import { EVENT_RANK } from '../engine/clock.js';
-import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
+import { APISERVER_REPLACEMENT_TIME, DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
 import type { ClientSelection } from '../connections/connections.js';
 import { type Batch, batchesOf, clientsOfBatch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
@@ -242,15 +242,19 @@ function upgradeClients(world: World, component: NodeComponent, selection: Clien
 export const restart: ActionHandler = {
   /** An API server cannot start until the old process has served out its shutdown delay. */
   lasts(world, step, { hosts }) {
-    if (step.operation !== 'start' || step.component !== 'kube-apiserver') return undefined;
+    if (step.component !== 'kube-apiserver' || step.operation === 'stop') return undefined;
+    const estimate = step.async ? APISERVER_REPLACEMENT_TIME : DEFAULT_ACTION_DURATIONS.restart;
+    if (step.operation !== 'start') return estimate;
     const stopping = world.stoppedProcesses.filter(({ component }) => component === step.component);
-    if (!hosts.some((host) => world.machines.get(host)?.serving && stopping.some((one) => one.hosts.has(host)))) return undefined;
-    const [delay, { least, likely, most }] = [shutdownDelay(world, step), DEFAULT_ACTION_DURATIONS.restart];
+    if (!hosts.some((host) => world.machines.get(host)?.serving && stopping.some((one) => one.hosts.has(host)))) return estimate;
+    const delay = shutdownDelay(world, step);
+    const { least, likely, most } = estimate;
     return { least: least + delay, likely: likely + delay, most: most + delay };
   },
   begin(world, step, batch, execution) {
     const { component, operation } = step;
-    if (operation === 'start') return () => startStoppedProcess(world, component, batch, step);
+    const mayReplaceStaticPods = platformOfService(component)?.keepsStaticPods === true;
+    if (operation === 'start' && !mayReplaceStaticPods) return () => startStoppedProcess(world, component, batch, step);
     const stopped = restartComponent(component).begin(
       world,
       step,

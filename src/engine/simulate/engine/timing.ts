@@ -90,9 +90,12 @@ export const STATIC_POD_UPGRADE_DOWNTIME: Range = { least: 5 * s, likely: 20 * s
 
 /**
  * From an edit of a static Pod's manifest until the old process fails its health check. The longest is the kubelet's `fileCheckFrequency`,
- * and the others are measured (docs/development/lab.md).
+ * and it usually notices the edit at once (docs/development/lab.md).
  */
-export const MANIFEST_NOTICE_TIME: Range = { least: 0, likely: 1 * s, most: 20 * s };
+export const MANIFEST_NOTICE_TIME: Range = { least: 0, likely: 0, most: 20 * s };
+
+/** From then until the new kube-apiserver is ready. The old one can use its whole grace period. Measured with `npm run lab:restarts`. */
+export const APISERVER_REPLACEMENT_TIME: Range = { least: 5 * s, likely: 55 * s, most: 80 * s };
 
 /** etcd's `--election-timeout`. Followers start an election after one to two timeouts, at random (etcd tuning guide). */
 export const ETCD_ELECTION_TIMEOUT = 1 * s;

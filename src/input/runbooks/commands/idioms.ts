@@ -6,6 +6,8 @@ import { traitsOf } from './programs.js';
 
 /** The downtime of a component that is started again right after it has stopped. */
 const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '30s' };
+/** After SIGTERM, nothing kills an API server that waits for its watches to end. Measured with `npm run lab:restarts`. */
+const SIGNAL_DOWNTIME = { least: '5s', likely: '80s', most: '100s' };
 const BEFORE_REBOOT = /^(?:needs-restarting|sleep|sync|test|\[)$/;
 
 /** The step that a call performs on its host; empty if there is none. */
@@ -62,5 +64,7 @@ export function stoppedContainers(calls: readonly Call[]): StepDocument | undefi
   if (!kinds.includes('stop-containers') || kinds.includes('host-step')) return undefined;
   const selecting = calls.filter(({ effect }) => effect.kind === 'read-only' || effect.kind === 'stop-containers');
   const components = [...new Set(selecting.flatMap(({ staticPods = [] }) => staticPods))];
-  return components.length === 0 ? undefined : { affects: { components }, duration: BRIEF_DOWNTIME, async: true };
+  const isSignalled = components.includes('kube-apiserver') && !selecting.some(({ program }) => program === 'crictl');
+  const duration = isSignalled ? SIGNAL_DOWNTIME : BRIEF_DOWNTIME;
+  return components.length === 0 ? undefined : { affects: { components }, duration, async: true };
 }

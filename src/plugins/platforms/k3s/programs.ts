@@ -17,6 +17,8 @@ export const distribution: Program = defineProgram({
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'certificate check': { read: () => READ_ONLY },
+    // The service creates the new certificates at its next start (k3s-io/k3s#4632).
+    'certificate rotate': { irrelevant: 's|service= d|data-dir=', read: () => INERT },
     certificate: { read: ({ operands }) => tagged(QUICK_CHANGE, { 'replaces-ca': operands[0] === 'rotate-ca' }) },
     'etcd-snapshot': {
       irrelevant: 'name= dir= d|data-dir= snapshot-compress s3 s3-bucket= s3-endpoint= s3-folder= s3-region= s3-access-key= s3-secret-key=',

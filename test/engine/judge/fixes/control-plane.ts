@@ -145,6 +145,7 @@ export const CONTROL_PLANE: FixCases = {
       cures('use maxSurge: 0', beside('replicas', 'strategy: { maxSurge: 0, maxUnavailable: 1 }')),
     ),
   ],
+  'plan/call-fails': [cures('Move the step', from('plan/call-fails/good')), exempt('A webhook keeps working', EXPLAINS)],
   'plan/step-never-ends': [
     cures('Restore the unavailable', before('out', 'start, node: cp-1, gate: etcd-healthy')),
     cures('remove the dead member first', from('plan/step-never-ends/good')),

@@ -28,6 +28,9 @@ function soleCall(step: ActionStep): Call | undefined {
 const nodesOf = (target: NodeTarget | undefined, inventory: Inventory): Node[] =>
   target?.names.every((name) => name.includes('*') || findNode(inventory, name)) ? selectNodes(inventory, target) : [];
 
+const hasEtcdMachine = (target: NodeTarget | undefined, { etcd }: Inventory): boolean =>
+  etcd?.members?.some(({ name }) => name !== undefined && target?.names.includes(name)) ?? false;
+
 /** Installing another runtime is a migration, which starts when the kubelet is pointed at it. Docker runs on containerd. */
 function mayRun({ containerRuntimeVersion }: Node, component: string): boolean {
   const runtime = containerRuntimeVersion?.split(':')[0]!.replace('cri-o', 'crio');
@@ -129,7 +132,7 @@ export function withReplacedBinaries(plan: Plan, inventory: Inventory): Plan {
     const target = step.nodes ?? batch;
     const call = soleCall(step);
     if (call) record(step, call, target);
-    if (pending.size === 0 || nodesOf(target, inventory).length === 0) return undefined;
+    if (pending.size === 0 || !(nodesOf(target, inventory).length > 0 || hasEtcdMachine(target, inventory))) return undefined;
     const [runtime] = call ? take(keysOf(target), ({ component }) => OCI_RUNTIMES.includes(component)) : [];
     if (runtime) return [simulatedAs(step, { action: 'upgrade', component: runtime.component, to: runtime.version, duration: NO_TIME })];
     if (step.action === 'restart' && step.operation !== 'stop') {
