@@ -1,6 +1,7 @@
 /** Builds `each`, `parallel` and `sequence` steps. */
 import { actionsWith } from '../../model/actions.js';
 import type { FileSpan, RunbookStep, StepDocument } from './runbook.js';
+import { withSitesOfAll } from './failures.js';
 
 /** The nodes that a step lists by name. */
 export function namedNodes({ node, nodes }: StepDocument): readonly string[] {
@@ -77,7 +78,8 @@ function asEach(iterations: readonly (readonly RunbookStep[])[], batch: number, 
   const [first] = templates;
   if (!first || templates.some((template) => template?.key !== first.key)) return undefined;
   const nodes = templates.map((template) => template!.node);
-  return new Set(nodes).size === nodes.length ? forEachNode(nodes, batch, first.steps, at) : undefined;
+  if (new Set(nodes).size < nodes.length) return undefined;
+  return forEachNode(nodes, batch, withSitesOfAll(templates.map((template) => template!.steps)), at);
 }
 
 function similarRuns(iterations: readonly (readonly RunbookStep[])[]): (readonly RunbookStep[])[][] {

@@ -9,7 +9,7 @@ import { documentsOf } from './documents.js';
 import { hasTarget, leavesOf, namedNodes } from './groups.js';
 import { type RepositoryFiles, RunbookError, type RunbookProblem, type RunbookStep, type StepDocument } from './runbook.js';
 import { loadScript } from './shell/script.js';
-import { initialState, runToEnd } from './shell/shell.js';
+import { initialState, runWithFailures } from './shell/shell.js';
 import { unreachedCommands } from './shell/unreached.js';
 import { simplify } from './simplify.js';
 
@@ -59,7 +59,7 @@ function interpret(
     const state = initialState(context, script, { variables: new Map(free.map((name) => [name, OWN_NODES])) });
     state.hosts = hasNodes ? [OWN_NODES] : undefined;
     state.listsCommands = !CONTROL_FLOW.test(command) && !callsAnsible;
-    const { steps } = runToEnd(state);
+    const { steps } = runWithFailures(state);
     if (context.problems.some(({ severity }) => severity !== 'info') || unreachedCommands(state).length > 0) return undefined;
     return state.listsCommands ? { steps, assumptions: [] } : { steps: simplify(steps), assumptions: context.problems };
   } catch (error) {

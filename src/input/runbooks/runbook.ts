@@ -4,6 +4,7 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Answer, GuessSummary } from '../../model/reading.js';
 import type { Comment, Span } from '../../source/source.js';
 import type { Input } from '../read/fragment.js';
+import type { OnFailure } from '../../model/plan.js';
 
 export interface FileSpan extends Span {
   readonly file: string;
@@ -12,7 +13,31 @@ export interface FileSpan extends Span {
 /** A step as it is written in a ChangePlan. Steps without an `id` get one, and duplicates are numbered. */
 export type StepDocument = Readonly<Record<string, unknown>>;
 
+/** What follows if a command or task fails. */
+export interface Consequence {
+  /** `retry`: it is repeated until it succeeds. */
+  readonly kind: OnFailure | 'retry';
+  /** Whether its script then ends with a failure. */
+  readonly fails?: boolean;
+  /** It is repeated some times before the runbook gives up. */
+  readonly isRetried?: boolean;
+  /** How long a gate holds the runbook over all its attempts. */
+  readonly seconds?: number;
+  /** No other node follows, so stopping is the same as skipping the node. */
+  readonly isAtEnd?: boolean;
+}
+
+/** A command or task that can fail. Its consequence is known once the runbook has been read to its end. */
+export interface FailureSite {
+  consequence?: Consequence | undefined;
+}
+
+/** A symbol, because steps are compared as JSON when loops are folded. */
+export const FAILURE: unique symbol = Symbol('failure');
+
 export interface RunbookStep {
+  /** `timeout` is the duration after which one attempt of a gate fails. */
+  readonly [FAILURE]?: { readonly sites: readonly FailureSite[]; readonly timeout?: string };
   /** Of a group, everything but its steps: `{ each: {...} }`, `{ parallel: [] }` or `{ sequence: [] }`. */
   readonly document: StepDocument;
   readonly at: FileSpan;

@@ -1,7 +1,6 @@
 /** Runs one module on the hosts of a batch, with `run_once`, `delegate_to`, `async`, `register` and `notify`. */
 
 import { registered } from '../../../model/registry.js';
-import { lookUp } from '../../../model/values.js';
 import { isOrdinary } from '../../../source/secrets/values.js';
 import { simpleCommands } from '../../../source/shell.js';
 import { isKnownCommand } from '../commands/steps.js';
@@ -17,11 +16,10 @@ import { isLocalhost } from './inventory.js';
 import { recordTask } from './invocations.js';
 import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations.js';
 import { render } from './jinja/evaluate.js';
-import { isUnknown, isYes, listOf, mappingOf, Missing, numberOf, OpenMapping, partlyKnown, textOf } from './jinja/values.js';
-import { type Call, type Outcome, resultOf, waitSteps } from './modules/call.js';
+import { isUnknown, isYes, listOf, mappingOf, Missing, type OpenMapping, partlyKnown, textOf } from './jinja/values.js';
+import { type Call, type Outcome, resultOf, SKIPPED, waitSteps } from './modules/call.js';
 import { isPassive, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
-import { isRetried } from './modules/shell.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
@@ -29,8 +27,10 @@ import { type HostState, report, type TaskScope, type Target, type Run } from '.
 import { argumentsOf, type Task } from './task.js';
 import { environmentOf, nodeOf, OMIT } from './variables.js';
 import { stopsHost } from '../shell/steps.js';
+import type { Failure } from './failures/failure.js';
+import { afterIteration, afterTask } from './failures/following.js';
+import { withFailures, withUnseenFailures } from './failures/tasks.js';
 
-const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
 
 function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;
@@ -46,19 +46,6 @@ function callOf(iteration: Iteration): Call {
     node: isLocal ? run.context.variables.get('HOSTNAME') : nodeOf(scope.batch, host),
     args: () => args(''),
   };
-}
-
-/** A gate whose failure is ignored holds the play only while it is retried. The defaults are in ansible-core's playbook/task.py. */
-function withRetryLimit(call: Call, steps: readonly RunbookStep[]): readonly RunbookStep[] {
-  const isIgnored = isYes(keywordOf(call, 'ignore_errors')) || call.task.fields['failed_when'] === false;
-  if (!isIgnored || !isRetried(call) || call.task.module === 'wait_for') return steps;
-  const seconds = numberOf(keywordOf(call, 'retries') ?? 3) * numberOf(keywordOf(call, 'delay') ?? 5);
-  const limit = (step: RunbookStep): RunbookStep => ({
-    ...step,
-    document: { ...step.document, continueAfter: `${Math.ceil(seconds) || 0}s` },
-  });
-  const waitsItself = /\b(?:wait|rollout status)\b/.test(textOf(call.task.args));
-  return steps.map((step) => (typeof step.document['gate'] === 'string' && !waitsItself ? limit(step) : step));
 }
 
 /** In a `premortem:` comment, `$NODE` is the node of the play's host, and `"$name"` is the value of a variable. */
@@ -101,7 +88,8 @@ function recordNodeState({ stopped, drains }: Run, step: RunbookStep): void {
   }
 }
 
-function perform(call: Call): Outcome {
+/** Adds the possible failures of its steps to `failures`. */
+function perform(call: Call, failures: Failure[]): Outcome {
   const { task, run, node, at } = call;
   noteTaskRun(run, task);
   noteRepository(call);
@@ -112,13 +100,13 @@ function perform(call: Call): Outcome {
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');
   const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
-  const steps = withRetryLimit(call, withoutOtherHosts(call, outcome.steps));
+  const steps = withFailures(call, withoutOtherHosts(call, outcome.steps), failures);
   for (const step of leavesOf(steps)) recordNodeState(run, step);
   if (!isDetached) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);
   if (host.jobs?.at !== at) host.jobs = { at, branches: [] };
   host.jobs.branches.push(steps.every(onlyWaits) ? assume(call, steps) : steps);
-  return { ...outcome, steps: assume(call, detached(steps)) };
+  return { ...outcome, steps: assume(call, withUnseenFailures(detached(steps))) };
 }
 
 function setFact({ facts, revisions }: HostState, name: string, value: unknown): void {
@@ -142,7 +130,9 @@ function runOnHost(
   for (const iteration of iterationsOf(task, scope, target)) {
     const call = callOf(iteration);
     recordTask(call, width);
-    const outcome = perform(call);
+    const failures: Failure[] = [];
+    const outcome = perform(call, failures);
+    afterIteration(call, outcome.steps, failures);
     const result = resultOf(call, outcome);
     const { pause } = mappingOf(task.fields['loop_control']);
     if (results.length > 0 && pause) steps.push(...waitSteps(call, render(pause, call.environment)));
@@ -166,6 +156,7 @@ function runOnHost(
         notified.set(topic, hosts.set(target.host, changed === true || hosts.get(target.host) === true));
     }
   }
+  afterTask(task, scope, target);
   const ofLoop = partlyKnown(name, { results });
   if (name) for (const { host } of sharing) setFact(run.host(host), name, loopKeyOf(task) ? ofLoop : (results[0] ?? SKIPPED));
   const state = run.host(target.host);

@@ -3,6 +3,7 @@ import { forEachNode, hasTarget, inBatches, inParallel, isClusterGate, gatesOf, 
 import { type FileSpan, RunbookError, type RunbookStep } from '../runbook.js';
 import { listOf, textOf } from './jinja/values.js';
 import type { TaskSteps } from './state.js';
+import { withSitesOfAll } from '../failures.js';
 
 /** The last size repeats. A percentage is of all hosts, rounded down to at least one (pct_to_int in ansible-core's utils/helpers.py). */
 export function serialBatches(hosts: readonly string[], serial: unknown, at: FileSpan): string[][] {
@@ -29,7 +30,7 @@ function withoutNodes(step: RunbookStep): RunbookStep {
 function together(branches: readonly (readonly RunbookStep[])[], at: FileSpan): readonly RunbookStep[] {
   const shapes = new Set(branches.map((steps) => JSON.stringify(steps.map(withoutNodes))));
   if (branches.length === 1 || shapes.size > 1) return inParallel(branches, at);
-  return branches[0]!.map((step, index) => {
+  return withSitesOfAll(branches).map((step, index) => {
     const nodes = [...new Set(branches.flatMap((steps) => namedNodes(steps[index]!.document)))];
     return nodes.length === 0 ? step : { ...step, document: { ...withoutNodes(step).document, nodes } };
   });
@@ -87,6 +88,6 @@ export function joinBatches(batches: readonly (readonly RunbookStep[])[], at: Fi
   return repetitions.flatMap(({ batches: repeated, nodes, size }) =>
     repeated.length === 1
       ? repeated.flat()
-      : { ...forEachNode(nodes, size, repeated[0]!.map(withoutNodes), at), fields: { batch: serialAt } },
+      : { ...forEachNode(nodes, size, withSitesOfAll(repeated).map(withoutNodes), at), fields: { batch: serialAt } },
   );
 }

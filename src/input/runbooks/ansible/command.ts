@@ -3,7 +3,7 @@ import { jsonOrUndefined } from '../../../model/values.js';
 import { hasUnknown } from '../../../source/shell.js';
 import type { FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
 import { playbookSecrets } from '../secrets.js';
-import type { Shell } from '../shell/shell.js';
+import type { Shell, ShellOptions } from '../shell/shell.js';
 import { runAction } from './action.js';
 import { linearSteps } from './batches.js';
 import { joinPath, merge } from './documents.js';
@@ -20,7 +20,7 @@ import { emptyScope, inventoryLayers } from './variables.js';
 
 interface Caller {
   /** Passed in, because scripts and playbooks call each other. */
-  readonly openShell: (context: RunbookContext) => Shell;
+  readonly openShell: (context: RunbookContext, options: ShellOptions) => Shell;
   readonly directory: string;
 }
 

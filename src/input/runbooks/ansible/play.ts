@@ -36,6 +36,9 @@ export const newBatch = (run: Run, folder: string, playHosts: readonly string[],
   ended: new Set(),
   tasks: [],
   assumed: [],
+  isLinear: true,
+  maxFailPercentage: 100,
+  openBlocks: 0,
   endsPlay: false,
 });
 
@@ -121,9 +124,11 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
   if (!/^(?:linear|debug|free|host_pinned)$/.test(strategy))
     report(run, 'warning', placeOf('strategy'), `the strategy ${strategy} is simulated as linear`, 'check how it orders hosts');
 
+  const isLinear = strategy !== 'free' && strategy !== 'host_pinned';
+  const maxFailPercentage = numberOf(setting('max_fail_percentage') ?? 100);
   const batches: RunbookStep[][] = [];
   for (const members of serialBatches(hosts, containsUnknown(serial) || serial === OMIT ? undefined : serial, placeOf('serial'))) {
-    const batch = newBatch(run, folder, hosts, members);
+    const batch = { ...newBatch(run, folder, hosts, members), isLinear, maxFailPercentage };
     run.context.spend(at, 5);
     runSections(play, openPlay(play, imports, batch));
     const slots = strategy === 'free' ? members.length : strategy === 'host_pinned' ? run.forks : undefined;

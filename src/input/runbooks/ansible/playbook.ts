@@ -1,7 +1,7 @@
 /** Runs playbooks, and sets up and concludes an Ansible run. */
 import { leavesOf } from '../groups.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
-import type { Shell } from '../shell/shell.js';
+import type { Shell, ShellOptions } from '../shell/shell.js';
 import { isDisruptive } from '../shell/steps.js';
 import { cached, children, joinPath, type Located, spanOf } from './documents.js';
 import { modelledDefaults, modelledPlaybook } from './galaxy/galaxy.js';
@@ -16,6 +16,8 @@ import { reportSkipped } from './skipped.js';
 import { report, type Run, targetOf } from './state.js';
 import { enter, shortName } from './task.js';
 import { emptyScope, environmentOf } from './variables.js';
+import { withFailureFields } from '../failures.js';
+import { concludeFailure } from './failures/failure.js';
 
 function findPlaybook({ documents, collectionFolders }: Run, name: string, folder: string): Located | undefined {
   const [, namespace, collection, playbook] = /^(\w+)\.(\w+)\.(\w+)(?:\.ya?ml)?$/.exec(name) ?? [];
@@ -79,7 +81,7 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
 
 export function withRun(
   project: Project,
-  openShell: (context: RunbookContext) => Shell,
+  openShell: (context: RunbookContext, options: ShellOptions) => Shell,
   at: FileSpan,
   interpret: (run: Run) => RunbookStep[],
 ): RunbookStep[] {
@@ -92,7 +94,8 @@ export function withRun(
     ...project,
     shellProblems,
     machines,
-    shell: openShell({ ...project.context, variables, report: (problem) => void shellProblems.push(problem) }),
+    shell: openShell({ ...project.context, variables, report: (problem) => void shellProblems.push(problem) }, { isSupervised: false }),
+    failures: { all: [], changes: 0 },
     templates: new Map(),
     host: cached(() => ({
       facts: new Map(),
@@ -108,6 +111,7 @@ export function withRun(
       binary: undefined,
       setupToolVersion: undefined,
       jobs: undefined,
+      failures: [],
       hasReadEtcdVersion: false,
       tasksRun: 0,
     })),
@@ -135,7 +139,8 @@ export function withRun(
   try {
     const steps = interpret(run);
     conclude(run, steps, at);
-    return steps;
+    for (const failure of run.failures.all) concludeFailure(failure);
+    return withFailureFields(steps);
   } catch (error) {
     throw error instanceof RangeError
       ? new RunbookError(at, 'a variable or template of the playbook is too large or too deeply nested')

@@ -11,6 +11,7 @@ import type { Environment } from './jinja/evaluate.js';
 import type { Mapping } from './jinja/values.js';
 import type { Project } from './project.js';
 import type { SkippedTask } from './skipped.js';
+import type { Failure } from './failures/failure.js';
 
 export interface HostState {
   /** From `set_fact` and `register`; already rendered. */
@@ -39,12 +40,16 @@ export interface HostState {
   setupToolVersion: string | undefined;
   /** What the latest task with `poll: 0` has started, one list for each iteration. */
   jobs: { readonly at: FileSpan; readonly branches: (readonly RunbookStep[])[] } | undefined;
+  /** The possible failures of its steps that later tasks may still affect. */
+  failures: Failure[];
   hasReadEtcdVersion: boolean;
   tasksRun: number;
 }
 
 export interface Run extends Project {
   readonly shell: Shell;
+  /** All possible failures, the number of tasks that have changed something, and the batch of the latest one. */
+  readonly failures: { readonly all: Failure[]; changes: number; lastChanged?: Batch };
   /** What the shell has reported about the current command. */
   readonly shellProblems: RunbookProblem[];
   readonly templates: Environment['templates'];
@@ -122,6 +127,10 @@ export interface Batch {
   readonly ended: Set<string>;
   readonly tasks: TaskSteps[];
   readonly assumed: AssumedTask[];
+  readonly isLinear: boolean;
+  readonly maxFailPercentage: number;
+  /** The number of blocks around the current task. */
+  openBlocks: number;
   endsPlay: boolean;
 }
 

@@ -17,6 +17,8 @@ import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
 import { RunbookError } from '../runbook.js';
+import { beforeTask } from './failures/following.js';
+import { followBlock } from './failures/handling.js';
 
 const IMPORTS = wordSet('import_tasks import_role');
 const INCLUDES = wordSet('include include_tasks include_role');
@@ -42,6 +44,7 @@ function runNode(node: Located, outer: TaskScope, candidates: readonly Target[])
   if (task.module === 'group_by') declareGroup(run, task);
   if (run.startAt === task.fields['name']) run.startAt = undefined;
   if (run.startAt !== undefined || !(matchesTags(scope) || task.module === 'include')) return;
+  beforeTask(task, scope, targets);
   if (task.directive || !(INCLUDES.has(task.module) || task.module === 'meta')) return runAction(task, scope, targets);
   const iterations = targets.map((target) => [...iterationsOf(task, scope, target)]);
   if (iterations.some(({ length }) => length > 0)) noteTaskRun(run, task);
@@ -50,6 +53,13 @@ function runNode(node: Located, outer: TaskScope, candidates: readonly Target[])
 }
 
 function runBlock(node: Located, scope: TaskScope, targets: readonly Target[]): void {
+  followBlock(child(node, 'rescue'), scope, targets, {
+    block: () => runBlockTasks(node, scope, targets),
+    always: () => runTasks(child(node, 'always'), scope, targets),
+  });
+}
+
+function runBlockTasks(node: Located, scope: TaskScope, targets: readonly Target[]): void {
   const [block, rescue] = [child(node, 'block'), child(node, 'rescue')];
   const stray = Object.keys(mappingOf(node.value)).find((key) => !isBlockKeyword(key));
   if (stray !== undefined) throw new RunbookError(spanOf(child(node, stray), true), `${stray} is not a keyword of a block`);
@@ -71,7 +81,6 @@ function runBlock(node: Located, scope: TaskScope, targets: readonly Target[]): 
       'rescue tasks are not simulated, because the block is assumed to succeed',
       'lint them as a playbook of their own',
     );
-  runTasks(child(node, 'always'), scope, targets);
 }
 
 /** Hosts that include the same file with the same loop item run it together. The include's own keywords are not inherited. */

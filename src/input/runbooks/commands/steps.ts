@@ -15,6 +15,7 @@ import { powerStep } from './resolve/power.js';
 import { manifestsOperation } from './resolve/static-pods.js';
 import { selectWorkloads } from './resolve/workloads.js';
 import { plainCommand, soleEffect } from './run-step.js';
+import { DURATION } from '../../../model/duration.js';
 
 export { plainCommand };
 
@@ -49,8 +50,6 @@ export interface CommandContext {
   readonly text?: string;
   /** An operator types the command instead of a script running it. */
   readonly isTyped?: boolean;
-  /** The script continues if the command fails. */
-  readonly ignoresFailure?: boolean;
 }
 
 /**
@@ -71,14 +70,16 @@ function commandsByUnit(command: SimpleCommand): SimpleCommand[] | undefined {
 export function commandSteps(command: SimpleCommand, context: CommandContext): StepDocument[] {
   const separate = context.hosts && commandsByUnit(command);
   if (separate) return separate.flatMap((one) => commandSteps(one, { ...context, text: formatCommand(one) }));
-  const { text = formatCommand(command) } = context;
-  const { timeout = '', effect } = parseCommand(text).calls[0] ?? {};
-  const isKnownGate = (step: StepDocument): boolean =>
-    typeof step['gate'] === 'string' || (effect?.kind === 'cluster-step' && step['action'] === 'gate');
-  const expires = context.ignoresFailure && /^(?:0|(?:\d+[hms])+)$/.test(timeout);
-  return stepsOf(text, context).map((step) =>
-    expires && isKnownGate(step) ? { ...step, continueAfter: timeout === '0' ? '0s' : timeout } : step,
-  );
+  return stepsOf(context.text ?? formatCommand(command), context);
+}
+
+/** The duration after which a command that stands for this step gives up waiting. Undefined unless the step is a simulated gate. */
+export function gateTimeout(text: string, { action, gate }: StepDocument): string | undefined {
+  if (action !== 'gate' && action !== 'run') return undefined;
+  const { timeout = gate === 'etcd-healthy' ? '0' : '', effect } = parseCommand(text).calls[0] ?? {};
+  const isGate = action === 'gate' ? typeof gate === 'string' || effect?.kind === 'cluster-step' : effect?.kind === 'node-api' && effect.isCheck;
+  if (!isGate || !DURATION.test(timeout)) return undefined;
+  return timeout === '0' ? '0s' : timeout;
 }
 
 function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): StepDocument[] {

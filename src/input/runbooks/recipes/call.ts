@@ -5,11 +5,10 @@ import { parseYaml } from '../../../source/yaml/parse.js';
 import { looksDisruptive } from '../commands/steps.js';
 import { inBatches } from '../groups.js';
 import type { FileSpan } from '../runbook.js';
-import { ignoresFailure } from '../shell/effects.js';
 import { askFor, variableAdvice } from '../shell/unknowns.js';
 import { awaitJobs, capture, inSubshell, runScript, startJob } from '../shell/processes.js';
 import { absolutePath, loadScript, pathIn } from '../shell/script.js';
-import { bounded, fork, print, report, type Script, spender, type State, type Status, succeeded, UNKNOWN_OUTPUT } from '../shell/state.js';
+import { bounded, fork, hasFailedSince, NEW_SHELL, print, report, type Script, spender, type State, type Status, succeeded, UNKNOWN_OUTPUT } from '../shell/state.js';
 import { scalarOf, setVariable, unsetValue } from '../shell/variables.js';
 import { splitLines } from '../text/evaluation.js';
 import type { Command, Host } from './host.js';
@@ -72,7 +71,7 @@ function start(state: State, command: Command, overrides: Partial<State> = {}): 
     return runScript(child, script);
   };
   const isTyped = state.isTyped && isLast && script.statements.length === 1;
-  return capture(state, run, { directory, args, options: new Set(options), isTyped, ...withPipe(state), ...overrides });
+  return capture(state, run, { ...NEW_SHELL, directory, args, options: new Set(options), isTyped, ...withPipe(state), ...overrides });
 }
 
 function runCommand(call: Call, command: Command): void {
@@ -82,13 +81,14 @@ function runCommand(call: Call, command: Command): void {
     if (!state.fails) report(state, 'error', 'the recipe fails here, so the rest is not simulated', advice, at);
   };
   if (failure) return reportFailure(failure);
-  const child = start(state, command, command.ignoresFailure ? { isTolerated: true } : {});
+  const injected = state.failure;
+  const child = start(state, command);
   // It may have printed something and succeeded on a path that was not taken.
   print(state, child.stdout || (child.mayHaveExited && child.jump ? `${UNKNOWN_OUTPUT}\n` : ''));
   state.producer = child.producer;
   if (command.ignoresFailure) return;
   // A query can fail only because the inventory is incomplete, and that must not hide the rest of the recipe.
-  if (child.status && (child.jump || state.fails)) {
+  if (child.status && (child.jump || state.fails || hasFailedSince(child, injected))) {
     call.failure = child.jump ?? { at: state.at };
     if (!state.isTested) reportFailure(call.failure);
   }
@@ -129,7 +129,7 @@ function hostFor(call: Call, caller: State): Host {
     looksDisruptive,
     note: (at, message, advice) => report(call.state, 'info', message, advice, at),
     run: (command) => runCommand(call, command),
-    test: (command) => (call.failure ? undefined : succeeded(start(call.state, command, { isTested: false, isTolerated: true }).status)),
+    test: (command) => (call.failure ? undefined : succeeded(start(call.state, command, { isTested: false }).status)),
     output(command) {
       const { stdout } = start(call.state, command);
       // Lines that are all unknown are one value. Pasted into a command, each would start another command.
@@ -174,10 +174,8 @@ export function runRecipes(state: State, program: string, command: SimpleCommand
     if (!runTaskRunner(program, command.words.slice(1), hostFor(call, state))) throw new Refusal();
     return call.status;
   };
-  // A failed check protects nothing if the script goes on after the recipe has stopped.
-  const isTolerated = !state.session.interactive && ignoresFailure(state);
   try {
-    return { status: inSubshell(state, run, { caller: undefined, functions: new Map(), isTolerated }) };
+    return { status: inSubshell(state, run, { caller: undefined, functions: new Map() }) };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     if (error.at)

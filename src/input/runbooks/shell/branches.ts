@@ -9,6 +9,7 @@ import { expandText } from './expand.js';
 import {
   type Executable,
   fork,
+  hasFailedSince,
   mergeEffects,
   report,
   scoped,
@@ -35,7 +36,7 @@ export const FAILURES = /(?:^|_)(?:fail|err|missing|problems|skipped|unreachable
 const FLAG = /^(?:true|false|yes|no|y|n|on|off|0|1)$/i;
 
 export const runTested = (state: State, node: Executable): Status =>
-  scoped(state, { isTested: true }, () => state.session.execute(state, node));
+  scoped(state, { isTested: true, suspendsErrexit: true }, () => state.session.execute(state, node));
 
 const allSteps = ({ steps, jobs }: State): RunbookStep[] => leavesOf([...steps, ...jobs.flatMap((job) => job.steps)]);
 const contentOf = (value: Value | undefined): string => [...entriesOf(value).values()].join(' ');
@@ -153,8 +154,10 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
   const forced = state.fails ? undefined : state.session.forced.get(place);
   const outcomes = branches.map((branch, index) => {
     const outcome = fork(state, { steps: state.steps.slice(shared), jobs: shift(state.jobs, -shared) });
+    outcome.isTentative ||= state.failure !== undefined;
     outcome.status = branch(outcome);
-    return { outcome, index, rank: [Number(index === forced && !hasFailed(outcome)), ...rankOf(outcome, state)] };
+    outcome.isTentative = state.isTentative;
+    return { outcome, index, rank: [Number(hasFailedSince(outcome, state.failure)), Number(index === forced && !hasFailed(outcome)), ...rankOf(outcome, state)] };
   });
   outcomes.sort((a, b) => b.rank.map((value, index) => value - a.rank[index]!).find(Boolean) ?? 0);
   const taken = outcomes[0]!.outcome;
@@ -162,7 +165,8 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
   for (const { outcome, index } of outcomes.slice(1))
     if (!state.fails && !hasFailed(outcome) && changesWhatFollows(taken, outcome))
       state.session.alternatives.set(place, new Set(state.session.alternatives.get(place)).add(index));
-  if (!(state.leavesLoop && leavesWithSuccess(taken))) for (const other of others) forgetDifferences(taken, other);
+  const isDecided = hasFailedSince(taken, state.failure) || (state.leavesLoop && leavesWithSuccess(taken));
+  if (!isDecided) for (const other of others) forgetDifferences(taken, other);
   reportChoice(
     state,
     taken,
@@ -209,8 +213,7 @@ export function runAndOr(state: State, node: Syntax.AndOr, index = 0): Status {
   const { commands, operators } = node;
   const command = commands[index]!;
   if (index === operators.length) return state.session.execute(state, command);
-  const isTolerated = operators[index] === '||' && /^(?:true|:|echo\b[^]*)$/.test(textOf(state, commands[index + 1]!));
-  state.status = scoped(state, { isTolerated }, () => runTested(state, command));
+  state.status = runTested(state, command);
   if (state.jump) return state.status;
   state.status = checkedStatus(state, state.status, () => spanOf(state, command));
   const after =

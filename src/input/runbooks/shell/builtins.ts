@@ -121,7 +121,7 @@ const cd: Builtin = (state, args) => {
 };
 
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
-  ...Object.fromEntries(': true shopt umask ulimit popd disown clear tput stty sync logger'.split(' ').map((name) => [name, () => 0])),
+  ...Object.fromEntries(': true umask ulimit popd disown clear tput stty sync logger'.split(' ').map((name) => [name, () => 0])),
   sleep,
   set,
   unset,
@@ -178,9 +178,11 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   trap(state, [text = '', ...signals]) {
     if (!signals.some((signal) => /^(?:EXIT|0)$/i.test(signal)) && looksDisruptive(showUnknown(text)))
       report(state, 'info', 'this handler is not simulated, because every step is assumed to succeed', 'lint it as a script of its own');
+    if (signals.some((signal) => /^ERR$/i.test(signal))) state.errorTrap = text === '-' ? undefined : { text, at: state.at };
     if (signals.some((signal) => /^(?:EXIT|0)$/i.test(signal))) state.exitTrap = text === '-' ? undefined : { text, at: state.at };
     return 0;
   },
+  shopt: (state, [flag, ...names]) => (names.includes('inherit_errexit') ? set(state, [flag === '-s' ? '-o' : '+o', 'inherit_errexit']) : 0),
   wait,
   jobs,
   alias(state, args) {

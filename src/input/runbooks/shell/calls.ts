@@ -5,7 +5,7 @@ import { parseArguments } from '../commands/flags.js';
 import { isTopLevel, logIn } from './pasted-lines.js';
 import { inSubshell, runScript } from './processes.js';
 import { absolutePath, embeddedScript, findFile, scriptFile } from './script.js';
-import { type Executable, print, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { type Executable, inheritedErrorTrap, NEW_SHELL, print, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { REFERENCE } from './variables.js';
 import { inputOf, outputOf, withInput } from './streams.js';
 
@@ -14,9 +14,10 @@ export const isShellFile = (file: string, text: string): boolean => SHELL_SHEBAN
 /** The names of the options among letters such as `-eux`. */
 export const optionsIn = (letters: string): string[] => [
   ...(letters.includes('e') ? ['errexit'] : []),
+  ...(letters.includes('E') ? ['errtrace'] : []),
   ...(letters.includes('u') ? ['nounset'] : []),
 ];
-export const shebangOptions = (text: string): Set<string> => new Set(optionsIn(/^#!.{0,80}sh +(-[a-z]+)/.exec(text)?.[1] ?? ''));
+export const shebangOptions = (text: string): Set<string> => new Set(optionsIn(/^#!.{0,80}sh +(-[a-zE]+)/.exec(text)?.[1] ?? ''));
 
 function restoreVariables({ shadowed, variables }: State): void {
   const results = [...shadowed].flatMap(([name, target]) =>
@@ -38,7 +39,10 @@ export function callFunction(state: State, { body, script }: { body: Executable;
     () => {
       const { stdout, guard } = state;
       const output = outputOf(state);
+      const { errorTrap } = state;
+      state.errorTrap = inheritedErrorTrap(state);
       const status = context.nested(state.at, () => execute(state, body));
+      state.errorTrap ??= errorTrap;
       // The caller names the output, because another call of the function may print something else.
       const [local] = args.length > 0 ? (/^\uFDD0(\w+)\uFDD1\n?$/.exec(state.stdout.slice(stdout.length))?.slice(1) ?? []) : [];
       if (local !== undefined && state.shadowed.has(local.replace(/_\d+$/, ''))) state.stdout = `${stdout}${UNKNOWN_OUTPUT}\n`;
@@ -96,6 +100,7 @@ export function callScript(state: State, script: Script, args: readonly string[]
     return runScript(child, script);
   };
   return inSubshell(state, run, {
+    ...NEW_SHELL,
     args,
     options: new Set([...shebangOptions(script.text), ...(options ?? [])]),
     caller: undefined,

@@ -14,6 +14,8 @@ import { inputOf } from './streams.js';
 /** A command that a function received as its arguments is reported where the function is called. */
 const FORWARDS_ARGUMENTS = /\$\{?[@*]|^eval\s|^"?\$\{?\w+\}?"?$|^ssh\s.*\s"?\$\{?\w+\}?"?$|\s"\$\{?(?:cmd|command)\}?"$/;
 
+const SUBSTITUTES = /\$\((?!\()|`/;
+
 export function runCommand(state: State, node: Syntax.Command): Status {
   state.at = state.caller && FORWARDS_ARGUMENTS.test(textOf(state, node)) ? state.caller : spanOf(state, node);
   state.session.context.interpreted(spanOf(state, node));
@@ -25,7 +27,7 @@ export function runCommand(state: State, node: Syntax.Command): Status {
       return redirected(state, node.redirects, (writes) =>
         afterWriting(state, writes, () => print(state, node.redirects[0]?.operator === '<' ? (inputOf(state) ?? UNKNOWN_OUTPUT) : '')),
       );
-    return /\$\((?!\()|`/.test(textOf(state, node)) ? state.status : 0;
+    return SUBSTITUTES.test(textOf(state, node)) ? state.status : 0;
   }
   if (DECLARATIONS.has(node.name.value)) {
     noteExports(state, textOf(state, node));
@@ -33,6 +35,8 @@ export function runCommand(state: State, node: Syntax.Command): Status {
   }
   const words = expandWords(state, [node.name, ...node.args]);
   if (state.jump?.cause) return 1;
+  // Without a command name, the status is that of the last substitution (bash(1), SIMPLE COMMAND EXPANSION).
+  if (words.length === 0 && SUBSTITUTES.test(node.name.text)) return state.status;
   state.commandText = textOf(state, node);
   const before = assignments.map(({ name }) => [name, state.variables.get(name)] as const);
   const run = (writes: readonly string[]): Status => {

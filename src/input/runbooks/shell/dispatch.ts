@@ -27,7 +27,7 @@ import { query } from './queries.js';
 import { RUNNERS } from './runners.js';
 import { folderInRepository, pathIn, relativeTo, repositoryRoot } from './script.js';
 import { print, report, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
-import { addSteps } from './steps.js';
+import { attemptSteps } from './failures/attempts.js';
 import { withTimeLimit } from './time-limits.js';
 import { traceCommand } from './trace.js';
 import { timerFor } from './timers.js';
@@ -67,9 +67,9 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   const directory = playbook === undefined ? state.directory : folderInRepository(state, playbook);
   const located = withFullPaths(state, command);
   if (lookUp(FILTERS, program) && hasSideEffect(located)) return runProgram(state, located);
-  const awaited = awaitStaticPods(state, program, args);
+  const awaited = awaitStaticPods(state, program, args) ?? answerNextWave(state, program, command);
   if (awaited !== undefined) return awaited;
-  if (applyUpgradePlans(state, program, args) || answerNextWave(state, program, command)) return 0;
+  if (applyUpgradePlans(state, program, args)) return 0;
   const output = query(state, program, args);
   if (output || lookUp(FILTERS, program)) {
     print(state, output?.text ?? `${UNKNOWN_OUTPUT}\n`);
@@ -77,7 +77,8 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   }
   const script = /[./]/.test(name) ? findScript(state, name, isShellFile) : undefined;
   if (script) return callScript(state, script, args);
-  if (program === 'make' && runMake(state, command)) return 0;
+  const made = program === 'make' ? runMake(state, command) : undefined;
+  if (made !== undefined) return made;
   const recipes = runRecipes(state, program, command);
   if (recipes) return recipes.status;
   const listing =
@@ -97,7 +98,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
     { openShell, directory },
   );
   if (!steps) return runProgram(state, withSelectedNodes(state, program, located));
-  addSteps(state, steps);
+  if (!attemptSteps(state, steps)) return 1;
   return print(state, `${UNKNOWN_OUTPUT}\n`);
 }
 

@@ -8,7 +8,7 @@ import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { isNodePath } from '../commands/node-paths.js';
 import { parseCommand } from '../commands/parse.js';
 import { isTool, traitsOf } from '../commands/programs.js';
-import { commandSteps, downloadsBinary, endangersNode, isRefused } from '../commands/steps.js';
+import { commandSteps, downloadsBinary, endangersNode, gateTimeout, isRefused } from '../commands/steps.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
 import type { StepDocument } from '../runbook.js';
 import { HYPERVISOR } from './aliases.js';
@@ -22,6 +22,9 @@ import { displayPath } from './script.js';
 import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { addSteps, isDisruptive, isUnrecognized } from './steps.js';
 import { scalarOf } from './variables.js';
+import { attemptSteps } from './failures/attempts.js';
+import { evidentConsequence } from './failures/evident.js';
+import { withTimeout } from '../failures.js';
 
 /** The address of a chat or notification service, or a variable that is named after one. */
 const NOTIFIES =
@@ -59,9 +62,6 @@ function scripted(state: State, document: StepDocument, [program = '', ...args]:
   // The default duration of an unknown command would pass for a wait between two reboots.
   return [isHarmless && !hasTarget(document) && !succeeds(program) ? { duration: '1s', ...document } : document];
 }
-
-export const ignoresFailure = ({ isTolerated, isTested, options, session }: State): boolean =>
-  isTolerated || !(isTested || options.has('errexit') || session.stopsOnFailure);
 
 /** Whether a script runs a command on a jump host or a hypervisor, which the command does not disrupt. */
 function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boolean {
@@ -114,7 +114,6 @@ export function runProgram(state: State, called: SimpleCommand): Status {
           text: commandText(state, command),
           inventory: session.context.inventory,
           isTyped: state.isTyped,
-          ignoresFailure: ignoresFailure(state) && !session.interactive && !state.fails,
         });
   if (documents.some((document) => document['action'] === 'cordon' || isDisruptive({ document }))) {
     noteKubeconfig(state, command, hasActed);
@@ -152,12 +151,14 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {
     if (state.fails) return Number(!observe(state, 'etcd-healthy'));
     // This check does not wait, so it protects only a script that stops when it fails.
-    if (ignoresFailure(state)) return 0;
+    const consequence = evidentConsequence(state);
+    if (consequence?.kind === 'continue' && !consequence.fails) return 0;
   }
-  addSteps(
-    state,
-    documents.flatMap((document) => scripted(state, document, command.words)).map((document) => ({ at, document })),
-  );
+  const text = state.producer;
+  const steps = documents
+    .flatMap((document) => scripted(state, document, command.words))
+    .map((document) => withTimeout({ at, document }, gateTimeout(text, document)));
+  if (!attemptSteps(state, steps)) return 1;
   const isKnown =
     documents.some((document) => !isUnrecognized(document) || isDisruptive({ document })) ||
     (succeeds(program) && !/check|needs/.test(command.words.join()));

@@ -12,8 +12,9 @@ import { expandText } from './expand.js';
 import { runLoop } from './loops.js';
 import { enterPart } from './pasted-lines.js';
 import { capture, inSubshell, runStatements, startJob } from './processes.js';
-import { type Executable, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
-import { addSteps } from './steps.js';
+import { type Executable, hasFailedSince, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
+import { attemptSteps } from './failures/attempts.js';
+import { handleError } from './failures/errexit.js';
 import { testExpression } from './tests.js';
 import { traceSyntax } from './trace.js';
 import { variableAdvice } from './unknowns.js';
@@ -21,6 +22,7 @@ import { arrayOf, scalarOf } from './variables.js';
 import { isReadOnlyCommand } from '../commands/steps.js';
 import { redirected } from './redirections.js';
 import { withInput, withPipe } from './streams.js';
+import type { RunbookStep } from '../runbook.js';
 
 export function execute(state: State, node: Executable): Status {
   state.session.context.spend(state.at, 0.2);
@@ -28,16 +30,31 @@ export function execute(state: State, node: Executable): Status {
   traceSyntax(state, node);
   const observed = state.observations.length;
   const { length } = state.steps;
+  const { frame, failure, script, processDepth } = state;
+  state.frame = { node, script, processDepth, parent: frame };
   state.status = run(state, node);
+  state.frame = frame;
   if (state.jump?.cause) state.status ||= 1;
   if (node.type === 'Command' && state.isTested && state.steps.length === length && probesStoppedHost(state, observed))
     state.status = undefined;
   if (state.listsCommands && state.steps.length === length) listCommand(state, node);
   // A query can fail here only because the inventory is incomplete, and that must not hide the rest of the script.
   const isCertain = state.observations.length === observed && endsOnFailure(state, node);
-  if (state.status && isCertain && !state.isTested && state.options.has('errexit'))
+  if (state.failure) afterFailure(state, node, isCertain, failure);
+  else if (state.status && isCertain && !state.isTested && state.options.has('errexit'))
     state.jump ??= { kind: 'exit', levels: 1, at: spanOf(state, node), cause: causeOfFailure(state, node) };
   return state.status;
+}
+
+/** In a replay. `before` is the failure as it was before the node ran. */
+function afterFailure(state: State, node: Executable, isCertain: boolean, before: State['failure']): void {
+  const isDeclared = node.type === 'Statement' && state.script.directives.has(node);
+  if (!isDeclared && !endsOnFailure(state, node)) return;
+  const hasFailed = hasFailedSince(state, before);
+  // The command has run, so no earlier branch has left its function or script.
+  if (hasFailed) Object.assign(state, { mayHaveReturned: false, mayHaveExited: false });
+  const latest = state.observations.at(-1);
+  if (state.status && (isCertain || hasFailed || (latest && state.failure?.unmet?.(latest)))) handleError(state);
 }
 
 /** The commands to which `set -e` applies. A search among pods may fail only because the inventory leaves some out. */
@@ -115,7 +132,7 @@ function runStatement(state: State, node: Syntax.Statement): Status {
   return node.background ? startJob(state, perform) : perform(state);
 }
 
-function runDirective(state: State, comment: Comment, replaced: Syntax.Statement): 0 {
+function runDirective(state: State, comment: Comment, replaced: Syntax.Statement): Status {
   visitShell(replaced, (node) => void (node.type === 'Command' && state.session.visited.add(node)));
   const at = state.script.locate(comment.span);
   const text = comment.text.replaceAll(/\$(?:\w+|\{\w+\})/g, (reference) => {
@@ -125,13 +142,22 @@ function runDirective(state: State, comment: Comment, replaced: Syntax.Statement
   if (/^\s*premortem:\s*skip/.test(text)) state.session.context.skip(spanOf(state, replaced), 'premortem: skip');
   if (hasUnknown(text) && !/^\s*premortem:\s*skip/.test(text))
     report(state, 'error', 'this comment depends on an unknown value and is not simulated', variableAdvice(state, text), at);
-  else addSteps(state, directiveSteps(text, at, state.hosts) ?? []);
+  else return runDeclared(state, directiveSteps(text, at, state.hosts) ?? [], replaced);
   return 0;
+}
+
+/** The declared steps stand for the whole statement, except for a final `|| handler`. */
+function runDeclared(state: State, steps: readonly RunbookStep[], { command }: Syntax.Statement): Status {
+  const handler = command.type === 'AndOr' && command.operators.at(-1) === '||' ? command.commands.at(-1) : undefined;
+  const suspendsErrexit = state.suspendsErrexit || handler !== undefined;
+  if (scoped(state, { suspendsErrexit }, () => attemptSteps(state, steps))) return 0;
+  state.status = 1;
+  return handler ? execute(state, handler) : 1;
 }
 
 function runPipeline(state: State, { commands, prefixes }: Syntax.Pipeline): Status {
   const isNegated = prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1;
-  const status = scoped(state, { isTested: state.isTested || isNegated }, () =>
+  const status = scoped(state, isNegated ? { isTested: true, suspendsErrexit: true } : {}, () =>
     commands.length === 1 ? execute(state, commands[0]!) : pipe(state, commands),
   );
   return isNegated && !state.jump ? statusOf(negate(succeeded(status))) : status;

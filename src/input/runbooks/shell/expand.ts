@@ -21,12 +21,17 @@ const expanderOf = (state: State): Expander => ({
   words: (word) => expandWords(state, [word]),
 });
 
+/** Bash clears `-e` in a command substitution (bash(1), COMMAND EXECUTION ENVIRONMENT). */
+const substitutionOptions = ({ options }: State): State['options'] =>
+  options.has('inherit_errexit') ? options : new Set([...options].filter((name) => name !== 'errexit'));
+
 function substitute(state: State, script: Syntax.ParsedScript | undefined, inherited: Pick<State, 'descriptors'> = state): string {
   if (!script) return UNKNOWN_OUTPUT;
   const { source, commands } = script;
   const child = capture(state, (inner) => (source === undefined ? runStatements(inner, commands) : runText(inner, source)), {
     ...withPipe(inherited),
     isTested: true,
+    options: substitutionOptions(state),
   });
   state.status = child.status;
   return child.stdout;

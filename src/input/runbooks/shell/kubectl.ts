@@ -15,7 +15,8 @@ import { stepOf } from '../documents.js';
 import { nodesOf } from '../hosts.js';
 import { attempt, splitLines } from '../text/evaluation.js';
 import { upgradePlanSteps } from '../upgrade-manifests.js';
-import { ignoresFailure } from './effects.js';
+import { attemptSteps } from './failures/attempts.js';
+import { withTimeout } from '../failures.js';
 import { readFile } from './script.js';
 import { report, spender, type State, type Status, viewOf } from './state.js';
 import { addSteps } from './steps.js';
@@ -61,17 +62,14 @@ export function awaitStaticPods(state: State, program: string, args: readonly st
   );
   if (pods.length === 0 || pods.some(([, node]) => hasStaleStatus(state.changes, node))) return undefined;
   const timeout = value('timeout') ?? DEFAULT_WAIT_TIMEOUT;
-  const limit = ignoresFailure(state) && !state.fails && /^(?:\d+[hms])+$/.test(timeout) && { continueAfter: timeout };
+  const limit = /^(?:\d+[hms])+$/.test(timeout) ? timeout : undefined;
   const nodes = pods.filter(([component]) => component !== 'etcd').map(([, node]) => node);
   const gates = [
     ...(nodes.length > 0 ? [{ gate: 'apiserver-ready', nodes }] : []),
     ...(nodes.length < pods.length ? [{ gate: 'etcd-healthy' }] : []),
   ];
-  addSteps(
-    state,
-    gates.map((gate) => ({ at: state.at, document: { action: 'gate', ...gate, ...limit } })),
-  );
-  return 0;
+  const steps = gates.map((gate) => withTimeout({ at: state.at, document: { action: 'gate', ...gate } }, limit));
+  return attemptSteps(state, steps) ? 0 : 1;
 }
 
 /** An object that may have an effect of its own. */

@@ -18,6 +18,8 @@ export interface Loop {
   readonly at: FileSpan;
   /** Prepares the iteration with this index, and says whether it runs. */
   readonly enter: (state: State, index: number) => boolean | undefined;
+  /** The number of its items, if it has a list. */
+  readonly length?: number;
   readonly mayPoll: boolean;
   /** It counts attempts, and can be left early. */
   readonly mayRetry: boolean;
@@ -72,7 +74,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
     return index < items.length;
   };
   const counts = items.length > 1 && items.every((item) => /^\d+$/.test(item));
-  return { node, at, enter, mayPoll: retries && counts, mayRetry: canLeave && counts };
+  return { node, at, enter, length: items.length, mayPoll: retries && counts, mayRetry: canLeave && counts };
 }
 
 /** Runs the body once, and says whether it leaves the loop. A `break` stays pending. */

@@ -6,19 +6,21 @@ import { reportConsumedInput } from './early-ends.js';
 import { type Loop, type LoopNode, loopOf, runBody } from './loop-forms.js';
 import { forgetOutcome, opaqueGate } from './polling.js';
 import { runAsGate } from './polling-loops.js';
-import { fork, report, type State, type Status, textOf } from './state.js';
+import { fork, hasFailedSince, report, scoped, type State, type Status, textOf } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor, unknownInputs } from './unknowns.js';
 import { lastsUntilTimeLimit } from './time-limits.js';
 import { watchesJob } from './waiting.js';
 import { inputOf } from './streams.js';
+import { checkRetries } from './failures/retries.js';
 
-function leave(state: State): Status {
+/** `failure` is that of the state before the loop. */
+function leave(state: State, failure: State['failure']): Status {
   const { jump } = state;
   if (jump?.kind === 'exit') state.jump = { ...jump, endsLoop: true };
   if (jump?.kind === 'return' || jump?.kind === 'exit') return state.status;
   state.jump = jump && jump.levels > 1 ? { ...jump, levels: jump.levels - 1 } : undefined;
-  return 0;
+  return !jump && hasFailedSince(state, failure) ? state.status : 0;
 }
 
 const stepsBetween = ({ steps }: State, from: number | undefined, to?: number): string => JSON.stringify(steps.slice(from, to));
@@ -54,11 +56,13 @@ function reportOpenEnd(state: State, { node, at }: Loop, start: number): void {
 function unroll(state: State, loop: Loop): number[] {
   const starts: number[] = [];
   const isOpenEnded = loop.node.type === 'While' && loop.mayPoll;
+  const { iteration } = state;
   for (let index = 0; ; index++) {
     if (index > LIMITS.iterations) throw new RunbookError(loop.at, `this loop does not end within ${LIMITS.iterations} iterations`);
     const before = isOpenEnded ? fork(state) : state;
     const observed = state.observations.length;
-    const { guesses } = state;
+    const { guesses, failure, status } = state;
+    if (!loop.mayPoll && !loop.mayRetry) state.iteration = `${iteration}/${index}`;
     const input = inputOf(state);
     starts.push(state.steps.length);
     const enters = loop.enter(state, index);
@@ -66,9 +70,15 @@ function unroll(state: State, loop: Loop): number[] {
     if (enters === false && loop.node.type === 'While')
       for (const step of state.steps.splice(starts.at(-1)!))
         state.steps.push(step.document['action'] === 'drain' ? { ...step, document: { ...step.document, repeats: true } } : step);
+    if (enters === false && !state.jump) state.status = index === 0 ? 0 : status;
     if (enters === false || state.jump) return starts;
     const stdin = inputOf(state);
     if ((enters || index === 0) && runBody(state, loop)) return starts;
+    if (enters && hasFailedSince(state, failure) && !state.failure?.isOver) {
+      if (isOpenEnded && failure) checkRetries(state, loop, index, before.variables);
+      if (state.jump) return starts;
+      continue;
+    }
     if (stdin !== input) reportConsumedInput(state, stdin, starts.at(-1)!);
     if (loop.mayRetry && state.guesses !== guesses && triesAgain(state, starts)) {
       state.steps.length = starts.pop()!;
@@ -108,15 +118,16 @@ function isSamePoll(state: State, starts: readonly number[], observed: number): 
 }
 
 export function runLoop(state: State, node: LoopNode): Status {
+  const { failure, iteration } = state;
   const loop = loopOf(state, node);
   if (node.type === 'While' && watchesJob(state, node)) return 0;
-  if (loop.mayPoll && runAsGate(state, loop)) return leave(state);
+  if (loop.mayPoll && runAsGate(state, loop)) return leave(state, failure);
   const hadJobs = state.jobs.length > 0;
   const lastJob = state.variables.get('!');
-  const starts = unroll(state, loop);
+  const starts = scoped(state, { iteration }, () => unroll(state, loop));
   if (starts.length > 1 && !state.listsCommands && !hadJobs && state.jobs.length === 0 && state.variables.get('!') === lastJob) {
     const iterations = starts.map((start, index) => state.steps.slice(start, starts[index + 1]));
     state.steps = [...state.steps.slice(0, starts[0]), ...inBatches(iterations, 1, loop.at)];
   }
-  return leave(state);
+  return leave(state, failure);
 }

@@ -1,12 +1,11 @@
 /** Runs the recipes of `make TARGET` through the interpreter. Every target counts as out of date. */
 import { formatCommand, hasUnknown, parseShell, type SimpleCommand } from '../../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
-import { ignoresFailure } from './effects.js';
 import { expandMake, type MakeEnvironment, type Makefile, readMakefile, type RecipeLine } from './makefile.js';
 import { inSubshell, runScript } from './processes.js';
 import { absolutePath, findFile, loadScript, pathIn } from './script.js';
 import { folderOf } from '../../../source/paths.js';
-import type { State } from './state.js';
+import { hasFailedSince, NEW_SHELL, type State, type Status } from './state.js';
 import { scalarOf } from './variables.js';
 
 /** The recipe lines of the goals and their prerequisites, expanded and in order. Undefined if a rule is not understood. */
@@ -29,8 +28,11 @@ function recipesOf(makefile: Makefile, goals: readonly string[], environment: Ma
   return !makefile.isOpaque && goals.every(visit) ? lines : undefined;
 }
 
-/** Whether the call was understood. If not, nothing has been added. */
-export function runMake(state: State, command: SimpleCommand): boolean {
+/** The status of make after a recipe has failed (make(1), EXIT STATUS). */
+const FAILED = 2;
+
+/** Undefined if the call is not understood. Then nothing has been added. */
+export function runMake(state: State, command: SimpleCommand): Status {
   const { operands, unknown, value } = parseArguments(
     command.words.slice(1),
     'C|directory= f|file= s|silent B|always-make no-print-directory',
@@ -39,7 +41,7 @@ export function runMake(state: State, command: SimpleCommand): boolean {
   const goals = operands.filter((operand) => !settings.includes(operand));
   const folder = value('directory') ?? '.';
   const found = findFile(state, `${folder}/${value('file') ?? 'Makefile'}`);
-  if (!found || unknown.length > 0 || goals.length === 0) return false;
+  if (!found || unknown.length > 0 || goals.length === 0) return undefined;
   const { context } = state.session;
   const directory = value('file') === undefined ? folderOf(found.file) : pathIn(state.directory, folder);
   const given = new Map(settings.map((setting) => [setting.split('=', 1)[0]!, setting.slice(setting.indexOf('=') + 1)]));
@@ -55,12 +57,11 @@ export function runMake(state: State, command: SimpleCommand): boolean {
   readMakefile(makefile, found.file, found.text, environment);
   const lines = recipesOf(makefile, goals, environment)?.map(({ text, at }) => {
     const [prefix] = /^[\s@+-]*/.exec(text)!;
-    // Only the last command of a line can stop make, and a script may go on after make has failed.
-    const stopsMake = !prefix.includes('-') && !text.includes(';') && (state.session.interactive || !ignoresFailure(state));
+    const stopsMake = !prefix.includes('-');
     return { at, text: text.slice(prefix.length), stopsMake };
   });
   // A line that starts with a function, such as $(call ...) or $(eval ...), can do anything.
-  if (!lines || lines.some(({ text }) => hasUnknown(text.slice(0, 1)) || parseShell(text).problems.length > 0)) return false;
+  if (!lines || lines.some(({ text }) => hasUnknown(text.slice(0, 1)) || parseShell(text).problems.length > 0)) return undefined;
   const exported = [...makefile.variables.keys()]
     .filter((name) => /^\w+$/.test(name) && (makefile.exported.has(name) || makefile.exported.has('*')))
     .map((name) => [name, expandMake(`$(${name})`, makefile, environment)] as const);
@@ -72,7 +73,9 @@ export function runMake(state: State, command: SimpleCommand): boolean {
         loadScript(text, () => at),
       );
     };
-    inSubshell(state, run, { directory, args: [], options: new Set(stopsMake ? ['errexit'] : []), caller: undefined, isTyped: false });
+    const { failure } = state;
+    const status = inSubshell(state, run, { ...NEW_SHELL, directory, args: [], options: new Set(), caller: undefined, isTyped: false });
+    if (status && stopsMake && hasFailedSince(state, failure)) return FAILED;
   }
-  return true;
+  return 0;
 }

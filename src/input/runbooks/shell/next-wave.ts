@@ -11,13 +11,13 @@ import { workloadsWithRemedy } from '../../../kubernetes/procedure/waves/prepara
 import { backupSteps, controlPlaneSteps, stepLine, waveSteps } from '../../../kubernetes/procedure/waves/steps.js';
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
-import { commandSteps } from '../commands/steps.js';
+import { commandSteps, gateTimeout } from '../commands/steps.js';
 import { nodesOf } from '../hosts.js';
 import { workDocuments } from '../plan/work-documents.js';
-import { ignoresFailure } from './effects.js';
+import { attemptSteps } from './failures/attempts.js';
+import { withTimeout } from '../failures.js';
 import { runText } from './processes.js';
-import { print, report, type State } from './state.js';
-import { addSteps } from './steps.js';
+import { print, report, type State, type Status } from './state.js';
 import { entriesOf } from './variables.js';
 import { readWorkWith } from './work.js';
 
@@ -34,6 +34,9 @@ const BOOKKEEPING: ReadonlySet<WaveStep['verb']> = new Set(['mark', 'identify', 
 
 /** The playbook passes the printed script to every step. A short command that runs it costs far fewer operations than its text. */
 const RUN_SCRIPT = '--as-printed-script';
+
+/** The exit status if the cluster has not recovered. */
+const NOT_RECOVERED = 3;
 
 type NamedNode = ReturnType<typeof nodesOf>[number];
 
@@ -115,30 +118,27 @@ function stepsOfNextWave(state: State, inventory: Inventory, options: Arguments)
   });
 }
 
-/** Adds the wait of the gate, and prints the answer for the next node. False for any other command. */
-export function answerNextWave(state: State, program: string, { words }: SimpleCommand): boolean {
+/** Adds the wait of the gate, and prints the answer for the next node. Undefined for any other command. */
+export function answerNextWave(state: State, program: string, { words }: SimpleCommand): Status {
   const { inventory } = state.session.context;
-  if (program !== 'premortem' || words[1] !== 'waves' || !inventory) return false;
+  if (program !== 'premortem' || words[1] !== 'waves' || !inventory) return undefined;
   if (words[2] === '--print-script' || words[2] === RUN_SCRIPT) {
     if (words[2] === RUN_SCRIPT) runText(state, SCRIPT);
     else print(state, `premortem waves ${RUN_SCRIPT}\n`);
-    return true;
+    return 0;
   }
   const options = parseArguments(words.slice(2), FLAGS);
   const { operands, value, has } = options;
   if (!words.includes('--next') || [...operands, value('selector') ?? ''].some(hasUnknown) || has('format', 'output', 'current'))
-    return false;
+    return undefined;
   const lines = has('maintenance')
     ? stepsOfNextWave(state, inventory, options).map(stepLine)
     : [takeNextNode(state, inventory, selectedNodes(inventory, options), value('to')) ?? []].flat();
 
   const timing = ['since', 'wait', 'settle'].flatMap((name) => (value(name) === undefined ? [] : [`--${name}`, value(name)!]));
   const gate = { words: ['premortem', 'gate', ...timing], environment: {}, writes: [] };
-  const documents = commandSteps(gate, { inventory, ignoresFailure: ignoresFailure(state) });
-  addSteps(
-    state,
-    documents.map((document) => ({ at: state.at, document })),
-  );
+  const steps = commandSteps(gate, { inventory }).map((document) => withTimeout({ at: state.at, document }, gateTimeout(gate.words.join(' '), document)));
+  if (!attemptSteps(state, steps)) return NOT_RECOVERED;
   report(
     state,
     'info',
@@ -146,5 +146,5 @@ export function answerNextWave(state: State, program: string, { words }: SimpleC
     'premortem waves forecasts the waves that it chooses',
   );
   print(state, lines.map((line) => `${line}\n`).join(''));
-  return true;
+  return 0;
 }

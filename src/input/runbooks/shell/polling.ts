@@ -4,7 +4,7 @@
  */
 import { showUnknown, unknownValue } from '../../../source/shell.js';
 import type { Condition } from '../cluster/view.js';
-import { leavesOf, onlyWaits } from '../groups.js';
+import { hasTarget, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { leavesWithSuccess } from './branches.js';
 import { rebootJobGate } from './idioms.js';
@@ -122,8 +122,11 @@ export function analyzePoll(
     const actions = final === success ? final.steps.filter((step) => onlyPrompts || leavesOf([step]).some(acts) || isNewGate(step)) : [];
     return { steps: onlyPrompts ? actions : [...gates, ...rest.filter(onlyWaits), opaqueGate(state, text, at), ...actions], final };
   }
-  if (gates.length > 0)
-    return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: failing(String(gates.at(-1)!.document['gate'])) };
+  const last = gates.at(-1)?.document;
+  if (last) {
+    const nodes = hasTarget(last) ? new Set(namedNodes(last)) : undefined;
+    return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: failing(String(last['gate']), nodes) };
+  }
   if (/\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
     report(
       state,

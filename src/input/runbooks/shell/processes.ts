@@ -4,7 +4,7 @@ import { detached } from '../delays.js';
 import { inParallel, onlyWaits } from '../groups.js';
 import { reportEarlyEnd, severityOfLoss } from './early-ends.js';
 import { embeddedScript } from './script.js';
-import { fork, type Job, mergeEffects, report, scoped, type Script, type State, type Status } from './state.js';
+import { fork, hasFailedSince, inheritedErrorTrap, type Job, mergeEffects, report, scoped, type Script, type State, type Status } from './state.js';
 import { mergeStreams } from './streams.js';
 
 export function runStatements(state: State, statements: readonly Syntax.Statement[]): Status {
@@ -30,7 +30,12 @@ export const runText = (state: State, text: string): Status => runScript(state, 
 export function runExitTrap(state: State): void {
   const trap = state.exitTrap;
   state.exitTrap = undefined;
-  if (trap) scoped(state, { jump: undefined, at: trap.at, status: state.status ?? 0 }, () => runText(state, trap.text));
+  if (!trap) return;
+  const { status } = state;
+  state.status = scoped(state, { jump: undefined, at: trap.at, status: status ?? 0 }, () => {
+    const own = runText(state, trap.text);
+    return state.jump?.kind === 'exit' && status !== undefined ? own : status;
+  });
 }
 
 /** Runs a child process and returns its final state. The caller places its steps and its output. */
@@ -39,6 +44,8 @@ export function spawn(state: State, run: (child: State) => Status, overrides: Pa
     jobs: [],
     parentJobs: state.jobs.length > 0 ? state.jobs : state.parentJobs,
     exitTrap: undefined,
+    errorTrap: inheritedErrorTrap(state),
+    processDepth: state.processDepth + 1,
     mayHaveExited: false,
     leavesLoop: false,
     ...overrides,
@@ -74,12 +81,13 @@ export const ORPHAN = 0;
 export const FIRST_JOB = 1000;
 
 export function startJob(state: State, run: (child: State) => Status): 0 {
-  const { at, seconds } = state;
+  const { at, seconds, failure } = state;
   const child = spawn(state, run);
   awaitJobs(child);
   const id = (Number(state.variables.get('!')) || FIRST_JOB) + 1;
   state.variables.set('!', `${id}`);
   state.seconds = seconds;
+  if (hasFailedSince(state, failure)) state.failure = { ...state.failure!, job: { id, status: child.status, isRunning: true } };
   const actions = child.steps.filter(({ document }) => document['action'] !== 'wait');
   const onlyReboots = actions.length === 1 && actions[0]!.document['async'] === true && actions[0]!.document['action'] === 'reboot';
   if (onlyReboots && state.hosts) state.steps.push(...detached(child.steps));
@@ -100,6 +108,9 @@ export function awaitJobs(state: State, isAwaited: (job: Job) => boolean = () =>
     const foreground = state.steps.splice(position);
     state.steps.push(...inParallel([...together.map(({ steps }) => steps), foreground], at));
   }
+  const failed = state.failure?.job;
+  const hasFailed = ({ id }: Job): boolean => id === failed?.id;
+  if (failed && state.jobs.filter(hasFailed).some(isAwaited)) state.failure = { ...state.failure!, job: { ...failed, isRunning: false } };
   state.jobs = jobs;
 }
 

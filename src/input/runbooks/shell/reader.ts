@@ -13,6 +13,8 @@ import type { State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor } from './unknowns.js';
 import { emptyLoopAround, leavesNodesOut } from './unreached.js';
+import { withFailureFields } from '../failures.js';
+import { resolveFailures } from './failures/replay.js';
 
 /** The arguments after `--`, or else `--var 1=...`, `--var 2=...`. Those that are left out or added are unknown. */
 function argumentsOf({ args, variables }: RunbookContext, added: number): readonly string[] {
@@ -115,7 +117,7 @@ export const shellReader: RunbookReader = {
     const host = context.variables.get('HOSTNAME');
     const variables = new Map([['0', absolutePath(file)]]);
     const run = mostCompleteRun(context, (own, forced, addedArguments) => {
-      const state = initialState(own, script, { stopsOnFailure: false, variables, forced });
+      const state = initialState(own, script, { isSupervised: false, variables, forced });
       state.session.scripts.set(file, script);
       const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
       return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
@@ -123,6 +125,7 @@ export const shellReader: RunbookReader = {
     for (const problem of run.problems) context.report(problem);
     reportAddedArguments(run, context);
     reportEnd(run, context);
-    return run.state.steps;
+    resolveFailures(run.initial, run.state);
+    return withFailureFields(run.state.steps);
   },
 };

@@ -12,7 +12,7 @@ import { givenNodeList } from './input-names.js';
 import { logIn } from './pasted-lines.js';
 import { awaitJobs, capture, inSubshell, runText, spawn, startJob } from './processes.js';
 import { readFile } from './script.js';
-import { observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { NEW_SHELL, observe, print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { isDisruptive } from './steps.js';
 import { outputName } from './unknowns.js';
 import { isAnonymous } from './variables.js';
@@ -37,6 +37,7 @@ export function onHost(state: State, destination: string, run: (remote: State) =
   const outer = state.written;
   const { status, stdout } = capture(state, run, {
     ...withPipe(withInput({ descriptors: new Map() }, inputOf(state))),
+    ...NEW_SHELL,
     hosts,
     written,
     variables: new Map(),

@@ -23,6 +23,8 @@ interface Inputs {
 
 export interface Run {
   readonly inputs: Inputs;
+  /** A copy of the state before the first command. */
+  readonly initial: State;
   readonly state: State;
   readonly status: Status;
   readonly problems: readonly RunbookProblem[];
@@ -91,8 +93,9 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
       outer.spend(at, operations);
     };
     const state = start({ ...context, spend }, forced, inputs.addedArguments);
+    const initial = { ...state, variables: new Map(state.variables) };
     const { status } = runToEnd(state);
-    return { state, status, inputs, problems: context.problems, unreached: unreachedCommands(state) };
+    return { initial, state, status, inputs, problems: context.problems, unreached: unreachedCommands(state) };
   };
   const tried = new Set<string>();
   const mayGoOn = (): boolean => tried.size < MOST.attempts && spent < MOST.operations;

@@ -1,7 +1,7 @@
 /** Interprets shell fragments for the readers of other formats, and for `action: run`. */
 import type { Span } from '../../../source/source.js';
 import { inParallel } from '../groups.js';
-import type { FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
+import type { Consequence, FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
 import { reportEarlyEnd } from './early-ends.js';
 import { execute } from './execute.js';
 import { analyzePoll } from './polling.js';
@@ -10,13 +10,17 @@ import { loadScript } from './script.js';
 import { folderOf } from '../../../source/paths.js';
 import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
 import { withPipe } from './streams.js';
+import { memoize } from '../../../model/memoize.js';
+import { withFailureFields } from '../failures.js';
+import { resolveFailures } from './failures/replay.js';
+import { scratchContext } from './failures/scratch.js';
 
 export interface ShellOptions {
   readonly variables?: ReadonlyMap<string, string>;
   /** A person types the commands, waits for reboots and stops at errors. */
   readonly interactive?: boolean;
-  /** False for a script of its own, which goes on after a failed command. */
-  readonly stopsOnFailure?: boolean;
+  /** False for a script or a task, which goes on after a failed command. The caller then applies `withFailureFields`. */
+  readonly isSupervised?: boolean;
   readonly forced?: Session['forced'];
 }
 
@@ -50,17 +54,21 @@ export interface Shell {
   readonly run: (fragment: ShellFragment) => ShellResult;
 }
 
+const scratchContextOf = memoize(scratchContext);
+
 export function initialState(
   context: RunbookContext,
   script: Script,
-  { variables, interactive = false, stopsOnFailure = true, forced = new Map() }: ShellOptions = {},
+  { variables, interactive = false, isSupervised = true, forced = new Map() }: ShellOptions = {},
 ): State {
   const at = script.locate({ start: 0, end: 0 });
   return {
     session: {
       context,
       interactive,
-      stopsOnFailure,
+      isSupervised,
+      sites: new Map(),
+      scratchContext: () => scratchContextOf(context),
       execute,
       openShell,
       scripts: new Map(),
@@ -81,7 +89,6 @@ export function initialState(
       unknownLists: new Set(),
       sampleValues: new Map(),
       emptyLoops: [],
-      timeouts: new Map(),
       clusterPolls: new Map(),
     },
     script,
@@ -100,7 +107,14 @@ export function initialState(
     status: 0,
     isTyped: interactive,
     isTested: false,
-    isTolerated: false,
+    suspendsErrexit: false,
+    errorTrap: undefined,
+    frame: undefined,
+    processDepth: 0,
+    iteration: '',
+    history: undefined,
+    failure: undefined,
+    isTentative: false,
     jump: undefined,
     actions: 0,
     origins: new Map(),
@@ -142,6 +156,14 @@ export function runToEnd(state: State): ShellResult {
   return { steps: state.steps, stdout: state.stdout, status };
 }
 
+/** Like `runToEnd`, and finds what follows the failure of each step. */
+export function runWithFailures(state: State, known?: Map<string, Consequence>): ShellResult {
+  const start = { ...state, variables: new Map(state.variables) };
+  const result = runToEnd(state);
+  resolveFailures(start, state, known);
+  return state.session.isSupervised ? { ...result, steps: withFailureFields(result.steps) } : result;
+}
+
 function scriptOf({ text, at, locate }: ShellFragment): Script {
   const isLiteral = text.length === at.end - at.start;
   const toFile = locate ?? (({ start, end }: Span): Span => (isLiteral ? { start: at.start + start, end: at.start + end } : at));
@@ -152,11 +174,14 @@ function runPolled(state: State, until: ShellFragment['until'] = ({ status }) =>
   const { script, at } = state;
   const poll = analyzePoll(state, (trial) => until({ status: runScript(trial, script), stdout: trial.stdout }), script.text, at);
   for (const problem of state.problems) state.session.context.report(problem);
-  return poll ? { steps: poll.steps, stdout: poll.final.stdout, status: 0 } : runToEnd(state);
+  if (!poll) return runWithFailures(state);
+  resolveFailures(state, poll.final);
+  return { steps: poll.steps, stdout: poll.final.stdout, status: 0 };
 }
 
 export function openShell(context: RunbookContext, options: ShellOptions = {}): Shell {
   let previous: State | undefined;
+  const consequences = new Map<string, Consequence>();
   return {
     run(fragment) {
       const { at, hosts, variables = [], polled, isolated, text } = fragment;
@@ -169,12 +194,14 @@ export function openShell(context: RunbookContext, options: ShellOptions = {}): 
           at,
           hosts: targets,
           jump: undefined,
+          history: undefined,
           producer: undefined,
           ...(fragment.files && { written: fragment.files }),
         });
         for (const [name, value] of variables) state.variables.set(name, value);
+        state.session.sites.clear();
         previous = state;
-        return polled ? runPolled(state, fragment.until) : runToEnd(state);
+        return polled ? runPolled(state, fragment.until) : runWithFailures(state, consequences);
       };
       if (!hosts || hosts.length < 2 || !/\bhostname\b/i.test(text)) return runOn(hosts);
       const results = hosts.map((host) => runOn([host]));

@@ -4,11 +4,12 @@ import { showUnknown, type Syntax, unknownValue } from '../../../source/shell.js
 import type { Comment, Span } from '../../../source/source.js';
 import type { ClusterView, Condition } from '../cluster/view.js';
 import { LIMITS } from '../context.js';
-import { type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
+import { type FailureSite, type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
 import type { Output, Spend } from '../text/evaluation.js';
 import type { Cause } from './early-ends.js';
 import type { openShell } from './shell.js';
 import { type Stream, write } from './streams.js';
+import type { Event, Failure, Fault, Frame } from './failures/history.js';
 
 /** An exit status; undefined if it is known only at run time. */
 export type Status = number | undefined;
@@ -34,8 +35,13 @@ export interface Script {
 export interface Session {
   readonly context: RunbookContext;
   readonly interactive: boolean;
-  /** The caller, Ansible or a person, stops if the text fails. */
-  readonly stopsOnFailure: boolean;
+  /** A person runs the text, and stops if a command fails. */
+  readonly isSupervised: boolean;
+  /** The commands that can fail, by their place and the calls that lead to them. */
+  readonly sites: Map<string, FailureSite>;
+  /** Set in a replay. */
+  readonly fault?: Fault | undefined;
+  readonly scratchContext: () => RunbookContext;
   readonly openShell: typeof openShell;
   readonly execute: (state: State, node: Executable) => Status;
   /** Scripts that are files, by path. */
@@ -73,8 +79,6 @@ export interface Session {
   readonly sampleValues: Map<string, string>;
   /** The loops that had no items, and the variables that they found empty. */
   readonly emptyLoops: { readonly at: FileSpan; readonly inputs: readonly string[] }[];
-  /** For each polling loop, the seconds after which it gives up. */
-  readonly timeouts: Map<Executable, number>;
   /** The effect of each costly polling loop that names no node. */
   readonly clusterPolls: Map<Executable, (state: State) => void>;
 }
@@ -112,14 +116,26 @@ export interface State {
   args: readonly string[];
   options: ReadonlySet<string>;
   exitTrap: { readonly text: string; readonly at: FileSpan } | undefined;
+  errorTrap: State['exitTrap'];
+
+  frame: Frame | undefined;
+  /** The number of processes between the script and the current command. */
+  processDepth: number;
+  /** Identifies the items of the loops that are under way. The attempts of a retry share it. */
+  iteration: string;
+  history: Event | undefined;
+  /** Set in a replay, once the command has failed. */
+  failure: Failure | undefined;
+  /** This is a path after a failure that may yet be discarded. */
+  isTentative: boolean;
 
   status: Status;
   /** A person has typed the current command, and can wait after it. False in loops, functions and scripts. */
   isTyped: boolean;
-  /** The status of the current command is tested, so `set -e` does not apply. */
+  /** The status of the current command is tested, here or by a parent process. */
   isTested: boolean;
-  /** A failure of the current command is explicitly ignored. */
-  isTolerated: boolean;
+  /** It is tested in this shell, so `set -e` and the ERR trap do not apply. */
+  suspendsErrexit: boolean;
   jump:
     | {
         readonly kind: 'break' | 'continue' | 'return' | 'exit';
@@ -224,7 +240,7 @@ export function print(state: State, text: string): 0 {
 
 export function observe(state: State, condition: Observation['condition'], node?: string): boolean {
   state.observations.push({ condition, node });
-  return !state.fails?.({ condition, node });
+  return !(state.fails ?? state.failure?.unmet)?.({ condition, node });
 }
 
 export const viewOf = (state: State): ClusterView => ({
@@ -243,11 +259,21 @@ export function fork(state: State, overrides: Partial<State> = {}): State {
 }
 
 /** Takes over what a child process did to the outside world, except for its steps and output. */
-export function mergeEffects(state: State, { written, seconds, changes, guesses, actions, origins, problems, observations }: State): void {
-  Object.assign(state, { written, seconds, changes, guesses, actions, origins });
+export function mergeEffects(state: State, child: State): void {
+  const { written, seconds, changes, guesses, actions, origins, history, failure, problems, observations } = child;
+  Object.assign(state, { written, seconds, changes, guesses, actions, origins, history, failure });
   for (const problem of problems) state.problems.push(problem);
   for (const observation of observations) state.observations.push(observation);
 }
+
+/** Whether an injected failure has happened since `failure` was that of the state. */
+export const hasFailedSince = (state: State, failure: State['failure']): boolean => state.failure?.attempts !== failure?.attempts;
+
+/** The ERR trap that a function or a subshell starts with. */
+export const inheritedErrorTrap = ({ options, errorTrap }: State): State['errorTrap'] => (options.has('errtrace') ? errorTrap : undefined);
+
+/** How a shell that is a program of its own differs from a subshell. */
+export const NEW_SHELL = { suspendsErrexit: false, errorTrap: undefined } as const;
 
 /** Runs something with some fields of the state replaced. */
 export function scoped<T>(state: State, overrides: Partial<State>, run: () => T): T {

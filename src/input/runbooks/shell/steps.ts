@@ -5,9 +5,10 @@ import { isKnownCommand, looksDisruptive } from '../commands/steps.js';
 import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
 import { afterStep } from '../cluster/view.js';
 import { hasTarget, onlyWaits } from '../groups.js';
-import type { RunbookStep, StepDocument } from '../runbook.js';
+import type { FailureSite, RunbookStep, StepDocument } from '../runbook.js';
 import { attempt, splitLines } from '../text/evaluation.js';
 import { type State, viewOf } from './state.js';
+import { record } from './failures/history.js';
 
 const DISRUPTIVE: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'irreversible');
 
@@ -34,7 +35,8 @@ const ADDS_NODES = / (?:create[ -]nodegroup|nodepool add|node-pools create|updat
 const changesCluster = (step: RunbookStep): boolean =>
   step.document['action'] === 'run' ? isDisruptive(step) || ADDS_NODES.test(String(step.document['command'])) : !onlyWaits(step);
 
-export function addSteps(state: State, steps: readonly RunbookStep[]): void {
+export function addSteps(state: State, steps: readonly RunbookStep[], site?: FailureSite): void {
+  if (steps.length > 0) record(state, steps, site);
   for (const step of steps) {
     state.steps.push(step);
     state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, step.document));

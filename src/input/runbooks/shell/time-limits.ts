@@ -1,8 +1,5 @@
 /** What `timeout` does to the waits of the command that it runs. */
-import { milliseconds } from '../../../model/duration.js';
 import type { Syntax } from '../../../source/shell.js';
-import type { RunbookStep } from '../runbook.js';
-import { ignoresFailure } from './effects.js';
 import { scoped, type State, type Status, textOf } from './state.js';
 import { secondsOf } from './waiting.js';
 
@@ -13,16 +10,8 @@ const TIMED_OUT = 124;
 export function withTimeLimit(state: State, limit: string, run: () => Status): Status {
   const seconds = secondsOf(limit);
   if (!(seconds > 0)) return run();
-  const { length } = state.steps;
   const timeLimit = { seconds, isReached: false };
   const status = scoped(state, { timeLimit }, run);
-  const endsSooner = ({ document: { continueAfter } }: RunbookStep): boolean =>
-    (milliseconds(String(continueAfter)) ?? Infinity) < seconds * 1000;
-  const bounded = (step: RunbookStep): RunbookStep =>
-    typeof step.document['gate'] === 'string' && step.document['action'] === 'gate' && !endsSooner(step)
-      ? { ...step, document: { ...step.document, continueAfter: `${Math.ceil(seconds)}s` } }
-      : step;
-  if (ignoresFailure(state)) state.steps.push(...state.steps.splice(length).map(bounded));
   return timeLimit.isReached ? TIMED_OUT : status;
 }
 

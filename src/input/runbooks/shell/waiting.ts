@@ -53,7 +53,8 @@ export const wait: Builtin = (state, args) => {
     state.jobLimit = state.jobs.length;
     awaitBatch(state);
   }
-  return 0;
+  const failed = state.failure?.job;
+  return failed && ids.at(-1) === `${failed.id}` ? failed.status : 0;
 };
 
 export const jobs: Builtin = (state) => {

@@ -4,10 +4,11 @@ import { onlyWaits } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { isAnonymous } from '../inputs.js';
 import type { Iteration } from '../iterations.js';
-import { isUnknown, isWhollyUnknown, listOf, type Mapping, type OpenMapping, partlyKnown, textOf } from '../jinja/values.js';
+import { isUnknown, isWhollyUnknown, listOf, type Mapping, Missing, OpenMapping, partlyKnown, textOf } from '../jinja/values.js';
 import type { Advice } from '../../shell/state.js';
 import { asking, report, type Run } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
+import { lookUp } from '../../../../model/values.js';
 
 export interface Call extends Iteration {
   readonly run: Run;
@@ -28,6 +29,8 @@ export interface Outcome {
 
 export type Module = (call: Call) => Outcome;
 export const NOTHING: Outcome = { steps: [] };
+/** The registered result of a task that is skipped. */
+export const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
 
 export function adviceFor(value: unknown): Advice {
   const names = [...new Set(unknownNames(textOf(value)))].filter((name) => !isAnonymous(name));

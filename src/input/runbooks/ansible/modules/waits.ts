@@ -9,9 +9,19 @@ import { report } from '../state.js';
 import { nodeOf } from '../variables.js';
 import { type Call, gateSteps, NOTHING, type Outcome, waitSteps } from './call.js';
 import { commandLine, isRetried, runEquivalent, runShell } from './shell.js';
+import { withTimeout } from '../../failures.js';
+import type { RunbookStep } from '../../runbook.js';
 
 /** The default timeout of wait_for, from its documentation in ansible-core. */
 const WAIT_FOR_SECONDS = 300;
+/** Likewise for wait_for_connection. */
+const CONNECTION_SECONDS = 600;
+
+/** A gate on a host that fails after the `timeout` of its module. */
+function hostGate(call: Call, gate: string, node: string, defaultSeconds: number): RunbookStep[] {
+  const seconds = Number(textOf(call.args()['timeout'])) || defaultSeconds;
+  return gateSteps(call, gate, node).map((step) => withTimeout(step, `${seconds}s`));
+}
 
 const NOTIFICATION_SERVICE = /^https?:\/\/[\w.-]*(?:ntfy|slack|discord|telegram|gotify|pushover|hc-ping)\b/;
 
@@ -29,7 +39,7 @@ export function pause(call: Call): Outcome {
 }
 
 export const waitForConnection = (call: Call): Outcome => ({
-  steps: [...waitSteps(call, call.args()['delay']), ...(call.node === undefined ? [] : gateSteps(call, 'host-up', call.node))],
+  steps: [...waitSteps(call, call.args()['delay']), ...(call.node === undefined ? [] : hostGate(call, 'host-up', call.node, CONNECTION_SECONDS))],
 });
 
 export const ping = (call: Call): Outcome =>
@@ -57,9 +67,9 @@ export function waitFor(call: Call): Outcome {
     isLocalhost(textOf(host)) ? (call.node ?? '') : nodeOf(call.scope.batch, textOf(host)),
   );
   const isSsh = node !== undefined && state !== 'drained' && /^22$|ansible_(?:ssh_)?port/.test(textOf(port));
-  if (isSsh) return { steps: [...before, ...gateSteps(call, /stopped|absent/.test(textOf(state)) ? 'host-down' : 'host-up', node)] };
+  if (isSsh) return { steps: [...before, ...hostGate(call, /stopped|absent/.test(textOf(state)) ? 'host-down' : 'host-up', node, WAIT_FOR_SECONDS)] };
   const isRemote = node !== undefined && node !== call.node && port !== undefined && /started|present/.test(textOf(state));
-  const reachable = isRemote ? gateSteps(call, 'host-up', node) : [];
+  const reachable = isRemote ? hostGate(call, 'host-up', node, WAIT_FOR_SECONDS) : [];
   return { steps: [...before, ...reachable, ...gateSteps(call, { command: showUnknown(commandLine('wait_for', port ?? path)) })] };
 }
 

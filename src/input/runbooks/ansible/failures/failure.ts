@@ -1,0 +1,62 @@
+/** The course of a host after one of its steps has failed. It is followed beside the ordinary course, in which all steps succeed. */
+import { canTimeOut } from '../../failures.js';
+import { namedNodes } from '../../groups.js';
+import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
+import { changesPlan, isSignificant } from '../../shell/failures/comparison.js';
+import type { Batch } from '../state.js';
+import type { Task } from '../task.js';
+
+/** What has become of the later steps of the host. `handler-acts`: tasks that run only after the failure change something. */
+type Finding = 'acts' | 'acts-on-node' | 'omits' | 'omits-others' | 'handler-acts' | 'unknown';
+
+export interface Failure extends FailureSite {
+  readonly step: RunbookStep;
+  readonly task: Task;
+  /** The unknown conditions under which its task runs. */
+  readonly assumptions: readonly string[];
+  readonly retries: Pick<Consequence, 'isRetried' | 'seconds'>;
+  readonly findings: Set<Finding>;
+  /** The variables that have another value because of the failure. */
+  readonly variables: Map<string, unknown>;
+  /** The batch in which the host has failed or ended. */
+  batch: Batch;
+  /** `failing`: it fails once the loop of the task, or the `always` of a block, has ended. */
+  host: 'active' | 'failing' | 'failed' | 'ended' | 'play-ended';
+  /** Whether a failure of the host ends the playbook. */
+  isFatal: boolean;
+  /** The number of tasks that have changed something so far, on any host. */
+  readonly position: number;
+}
+
+export const isRunning = ({ host }: Failure): boolean => host === 'active' || host === 'failing';
+
+/** Notes a later step, and whether it still runs. */
+export function noteStep({ step: failed, findings }: Failure, step: RunbookStep, runs: boolean): void {
+  if (!isSignificant(step)) return;
+  const own = namedNodes(failed.document);
+  const isOnNode = namedNodes(step.document).some((node) => own.includes(node));
+  if (!runs) findings.add('omits');
+  if (!changesPlan(step)) return;
+  if (runs) findings.add('acts');
+  if (runs && isOnNode) findings.add('acts-on-node');
+  if (!runs && !isOnNode) findings.add('omits-others');
+}
+
+function kindOf({ step, findings, host, isFatal, batch, position }: Failure): Consequence['kind'] {
+  const { changes, lastChanged } = batch.run.failures;
+  const isGate = canTimeOut(step);
+  if (findings.has('unknown') || (findings.has('handler-acts') && !(isGate && host === 'failed'))) return 'unknown';
+  if (host === 'play-ended') return findings.has('acts') || lastChanged?.playHosts !== batch.playHosts ? 'unknown' : 'stop';
+  if (host === 'failed' && isFatal) return findings.has('acts') ? 'unknown' : 'stop';
+  if (host === 'failed' && isGate && position === changes && !findings.has('acts')) return 'stop';
+  if (!findings.has('omits') && (host === 'active' || findings.has('acts') || namedNodes(step.document).length === 0)) return 'continue';
+  return findings.has('acts-on-node') || findings.has('omits-others') ? 'unknown' : 'skip-node';
+}
+
+/** Call it once the playbook has ended. */
+export function concludeFailure(failure: Failure): void {
+  const { batch, retries } = failure;
+  const kind = kindOf(failure);
+  const isAtEnd = kind === 'stop' && batch.hosts.length === 1 && batch.run.failures.lastChanged === batch;
+  failure.consequence = { ...retries, kind, isAtEnd };
+}

@@ -1,0 +1,81 @@
+/** The tasks that run only after a failure: those of `rescue`, and those whose condition tests a failed result. */
+import { showUnknown } from '../../../../source/shell.js';
+import { looksDisruptive } from '../../commands/steps.js';
+import { unlessRefused } from '../../context.js';
+import { child, children, type Located } from '../documents.js';
+import { type Iteration, keywordOf } from '../iterations.js';
+import { isYes, listOf, mappingOf, textOf, wordSet } from '../jinja/values.js';
+import { isPassive } from '../modules/modules.js';
+import type { Target, TaskScope } from '../state.js';
+import { argumentsOf, COMMAND_MODULES, enter, parseTask, type Task } from '../task.js';
+import { environmentOf, unknownConditions } from '../variables.js';
+import { type Failure, isRunning } from './failure.js';
+import { endsPlaybook } from './tasks.js';
+
+const ONLY_REPORTS = wordSet('uri pause stat wait_for wait_for_connection k8s_info');
+const ENDS_IN_FAILURE = /(?:^|&&|[;\n])\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)\s*$/;
+
+/** A task as it is evaluated after a failure. */
+export function afterFailure({ variables }: Failure, task: Task, scope: TaskScope, ordinary: Target): Iteration {
+  const target = { ...ordinary, loopVariables: { ...ordinary.loopVariables, ...Object.fromEntries(variables) } };
+  return { task, scope, target, environment: environmentOf(scope, target, task.at) };
+}
+
+function effectOf({ task, scope, environment }: Iteration): Failure['host'] | 'acts' | 'unknown' {
+  const { module, args } = task;
+  if (module === 'fail') return 'failed';
+  if (module === 'assert') return unknownConditions(listOf(mappingOf(args)['that']), environment) ? 'active' : 'failed';
+  if (module === 'meta' && args === 'end_host') return 'ended';
+  if (module === 'meta') return args === 'end_play' ? 'play-ended' : 'unknown';
+  if (/^(?:include|import)/.test(module)) return 'unknown';
+  if (module === 'set_fact' || isPassive(module) || ONLY_REPORTS.has(module)) return 'active';
+  const { cmd, _raw, argv, state } = argumentsOf(task, scope, environment);
+  if (!COMMAND_MODULES.has(module)) return state === 'uncordon' ? 'active' : 'acts';
+  const command = showUnknown(listOf(cmd ?? _raw ?? argv).map(textOf).join(' '));
+  if (looksDisruptive(command)) return 'acts';
+  return ENDS_IN_FAILURE.test(command) && !('failed_when' in task.fields) ? 'failed' : 'active';
+}
+
+/** Applies a task to the course after a failure, without adding its steps. */
+export function runHandlingTask(failure: Failure, task: Task, scope: TaskScope, target: Target): void {
+  const iteration = afterFailure(failure, task, scope, target);
+  const unknown = unknownConditions(scope.conditions, iteration.environment);
+  if (!unknown) return;
+  const facts = task.module === 'set_fact' && unknown.length === 0 ? argumentsOf(task, scope, iteration.environment) : {};
+  for (const [name, value] of Object.entries(facts)) failure.variables.set(name, value);
+  const effect = effectOf(iteration);
+  if (effect === 'active' || (effect === 'failed' && isYes(keywordOf(iteration, 'ignore_errors')))) return;
+  if (effect === 'acts') failure.findings.add('handler-acts');
+  else if (effect === 'unknown' || unknown.some((condition) => !failure.assumptions.includes(condition))) failure.findings.add('unknown');
+  else Object.assign(failure, { host: effect, batch: scope.batch, isFatal: endsPlaybook(iteration) });
+}
+
+function runRescue(failure: Failure, list: Located, outer: TaskScope, target: Target): boolean {
+  for (const node of children(list, 'tasks')) {
+    if (!isRunning(failure)) break;
+    if (child(node, 'block').value !== undefined) return false;
+    const task = parseTask(node);
+    runHandlingTask(failure, task, enter(outer, task.fields), target);
+  }
+  return true;
+}
+
+/** Runs the sections of a block. A host that fails in `block` runs `rescue`, and then `always`. */
+export function followBlock(rescue: Located, scope: TaskScope, targets: readonly Target[], sections: Record<'block' | 'always', () => void>): void {
+  const { batch } = scope;
+  const failedOn = ({ host }: Target): Failure[] => batch.run.host(host).failures.filter((failure) => failure.host === 'failed');
+  const earlier = new Set(targets.flatMap(failedOn));
+  const failedInside = (target: Target): Failure[] => failedOn(target).filter((failure) => !earlier.has(failure));
+  batch.openBlocks++;
+  sections.block();
+  for (const target of listOf(rescue.value).length > 0 ? targets : [])
+    for (const failure of failedInside(target)) {
+      failure.host = 'active';
+      if (!unlessRefused(() => runRescue(failure, rescue, scope, target))) failure.findings.add('unknown');
+    }
+  const failed = targets.flatMap(failedInside);
+  for (const failure of failed) failure.host = 'failing';
+  sections.always();
+  for (const failure of failed) failure.host = 'failed';
+  batch.openBlocks--;
+}

@@ -1,0 +1,88 @@
+/** What the failure of a step means for its task and its host: `failed_when`, `until`, `ignore_errors` and the limits of the play. */
+import { canTimeOut, consequenceOf, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
+import { gatesOf, hasTarget, isClusterGate, leavesOf, namedNodes } from '../../groups.js';
+import type { Consequence, RunbookStep } from '../../runbook.js';
+import { type Iteration, keywordOf } from '../iterations.js';
+import { isUnknown, isYes, type Mapping, numberOf, partlyKnown, textOf } from '../jinja/values.js';
+import { type Call, holdsFor } from '../modules/call.js';
+import { isRetried } from '../modules/shell.js';
+import { COMMAND_MODULES } from '../task.js';
+import { type Failure, noteStep } from './failure.js';
+
+/** From ansible-core's playbook/task.py. */
+const DEFAULTS = { retries: 3, delay: 5 };
+
+/** See `run` in ansible-core's plugins/strategy/linear.py and executor/playbook_executor.py. */
+export function endsPlaybook(iteration: Iteration): boolean {
+  const { hosts, maxFailPercentage, isLinear } = iteration.scope.batch;
+  if (hosts.length === 1) return true;
+  const isFatal = ['any_errors_fatal', 'run_once'].some((keyword) => isYes(keywordOf(iteration, keyword)));
+  return isLinear && (isFatal || 100 / hosts.length > maxFailPercentage);
+}
+
+/** The registered result if the module fails, and whether the task is repeated until it has no retries left. */
+function resultAfter(call: Call, fails: boolean): { result: Mapping; isExhausted: boolean } {
+  const { fields, module } = call.task;
+  const command = COMMAND_MODULES.has(module) && { cmd: call.args()['cmd'] ?? call.args()['_raw'] };
+  const returned = { ...command, rc: Number(fails), failed: fails, skipped: false };
+  const failed = 'failed_when' in fields ? holdsFor(call, 'failed_when', returned) : fails;
+  const isDone = 'until' in fields ? (holdsFor(call, 'until', { ...returned, failed }) ?? !fails) : !failed;
+  const isExhausted = isRetried(call) && !isDone;
+  // A task without retries left has failed, whatever `failed_when` says (executor/task_executor.py).
+  return { result: { ...returned, failed: isExhausted || failed }, isExhausted };
+}
+
+function retriedSeconds(call: Call, attempt: number): number {
+  const retries = numberOf(keywordOf(call, 'retries') ?? DEFAULTS.retries);
+  const delay = numberOf(keywordOf(call, 'delay') ?? DEFAULTS.delay);
+  return attempt + (retries * (delay + attempt) || 0);
+}
+
+/** `inner` is what follows within the command of the task, whose later steps are `rest`. */
+function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: readonly RunbookStep[]): Failure {
+  const { task, scope, run } = call;
+  const { result, isExhausted } = resultAfter(call, inner.fails ?? false);
+  const name = textOf(task.fields['register']);
+  const ignoresErrors = keywordOf(call, 'ignore_errors');
+  const attempt = inner.seconds ?? timeoutSeconds(step);
+  // What does not depend on the host fails on all hosts of the batch.
+  const isShared = canTimeOut(step) && !hasTarget(step.document) && gatesOf(step.document).every(isClusterGate);
+  const failure: Failure = {
+    step,
+    task,
+    assumptions: call.target.assumptions,
+    batch: scope.batch,
+    position: run.failures.changes,
+    retries: { isRetried: isExhausted || Boolean(inner.isRetried), seconds: isExhausted ? retriedSeconds(call, attempt) : attempt },
+    findings: new Set(),
+    variables: new Map(name && inner.fails ? [[name, partlyKnown(name, result)]] : []),
+    host: result['failed'] && !isYes(ignoresErrors) ? 'failing' : 'active',
+    isFatal: isShared || endsPlaybook(call),
+  };
+  const mayFail = result['failed'] === undefined && !isYes(ignoresErrors);
+  if (inner.kind === 'unknown' || mayFail || isUnknown(ignoresErrors)) failure.findings.add('unknown');
+  for (const later of rest) {
+    const isElsewhere = namedNodes(later.document).join() !== namedNodes(step.document).join();
+    noteStep(failure, later, inner.kind === 'continue' || (inner.kind === 'skip-node' && isElsewhere));
+  }
+  return failure;
+}
+
+/** Links the steps of a task that can fail to new failures, which the caller then follows. */
+export function withFailures(call: Call, steps: readonly RunbookStep[], failures: Failure[]): RunbookStep[] {
+  const leaves = leavesOf(steps);
+  return mapLeaves(steps, (given) => {
+    const inner = consequenceOf(given);
+    const isPolled = isRetried(call) && typeof given.document['gate'] === 'string' && !canTimeOut(given);
+    const step = isPolled && given.document['action'] === 'gate' ? withTimeout(given, '0s') : given;
+    const isDeclared = call.task.directive !== undefined && writesToApi(step.document);
+    if (inner ? inner.kind === 'retry' : !canTimeOut(step) && !isDeclared) return step;
+    const failure = failureOf(call, step, inner ?? { kind: 'stop', fails: true }, leaves.slice(leaves.indexOf(given) + 1));
+    failures.push(failure);
+    return withSite(step, failure);
+  });
+}
+
+/** With `poll: 0`, the play does not see a failure. */
+export const withUnseenFailures = (steps: readonly RunbookStep[]): RunbookStep[] =>
+  mapLeaves(steps, (step) => (consequenceOf(step) ? withSite(step, { consequence: { kind: 'continue' } }) : step));

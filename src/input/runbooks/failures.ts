@@ -1,0 +1,81 @@
+/** Carries what follows the failure of a step from a reader to the `onFailure` or `continueAfter` of that step. */
+import { actionsWith } from '../../model/actions.js';
+import { milliseconds } from '../../model/duration.js';
+import { isReadOnlyCall } from '../../model/effects.js';
+import type { OnFailure } from '../../model/plan.js';
+import { parseCommand } from './commands/parse.js';
+import { traitsOf } from './commands/programs.js';
+import { type Consequence, FAILURE, type FailureSite, type RunbookStep, type StepDocument } from './runbook.js';
+
+const CALLS_API: ReadonlySet<unknown> = actionsWith('callsApi');
+
+/** Whether a step writes to the API, and so takes an `onFailure`. */
+export function writesToApi({ action, command }: StepDocument): boolean {
+  if (action !== 'run') return action === 'configure' || CALLS_API.has(action);
+  return parseCommand(String(command)).calls.some(
+    (call) => traitsOf(call.program).callsApi && !isReadOnlyCall(call) && call.effect.kind !== 'inert',
+  );
+}
+
+/** Whether a step is a gate that can give up. */
+export const canTimeOut = (step: RunbookStep): boolean => step[FAILURE]?.timeout !== undefined;
+
+/** Marks a step as a gate that fails after this duration. */
+export const withTimeout = (step: RunbookStep, timeout: string | undefined): RunbookStep =>
+  timeout === undefined ? step : { ...step, [FAILURE]: { sites: [], timeout } };
+
+/** The seconds after which one attempt of a gate fails. Zero for any other step. */
+export const timeoutSeconds = (step: RunbookStep): number => (milliseconds(step[FAILURE]?.timeout ?? '0') ?? 0) / 1000;
+
+/** Links a step to the command or task whose failure is its own. */
+export const withSite = (step: RunbookStep, site: FailureSite): RunbookStep => ({ ...step, [FAILURE]: { ...step[FAILURE], sites: [site] } });
+
+/** Replaces the steps inside all groups. */
+export const mapLeaves = (steps: readonly RunbookStep[], replace: (step: RunbookStep) => RunbookStep): RunbookStep[] =>
+  steps.map((step) => (step.steps ? { ...step, steps: mapLeaves(step.steps, replace) } : replace(step)));
+
+/** The first of several lists of the same shape, with the failure sites of all of them. */
+export function withSitesOfAll(lists: readonly (readonly RunbookStep[])[]): RunbookStep[] {
+  return lists[0]!.map((step, index) => {
+    if (step.steps) return { ...step, steps: withSitesOfAll(lists.map((list) => list[index]!.steps!)) };
+    const failures = lists.flatMap((list) => list[index]![FAILURE] ?? []);
+    if (failures.length === 0) return step;
+    const sites = new Set(failures.flatMap((failure) => failure.sites));
+    return { ...step, [FAILURE]: { ...failures[0], sites: [...sites] } };
+  });
+}
+
+/** What holds for all the executions that a step stands for. Undefined if it has no failure site. */
+export function consequenceOf(step: RunbookStep): Consequence | undefined {
+  const all = step[FAILURE]?.sites.map((site): Consequence => site.consequence ?? { kind: 'unknown' }) ?? [];
+  const first = all.find(({ isAtEnd }) => !isAtEnd) ?? all[0];
+  if (all.every(({ kind, isAtEnd }) => kind === first?.kind || (isAtEnd && first?.kind === 'skip-node'))) return first;
+  return { ...first, kind: 'unknown' };
+}
+
+function gateDocument(step: RunbookStep, { kind, seconds }: Consequence): StepDocument {
+  if (kind === 'stop' || kind === 'retry') return step.document;
+  const isOwnTimeout = seconds === undefined || seconds === timeoutSeconds(step);
+  return { continueAfter: isOwnTimeout ? step[FAILURE]!.timeout : `${Math.ceil(seconds)}s`, ...step.document };
+}
+
+/** `inner` is what a playbook does after the failure, and `outer` what the script that has called it does. */
+function combined(inner: unknown, outer: OnFailure): unknown {
+  if (inner === undefined) return outer;
+  return inner !== 'stop' || outer === 'stop' ? inner : 'unknown';
+}
+
+function actionDocument({ document }: RunbookStep, { kind, isRetried }: Consequence): StepDocument {
+  // Retries carry a call through a short outage of the API. They do not get a drain past a budget.
+  if (kind === 'retry' || (kind === 'stop' && isRetried && document['action'] !== 'drain')) return document;
+  const { repeats: _repeats, ...once } = document;
+  return { ...(kind === 'stop' ? document : once), onFailure: combined(document['onFailure'], kind) };
+}
+
+/** Writes the consequences into the documents. Call it once loops are folded, so that it cannot keep iterations apart. */
+export const withFailureFields = (steps: readonly RunbookStep[]): RunbookStep[] =>
+  mapLeaves(steps, (step) => {
+    const consequence = consequenceOf(step);
+    if (!consequence) return step;
+    return { ...step, document: canTimeOut(step) ? gateDocument(step, consequence) : actionDocument(step, consequence) };
+  });

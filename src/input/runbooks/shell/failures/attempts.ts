@@ -1,0 +1,65 @@
+/** Runs the commands that can fail, and lets one of them fail in a replay. */
+import { cached } from '../../../../model/memoize.js';
+import { canTimeOut, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
+import { leavesOf } from '../../groups.js';
+import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
+import type { State } from '../state.js';
+import { addSteps } from '../steps.js';
+import { signatureOf } from './comparison.js';
+import { exitsOnError, isSupervised } from './errexit.js';
+import { evidentConsequence } from './evident.js';
+import type { Frame } from './history.js';
+
+/** A shorter script may be a remote command, in which the names of nodes shift the offsets. */
+const SHORT_SCRIPT = 2000;
+/** The time that a failed action takes in a replay, so that retries soon reach their deadline. */
+const FAILED_ACTION_SECONDS = 600;
+
+const placeOf = ({ node, script: { text } }: Frame): number =>
+  text.length < SHORT_SCRIPT ? text.slice(0, node.pos).split(' ').length : node.pos;
+
+/** The same for all executions of the current command through the same calls. `evident` is asked only at the first. */
+export function siteOf(state: State, kind: string, evident: () => Consequence | undefined): FailureSite {
+  const parts = [kind, exitsOnError(state), state.errorTrap?.at.start, state.at.file, state.at.start];
+  for (let { frame } = state; frame; frame = frame.parent) if (frame.node.type === 'Command') parts.push(placeOf(frame));
+  const { sites, fault } = state.session;
+  return cached(sites, parts.join(), () => ({ consequence: fault || state.isTentative ? undefined : evident() }));
+}
+
+/** Whether the latest event is the one that fails in this replay, or another attempt at it. */
+export function isFaulty({ session: { fault }, history, failure }: State): boolean {
+  if (!fault || !history || history.site !== fault.event.site) return false;
+  if (!failure) return history.position === fault.event.position;
+  return !failure.isOver && history.iteration === fault.event.iteration && signatureOf(history) === signatureOf(fault.event);
+}
+
+/** Notes that the latest event has failed after some seconds. */
+export function noteFailure(state: State, seconds: number): void {
+  const { attempts = 0, since = state.seconds } = state.failure ?? {};
+  state.seconds += seconds;
+  state.failure = { attempts: attempts + 1, lastAttempt: state.history!, since, seconds: state.seconds - since };
+}
+
+/** Gives a gate the limit of the `timeout` around it, if that comes first. */
+export function withinTimeLimit({ timeLimit }: State, step: RunbookStep): RunbookStep {
+  if (!timeLimit) return step;
+  const isLonger = canTimeOut(step) ? timeoutSeconds(step) > timeLimit.seconds : typeof step.document['gate'] === 'string';
+  return isLonger && !writesToApi(step.document) ? withTimeout(step, `${Math.ceil(timeLimit.seconds)}s`) : step;
+}
+
+/** Adds the steps of the current command. False if it fails. */
+export function attemptSteps(state: State, given: readonly RunbookStep[]): boolean {
+  const steps = mapLeaves(given, (step) => withinTimeLimit(state, step));
+  const canFail = (step: RunbookStep): boolean => canTimeOut(step) || (!isSupervised(state) && writesToApi(step.document));
+  const first = leavesOf(steps).find(canFail);
+  if (!first) {
+    addSteps(state, steps);
+    return true;
+  }
+  const site = siteOf(state, String(first.document['action']), () => evidentConsequence(state));
+  const linked = mapLeaves(steps, (step) => (canFail(step) ? withSite(step, site) : step));
+  addSteps(state, linked, site);
+  if (!isFaulty(state)) return true;
+  noteFailure(state, canTimeOut(first) ? timeoutSeconds(first) : FAILED_ACTION_SECONDS);
+  return false;
+}

@@ -1,0 +1,82 @@
+/** The commands that a script has run on its way to a state, and the failure that a replay injects among them. */
+import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
+import type { Executable, Script, State } from '../state.js';
+
+/** A node of the syntax tree that is being executed. */
+export interface Frame {
+  readonly node: Executable;
+  readonly script: Script;
+  readonly processDepth: number;
+  readonly parent: Frame | undefined;
+}
+
+/** One command that has added steps. */
+export interface Event {
+  readonly steps: readonly RunbookStep[];
+  /** Absent if its failure is not simulated. */
+  readonly site: FailureSite | undefined;
+  readonly iteration: string;
+  /** It runs beside the background job that has failed. */
+  readonly isConcurrent: boolean;
+  /** The number of events before it. */
+  readonly position: number;
+  readonly previous: Event | undefined;
+}
+
+/** What a replay is asked to do. */
+export interface Fault {
+  readonly event: Event;
+  /** Whether a command may be part of another attempt at the failed one. */
+  readonly belongsToRetry: (event: Event) => boolean;
+  /** The position at which the replay has seen enough. */
+  readonly horizon: number;
+}
+
+/** The progress of an injected failure. */
+export interface Failure {
+  readonly attempts: number;
+  readonly lastAttempt: Event;
+  /** The script's clock at the start of the first attempt. */
+  readonly since: number;
+  /** How long all attempts took. */
+  readonly seconds: number;
+  /** The script has moved on, so the command works again. */
+  readonly isOver?: boolean;
+  /** The conditions that a polling loop has waited for in vain. */
+  readonly unmet?: State['fails'];
+  /** The background job in which it happened. */
+  readonly job?: { readonly id: number; readonly status: State['status']; readonly isRunning: boolean };
+}
+
+/** Ends a replay before the script ends: at its horizon, or with a known consequence. */
+export class ReplayEnd extends Error {
+  readonly state: State;
+  readonly consequence: Consequence | undefined;
+
+  constructor(state: State, consequence?: Consequence) {
+    super();
+    this.state = state;
+    this.consequence = consequence;
+  }
+}
+
+export const nextPosition = ({ history }: State): number => (history ? history.position + 1 : 0);
+
+/** Adds a command to the history. */
+export function record(state: State, steps: readonly RunbookStep[], site?: FailureSite): void {
+  const { failure, iteration, history: previous } = state;
+  const isConcurrent = failure?.job?.isRunning ?? false;
+  state.history = { steps, site, iteration, isConcurrent, position: nextPosition(state), previous };
+  const { fault } = state.session;
+  if (!fault || !failure) return;
+  if (!failure.isOver && !fault.belongsToRetry(state.history)) state.failure = { ...failure, isOver: true };
+  const repeated = failure.lastAttempt.position - fault.event.position;
+  if (state.history.position - repeated > fault.horizon && !state.isTentative && !state.fails) throw new ReplayEnd(state);
+}
+
+/** The events up to the latest one, in order, from a position on. */
+export function eventsFrom(latest: Event | undefined, position: number): Event[] {
+  const events: Event[] = [];
+  for (let event = latest; event && event.position >= position; event = event.previous) events.push(event);
+  return events.reverse();
+}

@@ -1,0 +1,61 @@
+/** Finds what follows the failure of a command by interpreting its script again, with the first execution of that command failing. */
+import { cached } from '../../../../model/memoize.js';
+import { unlessRefused } from '../../context.js';
+import type { Consequence } from '../../runbook.js';
+import { runExitTrap, runScript } from '../processes.js';
+import type { State } from '../state.js';
+import { acts, type Aftermath, compare, nodesOfEvent, signatureOf } from './comparison.js';
+import { type Event, eventsFrom, type Fault, ReplayEnd } from './history.js';
+import { scratchState } from './scratch.js';
+
+/** How many commands a replay follows after the last one on the node that has failed, and how many a retry may repeat. */
+const LOOKAHEAD = 24;
+const UNKNOWN: Consequence = { kind: 'unknown' };
+
+function faultAt(event: Event, events: readonly Event[]): Fault {
+  const { position, iteration } = event;
+  const own = new Set(nodesOfEvent(event));
+  const lastOnNode = events.findLastIndex((other) => nodesOfEvent(other).some((node) => own.has(node)));
+  const recent = new Set(events.slice(Math.max(0, position - LOOKAHEAD), position + 1).map(signatureOf));
+  return {
+    event,
+    horizon: Math.max(position, lastOnNode) + LOOKAHEAD,
+    belongsToRetry: (other) => recent.has(signatureOf(other)) || (!acts(other) && other.iteration === iteration),
+  };
+}
+
+function replay(start: State, event: Event, events: readonly Event[]): Consequence {
+  const conclude = ({ failure, history, status }: State, end: Aftermath['end']): Consequence => {
+    if (!failure) return UNKNOWN;
+    const aftermath = { events: eventsFrom(history, failure.lastAttempt.position + 1), end };
+    return {
+      kind: compare(event, events.slice(event.position + 1), aftermath),
+      fails: end !== 'horizon' && Boolean(status),
+      isRetried: failure.attempts > 1,
+      seconds: failure.seconds,
+    };
+  };
+  const state = scratchState(start, faultAt(event, events));
+  try {
+    state.status = runScript(state, state.script);
+    runExitTrap(state);
+    return conclude(state, state.jump?.kind === 'exit' && state.status ? 'exit' : 'last-line');
+  } catch (error) {
+    if (!(error instanceof ReplayEnd)) throw error;
+    return error.consequence ?? conclude(error.state, 'horizon');
+  }
+}
+
+/**
+ * Gives every failure site of a finished run its consequence. `start` is a copy of the state before the run.
+ * `known` holds the results for scripts that differ only in the node, such as a task on each of its hosts.
+ */
+export function resolveFailures(start: State, { history }: State, known = new Map<string, Consequence>()): void {
+  const events = eventsFrom(history, 0);
+  for (const event of events) {
+    if (!event.site || event.site.consequence) continue;
+    const template = nodesOfEvent(event).reduce((text, node) => text.replaceAll(node, ''), start.script.text);
+    const key = [start.at.file, start.at.start, event.position, events.length, template].join();
+    event.site.consequence = cached(known, key, () => unlessRefused(() => replay(start, event, events)) ?? UNKNOWN);
+  }
+}
