@@ -266,6 +266,8 @@ export interface Plan extends Located {
   readonly isHurried?: true;
   /** It was read from a Markdown runbook or a step table. */
   readonly isProse?: true;
+  /** Its script exits before its last steps, which an error reports. */
+  readonly endsEarly?: true;
 }
 
 /**

@@ -79,11 +79,12 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       .map((guess) => guessFinding(guess, guess.place, 'confirm, correct or skip it with premortem review'));
     const { isProse } = runbook.reader;
     const found = problems.map((one) => findingOf(one, plan));
+    const endsEarly = problems.some(({ endsRunbook }) => endsRunbook);
     const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
     return {
       reading,
       invocations,
-      ...(plan && { plan: { ...plan, ...(isProse && { isProse }) } }),
+      ...(plan && { plan: { ...plan, ...(isProse && { isProse }), ...(endsEarly && { endsEarly }) } }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
     };
   } catch (error) {

@@ -28,7 +28,10 @@ export const withTimeout = (step: RunbookStep, timeout: string | undefined): Run
 export const timeoutSeconds = (step: RunbookStep): number => (milliseconds(step[FAILURE]?.timeout ?? '0') ?? 0) / 1000;
 
 /** Links a step to the command or task whose failure is its own. */
-export const withSite = (step: RunbookStep, site: FailureSite): RunbookStep => ({ ...step, [FAILURE]: { ...step[FAILURE], sites: [site] } });
+export const withSite = (step: RunbookStep, site: FailureSite): RunbookStep => ({
+  ...step,
+  [FAILURE]: { ...step[FAILURE], sites: [site] },
+});
 
 /** Replaces the steps inside all groups. */
 export const mapLeaves = (steps: readonly RunbookStep[], replace: (step: RunbookStep) => RunbookStep): RunbookStep[] =>

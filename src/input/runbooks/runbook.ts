@@ -60,6 +60,8 @@ export interface RunbookProblem {
   readonly isDoubt?: boolean | undefined;
   /** The doubt is only about work on nodes that these drains have emptied. Its worst case may settle it. */
   readonly drains?: readonly FileSpan[];
+  /** The runbook exits here, before its last steps. */
+  readonly endsRunbook?: boolean;
   /** The tasks for which it stands, if it merges several. */
   readonly members?: readonly { readonly name: string; readonly at: FileSpan }[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */

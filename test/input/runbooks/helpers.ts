@@ -43,11 +43,12 @@ export function runbook(file, text, { files = {}, variables = {}, args = [], rea
   return openRunbook({ file, text }, reader, given);
 }
 
-/** The step documents of a runbook, without their ids. Throws a RunbookError if it is invalid. */
+/** The step documents of a runbook, without their ids, and with `onFailure` only if `withFailures` is set. Throws a RunbookError if it is invalid. */
 export function stepsOf(file, text, options = {}) {
   const parsed = runbook(file, text, options);
   const { steps, problems } = runbookSteps(parsed, parsed.runbook, options.inventory ?? inventory);
-  return { steps: JSON.parse(JSON.stringify(documentsOf(steps), (key, value) => (key === 'id' ? undefined : value))), problems };
+  const isLeftOut = (key) => key === 'id' || (key === 'onFailure' && !options.withFailures);
+  return { steps: JSON.parse(JSON.stringify(documentsOf(steps), (key, value) => (isLeftOut(key) ? undefined : value))), problems };
 }
 
 export const lintFiles = (...files) => check([...files, cluster], catalogueRules, { changes: false }).report;

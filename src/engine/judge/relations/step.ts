@@ -91,7 +91,10 @@ export const step = relation({
     // Steps behind a stuck gate are not simulated, so fall back to the plan as written.
     const later = all.stuck === undefined ? [] : actionsOf((whole ?? { plan }).plan.steps).map(({ action }) => action);
     const leaves = (execution: TimelineStep, undoes: ReadonlySet<Action>) =>
-      !isExcerpt(plan) && !later.some((action) => undoes.has(action)) && !isUndone(all.steps, execution, inventory, undoes);
+      !isExcerpt(plan) &&
+      !plan.endsEarly &&
+      !later.some((action) => undoes.has(action)) &&
+      !isUndone(all.steps, execution, inventory, undoes);
     const leavesCordoned = (execution: TimelineStep) => hasTrait(execution.action, 'cordons') && leaves(execution, UNDOES);
     /** A cordon followed by a drain of the same nodes is reported only at the drain. */
     const isCordonedAgain = (execution: TimelineStep) => {

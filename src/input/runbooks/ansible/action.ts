@@ -31,7 +31,6 @@ import type { Failure } from './failures/failure.js';
 import { afterIteration, afterTask } from './failures/following.js';
 import { withFailures, withUnseenFailures } from './failures/tasks.js';
 
-
 function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;
   const { run } = scope.batch;

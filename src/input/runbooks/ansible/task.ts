@@ -27,7 +27,9 @@ const ONLY_OF_TASKS = wordSet('args async changed_when delay failed_when loop lo
 /** From `Block` in ansible-core's playbook/block.py. */
 export const isBlockKeyword = (key: string): boolean =>
   /^(?:block|rescue|always)$/.test(key) || (KEYWORDS.has(key) && !ONLY_OF_TASKS.has(key));
-const INHERITED = wordSet('any_errors_fatal check_mode connection delegate_facts delegate_to ignore_errors no_log notify run_once throttle');
+const INHERITED = wordSet(
+  'any_errors_fatal check_mode connection delegate_facts delegate_to ignore_errors no_log notify run_once throttle',
+);
 export const COMMAND_MODULES = wordSet('command shell raw script');
 const COMMAND_OPTIONS = wordSet('chdir creates removes executable warn stdin');
 

@@ -77,7 +77,8 @@ export function commandSteps(command: SimpleCommand, context: CommandContext): S
 export function gateTimeout(text: string, { action, gate }: StepDocument): string | undefined {
   if (action !== 'gate' && action !== 'run') return undefined;
   const { timeout = gate === 'etcd-healthy' ? '0' : '', effect } = parseCommand(text).calls[0] ?? {};
-  const isGate = action === 'gate' ? typeof gate === 'string' || effect?.kind === 'cluster-step' : effect?.kind === 'node-api' && effect.isCheck;
+  const isGate =
+    action === 'gate' ? typeof gate === 'string' || effect?.kind === 'cluster-step' : effect?.kind === 'node-api' && effect.isCheck;
   if (!isGate || !DURATION.test(timeout)) return undefined;
   return timeout === '0' ? '0s' : timeout;
 }

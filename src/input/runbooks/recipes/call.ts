@@ -8,7 +8,20 @@ import type { FileSpan } from '../runbook.js';
 import { askFor, variableAdvice } from '../shell/unknowns.js';
 import { awaitJobs, capture, inSubshell, runScript, startJob } from '../shell/processes.js';
 import { absolutePath, loadScript, pathIn } from '../shell/script.js';
-import { bounded, fork, hasFailedSince, NEW_SHELL, print, report, type Script, spender, type State, type Status, succeeded, UNKNOWN_OUTPUT } from '../shell/state.js';
+import {
+  bounded,
+  fork,
+  hasFailedSince,
+  NEW_SHELL,
+  print,
+  report,
+  type Script,
+  spender,
+  type State,
+  type Status,
+  succeeded,
+  UNKNOWN_OUTPUT,
+} from '../shell/state.js';
 import { scalarOf, setVariable, unsetValue } from '../shell/variables.js';
 import { splitLines } from '../text/evaluation.js';
 import type { Command, Host } from './host.js';

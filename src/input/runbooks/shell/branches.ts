@@ -157,7 +157,11 @@ function explore(state: State, branches: readonly Branch[], at: FileSpan, isChai
     outcome.isTentative ||= state.failure !== undefined;
     outcome.status = branch(outcome);
     outcome.isTentative = state.isTentative;
-    return { outcome, index, rank: [Number(hasFailedSince(outcome, state.failure)), Number(index === forced && !hasFailed(outcome)), ...rankOf(outcome, state)] };
+    return {
+      outcome,
+      index,
+      rank: [Number(hasFailedSince(outcome, state.failure)), Number(index === forced && !hasFailed(outcome)), ...rankOf(outcome, state)],
+    };
   });
   outcomes.sort((a, b) => b.rank.map((value, index) => value - a.rank[index]!).find(Boolean) ?? 0);
   const taken = outcomes[0]!.outcome;

@@ -182,7 +182,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     if (signals.some((signal) => /^(?:EXIT|0)$/i.test(signal))) state.exitTrap = text === '-' ? undefined : { text, at: state.at };
     return 0;
   },
-  shopt: (state, [flag, ...names]) => (names.includes('inherit_errexit') ? set(state, [flag === '-s' ? '-o' : '+o', 'inherit_errexit']) : 0),
+  shopt: (state, [flag, ...names]) =>
+    names.includes('inherit_errexit') ? set(state, [flag === '-s' ? '-o' : '+o', 'inherit_errexit']) : 0,
   wait,
   jobs,
   alias(state, args) {

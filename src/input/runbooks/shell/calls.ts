@@ -5,7 +5,18 @@ import { parseArguments } from '../commands/flags.js';
 import { isTopLevel, logIn } from './pasted-lines.js';
 import { inSubshell, runScript } from './processes.js';
 import { absolutePath, embeddedScript, findFile, scriptFile } from './script.js';
-import { type Executable, inheritedErrorTrap, NEW_SHELL, print, report, scoped, type Script, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import {
+  type Executable,
+  inheritedErrorTrap,
+  NEW_SHELL,
+  print,
+  report,
+  scoped,
+  type Script,
+  type State,
+  type Status,
+  UNKNOWN_OUTPUT,
+} from './state.js';
 import { REFERENCE } from './variables.js';
 import { inputOf, outputOf, withInput } from './streams.js';
 

@@ -6,6 +6,7 @@ import { splitLines } from '../text/evaluation.js';
 import { type Executable, report, spanOf, spender, type State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { inputOf, leaveInput } from './streams.js';
+import type { FileSpan } from '../runbook.js';
 
 /** Why a script ends, as a clause, and how to prevent it. */
 export interface Cause {
@@ -21,7 +22,7 @@ export function severityOfLoss(state: State, lines: string): 'error' | 'warning'
 }
 
 /** Undefined if a command that fails under `set -e` needs no explanation. */
-export function causeOfFailure({ options }: State, node: Executable): Cause | undefined {
+function causeOfFailure({ options }: State, node: Executable): Cause | undefined {
   if (node.type === 'ArithmeticCommand' || (node.type === 'Command' && node.name?.value === 'let'))
     return { clause: 'an arithmetic command whose value is 0 fails under set -e', advice: 'assign the value instead, as in n=$((n + 1))' };
   if (node.type !== 'Pipeline') return undefined;
@@ -36,7 +37,24 @@ export function reportEarlyEnd(state: State): void {
   const { jump, script } = state;
   if (!jump?.cause || state.fails) return;
   const { clause, ...advice } = jump.cause;
-  report(state, severityOfLoss(state, script.text), `the shell exits here because ${clause}, so the rest is not reached`, advice, jump.at);
+  const { at, cause } = jump;
+  const message = showUnknown(`the shell exits here because ${clause}, so the rest is not reached`);
+  const earlyEnd = { cause, skipped: restOfShell(state, at) };
+  state.problems.push({ at, severity: severityOfLoss(state, script.text), message, ...advice, earlyEnd });
+}
+
+/** The lines after an exit, up to the end of its subshell or of the script that was called. */
+function restOfShell(state: State, exit: FileSpan): FileSpan {
+  const shell = state.frame && spanOf(state, state.frame.node);
+  if (shell?.file !== exit.file) return { ...exit, end: Infinity };
+  return shell.start <= exit.start ? { ...exit, end: shell.end } : exit;
+}
+
+/** The exit that `set -e` makes after a node has failed. If a child shell has ended early since the problem `from`, that is the cause. */
+export function exitAfter(state: State, node: Executable, from: number): State['jump'] {
+  const inner = state.problems.slice(from).at(-1);
+  if (inner?.earlyEnd) return { kind: 'exit', levels: 1, at: inner.at, cause: inner.earlyEnd.cause };
+  return { kind: 'exit', levels: 1, at: spanOf(state, node), cause: causeOfFailure(state, node) };
 }
 
 /** What every login provides. */

@@ -6,13 +6,25 @@ import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
 import { runAndOr, runCase, runIf } from './branches.js';
 import { runCommand } from './command.js';
-import { causeOfFailure } from './early-ends.js';
+import { exitAfter } from './early-ends.js';
 import { afterWriting } from './effects.js';
 import { expandText } from './expand.js';
 import { runLoop } from './loops.js';
 import { enterPart } from './pasted-lines.js';
 import { capture, inSubshell, runStatements, startJob } from './processes.js';
-import { type Executable, hasFailedSince, report, scoped, spanOf, type State, type Status, statusOf, succeeded, textOf, UNKNOWN_OUTPUT } from './state.js';
+import {
+  type Executable,
+  hasFailedSince,
+  report,
+  scoped,
+  spanOf,
+  type State,
+  type Status,
+  statusOf,
+  succeeded,
+  textOf,
+  UNKNOWN_OUTPUT,
+} from './state.js';
 import { attemptSteps } from './failures/attempts.js';
 import { handleError } from './failures/errexit.js';
 import { testExpression } from './tests.js';
@@ -29,6 +41,7 @@ export function execute(state: State, node: Executable): Status {
   state.session.visited.add(node);
   traceSyntax(state, node);
   const observed = state.observations.length;
+  const reported = state.problems.length;
   const { length } = state.steps;
   const { frame, failure, script, processDepth } = state;
   state.frame = { node, script, processDepth, parent: frame };
@@ -41,8 +54,7 @@ export function execute(state: State, node: Executable): Status {
   // A query can fail here only because the inventory is incomplete, and that must not hide the rest of the script.
   const isCertain = state.observations.length === observed && endsOnFailure(state, node);
   if (state.failure) afterFailure(state, node, isCertain, failure);
-  else if (state.status && isCertain && !state.isTested && state.options.has('errexit'))
-    state.jump ??= { kind: 'exit', levels: 1, at: spanOf(state, node), cause: causeOfFailure(state, node) };
+  else if (state.status && isCertain && !state.isTested && state.options.has('errexit')) state.jump ??= exitAfter(state, node, reported);
   return state.status;
 }
 

@@ -137,7 +137,9 @@ export function answerNextWave(state: State, program: string, { words }: SimpleC
 
   const timing = ['since', 'wait', 'settle'].flatMap((name) => (value(name) === undefined ? [] : [`--${name}`, value(name)!]));
   const gate = { words: ['premortem', 'gate', ...timing], environment: {}, writes: [] };
-  const steps = commandSteps(gate, { inventory }).map((document) => withTimeout({ at: state.at, document }, gateTimeout(gate.words.join(' '), document)));
+  const steps = commandSteps(gate, { inventory }).map((document) =>
+    withTimeout({ at: state.at, document }, gateTimeout(gate.words.join(' '), document)),
+  );
   if (!attemptSteps(state, steps)) return NOT_RECOVERED;
   report(
     state,

@@ -6,7 +6,7 @@ import { negate } from '../text/evaluation.js';
 import { withSite, withTimeout } from '../failures.js';
 import { isFaulty, siteOf } from './failures/attempts.js';
 import { eventsFrom, nextPosition, record } from './failures/history.js';
-import { mayGiveUp, pollInVain } from './failures/retries.js';
+import { givesUpByFailing, mayGiveUp, pollInVain } from './failures/retries.js';
 import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, hasFailedSince, report, type State, textOf } from './state.js';
@@ -48,7 +48,7 @@ function attemptPoll(state: State, loop: Loop, { steps, waitsWhile }: Poll): rea
     record(state, gates);
     return steps;
   }
-  const site = siteOf(state, 'loop', () => undefined);
+  const site = siteOf(state, 'loop', () => (givesUpByFailing(state, loop) ? { kind: 'stop', fails: true } : undefined));
   const link = (step: RunbookStep): RunbookStep => withSite(withTimeout(step, '0s'), site);
   record(state, gates.map(link), site);
   if (!isFaulty(state)) return steps.map((step) => (gates.includes(step) ? link(step) : step));
@@ -69,8 +69,8 @@ export function runAsGate(state: State, loop: Loop): boolean {
   record(state, []);
   const position = nextPosition(state);
   const poll = pollOf(state, loop);
-  Object.assign(state, { history, failure });
   if (!poll) return false;
+  Object.assign(state, { history, failure });
   const { variables, shadowed, jump, status, changes, mayHaveReturned, problems, stdout, written } = poll.final;
   const assigned = [...variables].filter(([name, value]) => state.variables.get(name) !== value);
   const locals = [...shadowed.keys()].filter((name) => !state.shadowed.has(name));

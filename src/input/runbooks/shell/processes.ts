@@ -4,7 +4,18 @@ import { detached } from '../delays.js';
 import { inParallel, onlyWaits } from '../groups.js';
 import { reportEarlyEnd, severityOfLoss } from './early-ends.js';
 import { embeddedScript } from './script.js';
-import { fork, hasFailedSince, inheritedErrorTrap, type Job, mergeEffects, report, scoped, type Script, type State, type Status } from './state.js';
+import {
+  fork,
+  hasFailedSince,
+  inheritedErrorTrap,
+  type Job,
+  mergeEffects,
+  report,
+  scoped,
+  type Script,
+  type State,
+  type Status,
+} from './state.js';
 import { mergeStreams } from './streams.js';
 
 export function runStatements(state: State, statements: readonly Syntax.Statement[]): Status {

@@ -1,15 +1,15 @@
 import { lookUp } from '../../../model/values.js';
 import { shellComments, unknownValue } from '../../../source/shell.js';
 import { startsCommand } from '../commands/programs.js';
-import { leavesOf } from '../groups.js';
+import { leavesOf, onlyWaits } from '../groups.js';
 import { resolveHost } from '../hosts.js';
-import { type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
+import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { isShellFile, shebangOptions } from './calls.js';
 import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';
 import { mostCompleteRun, type Run } from './search.js';
 import { initialState } from './shell.js';
-import type { State } from './state.js';
+import type { ShellProblem, State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor } from './unknowns.js';
 import { emptyLoopAround, leavesNodesOut } from './unreached.js';
@@ -54,33 +54,48 @@ function reportDryRun({ script, variables }: State, context: RunbookContext): vo
 
 const ADVICE = 'pass its arguments after --, or set variables with --var NAME=VALUE';
 
-function reportEnd({ state, status, unreached }: Run, context: RunbookContext): void {
+/** Whether a problem reports the exit of the script itself, which `reportEnd` words. */
+const isOwnExit = ({ jump }: State, { at, earlyEnd }: ShellProblem): boolean => earlyEnd !== undefined && at === jump?.at;
+
+/** Whether an error already says why a command is not reached. */
+function explains({ severity, earlyEnd }: ShellProblem, { file, start }: FileSpan): boolean {
+  const skipped = earlyEnd?.skipped;
+  return severity === 'error' && skipped?.file === file && skipped.start <= start && start < skipped.end;
+}
+
+function reportEnd({ state, status, unreached, problems }: Run, context: RunbookContext): void {
   const { jump, steps, session } = state;
   const disrupts = leavesOf(steps).some(isDisruptive);
+  const isIdle = leavesOf(steps).every(onlyWaits);
   if (!disrupts) reportDryRun(state, context);
   if (jump?.cause) {
     const { clause, ...advice } = jump.cause;
-    const severity = unreached.length > 0 || jump.endsLoop ? 'error' : 'warning';
+    const isSevere = problems.some((problem) => isOwnExit(state, problem) && problem.severity === 'error');
+    const severity = isSevere || isIdle || unreached.length > 0 || jump.endsLoop ? 'error' : 'warning';
     return context.report({
       at: jump.at,
       severity,
+      endsRunbook: severity === 'error',
       message: `the script exits here because ${clause}, so the rest is not reached`,
       ...advice,
     });
   }
-  if (jump && status) {
+  const skipsAllWork =
+    isIdle && status === 0 && session.absentLabels.size === 0 && unreached.some(({ start }) => jump && start > jump.at.start);
+  if (jump && (status || skipsAllWork)) {
     const isComplete = disrupts && unreached.length === 0 && !jump.endsLoop;
     // The last lines often report that a wait has timed out.
     if (isComplete && typeof steps.at(-1)?.document['gate'] === 'object') return;
     const advice = askFor(jump.inputs ?? [], (options) => (options ? `pass ${options}, or its arguments after --` : ADVICE));
     const message = `the script exits here with status ${status}, so the rest is not simulated`;
-    return context.report({ at: jump.at, severity: isComplete ? 'warning' : 'error', message, ...advice });
+    return context.report({ at: jump.at, severity: isComplete ? 'warning' : 'error', endsRunbook: !isComplete, message, ...advice });
   }
   const labels = [...session.absentLabels].join(', ');
   const message = 'this command is not reached with these arguments and this cluster, if every step succeeds';
   const advice = labels ? `no node has the label ${labels}: check the inventory` : 'not simulated';
   const isPartial = session.emptyLoops.length > 0 && leavesNodesOut(state);
   for (const at of unreached) {
+    if (problems.some((problem) => explains(problem, at))) continue;
     const loop = isPartial && !labels ? emptyLoopAround(state, at) : undefined;
     if (!loop) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice });
     else {
@@ -122,7 +137,7 @@ export const shellReader: RunbookReader = {
       const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
       return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
     });
-    for (const problem of run.problems) context.report(problem);
+    for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
     reportAddedArguments(run, context);
     reportEnd(run, context);
     resolveFailures(run.initial, run.state);

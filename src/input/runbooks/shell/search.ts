@@ -5,10 +5,10 @@
 import { unknownValue } from '../../../source/shell.js';
 import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
-import { type FileSpan, type RunbookContext, type RunbookProblem } from '../runbook.js';
+import { type FileSpan, type RunbookContext } from '../runbook.js';
 import { DOUBTED, placeOf } from './checks.js';
 import { runToEnd } from './shell.js';
-import type { Session, State, Status } from './state.js';
+import type { Session, ShellProblem, State, Status } from './state.js';
 import { isDisruptive, stopsHost } from './steps.js';
 import { unreachedCommands } from './unreached.js';
 
@@ -27,7 +27,7 @@ export interface Run {
   readonly initial: State;
   readonly state: State;
   readonly status: Status;
-  readonly problems: readonly RunbookProblem[];
+  readonly problems: readonly ShellProblem[];
   readonly unreached: readonly FileSpan[];
 }
 

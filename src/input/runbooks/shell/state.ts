@@ -97,6 +97,11 @@ export interface Observation {
   readonly node: string | undefined;
 }
 
+export interface ShellProblem extends RunbookProblem {
+  /** Set if it reports the early end of a shell. `skipped` are the lines that this shell does not reach. */
+  readonly earlyEnd?: { readonly cause: Cause; readonly skipped: FileSpan };
+}
+
 export interface State {
   readonly session: Session;
   script: Script;
@@ -202,7 +207,7 @@ export interface State {
   parentJobs: readonly Job[];
   /** The most jobs that were running at a `wait -n`. */
   jobLimit: number;
-  problems: RunbookProblem[];
+  problems: ShellProblem[];
 }
 
 export const UNKNOWN_OUTPUT = unknownValue('output');

@@ -27,6 +27,9 @@ const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
 /** A repeated flag adds to these lists (siderolabs/talos `cmd/talosctl/cmd/talos/reset.go`). */
 const LIST_FLAGS: ReadonlySet<string> = new Set(['system-labels-to-wipe']);
 
+/** The default of `--wait-timeout` (`talosctl health --help`). */
+const HEALTH_TIMEOUT = '20m';
+
 const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
   modelled,
   irrelevant,
@@ -47,6 +50,7 @@ const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
         isPlainReboot: verb === 'reboot' && !('drain' in flags) && !('mode' in flags),
       },
       ...(verb === 'upgrade-k8s' && (value('to') === undefined || hasUnknown(value('to')!)) && { unknownVersion: value('to') ?? '' }),
+      ...(verb === 'health' && { timeout: value('wait-timeout') ?? HEALTH_TIMEOUT }),
       tags: verb === 'reset' ? ['may-remove-etcd-member'] : [],
     };
   },

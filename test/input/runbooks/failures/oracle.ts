@@ -23,9 +23,22 @@ function realCalls({ file, text, files, command }, fault) {
   try {
     for (const [name, content] of Object.entries({ ...files, [file]: text, calls: '' })) writeFileSync(join(folder, name), content);
     for (const [name, body] of Object.entries(STAND_INS)) writeFileSync(join(folder, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
-    const env = { PATH: `${folder}:${process.env.PATH}`, HOME: folder, LC_ALL: 'C.UTF-8', CALLS: join(folder, 'calls'), FAULT: fault,
-      ANSIBLE_PIPELINING: '1', ANSIBLE_PYTHON_INTERPRETER: 'python3', ANSIBLE_REMOTE_TMP: folder };
-    const { stdout, stderr } = spawnSync(command[0], command.slice(1), { cwd: folder, env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+    const env = {
+      PATH: `${folder}:${process.env.PATH}`,
+      HOME: folder,
+      LC_ALL: 'C.UTF-8',
+      CALLS: join(folder, 'calls'),
+      FAULT: fault,
+      ANSIBLE_PIPELINING: '1',
+      ANSIBLE_PYTHON_INTERPRETER: 'python3',
+      ANSIBLE_REMOTE_TMP: folder,
+    };
+    const { stdout, stderr } = spawnSync(command[0], command.slice(1), {
+      cwd: folder,
+      env,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     const calls = readFileSync(env.CALLS, 'utf8').split('\n').filter(Boolean);
     if (!calls.includes(fault)) throw new Error(`${fault} was not called\n${text}\n${stdout}${stderr}`);
     return calls;
@@ -39,7 +52,8 @@ function plannedCalls(steps, batch = [], before = []) {
   const calls = [];
   for (const step of steps) {
     const earlier = () => [...before, ...calls.map(({ name }) => name)];
-    const add = (verb) => calls.push(...[step.node ?? step.nodes ?? batch].flat().map((node) => ({ name: `${verb} ${node}`, node, step, after: earlier() })));
+    const add = (verb) =>
+      calls.push(...[step.node ?? step.nodes ?? batch].flat().map((node) => ({ name: `${verb} ${node}`, node, step, after: earlier() })));
     if (step.parallel) calls.push(...step.parallel.flatMap((branch) => plannedCalls(branch.sequence ?? [branch], batch, earlier())));
     else if (step.each)
       for (let start = 0; start < step.each.nodes.length; start += step.each.batch)
@@ -53,7 +67,7 @@ function plannedCalls(steps, batch = [], before = []) {
 /** `result` is right, unknown or wrong. */
 export function judge(runbook, fault) {
   const real = realCalls(runbook, fault);
-  const { steps, problems } = stepsOf(runbook.file, runbook.text, { files: runbook.files });
+  const { steps, problems } = stepsOf(runbook.file, runbook.text, { files: runbook.files, withFailures: true });
   const planned = plannedCalls(steps);
   const failed = planned.find(({ name }) => name === fault);
   const gateClaim = failed?.step.continueAfter ? 'gives-up' : 'holds';

@@ -4,7 +4,10 @@ import { judge } from './oracle.js';
 
 const [first = 1000, scripts = 500, playbooks = 40] = process.argv.slice(2).map(Number);
 
-for (const [name, generate, count] of [['Bash', shellRunbook, scripts], ['Ansible', playbook, playbooks]] as const) {
+for (const [name, generate, count] of [
+  ['Bash', shellRunbook, scripts],
+  ['Ansible', playbook, playbooks],
+] as const) {
   const totals = { right: 0, unknown: 0, wrong: 0 };
   for (let seed = first; seed < first + count; seed++) {
     const runbook = generate(seed);

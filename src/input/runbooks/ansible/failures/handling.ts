@@ -31,7 +31,11 @@ function effectOf({ task, scope, environment }: Iteration): Failure['host'] | 'a
   if (module === 'set_fact' || isPassive(module) || ONLY_REPORTS.has(module)) return 'active';
   const { cmd, _raw, argv, state } = argumentsOf(task, scope, environment);
   if (!COMMAND_MODULES.has(module)) return state === 'uncordon' ? 'active' : 'acts';
-  const command = showUnknown(listOf(cmd ?? _raw ?? argv).map(textOf).join(' '));
+  const command = showUnknown(
+    listOf(cmd ?? _raw ?? argv)
+      .map(textOf)
+      .join(' '),
+  );
   if (looksDisruptive(command)) return 'acts';
   return ENDS_IN_FAILURE.test(command) && !('failed_when' in task.fields) ? 'failed' : 'active';
 }
@@ -61,7 +65,12 @@ function runRescue(failure: Failure, list: Located, outer: TaskScope, target: Ta
 }
 
 /** Runs the sections of a block. A host that fails in `block` runs `rescue`, and then `always`. */
-export function followBlock(rescue: Located, scope: TaskScope, targets: readonly Target[], sections: Record<'block' | 'always', () => void>): void {
+export function followBlock(
+  rescue: Located,
+  scope: TaskScope,
+  targets: readonly Target[],
+  sections: Record<'block' | 'always', () => void>,
+): void {
   const { batch } = scope;
   const failedOn = ({ host }: Target): Failure[] => batch.run.host(host).failures.filter((failure) => failure.host === 'failed');
   const earlier = new Set(targets.flatMap(failedOn));

@@ -30,7 +30,10 @@ export interface Outcome {
 export type Module = (call: Call) => Outcome;
 export const NOTHING: Outcome = { steps: [] };
 /** The registered result of a task that is skipped. */
-export const SKIPPED = new OpenMapping('skipped', (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key));
+export const SKIPPED = new OpenMapping(
+  'skipped',
+  (key) => lookUp({ skipped: true, changed: false, failed: false }, key) ?? new Missing(key),
+);
 
 export function adviceFor(value: unknown): Advice {
   const names = [...new Set(unknownNames(textOf(value)))].filter((name) => !isAnonymous(name));

@@ -9,7 +9,7 @@ import { installerScriptAt } from '../../commands/installers.js';
 import { inParallel } from '../../groups.js';
 import { isShellFile } from '../../shell/calls.js';
 import { render } from '../jinja/evaluate.js';
-import { isUnknown, textOf } from '../jinja/values.js';
+import { isUnknown, isYes, textOf } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
 import { placeFile } from './binaries.js';
@@ -46,7 +46,7 @@ export function reboot(call: Call): Outcome {
 }
 
 export function service(call: Call): Outcome {
-  const { name, service: alias, unit: other, state } = call.args();
+  const { name, service: alias, unit: other, state, no_block: isQueued } = call.args();
   const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
   const unit = (hasUnknown(written) && distributionUnit(call, written)) || (componentByUnitAlias().get(written) ?? written);
   const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
@@ -59,7 +59,10 @@ export function service(call: Call): Outcome {
   // NetworkManager leaves active interfaces up while it restarts (remove_device in its nm-manager.c).
   const isHarmless = unit.startsWith('NetworkManager') && state !== 'stopped';
   if (vitalUnitPattern().test(unit) && !isHarmless)
-    return runEquivalent(call, commandLine('systemctl', lookUp(VERBS, textOf(state)) ?? 'restart', unit));
+    return runEquivalent(
+      call,
+      commandLine('systemctl', lookUp(VERBS, textOf(state)) ?? 'restart', isYes(isQueued) ? '--no-block' : [], unit),
+    );
   noteUnrecognized(call, `service ${unit}`);
   return NOTHING;
 }

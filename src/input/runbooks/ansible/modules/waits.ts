@@ -39,7 +39,10 @@ export function pause(call: Call): Outcome {
 }
 
 export const waitForConnection = (call: Call): Outcome => ({
-  steps: [...waitSteps(call, call.args()['delay']), ...(call.node === undefined ? [] : hostGate(call, 'host-up', call.node, CONNECTION_SECONDS))],
+  steps: [
+    ...waitSteps(call, call.args()['delay']),
+    ...(call.node === undefined ? [] : hostGate(call, 'host-up', call.node, CONNECTION_SECONDS)),
+  ],
 });
 
 export const ping = (call: Call): Outcome =>
@@ -67,7 +70,10 @@ export function waitFor(call: Call): Outcome {
     isLocalhost(textOf(host)) ? (call.node ?? '') : nodeOf(call.scope.batch, textOf(host)),
   );
   const isSsh = node !== undefined && state !== 'drained' && /^22$|ansible_(?:ssh_)?port/.test(textOf(port));
-  if (isSsh) return { steps: [...before, ...hostGate(call, /stopped|absent/.test(textOf(state)) ? 'host-down' : 'host-up', node, WAIT_FOR_SECONDS)] };
+  if (isSsh)
+    return {
+      steps: [...before, ...hostGate(call, /stopped|absent/.test(textOf(state)) ? 'host-down' : 'host-up', node, WAIT_FOR_SECONDS)],
+    };
   const isRemote = node !== undefined && node !== call.node && port !== undefined && /started|present/.test(textOf(state));
   const reachable = isRemote ? hostGate(call, 'host-up', node, WAIT_FOR_SECONDS) : [];
   return { steps: [...before, ...reachable, ...gateSteps(call, { command: showUnknown(commandLine('wait_for', port ?? path)) })] };

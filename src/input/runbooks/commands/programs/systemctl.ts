@@ -23,7 +23,7 @@ const AUXILIARY =
   /^(?:sshd?|crond?|rsyslog|systemd-journald|avahi-daemon|fail2ban|qemu-guest-agent|promtail|(?:prometheus-)?node[-_]exporter|packagekit)$/;
 const unitNames = lazy((): ReadonlyMap<string, string> => new Map([...componentByUnitAlias(), ['docker.socket', 'docker']]));
 
-function effectOn(operation: Operation, units: readonly string[]): Reading {
+function effectOn(operation: Operation, units: readonly string[], isQueued: boolean): Reading {
   // Starting a timer or an automatic upgrade may run anything.
   const isAuxiliary = (unit: string): boolean =>
     AUXILIARY.test(unit) || (operation === 'stop' && (unit.endsWith('.timer') || AUTOMATIC_UPGRADES.test(unit)));
@@ -31,13 +31,18 @@ function effectOn(operation: Operation, units: readonly string[]): Reading {
   if (operation !== 'stop' && units.join() === 'systemd-resolved') return INERT;
   const component = broadestComponent(units.filter((unit) => !isAuxiliary(unit)));
   if (component === undefined || !simulatedComponents().has(component)) return described(`${operation}s a service`);
-  return hostStep({ action: 'restart', component, ...(operation !== 'restart' && { operation }) });
+  return hostStep({ action: 'restart', component, ...(operation !== 'restart' && { operation }), ...(isQueued && { async: true }) });
 }
 
-export function onUnits(operation: Operation, operands: readonly string[]): Reading {
+/** `isQueued`: with `--no-block`, systemctl does not wait until the operation has finished. */
+export function onUnits(operation: Operation, operands: readonly string[], isQueued = false): Reading {
   const units = operands.map((unit) => unit.replace(/\.service$/, '')).map((unit) => unitNames().get(unit) ?? unit);
   return tagged(
-    { ...effectOn(operation, units), immediate: true, ...(units.some((unit) => FIREWALL_UNIT.test(unit)) && { endangersNode: true }) },
+    {
+      ...effectOn(operation, units, isQueued),
+      immediate: true,
+      ...(units.some((unit) => FIREWALL_UNIT.test(unit)) && { endangersNode: true }),
+    },
     {
       'restarts-networkd': units.includes('systemd-networkd'),
       'flushes-firewall': operation === 'restart' && units.includes('firewalld'),
@@ -49,7 +54,7 @@ export function onUnits(operation: Operation, operands: readonly string[]): Read
 const unitCommand = (operation: Operation): Subcommand => ({
   needsTarget: true,
   irrelevant: 'f|force',
-  read: ({ operands }) => onUnits(operation, operands),
+  read: ({ operands, has }) => onUnits(operation, operands, has('no-block')),
 });
 
 const disabled = (operands: readonly string[]): Reading =>
@@ -63,7 +68,7 @@ const disabled = (operands: readonly string[]): Reading =>
 const disable = (masks: boolean): Subcommand => ({
   modelled: 'now',
   read: ({ operands, has }) =>
-    tagged(has('now') ? onUnits('stop', operands) : { ...disabled(operands), immediate: true }, {
+    tagged(has('now') ? onUnits('stop', operands, has('no-block')) : { ...disabled(operands), immediate: true }, {
       'stops-automatic-upgrades': operands.some((unit) => AUTOMATIC_UPGRADES.test(unit)),
       'disables-swap-at-boot': masks && operands.some((unit) => unit.includes('swap')),
     }),
@@ -90,7 +95,7 @@ const read = defineProgram({
     'try-restart': unitCommand('restart'),
     'reload-or-restart': unitCommand('restart'),
     reload: { read: ({ operands }) => ({ ...onUnits('restart', operands), ...QUICK_CHANGE, description: 'reloads a service' }) },
-    enable: { modelled: 'now', read: ({ operands, has }) => (has('now') ? onUnits('start', operands) : INERT) },
+    enable: { modelled: 'now', read: ({ operands, has }) => (has('now') ? onUnits('start', operands, has('no-block')) : INERT) },
     disable: disable(false),
     mask: disable(true),
     unmask: { read: () => INERT },

@@ -38,12 +38,14 @@ export function compare(failed: Event, planned: readonly Event[], { events, end 
   const expected = planned.filter(matters);
   const actual = events.filter(matters);
   const matches = (all: readonly Event[], seen: readonly Event[]): boolean =>
-    (end === 'horizon' || seen.length === all.length) && seen.every((event, index) => all[index] && signatureOf(event) === signatureOf(all[index]));
+    (end === 'horizon' || seen.length === all.length) &&
+    seen.every((event, index) => all[index] && signatureOf(event) === signatureOf(all[index]));
   const own = new Set(nodesOfEvent(failed));
   const isOwn = (event: Event): boolean => nodesOfEvent(event).length > 0 && nodesOfEvent(event).every((node) => own.has(node));
   const later = actual.filter(({ isConcurrent }) => !isConcurrent);
   const isGate = leavesOf(failed.steps).every(canTimeOut);
-  const rollsBack = (event: Event): boolean => isGate && isOwn(event) && expected.every((other) => other.steps[0]!.at.start !== event.steps[0]!.at.start);
+  const rollsBack = (event: Event): boolean =>
+    isGate && isOwn(event) && expected.every((other) => other.steps[0]!.at.start !== event.steps[0]!.at.start);
   const goesOn = (event: Event): boolean => event.site === failed.site || (acts(event) && !rollsBack(event));
   const stops = end !== 'horizon' && !later.some(goesOn);
   if (stops && end === 'exit') return 'stop';

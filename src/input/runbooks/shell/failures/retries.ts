@@ -1,26 +1,55 @@
 /** Follows a loop that repeats a failing command or check until the loop gives up. */
 import { type Loop, runBody } from '../loop-forms.js';
-import { scoped, type State, textOf } from '../state.js';
+import { type Executable, scoped, type State, textOf } from '../state.js';
 import { noteFailure } from './attempts.js';
 import { ReplayEnd } from './history.js';
 
 const MAX_ATTEMPTS = 1000;
 const COMPARES = /\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
-const READS_CLOCK = /SECONDS\b|%s|\$\(\w+\)/;
+const READS_CLOCK = /SECONDS\b|%s/;
 
 const changedVariables = ({ variables }: State, before: State['variables']): number =>
   [...variables].filter(([name, value]) => before.get(name) !== value).length;
 
-/** Whether a loop has a counter or a deadline. */
-export const mayGiveUp = (state: State, { node }: Loop): boolean =>
-  node.type !== 'While' || COMPARES.test(textOf(state, node)) || /\b(?:break|return|exit)\b/.test(textOf(state, node));
+/** The text of a node, and of the functions that it calls. */
+function reachableText(state: State, node: Executable): string {
+  const texts = new Set([textOf(state, node)]);
+  for (const text of texts)
+    for (const word of text.match(/[\w:-]+/g) ?? []) {
+      const called = state.functions.get(word);
+      if (called) texts.add(called.script.text.slice(called.body.pos, called.body.end));
+    }
+  return [...texts].join('\n');
+}
+
+/** Whether the shell may get past a loop whose check never succeeds. */
+function mayBeLeft(state: State, { node }: Loop): boolean {
+  if (node.type !== 'While' || /\b(?:break|return|continue \d)\b/.test(textOf(state, node))) return true;
+  const clause = reachableText(state, node.clause);
+  const assigned = reachableText(state, node.body).match(/\w+(?=[+-]?=|\+\+|--)/g) ?? [];
+  return COMPARES.test(clause) || READS_CLOCK.test(clause) || assigned.some((name) => new RegExp(`\\$\\{?${name}\\b`).test(clause));
+}
+
+/** Whether a loop may have a counter or a deadline. */
+export function mayGiveUp(state: State, loop: Loop): boolean {
+  const text = reachableText(state, loop.node);
+  return COMPARES.test(text) || /\bexit\b/.test(text) || mayBeLeft(state, loop);
+}
+
+/** Whether a loop can give up only by making a whole script fail. The caller of a fragment also needs to know when. */
+export const givesUpByFailing = (state: State, loop: Loop): boolean =>
+  state.session.scripts.size > 0 &&
+  state.processDepth === 0 &&
+  !mayBeLeft(state, loop) &&
+  !/\bexit\b(?! [1-9])/.test(reachableText(state, loop.node));
 
 /** Call it after an iteration in which an attempt has failed. It ends the replay if the loop never ends. */
 export function checkRetries(state: State, loop: Loop, index: number, before: State['variables']): void {
   const { timeLimit, at } = state;
   const failure = state.failure!;
   const seconds = state.seconds - failure.since;
-  const isStuck = loop.node.type === 'While' && changedVariables(state, before) === 0 && !READS_CLOCK.test(textOf(state, loop.node));
+  const text = reachableText(state, loop.node);
+  const isStuck = loop.node.type === 'While' && changedVariables(state, before) === 0 && !READS_CLOCK.test(text);
   const isEndless = isStuck || (index > 0 && !mayGiveUp(state, loop));
   if (timeLimit && (isEndless || seconds >= timeLimit.seconds)) {
     timeLimit.isReached = true;
@@ -28,7 +57,7 @@ export function checkRetries(state: State, loop: Loop, index: number, before: St
     state.failure = { ...failure, seconds: timeLimit.seconds };
     state.jump = { kind: 'exit', levels: 1, at };
   } else if (isEndless) throw new ReplayEnd(state, { kind: 'retry' });
-  else if (index >= MAX_ATTEMPTS) throw new ReplayEnd(state, { kind: COMPARES.test(textOf(state, loop.node)) ? 'unknown' : 'retry', seconds });
+  else if (index >= MAX_ATTEMPTS) throw new ReplayEnd(state, { kind: COMPARES.test(text) ? 'unknown' : 'retry', seconds });
 }
 
 function pollUntilEnd(state: State, loop: Loop): void {

@@ -7,6 +7,8 @@ import { objectsOf, queryOf } from './objects.js';
 
 /** `kubectl wait --help` */
 export const DEFAULT_WAIT_TIMEOUT = '30s';
+/** The default `progressDeadlineSeconds` of a Deployment, after which its rollout has failed. */
+const PROGRESS_DEADLINE = '600s';
 const OTHER_WAIT: Reading = { ...READ_ONLY, immediate: false };
 const NODE_GATES: ReadonlyMap<string, string> = new Map([
   ['condition=ready', 'node-ready'],
@@ -53,8 +55,11 @@ export const rolloutStatus: Subcommand = {
   irrelevant: 'revision=',
   read(args) {
     if (args.value('watch') === 'false') return READ_ONLY;
-    // Zero, the default, waits forever.
-    const timeout = args.value('timeout') ?? '0';
-    return { ...podsReady(queryOf(objectsOf(args.operands), args, true)), ...(/[1-9]/.test(timeout) && { timeout }) };
+    // Zero, the default, waits until the rollout has ended or failed.
+    const given = args.value('timeout') ?? '0';
+    const objects = objectsOf(args.operands);
+    const deadline = objects.kinds.includes('Deployment') ? PROGRESS_DEADLINE : undefined;
+    const timeout = /[1-9]/.test(given) ? given : deadline;
+    return { ...podsReady(queryOf(objects, args, true)), ...(timeout && { timeout }) };
   },
 };

@@ -1,0 +1,93 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { play, readPlaybook } from '../ansible/helpers.js';
+import { stepsOf } from '../helpers.js';
+
+const leaves = (steps) => steps.flatMap((step) => (step.action ? step : leaves(step.steps ?? step.parallel ?? step.sequence)));
+const read = (text, files = {}) => stepsOf('run.sh', text, { files, withFailures: true });
+const loop = (line) => `die() { exit 1; }\nfor n in worker-1 worker-2; do\n${line}\nssh $n reboot\ndone`;
+const DRAIN = 'kubectl drain $n';
+const WAIT = 'kubectl wait --for=condition=Ready node/$n --timeout=60s';
+const READY = 'kubectl get node $n | grep -qw Ready';
+const FILES = {
+  justfile: 'drain n:\n  kubectl drain {{n}}\n  echo done\n',
+  'Taskfile.yml': 'version: "3"\ntasks:\n  drain:\n    cmds: [{ cmd: "kubectl drain {{.N}}", ignore_error: true }]\n',
+  'drain.yml': play('localhost', 'command: "kubectl drain {{ n }}"'),
+};
+
+for (const [line, expected] of [
+  [DRAIN, 'continue'],
+  [`set -e; ${DRAIN}`, 'stop'],
+  [`${DRAIN} || die`, 'stop'],
+  [`${DRAIN} || continue`, 'skip-node'],
+  [`${DRAIN} || ${DRAIN} --force`, 'unknown'],
+  [`${DRAIN} || { read -p 'Go on?' a; [ "$a" = y ] || exit 1; }`, 'continue'],
+  [`until ${DRAIN}; do sleep 5; done`, undefined],
+  [`set -e; f() { ${DRAIN}; echo; }; f || die`, 'continue'],
+  [`set -e; f() { ./is-done && return; ${DRAIN} || return 1; }; f`, 'stop'],
+  [`set -e; trap 'kubectl uncordon $n' EXIT; ${DRAIN}`, 'stop'],
+  ['just drain $n || die', 'stop'],
+  ['task drain N=$n || die', 'continue'],
+  ['ansible-playbook drain.yml -e n=$n || die', 'stop'],
+  ['ansible-playbook drain.yml -e n=$n', 'unknown'],
+  ['set -e; ./empty $n || true # premortem: { action: drain, node: $n }', 'continue'],
+  ['helm upgrade web ./web || die', 'stop'],
+])
+  test(`reads what follows the failure of: ${line}`, () => {
+    const step = leaves(read(loop(line), FILES).steps).find(({ command }) => command !== './is-done');
+    assert.is(step.onFailure, expected);
+  });
+
+for (const [line, expected] of [
+  [`${WAIT} || die`, undefined],
+  [`${WAIT} || { ssh $n systemctl restart kubelet; die; }`, undefined],
+  [`${WAIT} || continue`, '60s'],
+  [`set -e; ${WAIT} & wait`, '60s'],
+  [`for i in $(seq 360); do ${READY} && break; sleep 10; done`, '3600s'],
+  [`timeout 90 bash -c "until ${READY}; do sleep 5; done"`, '90s'],
+  [`until $(${READY}); do sleep 5; done`, undefined],
+  ['until ssh cp-1 curl -ksf https://localhost:6443/readyz; do sleep 5; done', undefined],
+  ['premortem gate --wait 5m || continue', '5m'],
+  ['set -e; talosctl health || true', '20m'],
+])
+  test(`reads when the plan continues without: ${line}`, () => {
+    const [step] = leaves(read(loop(line)).steps);
+    assert.ok(step.gate ?? step.command);
+    assert.is(step.continueAfter, expected);
+  });
+
+const TASK = 'command: "kubectl drain {{ inventory_hostname }}"';
+for (const [header, tasks, expected] of [
+  ['serial: 1', [TASK], 'stop'],
+  ['serial: 3', [TASK], 'skip-node'],
+  ['serial: 2, any_errors_fatal: true', [TASK], 'stop'],
+  ['serial: 2, max_fail_percentage: 49', [TASK], 'stop'],
+  ['serial: 2, max_fail_percentage: 50', [TASK], 'skip-node'],
+  ['serial: 1', [`${TASK}, ignore_errors: true`], 'continue'],
+  ['serial: 1', [`${TASK}, failed_when: false, register: r`, 'fail: {}, when: r.rc != 0'], 'stop'],
+  ['serial: 1', [`block: [{ ${TASK} }], rescue: [{ debug: {} }]`], 'continue'],
+  ['serial: 1', [`block: [{ ${TASK} }], rescue: [{ command: kubectl uncordon worker-1 }, { fail: {} }]`], 'stop'],
+  ['serial: 1', [`block: [{ ${TASK} }], rescue: [{ reboot: {} }]`], 'unknown'],
+  ['serial: 1', ['shell: "kubectl drain {{ inventory_hostname }}; echo"'], 'continue'],
+])
+  test(`reads what follows a failed task: ${JSON.stringify([header, tasks])}`, () => {
+    const { steps } = readPlaybook(play(`workers, ${String(header)}`, ...tasks, 'reboot: {}'), { withFailures: true });
+    assert.is(steps.length, 1);
+    assert.is(steps[0].steps[0].onFailure, expected);
+  });
+
+test('reports an early exit once', () => {
+  const work = 'kubectl drain worker-1\nssh worker-1 reboot\n';
+  for (const text of [`set -e\n((n++))\n${work}`, `set -e\n( ((n++)) )\n${work}`, `(set -e\n((n++))\n${work})`, `exit 0\n${work}`])
+    assert.equal(
+      read(`n=0\n${text}`).problems.map(({ severity }) => severity),
+      ['error'],
+      text,
+    );
+});
+
+test('does not wait for systemctl --no-block', () => {
+  assert.is(read('ssh cp-1 systemctl --no-block restart k3s').steps[0].async, true);
+});
+
+test.run();
