@@ -34,8 +34,8 @@ export const withSite = (step: RunbookStep, site: FailureSite): RunbookStep => (
 });
 
 /** Replaces the steps inside all groups. */
-export const mapLeaves = (steps: readonly RunbookStep[], replace: (step: RunbookStep) => RunbookStep): RunbookStep[] =>
-  steps.map((step) => (step.steps ? { ...step, steps: mapLeaves(step.steps, replace) } : replace(step)));
+export const mapLeaves = (steps: readonly RunbookStep[], replace: (step: RunbookStep) => RunbookStep | []): RunbookStep[] =>
+  steps.flatMap((step) => (step.steps ? { ...step, steps: mapLeaves(step.steps, replace) } : replace(step)));
 
 /** The first of several lists of the same shape, with the failure sites of all of them. */
 export function withSitesOfAll(lists: readonly (readonly RunbookStep[])[]): RunbookStep[] {
@@ -80,5 +80,7 @@ export const withFailureFields = (steps: readonly RunbookStep[]): RunbookStep[] 
   mapLeaves(steps, (step) => {
     const consequence = consequenceOf(step);
     if (!consequence) return step;
-    return { ...step, document: canTimeOut(step) ? gateDocument(step, consequence) : actionDocument(step, consequence) };
+    const document = canTimeOut(step) ? gateDocument(step, consequence) : actionDocument(step, consequence);
+    // A health check that neither waits nor stops the runbook only prints a state.
+    return document['gate'] === 'etcd-healthy' && document['continueAfter'] === '0s' ? [] : { ...step, document };
   });

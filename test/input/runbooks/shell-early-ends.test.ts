@@ -31,7 +31,7 @@ const SCRIPTS = [
   ['set -e; n=1; ((n++)); n=0; ((++n)); ((n--)); ((n++)) || true; if ((0)); then :; fi; n=$((n - 1))'],
   ['n=0; ((n++))'],
   ['set -e; f() { ((0)); kubectl cordon cp-1; }; f || true; x=$(f)'],
-  ['set -e; n=0; echo cp-1 | while read -r h; do ((n++)); kubectl cordon $h; done', /the shell exits here because an arithmetic/],
+  ['set -e; n=0; echo cp-1 | while read -r h; do ((n++)); kubectl cordon $h; done', /the script exits here because an arithmetic/],
   ['set -u; node=cp-1; echo $nod', /nod is not set under set -u.*--var nod=VALUE/],
   ['set -o nounset; f() { local a=$2; }; f a', /\$2 is not set under set -u/],
   ['set -u; ((count++))', /count is not set/],

@@ -150,7 +150,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   }
   if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {
     if (state.fails) return Number(!observe(state, 'etcd-healthy'));
-    // This check does not wait, so it protects only a script that stops when it fails.
+    // An ignored check is left out before its loop is folded, because its host may keep the iterations apart.
     const consequence = evidentConsequence(state);
     if (consequence?.kind === 'continue' && !consequence.fails) return 0;
   }

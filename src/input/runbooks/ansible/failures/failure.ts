@@ -1,6 +1,6 @@
 /** The course of a host after one of its steps has failed. It is followed beside the ordinary course, in which all steps succeed. */
 import { canTimeOut } from '../../failures.js';
-import { namedNodes } from '../../groups.js';
+import { gatesOf, isClusterGate, namedNodes } from '../../groups.js';
 import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
 import { changesPlan, isSignificant } from '../../shell/failures/comparison.js';
 import type { Batch } from '../state.js';
@@ -42,12 +42,19 @@ export function noteStep({ step: failed, findings }: Failure, step: RunbookStep,
   if (!runs && !isOnNode) findings.add('omits-others');
 }
 
-function kindOf({ step, findings, host, isFatal, batch, position }: Failure): Consequence['kind'] {
+/** A check of the whole cluster fails on every host that runs it. */
+const failsWholeBatch = ({ step, task, batch }: Failure): boolean =>
+  canTimeOut(step) &&
+  gatesOf(step.document).every(isClusterGate) &&
+  batch.tasks.some(({ at, byHost }) => at === task.at && byHost.size === batch.hosts.length);
+
+function kindOf(failure: Failure): Consequence['kind'] {
+  const { step, findings, host, isFatal, batch, position } = failure;
   const { changes, lastChanged } = batch.run.failures;
   const isGate = canTimeOut(step);
   if (findings.has('unknown') || (findings.has('handler-acts') && !(isGate && host === 'failed'))) return 'unknown';
   if (host === 'play-ended') return findings.has('acts') || lastChanged?.playHosts !== batch.playHosts ? 'unknown' : 'stop';
-  if (host === 'failed' && isFatal) return findings.has('acts') ? 'unknown' : 'stop';
+  if (host === 'failed' && (isFatal || failsWholeBatch(failure))) return findings.has('acts') ? 'unknown' : 'stop';
   if (host === 'failed' && isGate && position === changes && !findings.has('acts')) return 'stop';
   if (!findings.has('omits') && (host === 'active' || findings.has('acts') || namedNodes(step.document).length === 0)) return 'continue';
   return findings.has('acts-on-node') || findings.has('omits-others') ? 'unknown' : 'skip-node';

@@ -1,9 +1,9 @@
 /** What the failure of a step means for its task and its host: `failed_when`, `until`, `ignore_errors` and the limits of the play. */
 import { canTimeOut, consequenceOf, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
-import { gatesOf, hasTarget, isClusterGate, leavesOf, namedNodes } from '../../groups.js';
+import { leavesOf, namedNodes } from '../../groups.js';
 import type { Consequence, RunbookStep } from '../../runbook.js';
 import { type Iteration, keywordOf } from '../iterations.js';
-import { isUnknown, isYes, type Mapping, numberOf, partlyKnown, textOf } from '../jinja/values.js';
+import { isUnknown, isYes, type Mapping, mappingOf, numberOf, partlyKnown, textOf } from '../jinja/values.js';
 import { type Call, holdsFor } from '../modules/call.js';
 import { isRetried } from '../modules/shell.js';
 import { COMMAND_MODULES } from '../task.js';
@@ -45,8 +45,6 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
   const name = textOf(task.fields['register']);
   const ignoresErrors = keywordOf(call, 'ignore_errors');
   const attempt = inner.seconds ?? timeoutSeconds(step);
-  // What does not depend on the host fails on all hosts of the batch.
-  const isShared = canTimeOut(step) && !hasTarget(step.document) && gatesOf(step.document).every(isClusterGate);
   const failure: Failure = {
     step,
     task,
@@ -57,7 +55,7 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     findings: new Set(),
     variables: new Map(name && inner.fails ? [[name, partlyKnown(name, result)]] : []),
     host: result['failed'] && !isYes(ignoresErrors) ? 'failing' : 'active',
-    isFatal: isShared || endsPlaybook(call),
+    isFatal: endsPlaybook(call),
   };
   const mayFail = result['failed'] === undefined && !isYes(ignoresErrors);
   if (inner.kind === 'unknown' || mayFail || isUnknown(ignoresErrors)) failure.findings.add('unknown');
@@ -68,6 +66,11 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
   return failure;
 }
 
+/** The playbook of `waves --emit` passes the status of a host's command to its next item, which stops in lines that are marked as skipped. */
+const checksStatusInNextItem = ({ task, target }: Call): boolean =>
+  /\bhost_status=.*\bdo_item /s.test(textOf(mappingOf(task.fields['vars'])['on_controller'])) &&
+  textOf(target.loopVariables['item']).startsWith('host retry ');
+
 /** Links the steps of a task that can fail to new failures, which the caller then follows. */
 export function withFailures(call: Call, steps: readonly RunbookStep[], failures: Failure[]): RunbookStep[] {
   const leaves = leavesOf(steps);
@@ -77,6 +80,7 @@ export function withFailures(call: Call, steps: readonly RunbookStep[], failures
     const step = isPolled && given.document['action'] === 'gate' ? withTimeout(given, '0s') : given;
     const isDeclared = call.task.directive !== undefined && writesToApi(step.document);
     if (inner ? inner.kind === 'retry' : !canTimeOut(step) && !isDeclared) return step;
+    if (inner?.fails && checksStatusInNextItem(call)) return withSite(step, { consequence: { ...inner, kind: 'stop' } });
     const failure = failureOf(call, step, inner ?? { kind: 'stop', fails: true }, leaves.slice(leaves.indexOf(given) + 1));
     failures.push(failure);
     return withSite(step, failure);
