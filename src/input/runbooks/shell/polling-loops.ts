@@ -38,7 +38,7 @@ function pollOf(state: State, loop: Loop): Poll | undefined {
   const poll = analyzePoll(state, iterate, textOf(state, loop.node), loop.at, endsAtOnce ? { ends: true, final: entered } : undefined);
   if (poll?.waitsWhile && hasUnknownLimit)
     report(state, 'info', 'when this loop gives up is unknown: it is simulated as waiting', 'set its limit with --var NAME=VALUE', loop.at);
-  return poll && hasUnknownLimit ? { ...poll, waitsWhile: undefined } : poll;
+  return poll;
 }
 
 /** Records the gates of a loop, and returns all its steps. Undefined if the loop has given up, as it does in a replay. */

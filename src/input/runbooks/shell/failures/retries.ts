@@ -1,10 +1,14 @@
 /** Follows a loop that repeats a failing command or check until the loop gives up. */
 import { type Loop, runBody } from '../loop-forms.js';
-import { type Executable, scoped, type State, textOf } from '../state.js';
+import { type Executable, fork, scoped, type State, textOf } from '../state.js';
 import { noteFailure } from './attempts.js';
 import { ReplayEnd } from './history.js';
+import { isMonotonic, progressSince, skipIterations } from './counters.js';
 
-const MAX_ATTEMPTS = 1000;
+/** The most attempts that a replay makes one by one. */
+const MAX_ATTEMPTS = 400;
+/** How long a loop with an unknown limit waits. Our own choice, stated in docs/reference/runbooks.md. */
+const UNKNOWN_LIMIT_SECONDS = 3600;
 const COMPARES = /\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
 const READS_CLOCK = /SECONDS\b|%s/;
 
@@ -61,20 +65,22 @@ export function checkRetries(state: State, loop: Loop, index: number, before: St
 }
 
 function pollUntilEnd(state: State, loop: Loop): void {
+  let previous = '';
+  let skipped: number | undefined;
   loop.enter(state, 0);
   for (let index = 1; !state.jump; index++) {
-    const before = new Map(state.variables);
-    const { seconds } = state;
+    const before = fork(state);
     if (runBody(state, loop)) return;
-    // Iterations that change nothing are all the same, except that the last ones may check the counter.
-    const skipped = changedVariables(state, before) === 0 ? Math.max(0, (loop.length ?? 0) - index - 2) : 0;
-    state.seconds += skipped * (state.seconds - seconds);
-    index += skipped;
     const { status } = state;
-    const enters = loop.enter(state, index);
+    const enters = loop.enter(state, index + (skipped ?? 0));
     state.status = status;
-    if (enters === false) return;
-    checkRetries(state, loop, loop.length ? 0 : index, before);
+    if (enters === undefined) state.seconds = state.failure!.since + UNKNOWN_LIMIT_SECONDS;
+    if (!enters) return;
+    const progress = progressSince(state, before);
+    const isSteady = JSON.stringify(progress) === previous;
+    previous = JSON.stringify(progress);
+    if (isSteady && isMonotonic(loop, reachableText(state, loop.node), progress)) skipped ??= skipIterations(state, loop, index, progress);
+    checkRetries(state, loop, index, before.variables);
   }
 }
 
