@@ -1,4 +1,4 @@
-/** The command `premortem gate`, as far as both the command line and the readers of runbooks need to know it. */
+/** The commands of gates, as far as the command line, the readers of runbooks and the simulation all need to know them. */
 import { milliseconds } from './duration.js';
 
 /** The default of `--settle`. It is longer than the 50 s for which a stopped node stays Ready (`nodeMonitorGracePeriodFor`). */
@@ -11,3 +11,9 @@ export function settleTimeOf(words: readonly string[]): number | undefined {
   if (!args.includes('--since') || args.includes('--current')) return undefined;
   return args.includes('--settle') ? (milliseconds(args[args.indexOf('--settle') + 1] ?? '') ?? 0) : SETTLE_TIME;
 }
+
+const POLLS_API =
+  /^(?:until|while +!) +(?:ssh \S+ )?(?:sudo )?(?:(?:kubectl|oc) |curl (?=.*:6443\/(?:ready|health|live)z)(?:.* )?-(?:\w*f|-fail))/;
+
+/** Whether a loop cannot end while the API is unavailable, whatever else it waits for. */
+export const pollsApi = (loop: string): boolean => POLLS_API.test(loop) && !/\bbreak\b|\|\||&&/.test(loop);

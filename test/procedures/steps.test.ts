@@ -111,11 +111,12 @@ test('an uncordon needs the webhooks for Nodes', () => {
 
 const powerOff = (nodes) => `${loop(nodes, 'ssh $n sudo poweroff || true')}\nsleep 120`;
 const powerOn = (nodes) => loop(nodes, 'ipmitool -H $n-ipmi chassis power on');
-const SERVERS_UP = [powerOn(SERVERS), loop(SERVERS, READYZ)];
+const SERVERS_UP = [powerOn(SERVERS), 'until kubectl get nodes; do sleep 5; done'];
 const WORKERS_UP = [powerOn(WORKERS), loop(WORKERS, READY)];
 const CORDON = loop(WORKERS, 'kubectl cordon $n');
-const DOWN = [CORDON, powerOff(WORKERS), powerOff(SERVERS), 'sleep 1800'];
-const UP = [...SERVERS_UP, ...WORKERS_UP, loop(WORKERS, UNCORDON)];
+const scale = (replicas) => `kubectl -n shop scale deployment/web deployment/api statefulset/ledger --replicas=${replicas}`;
+const DOWN = [scale(0), 'sleep 120', CORDON, powerOff(WORKERS), powerOff(SERVERS), 'sleep 1800'];
+const UP = [...SERVERS_UP, ...WORKERS_UP, loop(WORKERS, UNCORDON), scale(3)];
 
 function lintOutage(downtime, ...parts) {
   const settings = `failOn: review-first\ntolerate: [{ downtime: ${downtime}, reason: announced power work }]\n`;
@@ -126,6 +127,13 @@ test('an announced outage passes with a toleration of its length', () => {
   const { status, text } = lintOutage('2h', ...DOWN, ...UP);
   assert.is(status, 0, text);
   assert.is(lintOutage('20m', ...DOWN, ...UP).status, 1);
+});
+
+test('a loop around kubectl waits for the API', () => {
+  const severityWith = (wait) => severityOf(reportOf(powerOff(SERVERS), powerOn(SERVERS), wait, CORDON), 'plan/call-fails');
+  assert.is(severityWith('until kubectl get nodes; do sleep 5; done'), undefined);
+  assert.is(severityWith('until kubectl get --raw /readyz; do sleep 5; done'), undefined);
+  assert.is(severityWith('sleep 5'), 'error');
 });
 
 test('an announced outage in the wrong order fails for that reason', () => {

@@ -16,9 +16,9 @@ const componentsOf = ({ action, component, affects }: ActionStep): readonly stri
 export const restartsStaticPod = (step: ActionStep): boolean =>
   step.operation !== 'stop' && componentsOf(step).some((component) => component === 'kube-apiserver' || component === 'etcd');
 
-/** A signal takes effect at once, but the kubelet first has to read a changed manifest. */
+/** The kubelet first has to read a changed manifest. A step that states its downtime, as a stop of the container does, begins at once. */
 function isUnnoticed({ clock, choices }: World, { step, from }: BackgroundRestart): boolean {
-  if (step.action !== 'restart' || step.operation !== undefined) return false;
+  if (step.action !== 'restart' || step.operation !== undefined || step.duration !== undefined) return false;
   const elapsed = clock.now - from;
   if (elapsed >= MANIFEST_NOTICE_TIME.most) return false;
   const question = { what: `how long the old ${step.component} passes health checks after ${step.id}` };

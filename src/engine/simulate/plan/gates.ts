@@ -1,4 +1,5 @@
 import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
+import { pollsApi } from '../../../model/gate-command.js';
 import { placeOf } from '../../../model/place.js';
 import type { Gate, Step } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
@@ -22,10 +23,12 @@ const API_GATES: ReadonlySet<Gate> = new Set([
 
 /**
  * Why a gate does not hold now, as a clause, or undefined if it does. A gate sees only what its command would: the API's view, or a node's
- * rules. It checks its step's nodes, or all if there are none. A custom command is assumed to pass, unless it checks an add-on
- * or is `premortem gate`.
+ * rules. It checks its step's nodes, or all if there are none. A custom command is assumed to pass, unless it checks an add-on,
+ * polls the API, or is `premortem gate`.
  */
 export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Batch): Worded | undefined {
+  if (typeof gate === 'object' && pollsApi(gate.command) && !world.apiAnswers())
+    return identified('the API is unavailable', 'api-unavailable');
   if (typeof gate === 'object') return clusterNotRecovered(world, gate.command, step) ?? operatorsOf(world)?.unmetGateReason(gate);
   // Removed hosts, and those that have not joined yet, are not checked.
   const all = () => world.machines.all.filter(({ up, stop }) => up || stop?.gone === false).map(({ host }) => host.name);

@@ -1,5 +1,6 @@
 /** Commands whose effect follows from their input. */
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { BRIEF_DOWNTIME } from '../commands/idioms.js';
 import { traitsOf } from '../commands/programs.js';
 import { resolveHost } from '../hosts.js';
 import type { StepDocument } from '../runbook.js';
@@ -7,10 +8,13 @@ import type { State } from './state.js';
 import { scalarOf } from './variables.js';
 
 /** The kubelet restarts a static Pod whose container is stopped, as in `crictl ps --name etcd -q | xargs crictl stop`. */
-function stoppedStaticPod({ hosts, producer = '' }: State, { words }: SimpleCommand): StepDocument | undefined {
-  const component = /^\S*crictl (?:ps|pods) .*name[ =](etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(producer)?.[1];
+function stoppedStaticPod({ hosts, producer = '', commandText }: State, { words }: SimpleCommand): StepDocument | undefined {
+  const listing = /\$\((?:sudo )?([^()]*)\)/.exec(commandText)?.[1] ?? producer;
+  const component = /^\S*crictl (?:ps|pods) .*name[ =](etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(listing)?.[1];
   const stops = /^\S*crictl (?:stopp?|rmp?) /.test(words.join(' ')) && words.some(hasUnknown);
-  return component && stops && hosts && !hosts.some(hasUnknown) ? { action: 'restart', component, nodes: hosts } : undefined;
+  return component && stops && hosts && !hosts.some(hasUnknown)
+    ? { action: 'restart', component, nodes: hosts, duration: BRIEF_DOWNTIME, async: true }
+    : undefined;
 }
 
 /** A privileged Pod or Job that is bound to one node and whose command is a reboot or a shutdown. */

@@ -2,6 +2,7 @@
  * Turns polling loops into gates. One iteration is tried on a healthy cluster, and again with each condition that it looks at failing.
  * The loop waits for the conditions that change whether it ends. So `grep Ready`, which also matches NotReady, is no gate.
  */
+import { pollsApi } from '../../../model/gate-command.js';
 import { showUnknown, unknownValue } from '../../../source/shell.js';
 import type { Condition } from '../cluster/view.js';
 import { hasTarget, leavesOf, namedNodes, onlyWaits } from '../groups.js';
@@ -135,7 +136,8 @@ export function analyzePoll(
       'check one node, and match the whole word, as in grep -w Ready',
       at,
     );
-  return undefined;
+  const awaitsApi = state.actions > 0 && pollsApi(text) && !text.includes('|');
+  return awaitsApi ? { steps: [opaqueGate(state, text, at)], final: healthy.final } : undefined;
 }
 
 /** After a wait that cannot be evaluated, the following lines must not conclude that it has given up. */
@@ -152,11 +154,19 @@ export function opaqueGate(state: State, text: string, at: FileSpan): RunbookSte
   report(
     state,
     'info',
-    'what this loop waits for cannot be evaluated: it is simulated as not waiting',
+    pollsApi(text)
+      ? 'this loop is simulated as waiting only until the API answers'
+      : 'what this loop waits for cannot be evaluated: it is simulated as not waiting',
     'describe it in a premortem: comment with a gate or a wait',
     at,
   );
   const heading = showUnknown(text.trim().split('\n')[0]!).slice(0, 200);
   // The loop is known to disrupt nothing, whatever its variables are called.
-  return { at, document: { action: 'gate', gate: { command: looksDisruptive(heading) ? 'polling loop' : heading } } };
+  return {
+    at,
+    document: {
+      action: 'gate',
+      gate: { command: looksDisruptive(heading) || pollsApi(heading) !== pollsApi(text) ? 'polling loop' : heading },
+    },
+  };
 }
