@@ -134,7 +134,16 @@ function withSequentialDrains(plan: Plan): Plan {
     if (!isMultiNodeDrain(step)) return [step];
     const { id, at, nodes } = step;
     return [
-      { kind: 'action', id: `${id}/cordon`, at, action: 'cordon', ...(nodes && { nodes }), gates: [], unwritten: true },
+      {
+        kind: 'action',
+        id: `${id}/cordon`,
+        at,
+        action: 'cordon',
+        ...(nodes && { nodes }),
+        ...(step.onFailure && { onFailure: step.onFailure }),
+        gates: [],
+        unwritten: true,
+      },
       { ...step, batch: 1 },
     ];
   };

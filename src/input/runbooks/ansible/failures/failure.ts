@@ -14,6 +14,8 @@ export interface Failure extends FailureSite {
   readonly task: Task;
   /** The unknown conditions under which its task runs. */
   readonly assumptions: readonly string[];
+  /** Whether the result of its task is marked as failed, even if that is ignored. */
+  readonly failsTask: boolean;
   readonly retries: Pick<Consequence, 'isRetried' | 'seconds'>;
   readonly findings: Set<Finding>;
   /** The variables that have another value because of the failure. */

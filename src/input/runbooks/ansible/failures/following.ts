@@ -63,7 +63,7 @@ export function afterTask(task: Task, { batch }: TaskScope, { host }: Target): v
   const name = textOf(task.fields['register']);
   for (const failure of state.failures.filter((one) => one.task === task)) {
     if (failure.host === 'failing') failure.host = 'failed';
-    if (name && loopKeyOf(task)) failure.variables.set(name, partlyKnown(name, {}));
+    if (name && loopKeyOf(task)) failure.variables.set(name, partlyKnown(name, { failed: failure.failsTask }));
   }
   const isSettled = ({ host: course, isFatal, variables, findings }: Failure): boolean =>
     course === 'active' ? variables.size === 0 && !findings.has('omits') : course === 'failed' && isFatal && batch.openBlocks === 0;

@@ -1,6 +1,6 @@
 /** The tasks that run only after a failure: those of `rescue`, and those whose condition tests a failed result. */
-import { showUnknown } from '../../../../source/shell.js';
-import { looksDisruptive } from '../../commands/steps.js';
+import { replaceUnknown, simpleCommands } from '../../../../source/shell.js';
+import { commandSteps, looksDisruptive } from '../../commands/steps.js';
 import { unlessRefused } from '../../context.js';
 import { child, children, type Located } from '../documents.js';
 import { type Iteration, keywordOf } from '../iterations.js';
@@ -11,6 +11,7 @@ import { argumentsOf, COMMAND_MODULES, enter, parseTask, type Task } from '../ta
 import { environmentOf, unknownConditions } from '../variables.js';
 import { type Failure, isRunning } from './failure.js';
 import { endsPlaybook } from './tasks.js';
+import { isRollback } from '../../rollbacks.js';
 
 const ONLY_REPORTS = wordSet('uri pause stat wait_for wait_for_connection k8s_info');
 const ENDS_IN_FAILURE = /(?:^|&&|[;\n])\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)\s*$/;
@@ -21,7 +22,7 @@ export function afterFailure({ variables }: Failure, task: Task, scope: TaskScop
   return { task, scope, target, environment: environmentOf(scope, target, task.at) };
 }
 
-function effectOf({ task, scope, environment }: Iteration): Failure['host'] | 'acts' | 'unknown' {
+function effectOf({ task, scope, target, environment }: Iteration): Failure['host'] | 'acts' | 'unknown' {
   const { module, args } = task;
   if (module === 'fail') return 'failed';
   if (module === 'assert') return unknownConditions(listOf(mappingOf(args)['that']), environment) ? 'active' : 'failed';
@@ -30,13 +31,11 @@ function effectOf({ task, scope, environment }: Iteration): Failure['host'] | 'a
   if (/^(?:include|import)/.test(module)) return 'unknown';
   if (module === 'set_fact' || isPassive(module) || ONLY_REPORTS.has(module)) return 'active';
   const { cmd, _raw, argv, state } = argumentsOf(task, scope, environment);
-  if (!COMMAND_MODULES.has(module)) return state === 'uncordon' ? 'active' : 'acts';
-  const command = showUnknown(
-    listOf(cmd ?? _raw ?? argv)
-      .map(textOf)
-      .join(' '),
-  );
-  if (looksDisruptive(command)) return 'acts';
+  if (!COMMAND_MODULES.has(module)) return state === 'uncordon' || state === 'started' ? 'active' : 'acts';
+  const words = listOf(cmd ?? _raw ?? argv).map(textOf);
+  const command = replaceUnknown(words.join(' '), () => 'unknown');
+  const documents = simpleCommands(command).flatMap((call) => commandSteps(call, { hosts: [target.host] }));
+  if (looksDisruptive(command) && !documents.every(isRollback)) return 'acts';
   return ENDS_IN_FAILURE.test(command) && !('failed_when' in task.fields) ? 'failed' : 'active';
 }
 

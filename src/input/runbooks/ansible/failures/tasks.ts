@@ -49,6 +49,7 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     step,
     task,
     assumptions: call.target.assumptions,
+    failsTask: result['failed'] === true,
     batch: scope.batch,
     position: run.failures.changes,
     retries: { isRetried: isExhausted || Boolean(inner.isRetried), seconds: isExhausted ? retriedSeconds(call, attempt) : attempt },

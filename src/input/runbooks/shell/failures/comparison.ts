@@ -5,6 +5,7 @@ import { hasTarget, leavesOf, namedNodes, onlyWaits } from '../../groups.js';
 import type { Consequence, RunbookStep } from '../../runbook.js';
 import { isDisruptive, isUnrecognized } from '../steps.js';
 import type { Event } from './history.js';
+import { isRollback } from '../../rollbacks.js';
 
 /** False for a pause, and for an unknown local command without a sign of disruption, such as a notification. */
 export function isSignificant(step: RunbookStep): boolean {
@@ -44,8 +45,10 @@ export function compare(failed: Event, planned: readonly Event[], { events, end 
   const isOwn = (event: Event): boolean => nodesOfEvent(event).length > 0 && nodesOfEvent(event).every((node) => own.has(node));
   const later = actual.filter(({ isConcurrent }) => !isConcurrent);
   const isGate = leavesOf(failed.steps).every(canTimeOut);
-  const rollsBack = (event: Event): boolean =>
-    isGate && isOwn(event) && expected.every((other) => other.steps[0]!.at.start !== event.steps[0]!.at.start);
+  const isHandler = ({ steps }: Event): boolean => expected.every((other) => other.steps[0]!.at.start !== steps[0]!.at.start);
+  const onlyUndoes = ({ steps }: Event): boolean => leavesOf(steps).every(({ document }) => isRollback(document));
+  // A node that has failed its gate is already lost, so any attempt to repair it counts.
+  const rollsBack = (event: Event): boolean => isHandler(event) && (onlyUndoes(event) || (isGate && isOwn(event)));
   const goesOn = (event: Event): boolean => event.site === failed.site || (acts(event) && !rollsBack(event));
   const stops = end !== 'horizon' && !later.some(goesOn);
   if (stops && end === 'exit') return 'stop';

@@ -5,7 +5,7 @@ import { leavesOf } from '../../groups.js';
 import type { Consequence } from '../../runbook.js';
 import { runExitTrap } from '../processes.js';
 import type { Executable, State } from '../state.js';
-import { changesPlan } from './comparison.js';
+import { isRollback } from '../../rollbacks.js';
 import { exitsOnError } from './errexit.js';
 import type { Frame } from './history.js';
 import { scratchState } from './scratch.js';
@@ -19,7 +19,7 @@ const failedCopy = (state: State): State => ({ ...scratchState(state), status: 1
 function afterExit(exited: State): Consequence | undefined {
   if (exited.processDepth > 0 || exited.jobs.length > 0) return undefined;
   runExitTrap(exited);
-  return leavesOf(exited.steps).some(changesPlan) ? undefined : { kind: 'stop', fails: Boolean(exited.status) };
+  return leavesOf(exited.steps).some(({ document }) => !isRollback(document)) ? undefined : { kind: 'stop', fails: Boolean(exited.status) };
 }
 
 function afterHandler(state: State, handler: Executable, tested: number): Consequence | undefined {
