@@ -24,6 +24,13 @@ export const canTimeOut = (step: RunbookStep): boolean => step[FAILURE]?.timeout
 export const withTimeout = (step: RunbookStep, timeout: string | undefined): RunbookStep =>
   timeout === undefined ? step : { ...step, [FAILURE]: { sites: [], timeout } };
 
+/** How long a wait with an unknown limit lasts. Our own choice, stated in docs/reference/runbooks.md. */
+export const UNKNOWN_LIMIT_SECONDS = 3600;
+
+/** For the steps of a `premortem:` comment on a command whose failure the runbook expects: their gates can give up. */
+export const withUnknownTimeouts = (steps: readonly RunbookStep[]): RunbookStep[] =>
+  steps.map((step) => (step.document['action'] === 'gate' ? withTimeout(step, `${UNKNOWN_LIMIT_SECONDS}s`) : step));
+
 /** The seconds after which one attempt of a gate fails. Zero for any other step. */
 export const timeoutSeconds = (step: RunbookStep): number => (milliseconds(step[FAILURE]?.timeout ?? '0') ?? 0) / 1000;
 

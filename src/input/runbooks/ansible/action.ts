@@ -30,6 +30,7 @@ import { stopsHost } from '../shell/steps.js';
 import type { Failure } from './failures/failure.js';
 import { afterIteration, afterTask } from './failures/following.js';
 import { withFailures, withUnseenFailures } from './failures/tasks.js';
+import { withUnknownTimeouts } from '../failures.js';
 
 function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;
@@ -94,7 +95,8 @@ function perform(call: Call, failures: Failure[]): Outcome {
   noteRepository(call);
   const directive = expandDirective(call);
   const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node]);
-  const outcome = declared ? { steps: declared } : runModule(call);
+  const expectsFailure = 'ignore_errors' in call.scope.keywords || 'failed_when' in task.fields;
+  const outcome = declared ? { steps: expectsFailure ? withUnknownTimeouts(declared) : declared } : runModule(call);
   markCredentials(call, outcome);
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');

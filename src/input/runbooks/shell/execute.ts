@@ -35,6 +35,7 @@ import { isReadOnlyCommand } from '../commands/steps.js';
 import { redirected } from './redirections.js';
 import { withInput, withPipe } from './streams.js';
 import type { RunbookStep } from '../runbook.js';
+import { withUnknownTimeouts } from '../failures.js';
 
 export function execute(state: State, node: Executable): Status {
   state.session.context.spend(state.at, 0.2);
@@ -162,7 +163,7 @@ function runDirective(state: State, comment: Comment, replaced: Syntax.Statement
 function runDeclared(state: State, steps: readonly RunbookStep[], { command }: Syntax.Statement): Status {
   const handler = command.type === 'AndOr' && command.operators.at(-1) === '||' ? command.commands.at(-1) : undefined;
   const suspendsErrexit = state.suspendsErrexit || handler !== undefined;
-  if (scoped(state, { suspendsErrexit }, () => attemptSteps(state, steps))) return 0;
+  if (scoped(state, { suspendsErrexit }, () => attemptSteps(state, handler ? withUnknownTimeouts(steps) : steps))) return 0;
   state.status = 1;
   return handler ? execute(state, handler) : 1;
 }

@@ -59,7 +59,7 @@ function plannedCalls(steps, batch = [], before = []) {
       for (let start = 0; start < step.each.nodes.length; start += step.each.batch)
         calls.push(...plannedCalls(step.steps, step.each.nodes.slice(start, start + step.each.batch), earlier()));
     else if (step.action !== 'gate' && step.action !== 'wait') add(step.action);
-    if (step.gate) add('gate');
+    if ([step.gate].flat().includes('node-ready')) add('gate');
   }
   return calls;
 }

@@ -47,6 +47,8 @@ for (const [line, expected] of [
   [`timeout 90 bash -c "until ${READY}; do sleep 5; done"`, '90s'],
   [`until $(${READY}); do sleep 5; done`, undefined],
   ['until ssh cp-1 curl -ksf https://localhost:6443/readyz; do sleep 5; done', undefined],
+  ['./await $n || true # premortem: { action: gate, gate: node-ready, node: $n }', '3600s'],
+  [`i=0; while [ $i -lt 500 ]; do ${READY} && break; sleep 5; i=$((i + 1)); done`, '2500s'],
   ['premortem gate --wait 5m || continue', '5m'],
   ['set -e; talosctl health || true', '20m'],
 ])

@@ -4,11 +4,10 @@ import { type Executable, fork, scoped, type State, textOf } from '../state.js';
 import { noteFailure } from './attempts.js';
 import { ReplayEnd } from './history.js';
 import { isMonotonic, progressSince, skipIterations } from './counters.js';
+import { UNKNOWN_LIMIT_SECONDS } from '../../failures.js';
 
 /** The most attempts that a replay makes one by one. */
 const MAX_ATTEMPTS = 400;
-/** How long a loop with an unknown limit waits. Our own choice, stated in docs/reference/runbooks.md. */
-const UNKNOWN_LIMIT_SECONDS = 3600;
 const COMPARES = /\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
 const READS_CLOCK = /SECONDS\b|%s/;
 
