@@ -16,7 +16,7 @@ export interface Words {
 }
 
 /** `-n` keeps ssh from consuming the input of a loop. The timeouts end it when its host goes down. */
-const TYPED_SSH = 'ssh -n -o ConnectTimeout=10';
+export const TYPED_SSH = 'ssh -n -o ConnectTimeout=10';
 export const SSH = `${TYPED_SSH} -o ServerAliveInterval=10`;
 
 /** The pause between two attempts, in seconds. */
@@ -45,7 +45,7 @@ export const needsBash = ({ isTyped, text }: Command): boolean =>
   isTyped === true && /[^\w./:,@%+ -]|^(?:cd|source|export|\.) /.test(text.replaceAll(NODE, '').replace(/ --[\w-]+=/g, ' '));
 
 /** The command, on its host. A variable for the node is expanded before ssh, outside the quotes of the command. */
-function invocation(command: Command, words: Words): string {
+export function invocation(command: Command, words: Words): string {
   const { text, host, isTyped } = command;
   // The options of the script must not apply within the user's command, and its `cd` or `exit` must not reach the script.
   if (host === undefined) return withWords(isTyped && /[;&|#\n]/.test(text) ? `(set +e +o pipefail; ${text}\n)` : text, words);

@@ -4,7 +4,7 @@ import type { Site } from '../../../model/site.js';
 import type { Source, Span } from '../../../source/source.js';
 import { type Edit, insertLines, lineEnd } from '../edit.js';
 import { taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
-import type { InsertedTask, Insertion, InsertionPlace } from './insertions.js';
+import { type InsertedTask, type Insertion, type InsertionPlace, stopsService } from './insertions.js';
 import type { Need } from './needs.js';
 import { endOfWaits } from './own-waits.js';
 
@@ -52,10 +52,8 @@ export function taskInsertion({ nodes: all, before, after }: Insertion, site: Si
     ...(nodes.length < all.length && { when: `${node} in ${JSON.stringify(nodes).replaceAll('"', "'").replaceAll(',', ', ')}` }),
     ...(names.length > 0 && { variables: { node_names: Object.fromEntries(names) } }),
   });
-  const rollback = before.toReversed().flatMap((task) => {
-    const { undo, holds } = task.command;
-    return undo && holds !== undefined ? [[undo, scopeOf(task)] as const] : [];
-  });
+  const stops = before.filter(stopsService).reverse();
+  const rollback = stops.map((task) => [task.command.undo!, scopeOf(task)] as const);
   const lines = (tasks: readonly InsertedTask[]): string[] =>
     tasks.flatMap((task) => taskLines(task.command, { ...scopeOf(task), isRescued: rollback.length > 0 }));
   return [withRescue(lines(before), rollback), after.length > 0 ? withRescue(lines(after), rollback) : []];

@@ -25,6 +25,9 @@ export interface InsertedTask {
   readonly nodes: readonly string[];
 }
 
+/** An abort reverts only such a task. A node whose maintenance has failed stays cordoned and out of its load balancers. */
+export const stopsService = ({ command }: InsertedTask): boolean => command.holds?.startsWith('stopped ') === true;
+
 export interface Insertion {
   /** All nodes that pass the line. */
   readonly nodes: readonly string[];

@@ -1,4 +1,4 @@
-/** Commands as lines of a script, which exits when one of them fails. */
+/** Commands as lines of a generated script, which exits when one of them fails. */
 import { appliances } from '../../../kubernetes/balancers/vendors.js';
 import type { Appliance } from '../../../kubernetes/balancers/vendor.js';
 import { type Command, isPerNode } from '../../../kubernetes/platforms/command.js';
@@ -38,12 +38,10 @@ return 1`),
 export interface ScriptStyle extends Words {
   /** The node in a `premortem:` comment. */
   readonly declaredNode: string;
-  /** What stops a script that lacks `set -e`. Undefined in a generated script, which has that and the functions of `prelude`. */
-  readonly abort?: string;
 }
 
 /** The variable with the address of an appliance. The script stops if it is not set. */
-const requiredVariable = ({ variable, maker }: Appliance): string =>
+export const requiredVariable = ({ variable, maker }: Appliance): string =>
   `"\${${variable.toUpperCase()}:?set ${variable.toUpperCase()} to the ssh destination of the ${maker}}"`;
 
 /** How long a script waits for the operator, in seconds. Our own choice, stated in docs/reference/fix.md. */
@@ -61,50 +59,49 @@ export const prelude = lazy((): readonly (readonly [(command: Command) => boolea
 ]);
 
 /** A title or a hint as one word, in which the node is expanded. */
-function message(text: string, { node }: Words): string {
+export function message(text: string, { node }: Words): string {
   const quoted = oneLine(text).replace(/["$`\\]/g, '\\$&');
   const name = /^"\$\w+"$|^[\w.-]+$/.test(node) ? node.replaceAll('"', '').replace(/^\$(\w+)/, '$${$1}') : `"${node}"`;
   return `"${withWords(quoted, { node: name, address: name })}"`;
 }
 
-function prompt({ title, text }: Command, style: ScriptStyle): string {
-  const words = message(text === '' ? title : `${title}: ${text}`, style);
-  return style.abort === undefined
-    ? `by_hand ${words}`
-    : `read -r -t ${PROMPT_TIMEOUT} -p ${words}'. Then press Enter. ' </dev/tty || ${style.abort}`;
-}
+/** What the operator is asked to do, as one word. */
+export const promptText = ({ title, text }: Command, words: Words): string => message(text === '' ? title : `${title}: ${text}`, words);
 
 /** The command as one statement that does not wait. */
 export function simpleLine(command: Command, style: ScriptStyle): string {
   if (command.manual) return `echo ${message(`Do by hand: ${command.title}`, style)} >&2`;
-  if (command.helper !== undefined && style.abort === undefined) return helperCall(command, style.node);
-  if (!command.appliance) return command.helper === undefined ? statement(command, style) : statement(command, style).replace(/\n */g, ' ');
-  const destination = style.abort === undefined ? `"$${command.appliance.variable.toUpperCase()}"` : requiredVariable(command.appliance);
+  if (command.helper !== undefined) return helperCall(command, style.node);
+  if (!command.appliance) return statement(command, style);
+  const destination = `"$${command.appliance.variable.toUpperCase()}"`;
   return `${style.ssh(destination)} ${remoteWords(command.text)}`;
 }
 
 function waitLines(command: Command, timeout: number, style: ScriptStyle): string[] {
   const check = simpleLine(command, style);
-  if (style.abort === undefined && !command.mayTimeOut)
+  if (!command.mayTimeOut)
     return [`set_timeout ${timeout}`, `until ${check}; do retry ${message(command.title, style)}; done`];
-  const giveUp = command.mayTimeOut ? 'break' : `{ echo ${message(`Timed out: ${command.title}`, style)} >&2; ${style.abort}; }`;
   return [
     `deadline=$(($(date +%s) + ${timeout}))`,
     `until ${check}; do`,
-    `  [ "$(date +%s)" -lt "$deadline" ] || ${giveUp}`,
+    '  [ "$(date +%s)" -lt "$deadline" ] || break',
     `  sleep ${INTERVAL}`,
     'done',
   ];
 }
 
+/** The `premortem:` comment that a command needs, if any. */
+export function commentLines(command: Command, { declaredNode }: ScriptStyle): string[] {
+  if (command.declares) return [directive(command.declares, isPerNode(command) ? [declaredNode] : [])];
+  return command.isPrecaution && command.helper === undefined ? [SKIP] : [];
+}
+
 export function scriptLines(command: Command, style: ScriptStyle): string[] {
   const { declares, manual, timeout } = command;
-  const skip = command.isPrecaution && command.helper === undefined ? [SKIP] : [];
-  const comment = declares ? [directive(declares, isPerNode(command) ? [style.declaredNode] : [])] : skip;
-  if (manual) return [...comment, prompt(command, style)];
+  const comment = commentLines(command, style);
+  if (manual) return [...comment, `by_hand ${promptText(command, style)}`];
   if (timeout !== undefined) return [...comment, ...waitLines(command, timeout, style)];
   const line = simpleLine(command, style);
-  if (style.abort !== undefined) return [...comment, line.startsWith('sleep ') ? line : `${line} || ${style.abort}`];
   // `set -e` disregards a failure before `&&`, and a plan's command may have several lines.
   const isList = command.host === undefined && line.includes('&&') && !command.disconnects && !command.isTyped;
   return [...comment, isList || (declares && line.includes('\n')) ? `{ ${line}\n} || exit 1` : line];

@@ -3,18 +3,20 @@ import { splitBefore } from '../../../model/collections.js';
 import type { Site } from '../../../model/site.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
-import type { InsertedTask, Insertion } from './insertions.js';
-import { indented, scriptLines, type ScriptStyle, simpleLine, trapLine } from './script-lines.js';
+import { insertedLines, insertedStatement, type InsertionStyle } from './inserted-lines.js';
+import { type InsertedTask, type Insertion, stopsService } from './insertions.js';
+import { indented, trapLine } from './script-lines.js';
 
-/** The lines of an insertion. `print` writes one command, and a task for only some of the nodes is put under a condition. */
+/** The lines of an insertion. A task for only some of the nodes is put under a condition. */
 function guardedLines(
   tasks: readonly InsertedTask[],
   all: readonly string[],
   node: string,
-  print: (task: InsertedTask) => string[],
+  print: (run: readonly InsertedTask[]) => string[],
 ): string[] {
   return splitBefore(tasks, (task, previous) => task.nodes.join() !== previous.nodes.join()).flatMap((run) => {
-    const [{ nodes }, lines] = [run[0]!, run.flatMap(print)];
+    const { nodes } = run[0]!;
+    const lines = print(run);
     return nodes.length >= all.length
       ? lines
       : [`case ${node} in ${nodes.map(shellWord).join(' | ')})`, ...indented([...lines, ';;']), 'esac'];
@@ -34,9 +36,17 @@ function undoOf({ command: { undo, holds, over }, nodes }: InsertedTask): Insert
   return undo && holds !== undefined ? [{ command: { ...undo, ...(over && { over }) }, nodes }] : [];
 }
 
+/** A variable that the script does not use. */
+const unusedName = (name: string, script: string): string =>
+  new RegExp(`\\b${name}=|\\$\\{?${name}\\b`).test(script) ? unusedName(`node_${name}`, script) : name;
+
+/** Tasks are printed together unless they have nodes of their own, or change what an abort does. */
+const startsGroup = (task: InsertedTask, previous: InsertedTask): boolean =>
+  stopsService(task) || task.command.over?.join() !== previous.command.over?.join();
+
 /**
- * The lines to put before and after a command of a script. A failure or a signal runs the rollback in a trap. A script's own trap must not
- * be replaced, so there only a failure does.
+ * The lines to put before and after a command of a script. If they stop a service, a trap starts it after a failure or a signal. A script's
+ * own trap must not be replaced, so there only a failure does.
  */
 export function scriptInsertion(
   { nodes, before, after }: Insertion,
@@ -44,20 +54,30 @@ export function scriptInsertion(
   script: string,
 ): [string[], string[]] {
   const mayTrap = !/\btrap\s/.test(script);
-  const style: ScriptStyle = { ...wordsFor(node), ssh, declaredNode: node.replaceAll('"', ''), abort: 'exit 1' };
-  let held: InsertedTask[] = [];
-  function print(task: InsertedTask): string[] {
-    const own = undoOf(task);
-    held = [...own, ...held];
-    const rollback = held
+  const style: InsertionStyle = {
+    ...wordsFor(node),
+    ssh,
+    declaredNode: node.replaceAll('"', ''),
+    bootId: unusedName('boot_id', script),
+    deadline: unusedName('deadline', script),
+    abort: 'exit 1',
+  };
+  const starts: InsertedTask[] = [];
+  function printGroup(group: readonly InsertedTask[]): string[] {
+    const task = group[0]!;
+    if (stopsService(task)) starts.unshift(...undoOf(task));
+    const rollback = starts
       .filter((one) => task.nodes.every((name) => one.nodes.includes(name)))
-      .flatMap((one) => onOwnNodes(one, (words) => [simpleLine(one.command.unattended ?? one.command, { ...style, ...words })]));
+      .flatMap((one) => onOwnNodes(one, (words) => [insertedStatement(one.command, { ...style, ...words })]));
     const abort = mayTrap || rollback.length === 0 ? 'exit 1' : `{ ${rollback.map((line) => `${line} || true; `).join('')}exit 1; }`;
-    const lines = onOwnNodes(task, (words) => scriptLines(task.command, { ...style, abort, ...words }));
-    return mayTrap && own.length > 0 ? [trapLine(rollback), ...lines] : lines;
+    const commands = group.map(({ command }) => command);
+    const lines = onOwnNodes(task, (words) => insertedLines(commands, { ...style, abort, ...words }));
+    return mayTrap && stopsService(task) ? [trapLine(rollback), ...lines] : lines;
   }
-  const [first, last] = [before, after].map((tasks) => guardedLines(tasks, nodes, node, print)) as [string[], string[]];
-  if (!mayTrap || held.length === 0) return [first, last];
+  const print = (run: readonly InsertedTask[]): string[] => splitBefore(run, startsGroup).flatMap(printGroup);
+  const first = guardedLines(before, nodes, node, print);
+  const last = guardedLines(after, nodes, node, print);
+  if (!mayTrap || starts.length === 0) return [first, last];
   // Only Bash runs the trap when a signal ends it.
   const signals = /^#!.*\bbash\b/.test(script) ? [] : ["trap 'exit 1' HUP INT TERM"];
   return [
@@ -69,8 +89,8 @@ export function scriptInsertion(
 /** The lines for an operator to type, who reads the rollback and runs it by hand. */
 export function typedInsertion({ nodes, before, after }: Insertion, site: Site): [string[], string[]] {
   const words = nodes.length > 1 ? wordsFor('"$node"') : literalWords(site, nodes[0] ?? '');
-  const print = (task: InsertedTask): string[] => onOwnNodes(task, (own = words) => terminalLines(task.command, own));
-  const rollback = before.flatMap(undoOf).reverse().flatMap(print);
+  const print = (tasks: readonly InsertedTask[]): string[] => tasks.flatMap((task) => onOwnNodes(task, (own = words) => terminalLines(task.command, own)));
+  const rollback = print(before.flatMap(undoOf).reverse());
   const comments = [...new Set(rollback)].map((line) => `#   ${line.replace(/^# /, '')}`);
   return [
     guardedLines(before, nodes, words.node, print),

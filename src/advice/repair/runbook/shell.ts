@@ -4,7 +4,7 @@ import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { Step } from '../../../model/plan.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
-import { SSH, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
+import { TYPED_SSH, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
 import { parseShell, replaceUnknown, staticValue, type Syntax, unknownNames, visitShell } from '../../../source/shell.js';
 import type { Source, Span } from '../../../source/source.js';
 import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
@@ -40,7 +40,7 @@ function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Ho
   const node = literal >= 0 ? shellWord(names[index]!) : `"${written[index]!.replaceAll(/["']/g, '').replace(/^.*@/s, '')}"`;
   const usesSsh = names[0] === 'ssh';
   const options = usesSsh ? written.slice(1, index).filter((word) => word !== '-n') : [];
-  const ssh = (host: string): string => [SSH, ...options, usesSsh && host === node ? written[index]! : host].join(' ');
+  const ssh = (host: string): string => [TYPED_SSH, ...options, usesSsh && host === node ? written[index]! : host].join(' ');
   return { node, ssh, usesSsh };
 }
 
