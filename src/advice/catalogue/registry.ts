@@ -2,9 +2,11 @@
 import { everyStep, isOnlyFailures } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationCandidate, MitigationContext, Proposer } from './mitigation.js';
+import { awaitRestart } from './proposers/await-restart.js';
 import { deleteConnections, disableMemberFirst, enableMemberFirst, waitForDeregistration } from './proposers/balancer-members.js';
 import { closeOnMarkDown, shorterKeepAlive } from './proposers/balancer-settings.js';
 import { drainTimeout } from './proposers/blocked-drain.js';
+import { containWork } from './proposers/contain-work.js';
 import { drainFirst, drainPoolFirst } from './proposers/drain-first.js';
 import { failOverFirst, secondInstance, sharedEndpoint } from './proposers/fail-over-first.js';
 import { addRequiredDrainFlags, longerDrainTimeout } from './proposers/failed-drain.js';
@@ -42,6 +44,7 @@ const LIBRARY: readonly (readonly [Role, Proposer])[] = [
   ['workaround', restartKubeProxy],
   ['cure', startEarlier],
   ['workaround', moveDns],
+  ['cure', awaitRestart],
   ['cure', etcdGate],
   ['cure', removeMember],
   ['cure', uncordonBefore],
@@ -93,6 +96,7 @@ const LIBRARY: readonly (readonly [Role, Proposer])[] = [
   ['cure', enableMemberFirst],
   ['cure', awaitRecovery],
   ['cure', hazardRemedies],
+  ['cure', containWork],
   ['idea', shortWait],
   ['idea', moreDnsReplicas],
   ['idea', drainTimeout],

@@ -59,12 +59,18 @@ function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]
   return [...problems.values()];
 }
 
+/** Slips in how a plan waits or fails, which no one intends. */
+const SLIPS: ReadonlySet<string> = new Set(['drain/failure-ignored', 'plan/uncordoned-too-early']);
+
+/** Whether a warning is worth an edit even if it does not fail the run. */
+const isAlwaysFixed = ({ rule }: Finding): boolean => rule.startsWith('outage/') || SLIPS.has(rule);
+
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
 export function assess({ findings, suppressed, timelines }: Report, fails: (finding: Finding) => boolean): Assessment {
   const isRelevant = ({ rule, plan }: Finding): boolean =>
     rule !== 'input/window' && !rule.startsWith('suppression/') && (plan === undefined || plan === timelines[0]?.plan);
   const isError = ({ severity }: Finding): boolean => severity === 'error';
-  const isProblem = (one: Finding): boolean => isError(one) || fails(one) || (one.severity === 'warning' && one.rule.startsWith('outage/'));
+  const isProblem = (one: Finding): boolean => isError(one) || fails(one) || (one.severity === 'warning' && isAlwaysFixed(one));
   const relevant = findings.filter(isRelevant);
   const problems = relevant.filter(isProblem);
   const accepted = suppressed.map(({ finding }) => finding).filter(isRelevant);

@@ -15,6 +15,8 @@ export interface Command {
   readonly title: string;
   /** The command line, in POSIX shell. May be empty for a manual command. */
   readonly text: string;
+  /** The same command on several lines, for a diff that a person reviews. */
+  readonly multilineText?: string;
   /** The host on which the command runs as root: `NODE` or a name. By default, it runs on the operator's machine. */
   readonly host?: string;
   /** The load balancer in whose shell the command runs. */

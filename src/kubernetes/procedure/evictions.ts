@@ -14,7 +14,7 @@ const EVICTING = 'premortem.dev/evicting:NoSchedule';
  * (https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/). The pods are listed once, which spares their replacements.
  * It then waits for each to be gone, by its UID, because a StatefulSet reuses the name.
  */
-export function evictionScript(namespace: string, evictionVersion: string, timeout: number): string {
+function evictionLines(namespace: string, evictionVersion: string, timeout: number): string[] {
   const get = `${kubectlIn(namespace)} get pod --request-timeout=10s`;
   const body = `{\\"apiVersion\\":\\"${evictionVersion}\\",\\"kind\\":\\"Eviction\\",\\"metadata\\":{\\"name\\":\\"$name\\"} }`;
   const path = `${shellWord(`/api/v1/namespaces/${namespace}/pods/`)}"$name"/eviction`;
@@ -28,13 +28,24 @@ export function evictionScript(namespace: string, evictionVersion: string, timeo
     `until echo "${body}" | kubectl create --request-timeout=10s --raw ${path} -f -; do pause; done`,
     `until uid=$(${get} "$name" --ignore-not-found -o jsonpath={.metadata.uid}) && [ "$uid" != "$old" ]; do pause; done`,
     'done',
-  ].join('; ');
+  ];
 }
 
-function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod, selector = '' }: SiteWorkload, isOnNode: boolean): string {
-  const script = evictionScript(namespace, evictionVersion, timeoutOf(step));
+/** The eviction on one line, by which a reader recognizes it. */
+export const evictionScript = (namespace: string, evictionVersion: string, timeout: number): string =>
+  evictionLines(namespace, evictionVersion, timeout).join('; ');
+
+type ScriptCall = Pick<Command, 'text' | 'multilineText'>;
+
+function scriptCall(lines: readonly string[], args: string): ScriptCall {
+  const body = lines.map((line) => `  ${line.replaceAll("'", "'\\''")}\n`).join('');
+  return { text: `sh -ec ${shellWord(lines.join('; '))} ${args}`, multilineText: `sh -ec '\n${body}' ${args}` };
+}
+
+function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod, selector = '' }: SiteWorkload, isOnNode: boolean): ScriptCall {
+  const lines = evictionLines(namespace, evictionVersion, timeoutOf(step));
   const pods = pod === undefined ? `-l ${shellWord(selector)}${isOnNode ? ` --field-selector spec.nodeName=${NODE}` : ''}` : shellWord(pod);
-  return `sh -ec ${shellWord(script)} evict ${pods}`;
+  return scriptCall(lines, `evict ${pods}`);
 }
 
 /** `evict` respects PodDisruptionBudgets, and clears its node. `delete` does neither. */
@@ -47,7 +58,7 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
     const title = `${evicts ? 'Evict' : 'Delete'} the ${workload?.pod ? 'pod' : 'pods of'} ${reference}${isOnNode ? ` on ${NODE}` : ''}`;
     if (!workload || !(workload.pod ?? workload.selector)) return [manualStep(declares, title)];
     const wait = /^(?:deployment|statefulset|daemonset)\//.test(workload.object) ? [rolloutStatus(step, workload)] : [];
-    const own = evicts ? { text: eviction(step, site, workload, isOnNode), declares } : { text: deletion(step, workload, isOnNode) };
+    const own = evicts ? { ...eviction(step, site, workload, isOnNode), declares } : { text: deletion(step, workload, isOnNode) };
     return [{ title, ...own }, ...wait];
   });
   if (!evicts || !isOnNode) return commands;
@@ -59,7 +70,7 @@ export function removePods(step: ActionStep, site: Site, node: string): Command[
  * Earlier steps may have moved pods, so the command looks up which of the Deployments run on the node. A ReplicaSet has the name of its
  * Deployment and a hash (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#creating-a-deployment).
  */
-export function surgeScript(flags: string, timeoutFlag: string): string {
+function surgeLines(flags: string, timeoutFlag: string): string[] {
   // The timestamp keeps a terminating pod from matching.
   const owners = '{range .items[*]}{.metadata.deletionTimestamp}{.metadata.namespace}/{.metadata.ownerReferences[0].name} {end}';
   const rollout = (verb: string): string => `kubectl -n "\${one%/*}" rollout ${verb} "deployment/\${one#*/}"`;
@@ -69,8 +80,11 @@ export function surgeScript(flags: string, timeoutFlag: string): string {
     'for one; do for owner in $owners; do if [ "${owner%-*}" = "$one" ]; then found="$found $one"; break; fi; done; done',
     `for one in $found; do ${rollout(`restart${flags}`)}; done`,
     `for one in $found; do ${rollout('status')} ${timeoutFlag}; done`,
-  ].join('; ');
+  ];
 }
+
+/** The surge on one line, by which a reader recognizes it. */
+export const surgeScript = (flags: string, timeoutFlag: string): string => surgeLines(flags, timeoutFlag).join('; ');
 
 export function surge(step: ActionStep, site: Site): Command[] {
   const workloads = (step.pods ?? []).map((reference) => findWorkload(site, reference));
@@ -78,7 +92,7 @@ export function surge(step: ActionStep, site: Site): Command[] {
   if (!workloads.every((one) => one?.object.startsWith('deployment/'))) return [manualStep(step, `${title}: ${step.pods?.join(', ')}`)];
   const flags = workloads.find((one) => one!.restartFlags)?.restartFlags ?? '';
   const minutes = Math.max(0, ...workloads.map((one) => one!.rolloutMinutes ?? 0));
-  const script = surgeScript(flags, rolloutTimeoutFlag(step, minutes));
+  const lines = surgeLines(flags, rolloutTimeoutFlag(step, minutes));
   const names = workloads.map((one) => shellWord(one!.object.replace('deployment', one!.namespace)));
-  return [{ title, text: `sh -ec ${shellWord(script)} surge ${NODE} ${names.join(' ')}`, declares: step }];
+  return [{ title, ...scriptCall(lines, `surge ${NODE} ${names.join(' ')}`), declares: step }];
 }

@@ -24,7 +24,7 @@ export const drainFirst: Proposer = (situation) => {
   const blamed = stopping('pod-eviction', 'service-unreachable', 'workload-below-budget');
   const underDns = stopping('dns-resolution').filter((step) => hasDns(situation, step));
   const steps = actionsOf(situation.plan.steps).filter(
-    (step) => (blamed.includes(step) || underDns.includes(step)) && !wasCleared(situation, step, DRAINS, () => true),
+    (step) => (blamed.includes(step) || underDns.includes(step)) && !isDrainedBefore(situation, step),
   );
   if (steps.length === 0) return [];
   const plan = replaceSteps(situation.plan, steps, (step) => drained(situation, step));
@@ -37,7 +37,8 @@ export const drainFirst: Proposer = (situation) => {
   });
 };
 
-const DELETES_DATA = 'deletes emptyDir data';
+/** The cost of an inserted drain. */
+export const DELETES_DATA = 'deletes emptyDir data';
 
 /** A node whose reboot command returns at once must not be uncordoned before it is back. */
 const awaited = (context: MitigationContext, step: ActionStep): ActionStep => (step.async ? withRecoveryGates(context, step) : step);
@@ -94,7 +95,7 @@ function drained(context: MitigationContext, step: ActionStep): Step[] {
     return [
       insertedStep(step, { id: `drain-before-${step.id}`, action: 'drain', ...nodes, flags: DRAIN_FLAGS }),
       awaited(context, own),
-      ...(back ? [insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...nodes })] : []),
+      ...(back && !isUncordonedAfter(context, step) ? [insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...nodes })] : []),
     ];
   };
   if (step.nodes === undefined || step.batch === undefined) return around(step);
@@ -114,6 +115,19 @@ function hasDns(situation: MitigationContext, step: ActionStep): boolean {
 
 const DRAINS: ReadonlySet<Action> = new Set<Action>(['drain']);
 const MOVES = actionsWith('evictsPods');
+
+/** Whether an earlier step drains the nodes of this one. */
+export const isDrainedBefore = (context: MitigationContext, step: ActionStep): boolean => wasCleared(context, step, DRAINS, () => true);
+
+/** Whether the plan uncordons each batch of a step before it turns to other nodes. */
+export function isUncordonedAfter({ steps }: MitigationContext, step: ActionStep): boolean {
+  return steps.every((entry, index) => {
+    if (entry.step !== step) return true;
+    const batch = entry.nodes.join();
+    const next = steps.slice(index).find(({ action, nodes }) => action === 'uncordon' || (nodes.length > 0 && nodes.join() !== batch));
+    return next?.nodes.join() === batch;
+  });
+}
 
 /** Whether an earlier step has already moved the pods off all relevant nodes of this one. */
 function wasCleared(

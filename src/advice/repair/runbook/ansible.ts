@@ -2,9 +2,9 @@
 import type { Step } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
 import type { Source, Span } from '../../../source/source.js';
-import { type Edit, insertLines, lineEnd } from '../edit.js';
+import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
 import { taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
-import { type InsertedTask, type Insertion, type InsertionPlace, stopsService } from './insertions.js';
+import { type InsertedLines, type InsertedTask, type Insertion, type InsertionPlace, stopsService } from './insertions.js';
 import type { Need } from './needs.js';
 import { endOfWaits } from './own-waits.js';
 
@@ -31,8 +31,29 @@ function serialEdits(source: Source, offset: number | undefined, size: number): 
   return [{ file, start, end: start + serial[0].length, text: String(size) }];
 }
 
-/** The edits that change a play itself. */
+/** The task of a step, and the column of its dash. */
+function taskOf({ at }: Step, source: Source): (Span & { readonly column: number }) | undefined {
+  const offset = source.locate(at.pointer).start;
+  const column = offset - lineStart(source.text, offset) - '- '.length;
+  const item = column < 0 ? undefined : itemAround(source.text, offset, column);
+  return item && { ...item, column };
+}
+
+const IGNORES_FAILURE = /^ +(?:ignore_errors: +(?:true|yes)|failed_when: +(?:false|no))\b.*\r?\n?/gim;
+
+/** Removes the keywords by which a task ignores its own failure. */
+function failureEdits(step: Step, source: Source): Edit[] {
+  const task = taskOf(step, source);
+  if (!task) return [];
+  return [...source.text.slice(task.start, task.end).matchAll(IGNORES_FAILURE)].map((line) => {
+    const start = task.start + line.index;
+    return { file: source.file, start, end: start + line[0].length, text: '' };
+  });
+}
+
+/** The edits that change the keywords of a play or a task. */
 export function ansibleEdits(need: Need, source: Source, playbook: Source): Edit[] {
+  if (need.kind === 'stop') return failureEdits(need.step, source);
   if (need.kind !== 'batch') return [];
   const own = serialEdits(source, source.locate(need.step.at.pointer).start, need.size);
   return own.length > 0 ? own : serialEdits(playbook, undefined, need.size);
@@ -42,7 +63,7 @@ export function ansibleEdits(need: Need, source: Source, playbook: Source): Edit
 export type HostAliases = ReadonlyMap<string, string>;
 
 /** The tasks to put before and after a task. */
-export function taskInsertion({ nodes: all, before, after }: Insertion, site: Site, aliases: HostAliases): [string[], string[]] {
+export function taskInsertion({ nodes: all, before, pauses, after }: Insertion, site: Site, aliases: HostAliases): InsertedLines {
   const names = [...aliases].filter(([, node]) => all.includes(node));
   const node = names.length === 0 ? 'inventory_hostname' : 'node_names.get(inventory_hostname, inventory_hostname)';
   const scopeOf = ({ command: { over }, nodes }: InsertedTask): TaskScope => ({
@@ -56,7 +77,7 @@ export function taskInsertion({ nodes: all, before, after }: Insertion, site: Si
   const rollback = stops.map((task) => [task.command.undo!, scopeOf(task)] as const);
   const lines = (tasks: readonly InsertedTask[]): string[] =>
     tasks.flatMap((task) => taskLines(task.command, { ...scopeOf(task), isRescued: rollback.length > 0 }));
-  return [withRescue(lines(before), rollback), after.length > 0 ? withRescue(lines(after), rollback) : []];
+  return { before: withRescue(lines(before), rollback), pauses: lines(pauses), after: after.length > 0 ? withRescue(lines(after), rollback) : [] };
 }
 
 /** Whether a step is the `reboot` module, which waits for its host. A step is located at the name of its module. */
@@ -75,15 +96,14 @@ function followingItems(text: string, { end }: Span, column: number): Span[] {
 
 export function ansibleInsertion(place: InsertionPlace, source: Source, site: Site, aliases: HostAliases): Edit[] {
   const { text } = source;
-  const offset = source.locate(place.step.at.pointer).start;
-  const column = offset - (text.lastIndexOf('\n', offset) + 1) - '- '.length;
-  const item = column < 0 ? undefined : itemAround(text, offset, column);
+  const item = taskOf(place.step, source);
   if (!item) return [];
+  const { column } = item;
   const waitsEnd = endOfWaits(text, followingItems(text, item, column), place.acts, WAIT, FILLER);
   const insertion = place.insertion({ usesSsh: true, isAwaited: isRebootModule(place.step, source) });
   // A host that skips the task would wait in vain for its reboot.
   if (/^\s+when:/m.test(text.slice(item.start, item.end)) && insertion.after.some(({ command }) => command.bootId)) return [];
-  const [before, after] = taskInsertion(insertion, site, aliases);
+  const { before, pauses, after } = taskInsertion(insertion, site, aliases);
   const indent = ' '.repeat(column);
-  return [...insertLines(source, item.start, indent, before), ...insertLines(source, waitsEnd ?? item.end, indent, after)];
+  return [...insertLines(source, item.start, indent, before), ...insertLines(source, item.end, indent, pauses), ...insertLines(source, waitsEnd ?? item.end, indent, after)];
 }

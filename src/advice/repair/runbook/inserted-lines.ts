@@ -1,6 +1,6 @@
 /** Commands as lines for a user's script. They need neither `set -e` nor a function, and they stop the script if they fail. */
 import { type Command, isPerNode, NODE } from '../../../kubernetes/platforms/command.js';
-import { INTERVAL, invocation, remoteWords, statement } from '../../../kubernetes/procedure/shell.js';
+import { INTERVAL, invocation, remoteWords, statement, withWords } from '../../../kubernetes/procedure/shell.js';
 import { splitBefore } from '../../../model/collections.js';
 import { continuedLines } from './continued-lines.js';
 import { commentLines, indented, message, PROMPT_TIMEOUT, promptText, requiredVariable, type ScriptStyle } from './script-lines.js';
@@ -48,6 +48,7 @@ function groupLines(group: readonly Command[], style: InsertionStyle): string[] 
   const orAbort = ` || ${style.abort}`;
   if (command.manual) return [`read -r -t ${PROMPT_TIMEOUT} -p ${promptText(command, style)}'. Then press Enter. ' </dev/tty${orAbort}`];
   if (command.timeout !== undefined) return pollLines(group, style);
+  if (command.multilineText !== undefined) return (withWords(command.multilineText, style) + orAbort).split('\n');
   const line = insertedStatement(command, style);
   return line.startsWith('sleep ') ? [line] : continuedLines(line, orAbort);
 }

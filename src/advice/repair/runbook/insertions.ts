@@ -32,11 +32,16 @@ export interface Insertion {
   /** All nodes that pass the line. */
   readonly nodes: readonly string[];
   readonly before: readonly InsertedTask[];
+  /** They go between the line and its own waits. */
+  readonly pauses: readonly InsertedTask[];
   readonly after: readonly InsertedTask[];
 }
 
-type Adding = Extract<Need, { kind: 'gates' | 'wait' | 'before' | 'after' }>;
-export const addsLines = (need: Need): need is Adding => need.kind === 'gates' || need.kind === 'wait' || 'inserted' in need;
+/** The lines for each part of an insertion. */
+export type InsertedLines = Readonly<Record<'before' | 'pauses' | 'after', readonly string[]>>;
+
+type Adding = Extract<Need, { kind: 'gates' | 'wait' | 'pause' | 'before' | 'after' }>;
+export const addsLines = (need: Need): need is Adding => need.kind === 'gates' || 'seconds' in need || 'inserted' in need;
 
 export interface InsertionPlace {
   readonly step: ActionStep;
@@ -79,7 +84,7 @@ export function insertionPlaces(
   function commandsOf(need: Adding, node: string): readonly InsertedCommand[] {
     const { step, nodes } = scopes.get(need.step.id)!;
     if (node !== '' && !nodes.includes(node)) return [];
-    if (need.kind === 'wait') return pause(need.seconds * 1000);
+    if ('seconds' in need) return pause(need.seconds * 1000);
     if (need.kind === 'gates') {
       const isServer = node === '' || site.servers.includes(node) || site.etcdHosts.includes(node);
       const own = need.gates.filter((gate) => isServer || (gate !== 'etcd-healthy' && gate !== 'apiserver-ready'));
@@ -100,20 +105,22 @@ export function insertionPlaces(
   return [...groupBy(needs.filter(addsLines), ({ step }) => lineOf(step))].map(([line, own]) => {
     const { step } = own[0]!;
     const nodes = [...new Set(byLine.get(line)!.flatMap((scope) => scope.nodes))];
-    const side = (node: string, isBefore: boolean): Command[] =>
-      own.filter(({ kind }) => (kind === 'before') === isBefore).flatMap((need) => commandsOf(need, node));
+    const side = (node: string, ...kinds: readonly Adding['kind'][]): Command[] =>
+      own.filter(({ kind }) => kinds.includes(kind)).flatMap((need) => commandsOf(need, node));
     const insertion: InsertionPlace['insertion'] = ({
       usesSsh,
       isAwaited = platformCommands(site).nodeApi !== undefined && !step.async,
     }) => {
       const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
       const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
-      const ready = (node: string): Command[] => (awaits && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);
+      const isSeenReady = isAwaited && byLine.get(line)!.every((scope) => scope.step.gates.includes('node-ready'));
+      const ready = (node: string): Command[] => (awaits && !isSeenReady && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);
       const distinct = (commands: Command[]): Command[] => uniqueBy(commands, (one) => identityOf(one));
       return {
         nodes,
-        before: tasksOf(nodes, (node) => [...side(node, true), ...reboot(node).slice(0, 1)]),
-        after: tasksOf(nodes, (node) => distinct([...reboot(node).slice(1), ...ready(node), ...side(node, false)])),
+        before: tasksOf(nodes, (node) => [...side(node, 'before'), ...reboot(node).slice(0, 1)]),
+        pauses: tasksOf(nodes, (node) => side(node, 'pause')),
+        after: tasksOf(nodes, (node) => distinct([...reboot(node).slice(1), ...ready(node), ...side(node, 'gates', 'wait', 'after')])),
       };
     };
     const actions = [...byLine.values()]

@@ -1,10 +1,14 @@
 /** Restates the difference between two plans as additions and changes at the original steps. */
+import { hasTrait } from '../../../model/actions.js';
 import { samePlace } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type EachStep, everyStep, type Gate, type Plan, type Step } from '../../../model/plan.js';
 
 export type Need =
   | { readonly kind: 'gates'; readonly step: ActionStep; readonly gates: readonly Gate[] }
   | { readonly kind: 'wait'; readonly step: ActionStep; readonly seconds: number }
+  /** Unlike a wait, it comes before the checks that follow the step. */
+  | { readonly kind: 'pause'; readonly step: ActionStep; readonly seconds: number }
+  | { readonly kind: 'stop'; readonly step: ActionStep }
   | { readonly kind: 'flags'; readonly step: ActionStep; readonly flags: ActionStep['flags'] }
   | { readonly kind: 'batch'; readonly step: Step; readonly size: number }
   | { readonly kind: 'before' | 'after'; readonly step: ActionStep; readonly inserted: ActionStep }
@@ -20,9 +24,11 @@ function fieldNeeds(old: Step, next: Step): Need[] {
   if (size !== undefined && size !== batchOf(old)) needs.push({ kind: 'batch', step: old, size });
   const gates = next.gates.filter((gate) => typeof gate === 'string' && !old.gates.includes(gate));
   if (gates.length > 0) needs.push({ kind: 'gates', step, gates });
-  if (next.wait && next.wait !== old.wait) needs.push({ kind: 'wait', step, seconds: next.wait.likely / 1000 });
+  const kind = next.kind === 'action' && next.gates.length === 0 && !hasTrait(next.action, 'stopsHost') ? 'pause' : 'wait';
+  if (next.wait && next.wait !== old.wait) needs.push({ kind, step, seconds: next.wait.likely / 1000 });
   const flags = next.kind === 'action' ? Object.entries(next.flags ?? {}).filter(([name, value]) => step.flags?.[name] !== value) : [];
   if (flags.length > 0) needs.push({ kind: 'flags', step, flags: Object.fromEntries(flags) });
+  if (next.kind === 'action' && next.onFailure === 'stop' && step.onFailure !== 'stop') needs.push({ kind: 'stop', step });
   return needs;
 }
 
@@ -46,9 +52,18 @@ export function needsOf(before: Plan, after: Plan): Need[] {
     return isAfter ? { kind: 'after', step: previous, inserted } : { kind: 'before', step: following!, inserted };
   }
 
+  /** The gates that have only moved behind a pause are in the runbook already. */
+  function insertionNeeds(inserted: ActionStep): Need[] {
+    const need = insertion(inserted);
+    if (inserted.action !== 'gate' || need.kind !== 'after') return [need];
+    const moved = written.get(need.step.id)!.gates.filter((gate) => !need.step.gates.includes(gate));
+    const gates = inserted.gates.filter((gate) => !moved.includes(gate));
+    return gates.length === 0 ? [] : [{ ...need, inserted: { ...inserted, gates } }];
+  }
+
   function visit(step: Step): Need[] {
     const old = written.get(step.id);
-    if (step.kind === 'action') return old ? fieldNeeds(old, step) : [insertion(step)];
+    if (step.kind === 'action') return old ? fieldNeeds(old, step) : insertionNeeds(step);
     const loop = step.kind === 'each' ? loopNeeds(step, actionsOf([step]).filter(isWritten)) : [];
     return [...step.steps.flatMap(visit), ...(old ? fieldNeeds(old, step) : loop)];
   }

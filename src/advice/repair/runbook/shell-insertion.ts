@@ -4,7 +4,7 @@ import type { Site } from '../../../model/site.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { literalWords, terminalLines, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
 import { insertedLines, insertedStatement, type InsertionStyle } from './inserted-lines.js';
-import { type InsertedTask, type Insertion, stopsService } from './insertions.js';
+import { type InsertedLines, type InsertedTask, type Insertion, stopsService } from './insertions.js';
 import { indented, trapLine } from './script-lines.js';
 
 /** The lines of an insertion. A task for only some of the nodes is put under a condition. */
@@ -49,10 +49,10 @@ const startsGroup = (task: InsertedTask, previous: InsertedTask): boolean =>
  * own trap must not be replaced, so there only a failure does.
  */
 export function scriptInsertion(
-  { nodes, before, after }: Insertion,
+  { nodes, before, pauses, after }: Insertion,
   { node, ssh }: Pick<Words, 'node' | 'ssh'>,
   script: string,
-): [string[], string[]] {
+): InsertedLines {
   const mayTrap = !/\btrap\s/.test(script);
   const style: InsertionStyle = {
     ...wordsFor(node),
@@ -75,25 +75,26 @@ export function scriptInsertion(
     return mayTrap && stopsService(task) ? [trapLine(rollback), ...lines] : lines;
   }
   const print = (run: readonly InsertedTask[]): string[] => splitBefore(run, startsGroup).flatMap(printGroup);
-  const first = guardedLines(before, nodes, node, print);
-  const last = guardedLines(after, nodes, node, print);
-  if (!mayTrap || starts.length === 0) return [first, last];
+  const lines = {
+    before: guardedLines(before, nodes, node, print),
+    pauses: guardedLines(pauses, nodes, node, print),
+    after: guardedLines(after, nodes, node, print),
+  };
+  if (!mayTrap || starts.length === 0) return lines;
   // Only Bash runs the trap when a signal ends it.
   const signals = /^#!.*\bbash\b/.test(script) ? [] : ["trap 'exit 1' HUP INT TERM"];
-  return [
-    [...signals, ...first],
-    [...last, trapLine([])],
-  ];
+  return { ...lines, before: [...signals, ...lines.before], after: [...lines.after, trapLine([])] };
 }
 
 /** The lines for an operator to type, who reads the rollback and runs it by hand. */
-export function typedInsertion({ nodes, before, after }: Insertion, site: Site): [string[], string[]] {
+export function typedInsertion({ nodes, before, pauses, after }: Insertion, site: Site): InsertedLines {
   const words = nodes.length > 1 ? wordsFor('"$node"') : literalWords(site, nodes[0] ?? '');
   const print = (tasks: readonly InsertedTask[]): string[] => tasks.flatMap((task) => onOwnNodes(task, (own = words) => terminalLines(task.command, own)));
   const rollback = print(before.flatMap(undoOf).reverse());
   const comments = [...new Set(rollback)].map((line) => `#   ${line.replace(/^# /, '')}`);
-  return [
-    guardedLines(before, nodes, words.node, print),
-    [...guardedLines(after, nodes, words.node, print), ...(rollback.length > 0 ? ['# if you abort:', ...comments] : [])],
-  ];
+  return {
+    before: guardedLines(before, nodes, words.node, print),
+    pauses: guardedLines(pauses, nodes, words.node, print),
+    after: [...guardedLines(after, nodes, words.node, print), ...(rollback.length > 0 ? ['# if you abort:', ...comments] : [])],
+  };
 }

@@ -7,11 +7,13 @@ import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
 import { TYPED_SSH, type Words, wordsFor } from '../../../kubernetes/procedure/shell.js';
 import { parseShell, replaceUnknown, staticValue, type Syntax, unknownNames, visitShell } from '../../../source/shell.js';
 import type { Source, Span } from '../../../source/source.js';
-import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
+import { type Edit, lineEnd, lineStart } from '../edit.js';
 import type { InsertionPlace } from './insertions.js';
 import type { Need } from './needs.js';
 import { endOfWaits, followingStatements } from './own-waits.js';
+import { exitOnFailure } from './shell-failure.js';
 import { scriptInsertion } from './shell-insertion.js';
+import { layoutOf } from './shell-layout.js';
 
 const COMPOUND: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
   'If',
@@ -24,21 +26,34 @@ const COMPOUND: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
   'HereDoc',
   'HereString',
 ]);
+const REMOTE_REBOOT = /^ssh\s[^|]*\b(?:reboot|shutdown)\b[^|]*$/;
 const LIMIT_FLAGS: ReadonlyMap<string, string> = new Map(Object.entries({ xargs: '-P', parallel: '-j' }));
 
 type Host = Pick<Words, 'node' | 'ssh'> & { readonly usesSsh: boolean };
 
-/** Guesses how a command names its node: by a known name, or else by its last variable. */
+const isVariable = (name: string): boolean => unknownNames(name).length === 1 && /^(?!-)[\w.-]+$/.test(replaceUnknown(name, () => '_'));
+
+/** The options of ssh that take a value (ssh(1)). */
+const SSH_VALUE_OPTION = /^-[a-zA-Z46]*[BbcDEeFIiJLlmOoPpQRSWw]$/;
+
+/** The first word of an ssh call that is neither an option, its value nor a variable. */
+function remoteCommandIndex(names: readonly string[]): number {
+  const index = names.findIndex((name, at) => at > 0 && !name.startsWith('-') && !SSH_VALUE_OPTION.test(names[at - 1]!) && !isVariable(name));
+  return index < 0 ? names.length : index;
+}
+
+/** Guesses how a command names its node: by a known name, or else by its last variable outside a remote command. */
 function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Host | undefined {
   const words = [command.name ?? [], command.args].flat();
   const names = words.map((word) => (word.type === 'Word' ? staticValue(word).replace(/^.*@/s, '') : ''));
   const literal = names.findIndex((name) => nodes.some((node) => node.name === name));
-  const isVariable = (name: string): boolean => unknownNames(name).length === 1 && /^(?!-)[\w.-]+$/.test(replaceUnknown(name, () => '_'));
-  const index = literal >= 0 ? literal : names.findLastIndex((name, at) => at > 0 && isVariable(name) && hasPlainExpansions(words[at]!));
+  const variables = names.flatMap((name, at) => (at > 0 && isVariable(name) && hasPlainExpansions(words[at]!) ? at : []));
+  const usesSsh = names[0] === 'ssh';
+  const remoteStart = usesSsh ? remoteCommandIndex(names) : names.length;
+  const index = literal >= 0 ? literal : (variables.findLast((at) => at < remoteStart) ?? variables.at(-1) ?? -1);
   if (index < 0) return undefined;
   const written = words.map(({ pos, end }) => text.slice(pos, end));
   const node = literal >= 0 ? shellWord(names[index]!) : `"${written[index]!.replaceAll(/["']/g, '').replace(/^.*@/s, '')}"`;
-  const usesSsh = names[0] === 'ssh';
   const options = usesSsh ? written.slice(1, index).filter((word) => word !== '-n') : [];
   const ssh = (host: string): string => [TYPED_SSH, ...options, usesSsh && host === node ? written[index]! : host].join(' ');
   return { node, ssh, usesSsh };
@@ -73,7 +88,9 @@ function concurrencyEdits({ file, text }: Source, size: number): Edit[] {
     visitShell(statement, (node) => {
       if (node.type === 'Statement' && node.background && size === 1) {
         const operator = /^[ \t]+&(?=[ \t]*(?:#.*)?$)/m.exec(text.slice(node.command.end, lineEnd(text, node.command.end)));
-        if (operator) edits.push({ file, start: node.command.end, end: node.command.end + operator[0].length, text: '' });
+        // ssh exits with 255 when a reboot breaks its connection, which in the foreground would end a script under `set -e`.
+        const ending = REMOTE_REBOOT.test(text.slice(node.command.pos, node.command.end)) ? ' || [ $? -eq 255 ]' : '';
+        if (operator) edits.push({ file, start: node.command.end, end: node.command.end + operator[0].length, text: ending });
       }
       if (node.type !== 'Command') return;
       const words = [node.name ?? [], node.args].flat();
@@ -99,6 +116,7 @@ function statementOf(step: Step, source: Source): Span {
 /** The edits that change a command itself. */
 export function shellEdits(need: Need, source: Source): Edit[] {
   if (need.kind === 'batch') return batchEdits(source, statementOf(need.step, source), need.size);
+  if (need.kind === 'stop') return exitOnFailure(source, source.locate(need.step.at.pointer));
   const { end } = source.locate(need.step.at.pointer);
   return need.kind === 'flags' ? [{ file: source.file, start: end, end, text: ` ${drainFlags(need.flags).join(' ')}` }] : [];
 }
@@ -110,11 +128,11 @@ const FILLER = /^(?:(?:sleep|echo|printf|log)\s|(?:local\s+)?\w+=)/;
 const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inventory): boolean =>
   /InternalIP|ExternalIP/.test(text) || nodes.some((name) => text.includes(findNode(inventory, name)?.internalIP ?? '\0'));
 
-/** No edits where lines cannot simply be put around the command, as in a pipeline or a loop on one line. */
+/** No edits where lines cannot simply be put around the command, as in a pipeline or a condition. */
 export function shellInsertion(place: InsertionPlace, source: Source, inventory: Inventory): Edit[] {
   const { text } = source;
-  const { start, end } = statementOf(place.step, source);
-  const statement = text.slice(start, end);
+  const layout = layoutOf(source, source.locate(place.step.at.pointer));
+  const statement = text.slice(layout.statement.start, layout.statement.end);
   const command = leadingCommand(statement);
   const isSingle = place.nodes.length < 2;
   const guessed = command && hostOf(command, statement, inventory);
@@ -126,10 +144,6 @@ export function shellInsertion(place: InsertionPlace, source: Source, inventory:
   const isAwaited = step.action === 'reboot' && host.usesSsh && !step.async;
   // The script waits for the reboot somewhere else, as in a function.
   if (isAwaited && waitsEnd === undefined) return [];
-  const [before, after] = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
-  const indent = /^[ \t]*/.exec(statement)![0];
-  return [
-    ...insertLines(source, start, indent, before),
-    ...insertLines(source, waitsEnd === undefined ? end : lineEnd(text, waitsEnd), indent, after),
-  ];
+  const lines = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
+  return layout.insert(lines, waitsEnd);
 }

@@ -2,7 +2,7 @@
 import { describeDuration } from '../../../model/duration.js';
 import { groupBy, uniqueBy } from '../../../model/collections.js';
 import { firstOf } from '../../../model/list.js';
-import type { ActionStep, Pair, Plan, Step } from '../../../model/plan.js';
+import type { ActionStep, Gate, Pair, Plan, Step } from '../../../model/plan.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
 import { wordsFor } from '../../../kubernetes/procedure/shell.js';
@@ -35,6 +35,8 @@ const distinct = <T>(items: readonly T[]): T[] => uniqueBy(items, (item) => JSON
 const describeInserted = ({ action, affects, component = affects?.components?.join(', '), workload, pods }: ActionStep): string =>
   [action === 'run' ? 'stop' : action, component ?? workload ?? pods?.join(', ') ?? []].flat().join(' ');
 
+const describeGates = (gates: readonly Gate[]): string => `wait for ${gates.filter((gate) => typeof gate === 'string').join(', ')}`;
+
 function describe(need: Need, format: string, cite: (step: Step) => string): string {
   switch (need.kind) {
     case 'batch':
@@ -44,16 +46,20 @@ function describe(need: Need, format: string, cite: (step: Step) => string): str
     case 'loop':
       return `put the steps from here to ${cite(need.last)} into one ${format === 'ansible' ? `play with "serial: ${need.size}"` : `loop that finishes ${need.size === 1 ? 'one node' : `${need.size} nodes`} before the next`}`;
     case 'gates':
-      return `after this step, wait for ${need.gates.filter((gate) => typeof gate === 'string').join(', ')}`;
+      return `after this step, ${describeGates(need.gates)}`;
     case 'wait':
       return `after this step, wait ${describeDuration(need.seconds * 1000)}`;
+    case 'pause':
+      return `directly after this step, wait ${describeDuration(need.seconds * 1000)}`;
+    case 'stop':
+      return 'stop if this step fails';
     case 'flags':
       return `add ${drainFlags(need.flags).join(' ')}`;
     case 'move':
       return `move this step before ${cite(need.before)}`;
     case 'before':
     case 'after':
-      return `${need.kind} this step, ${describeInserted(need.inserted)}`;
+      return `${need.kind} this step, ${need.inserted.action === 'gate' ? describeGates(need.inserted.gates) : describeInserted(need.inserted)}`;
   }
 }
 
@@ -73,12 +79,13 @@ export function suggest(
     const source = sourceOf(step);
     const own = insertion({ usesSsh: true, ...(format === 'ansible' && { isAwaited: isRebootModule(step, source) }) });
     const words = wordsFor(nodes.length > 1 ? '"$node"' : shellWord(nodes[0] ?? ''));
-    const [before, after] =
+    const { before, pauses, after: last } =
       format === 'ansible'
         ? taskInsertion(own, site, aliases)
         : format === 'shell'
           ? scriptInsertion(own, words, source.text)
           : typedInsertion(own, site);
+    const after = [...pauses, ...last];
     const variable = nodes.length > 1 && format !== 'ansible' && [...before, ...after].some((line) => line.includes('$node'));
     const isTyped = format !== 'ansible' && format !== 'shell' && before.length + after.length > 1;
     return [

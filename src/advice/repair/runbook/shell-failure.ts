@@ -1,0 +1,28 @@
+/** Makes a script exit when one of its commands fails. The command itself stays as it is. */
+import { parseShell, type Syntax, visitShell } from '../../../source/shell.js';
+import type { Source, Span } from '../../../source/source.js';
+import type { Edit } from '../edit.js';
+
+/** The innermost statement that contains a span. */
+function statementAround(text: string, { start, end }: Span): Syntax.Statement | undefined {
+  let found: Syntax.Statement | undefined;
+  for (const statement of parseShell(text).statements)
+    visitShell(statement, (node) => {
+      if (node.type === 'Statement' && node.pos <= start && end <= node.end) found = node;
+    });
+  return found;
+}
+
+/** No edits for a pipeline, a longer list or a background job. */
+export function exitOnFailure({ file, text }: Source, span: Span): Edit[] {
+  const statement = statementAround(text, span);
+  if (!statement || statement.background) return [];
+  const { command } = statement;
+  if (command.type === 'Command') return [{ file, start: command.end, end: command.end, text: ' || exit 1' }];
+  if (command.type !== 'AndOr' || command.operators.join() !== '||') return [];
+  const fallback = command.commands[1]!;
+  if (fallback.type !== 'Command' || fallback.pos <= span.start) return [];
+  const written = text.slice(fallback.pos, fallback.end);
+  const doesNothing = written === 'true' || written === ':';
+  return [{ file, start: fallback.pos, end: fallback.end, text: doesNothing ? 'exit 1' : `{ ${written}; exit 1; }` }];
+}
