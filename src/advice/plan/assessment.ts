@@ -4,6 +4,7 @@ import type { Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
+import { isSlip } from '../catalogue/proposers/hazards.js';
 import { compareAmounts, compareByTopic, compareHarms, type Extent, type HarmChanges } from '../compare.js';
 
 /** The size of one rule's findings about one target. */
@@ -59,11 +60,8 @@ function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]
   return [...problems.values()];
 }
 
-/** Slips in how a plan waits or fails, which no one intends. */
-const SLIPS: ReadonlySet<string> = new Set(['drain/failure-ignored', 'plan/uncordoned-too-early']);
-
 /** Whether a warning is worth an edit even if it does not fail the run. */
-const isAlwaysFixed = ({ rule }: Finding): boolean => rule.startsWith('outage/') || SLIPS.has(rule);
+const isAlwaysFixed = ({ rule }: Finding): boolean => rule.startsWith('outage/') || isSlip(rule);
 
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
 export function assess({ findings, suppressed, timelines }: Report, fails: (finding: Finding) => boolean): Assessment {

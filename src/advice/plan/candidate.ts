@@ -5,7 +5,8 @@ import type { Finding } from '../../model/finding.js';
 import { contains, memoize } from '../../model/memoize.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
-import type { MitigationContext } from '../catalogue/mitigation.js';
+import type { MitigationCandidate, MitigationContext } from '../catalogue/mitigation.js';
+import { hazardRemedies, isSlip } from '../catalogue/proposers/hazards.js';
 import { type Proposal, proposalsFor, proposalsOf } from '../catalogue/registry.js';
 import type { Assessment } from './assessment.js';
 import { isPlanEdit } from './plan-edit.js';
@@ -41,7 +42,7 @@ const proposals = memoize((situation: Situation) => proposalsOf(situation, situa
 /** The plan and inventory that result from a mitigation that `lint` simulated. */
 export const proposalBehind = (situation: Situation, mitigation: Counterfactual): Proposal => proposals(situation).behind(mitigation)!;
 
-const candidateOf = ({ change, plan, serializes }: Proposal, caveat: string | undefined): Candidate => ({
+const candidateOf = ({ change, plan, serializes }: MitigationCandidate, caveat: string | undefined): Candidate => ({
   kind: change,
   description: change,
   caveat,
@@ -54,6 +55,12 @@ const planEdits = (situation: Situation, mitigations: readonly Counterfactual[])
     const proposal = proposalBehind(situation, mitigation);
     return mitigation.role !== 'idea' && isPlanEdit(situation, proposal) ? candidateOf(proposal, mitigation.cost) : [];
   });
+
+/** The corrections of slips. They are needed in any case, and may make other edits needless. */
+export function slipEdits(situation: Situation): Candidate[] {
+  const hazards = situation.hazards.filter(({ rule }) => isSlip(rule));
+  return hazardRemedies({ ...situation, hazards }).map((remedy) => candidateOf(remedy, remedy.cost));
+}
 
 /** What `lint` advises for each outage, followed by whatever else it found to help. */
 export function advisedEdits(situation: Situation): Candidate[] {

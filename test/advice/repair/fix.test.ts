@@ -132,7 +132,7 @@ test('fix adds wait loops to a script, or gives instructions where lines cannot 
   const script = (separator: string) => `#!/bin/sh\nfor n in cp-1 cp-2; do\n  ssh "ops@$n" sudo reboot${separator}done\n`;
   assert.match(
     fix(script('\n'), cluster(), 'roll.sh').printed,
-    /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until new_boot_id=\$\(kubectl get node "\$n"/,
+    /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until kubectl get node "\$n"/,
   );
   const { runbook } = fix(script('; '), cluster(), 'roll.sh').plans[0]!;
   assert.equal(runbook?.changes, []);

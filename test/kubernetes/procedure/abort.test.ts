@@ -2,6 +2,11 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { apiServerStop } from '../../../src/kubernetes/procedure/api-server.js';
+import { wordsFor } from '../../../src/kubernetes/procedure/shell.js';
+import { siteOf } from '../../../src/kubernetes/procedure/site.js';
+import { commandsOfAction } from '../../../src/kubernetes/procedure/steps.js';
+import { actionsOf } from '../../../src/model/plan.js';
+import { scriptInsertion } from '../../../src/advice/repair/runbook/shell-insertion.js';
 import { fix } from '../../advice/repair/fix-project.js';
 import { requires } from '../../requires.js';
 import { clusterOf, F5, generated, pairOf, rollingReboot } from './sites.js';
@@ -246,16 +251,35 @@ test('the generated graceful stop command restarts the kubelet if it fails partw
   assert.equal(lab.run(`${stop.command}\n${stop.rollback}`).left, []);
 });
 
-test('the lines that fix adds to a script undo their changes on exit, whether or not the script has its own trap', () => {
-  const edited = (head: string) => {
-    const text = `${head}\nfor n in w-1 w-2; do\n  ssh "ops@$n" sudo systemctl reboot\ndone\n`;
-    return fix(text, clusterOf('kubeadm'), 'roll.sh').plans[0]!.runbook!.changes[0]!.after;
-  };
-  const plain = edited('#!/bin/sh');
-  assert.ok(lab.run(plain, {}, 'sh').calls.includes('ok local kubectl uncordon w-2'));
-  for (const variant of interruptions(plain, /^for/)) assert.equal(lab.run(variant, {}, 'sh').left, [], variant);
-  const { status, calls, left } = lab.run(edited("#!/bin/bash\ntrap 'kubectl version' EXIT"), { FAIL_ON: 'bootID' });
+test('the lines that fix adds to a script without set -e stop it at the first node that fails, which stays cordoned', () => {
+  const text = '#!/bin/sh\nfor n in w-1 w-2; do ssh "ops@$n" sudo systemctl reboot; done\n';
+  const { after } = fix(text, clusterOf('kubeadm'), 'roll.sh').plans[0]!.runbook!.changes[0]!;
+  assert.equal(nodesOf(lab.run(after, {}, 'sh').calls, 'uncordon'), ['w-1', 'w-2']);
+  for (const failing of ['drain', 'boot_id', 'systemctl reboot', 'bootID', 'node/w-1']) {
+    const { status, calls } = lab.run(after, { FAIL_ON: failing }, 'sh');
+    assert.equal([status, calls.filter((call) => /w-2|uncordon/.test(call))], [1, []], failing);
+  }
+});
+
+/** A script with the lines for one step on cp-1 before its last command. */
+function withInserted(step: object, head: string) {
+  const { plan, inventory } = pairOf([{ ...step, node: 'cp-1' }], cluster);
+  const nodes = ['cp-1'];
+  const tasks = commandsOfAction(actionsOf(plan.steps)[0]!, siteOf(inventory, plan), 'cp-1').map((command) => ({ command, nodes }));
+  const { before, after } = scriptInsertion({ nodes, before: tasks, pauses: [], after: [] }, wordsFor('cp-1'), head);
+  return [head, ...before, 'ssh cp-1 sudo systemctl reboot || true', ...after].join('\n');
+}
+
+test('the lines that fix adds start a service that they have stopped, whether or not the script has its own trap', () => {
+  const step = { action: 'run', ...stop, affects: { components: ['kube-apiserver'] }, mode: 'graceful' };
+  for (const variant of interruptions(withInserted(step, '#!/bin/sh'), /^trap/)) assert.equal(lab.run(variant, {}, 'sh').left, [], variant);
+  const { status, calls, left } = lab.run(withInserted(step, "#!/bin/bash\ntrap 'kubectl version' EXIT"), { FAIL_ON: 'pkill' });
   assert.equal([status, left, calls.at(-1)], [1, [], 'ok local kubectl version']);
+});
+
+test('an eviction that fix adds on several lines stops the script if it is refused', () => {
+  const text = withInserted({ action: 'evict', pods: 'web' }, '#!/bin/bash');
+  assert.equal([lab.run(text).status, lab.run(text, { FAIL_ON: '/eviction' }).status], [0, 1]);
 });
 
 all.run();

@@ -1,5 +1,5 @@
 /** Limits unknown work on a host to one drained node at a time. */
-import { type Action, type ActionStep, type Step } from '../../../model/plan.js';
+import type { Action, ActionStep, Step } from '../../../model/plan.js';
 import { haveSameNodes, isWaiting, mapSequences, pausedAndChecked } from '../fresh-checks.js';
 import { DRAIN_FLAGS, formatStepIds, insertedStep, type MitigationContext, propose, type Proposer, stepsReportedBy } from '../mitigation.js';
 import { withRecoveryGates } from '../recovery.js';
@@ -9,12 +9,20 @@ const HOST_WORK: ReadonlySet<Action> = new Set<Action>(['run', 'restart', 'confi
 
 const isHostWork = (step: Step): step is ActionStep => step.kind === 'action' && HOST_WORK.has(step.action);
 
-/** Splits a sequence so that consecutive work on the same nodes, with its waits, is one part. */
+const isDrain = (step: Step): step is ActionStep => step.kind === 'action' && step.action === 'drain';
+
+function continuesWork(first: ActionStep, step: Step): boolean {
+  if (step.kind !== 'action') return false;
+  const isOnHost = HOST_WORK.has(step.action) || step.action === 'drain';
+  return isOnHost ? haveSameNodes(first, step) : isWaiting(step);
+}
+
+/** Splits a sequence so that consecutive work on the same nodes, with its waits and drains, is one part. */
 function visitsOf(sequence: readonly Step[]): Step[][] {
   const visits: Step[][] = [];
   for (const step of sequence) {
     const first = visits.at(-1)?.[0];
-    const continues = first && isHostWork(first) && (isWaiting(step) || (isHostWork(step) && haveSameNodes(first, step)));
+    const continues = first && isHostWork(first) && continuesWork(first, step);
     if (continues) visits.at(-1)!.push(step);
     else visits.push([step]);
   }
@@ -29,6 +37,8 @@ function withReadyCheck(context: MitigationContext, visit: readonly Step[]): Ste
 }
 
 function withDrain(context: MitigationContext, visit: readonly Step[], work: ActionStep): Step[] {
+  const late = visit.find(isDrain);
+  if (late) return [late, ...visit.filter((step) => step !== late)];
   const nodes = work.nodes && { nodes: work.nodes };
   const drain = insertedStep(visit[0]!, { id: `drain-before-${work.id}`, action: 'drain', ...nodes, flags: DRAIN_FLAGS });
   const uncordon = insertedStep(visit.findLast(isHostWork)!, { id: `uncordon-after-${work.id}`, action: 'uncordon', ...nodes });

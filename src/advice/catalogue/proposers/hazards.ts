@@ -85,13 +85,20 @@ const awaitReboots: Remedy = (context) => ({
   steps: rewriteSteps(context.plan.steps, (step) => [step.action === 'reboot' && step.async ? withRecoveryGates(context, step) : step]),
 });
 
+const SLIPS: Readonly<Record<string, Remedy>> = {
+  'drain/failure-ignored': stopAtFailedDrain,
+  'plan/uncordoned-too-early': awaitReboots,
+};
+
+/** Whether a rule reports a mistake in how a plan waits or fails, which has one obvious correction. */
+export const isSlip = (rule: string): boolean => Object.hasOwn(SLIPS, rule);
+
 const REMEDIES: Readonly<Record<string, Remedy>> = {
   'kubelet/newer-than-apiserver': controlPlaneFirst,
   'upgrade/kubelet-in-place': drainBeforeUpgrade,
   'etcd/no-snapshot': backUpFirst,
   'control-plane/skipped-minor': everyMinor,
-  'drain/failure-ignored': stopAtFailedDrain,
-  'plan/uncordoned-too-early': awaitReboots,
+  ...SLIPS,
 };
 
 export const hazardRemedies: Proposer = (context) =>

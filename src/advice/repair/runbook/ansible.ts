@@ -107,3 +107,10 @@ export function ansibleInsertion(place: InsertionPlace, source: Source, site: Si
   const indent = ' '.repeat(column);
   return [...insertLines(source, item.start, indent, before), ...insertLines(source, item.end, indent, pauses), ...insertLines(source, waitsEnd ?? item.end, indent, after)];
 }
+
+/** Whether a step is a later task of the same list. */
+export function followsInPlaybook(first: Step, later: Step, source: Source): boolean {
+  const task = taskOf(first, source);
+  const wanted = taskOf(later, source)?.start;
+  return task !== undefined && followingItems(source.text, task, task.column).some(({ start }) => start === wanted);
+}

@@ -76,3 +76,13 @@ export function needsOf(before: Plan, after: Plan): Need[] {
   });
   return [...after.steps.flatMap(visit), ...moves];
 }
+
+/** The steps before which a new drain goes, each with the step after which its new uncordon goes. */
+export function drainedRanges(needs: readonly Need[]): [first: ActionStep, last: ActionStep][] {
+  const insertions = needs.filter((need) => 'inserted' in need);
+  const own = insertions.filter(({ inserted }) => inserted.action === 'drain' || inserted.action === 'uncordon');
+  return own.flatMap(({ step, inserted }, index): [ActionStep, ActionStep][] => {
+    const next = own[index + 1];
+    return inserted.action === 'drain' && next?.inserted.action === 'uncordon' ? [[step, next.step]] : [];
+  });
+}

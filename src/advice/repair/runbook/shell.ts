@@ -147,3 +147,11 @@ export function shellInsertion(place: InsertionPlace, source: Source, inventory:
   const lines = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
   return layout.insert(lines, waitsEnd);
 }
+
+/** Whether a step is a later statement of the same list, with no jump in between. */
+export function followsInScript(first: Step, later: Step, source: Source): boolean {
+  const from = source.locate(first.at.pointer).start;
+  const to = source.locate(later.at.pointer).start;
+  const jumps = /\b(?:continue|break|return)\b/.test(source.text.slice(from, to));
+  return !jumps && followingStatements(source.text, from).some(({ start }) => start === to);
+}

@@ -12,11 +12,11 @@ import type { Source } from '../../../source/source.js';
 import { isTerraformJson } from '../../../source/terraform.js';
 import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
-import { ansibleEdits, ansibleInsertion, type HostAliases, isRebootModule, taskInsertion } from './ansible.js';
+import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isRebootModule, taskInsertion } from './ansible.js';
 import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
-import { type Need, needsOf } from './needs.js';
+import { drainedRanges, type Need, needsOf } from './needs.js';
 import { scriptInsertion, typedInsertion } from './shell-insertion.js';
-import { shellEdits, shellInsertion } from './shell.js';
+import { followsInScript, shellEdits, shellInsertion } from './shell.js';
 
 export interface Instruction {
   /** Starts with the file and line. */
@@ -105,9 +105,15 @@ export function suggest(
     if (written.length > 0) edits.push(...written);
     else instructions.push({ text, lines: lines() });
   }
-  // A script may take its steps from a Terraform plan, which is generated.
-  const diffFormat = (source: Source): string | undefined => (asDiff && !isTerraformJson(source.text) ? format : undefined);
   const needs = needsOf(plan, fixed);
+  const offsetOf = (step: Step): number => sourceOf(step).locate(step.at.pointer).start;
+  const follows = format === 'ansible' ? followsInPlaybook : followsInScript;
+  // A condition around only one of the two would leave a node cordoned, or let it stop without a drain.
+  const runTogether = ([first, last]: readonly [Step, Step]): boolean =>
+    first.at.file === last.at.file && (offsetOf(first) === offsetOf(last) || follows(first, last, sourceOf(first)));
+  const isDiff = asDiff && drainedRanges(needs).every(runTogether);
+  // A script may take its steps from a Terraform plan, which is generated.
+  const diffFormat = (source: Source): string | undefined => (isDiff && !isTerraformJson(source.text) ? format : undefined);
   for (const need of needs.filter((one) => !addsLines(one))) {
     const source = sourceOf(need.step);
     add(
@@ -120,7 +126,7 @@ export function suggest(
       () => [],
     );
   }
-  for (const place of insertionPlaces(needs, [plan, fixed], inventory, site, (step) => sourceOf(step).locate(step.at.pointer).start)) {
+  for (const place of insertionPlaces(needs, [plan, fixed], inventory, site, offsetOf)) {
     const source = sourceOf(place.step);
     const written =
       diffFormat(source) === 'shell'
