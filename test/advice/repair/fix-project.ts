@@ -58,10 +58,16 @@ export const plan = (steps: string, window?: string) =>
   `apiVersion: premortem.dev/v1alpha1\nkind: ChangePlan\nmetadata: { name: patch }\nspec:\n${window ? `  window: { duration: ${window} }\n` : ''}  steps:${steps}\n`;
 
 export function fix(text: string, inventory = cluster(), file = 'plan.yaml', others: Record<string, string> = {}, language?: Language) {
-  const { folder, remove } = folderWith({ [file]: text, 'cluster.json': inventory, ...others });
+  const result = fixFiles({ [file]: text, 'cluster.json': inventory }, others, {}, language);
+  return { ...result, text: result.changes[0]?.after ?? text };
+}
+
+/** `named` are the arguments of the command, and `others` lie beside them. */
+export function fixFiles(named: Record<string, string>, others: Record<string, string>, given: object, language?: Language) {
+  const { folder, remove } = folderWith({ ...named, ...others });
   try {
-    const paths = [join(folder, file), join(folder, 'cluster.json')];
-    const options = { today: '2026-11-24' };
+    const paths = Object.keys(named).map((name) => join(folder, name));
+    const options = { today: '2026-11-24', ...given };
     const config = loadConfiguration(undefined);
     const inputs = discoverPlans(paths, options, config, NO_PROGRESS);
     const result = runToCompletion(
@@ -69,7 +75,7 @@ export function fix(text: string, inventory = cluster(), file = 'plan.yaml', oth
     );
     if (result.status === 2) throw new Error(result.report.findings.map(({ message }) => message).join('\n'));
     const printed = describeFix(result, {}).join('\n');
-    return { ...result, text: result.changes[0]?.after ?? text, printed };
+    return { ...result, printed };
   } finally {
     remove();
   }
