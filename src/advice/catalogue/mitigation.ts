@@ -15,7 +15,7 @@ export interface MitigationContext {
   readonly impacts: readonly Impact[];
   readonly steps: readonly TimelineStep[];
   /** The findings of rules that predict no outage. They are only known after the simulation. */
-  readonly hazards?: readonly Pick<Finding, 'rule' | 'steps' | 'evidence'>[];
+  readonly hazards?: readonly Pick<Finding, 'rule' | 'steps' | 'doubt'>[];
 }
 
 /** One proposed change to the plan or the inventory. */
@@ -155,12 +155,6 @@ export function stepsCausing(
   for (const { kind, covered, cause } of impacts)
     if (!covered && kinds.includes(kind)) for (const { place } of cause) for (const outer of enclosingPlaces(place)) blamed.add(outer);
   return stepsAt(steps, actions, blamed);
-}
-
-/** The steps with one of these actions that the findings of a rule point at, in order. */
-export function stepsReportedBy({ hazards = [], steps }: MitigationContext, rule: string, actions: ReadonlySet<Action>): ActionStep[] {
-  const evidence = hazards.flatMap((hazard) => (hazard.rule === rule ? hazard.evidence : []));
-  return stepsAt(steps, actions, new Set(evidence.flatMap(({ place }) => enclosingPlaces(place))));
 }
 
 /** The distinct steps with one of these actions at one of these places. */

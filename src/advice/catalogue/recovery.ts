@@ -46,10 +46,14 @@ export function touchesControlPlane({ inventory, steps }: MitigationContext, ste
   return nodes.some((node) => node !== undefined && isControlPlane(node));
 }
 
+/** What shows that the nodes of a step work again. */
+export const recoveryGatesOf = (context: MitigationContext, step: ActionStep): Gate[] =>
+  touchesControlPlane(context, step) ? ['node-ready', 'etcd-healthy'] : ['node-ready'];
+
 /** Makes the plan wait until what a step stops is back. */
 export function withRecoveryGates(context: MitigationContext, step: ActionStep): ActionStep {
   if (!(RETURNING.has(step.action) || step.action === 'start') || step.operation === 'stop' || step.unwritten) return step;
-  const gated = withGates(step, touchesControlPlane(context, step) ? ['node-ready', 'etcd-healthy'] : ['node-ready']);
+  const gated = withGates(step, recoveryGatesOf(context, step));
   // A Node is still Ready right after a reboot command returns.
   const returnsAtOnce = step.action === 'reboot' && (step.async || step.unawaited) && !step.gates.includes('node-rebooted');
   return returnsAtOnce ? { ...gated, gates: ['node-rebooted', ...gated.gates] } : gated;

@@ -1,6 +1,6 @@
 /** The commands on one node from which the platforms build theirs. */
 import type { ActionStep } from '../../model/plan.js';
-import { type Command, NODE, timeoutOf } from '../platforms/command.js';
+import { type Command, NODE, timeoutFlag, timeoutOf } from '../platforms/command.js';
 import { shellWord } from '../../model/shell-words.js';
 
 export const capitalized = (verb: string): string => verb[0]!.toUpperCase() + verb.slice(1);
@@ -19,6 +19,12 @@ export const nodeReady = (step: ActionStep, condition = 'Ready'): Command => ({
   title: `Wait until ${NODE} is ${condition === 'Ready' ? 'Ready' : 'NotReady'}`,
   text: `kubectl wait --for=condition=${condition} node/${NODE} --timeout=10s`,
   timeout: timeoutOf(step),
+});
+
+/** Unlike `nodeReady`, it fails at once if the API is unavailable. */
+export const nodeReadyInOneCall = (step: ActionStep): Command => ({
+  title: `Wait until ${NODE} is Ready`,
+  text: `kubectl wait --for=condition=Ready node/${NODE} ${timeoutFlag(step)}`,
 });
 
 export const onNode = (title: string, text: string): Command => ({ title: `${title} on ${NODE}`, text, host: NODE });

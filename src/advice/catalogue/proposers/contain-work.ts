@@ -1,8 +1,8 @@
 /** Limits unknown work on a host to one drained node at a time. */
-import type { Action, ActionStep, Step } from '../../../model/plan.js';
+import { type Action, type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import { haveSameNodes, isWaiting, mapSequences, pausedAndChecked } from '../fresh-checks.js';
-import { DRAIN_FLAGS, formatStepIds, insertedStep, type MitigationContext, propose, type Proposer, stepsReportedBy } from '../mitigation.js';
-import { withRecoveryGates } from '../recovery.js';
+import { DRAIN_FLAGS, formatStepIds, insertedStep, type MitigationContext, propose, type Proposer } from '../mitigation.js';
+import { recoveryGatesOf, withRecoveryGates } from '../recovery.js';
 import { DELETES_DATA, isDrainedBefore, isUncordonedAfter } from './drain-first.js';
 
 const HOST_WORK: ReadonlySet<Action> = new Set<Action>(['run', 'restart', 'configure', 'upgrade', 'reboot']);
@@ -33,7 +33,7 @@ function withReadyCheck(context: MitigationContext, visit: readonly Step[]): Ste
   const last = visit.findLast(isHostWork)!;
   const index = visit.indexOf(last);
   if (last.action === 'reboot') return visit.with(index, withRecoveryGates(context, last));
-  return visit.toSpliced(index, 1, ...pausedAndChecked(last, ['node-ready'], visit.slice(index + 1)));
+  return visit.toSpliced(index, 1, ...pausedAndChecked(last, recoveryGatesOf(context, last), visit.slice(index + 1)));
 }
 
 function withDrain(context: MitigationContext, visit: readonly Step[], work: ActionStep): Step[] {
@@ -48,8 +48,9 @@ function withDrain(context: MitigationContext, visit: readonly Step[], work: Act
 /** Drains the node before work that is not simulated, and checks afterwards that it is still Ready. */
 export const containWork: Proposer = (context) => {
   const isOnOneNode = (step: ActionStep): boolean =>
-    step.batch === undefined && context.steps.every((entry) => entry.step !== step || entry.nodeCount === 1);
-  const unknown = stepsReportedBy(context, 'input/plan', HOST_WORK).filter((step) => isDrainedBefore(context, step) || isOnOneNode(step));
+    step.batch === undefined && context.steps.every((entry) => entry.step.id !== step.id || entry.nodeCount === 1);
+  const doubted = new Set(context.hazards?.flatMap(({ doubt }) => doubt?.hostWork ?? []));
+  const unknown = actionsOf(context.plan.steps).filter((step) => doubted.has(step.id) && isHostWork(step)).filter((step) => isDrainedBefore(context, step) || isOnOneNode(step));
   if (unknown.length === 0) return [];
   const contained = (visit: readonly Step[]): readonly Step[] => {
     const work = unknown.find((step) => visit.includes(step));

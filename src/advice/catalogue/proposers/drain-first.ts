@@ -122,7 +122,7 @@ export const isDrainedBefore = (context: MitigationContext, step: ActionStep): b
 /** Whether the plan uncordons each batch of a step before it turns to other nodes. */
 export function isUncordonedAfter({ steps }: MitigationContext, step: ActionStep): boolean {
   return steps.every((entry, index) => {
-    if (entry.step !== step) return true;
+    if (entry.step.id !== step.id) return true;
     const batch = entry.nodes.join();
     const next = steps.slice(index).find(({ action, nodes }) => action === 'uncordon' || (nodes.length > 0 && nodes.join() !== batch));
     return next?.nodes.join() === batch;
@@ -139,7 +139,7 @@ function wasCleared(
   const isMoved = (node: string, until: number): boolean =>
     steps.some(({ action, from, nodes }) => actions.has(action) && from <= until && nodes.includes(node));
   return steps.some((entry) => {
-    const nodes = entry.step === step ? entry.nodes.filter(matters) : [];
+    const nodes = entry.step.id === step.id ? entry.nodes.filter(matters) : [];
     return nodes.length > 0 && nodes.every((node) => isMoved(node, entry.from));
   });
 }

@@ -1,3 +1,4 @@
+import { restartsStaticPod } from '../../../engine/simulate/control-plane/background-restarts.js';
 import { actionsWith } from '../../../model/actions.js';
 import { isOfOnePod } from '../../../model/impacts/intervals.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
@@ -45,7 +46,7 @@ function serialized(context: MitigationContext, causes: readonly ActionStep[], a
   const serialize = (step: Step): Step => {
     if (!isCause(step)) return step;
     if (step.kind === 'action') {
-      const overlaps = step.async === true && !step.gates.includes('node-ready') && context.steps.length > 1;
+      const overlaps = step.async === true && !restartsStaticPod(step) && !step.gates.includes('node-ready') && context.steps.length > 1;
       if (!overlaps && !isSeveral(step, context)) return step;
       changed.push(step.id);
       return gated(isSeveral(step, context) ? { ...step, batch: 1 } : step);

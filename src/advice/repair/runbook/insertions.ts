@@ -2,12 +2,12 @@
 import { hasTrait } from '../../../model/actions.js';
 import { groupBy, uniqueBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
-import type { ActionStep, Plan, Step } from '../../../model/plan.js';
+import type { ActionStep, Gate, Plan, Step } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
 import { type Command, isPerNode } from '../../../kubernetes/platforms/command.js';
 import { commandsOfGate } from '../../../kubernetes/procedure/gates.js';
 import { aroundReboot, hasSsh } from '../../../kubernetes/procedure/hosts.js';
-import { nodeReady } from '../../../kubernetes/procedure/node-commands.js';
+import { nodeReady, nodeReadyInOneCall } from '../../../kubernetes/procedure/node-commands.js';
 import { platformCommands } from '../../../kubernetes/procedure/platform.js';
 import { nodeNames } from '../../../kubernetes/procedure/site.js';
 import { defaultNodes } from '../../../kubernetes/procedure/stages.js';
@@ -67,6 +67,15 @@ function scopesOf(steps: readonly Step[], inventory: Inventory, site: Site, batc
   );
 }
 
+/** A worker needs no check of the control plane. Nor does its maintenance interrupt the API, so a wait for Ready needs no loop of its own. */
+function checksOf(gates: readonly Gate[], step: ActionStep, site: Site, node: string): Command[] {
+  const isServer = node === '' || site.servers.includes(node) || site.etcdHosts.includes(node);
+  const isWorker = !isServer && !site.otherHosts.includes(node);
+  if (isWorker && step.action === 'gate' && gates.length === 1 && gates[0] === 'node-ready') return [nodeReadyInOneCall(step)];
+  const own = gates.filter((gate) => isServer || (gate !== 'etcd-healthy' && gate !== 'apiserver-ready'));
+  return own.flatMap((gate) => commandsOfGate(gate, step, site, node));
+}
+
 /** `offsetOf` locates a step in its file. */
 export function insertionPlaces(
   needs: readonly Need[],
@@ -85,16 +94,12 @@ export function insertionPlaces(
     const { step, nodes } = scopes.get(need.step.id)!;
     if (node !== '' && !nodes.includes(node)) return [];
     if ('seconds' in need) return pause(need.seconds * 1000);
-    if (need.kind === 'gates') {
-      const isServer = node === '' || site.servers.includes(node) || site.etcdHosts.includes(node);
-      const own = need.gates.filter((gate) => isServer || (gate !== 'etcd-healthy' && gate !== 'apiserver-ready'));
-      return own.flatMap((gate) => commandsOfGate(gate, step, site, node));
-    }
+    if (need.kind === 'gates') return checksOf(need.gates, step, site, node);
     const { inserted } = need;
     const scope = scopes.get(inserted.id)!;
     const render = (name: string): Command[] => [
       ...commandsOfAction(inserted, site, name),
-      ...inserted.gates.flatMap((gate) => commandsOfGate(gate, inserted, site, name)),
+      ...checksOf(inserted.gates, inserted, site, name),
       ...pause(inserted.wait?.likely),
     ];
     if (scope.nodes.length > 0 && scope.nodes.every((name) => nodes.includes(name))) return scope.nodes.includes(node) ? render(node) : [];
