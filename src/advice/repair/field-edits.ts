@@ -15,9 +15,10 @@ export function fieldEdits(document: Editable, pointer: string, old: Json, next:
   const outcomes = changed
     .filter((key) => !TARGET_KEYS.includes(key))
     .map((key) => {
+      if (next[key] === undefined) return removeKey(document, pointer, key);
       if (key === 'gate' && old[key] !== undefined && has(document, pointer, key))
         return gateEdits(document, pointer, [old[key]].flat(), [next[key]].flat());
-      return next[key] === undefined ? removeKey(document, pointer, key) : setValue(document, pointer, [key], next[key]);
+      return setValue(document, pointer, [key], next[key]);
     });
   return combineEdits(changed.some((key) => TARGET_KEYS.includes(key)) ? [...targetEdits(document, pointer, next), ...outcomes] : outcomes);
 }

@@ -42,7 +42,12 @@ function scriptCall(lines: readonly string[], args: string): ScriptCall {
   return { text: `sh -ec ${shellWord(lines.join('; '))} ${args}`, multilineText: `sh -ec '\n${body}' ${args}` };
 }
 
-function eviction(step: ActionStep, { evictionVersion }: Site, { namespace, pod, selector = '' }: SiteWorkload, isOnNode: boolean): ScriptCall {
+function eviction(
+  step: ActionStep,
+  { evictionVersion }: Site,
+  { namespace, pod, selector = '' }: SiteWorkload,
+  isOnNode: boolean,
+): ScriptCall {
   const lines = evictionLines(namespace, evictionVersion, timeoutOf(step));
   const pods = pod === undefined ? `-l ${shellWord(selector)}${isOnNode ? ` --field-selector spec.nodeName=${NODE}` : ''}` : shellWord(pod);
   return scriptCall(lines, `evict ${pods}`);

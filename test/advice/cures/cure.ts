@@ -9,14 +9,16 @@ const fixed = (file: string, text: string) =>
   fixFiles({ [file]: text, ...filesOf('kubeadm') }, { 'hosts.ini': HOSTS }, { failOn: 'review-first' });
 
 /** Without edits, the status of `fix` is that of `lint`. */
-function passes(file: string, text: string) {
+export function passes(file: string, text: string) {
   const { status, changes } = fixed(file, text);
   return status === 0 && changes.length === 0;
 }
 
 export function cure(file: string, text: string) {
-  const { changes, suggestions, printed } = fixed(file, text);
+  const { changes, suggestions, plans, printed } = fixed(file, text);
   const [change] = [...changes, ...suggestions];
   const added = change ? unified(change).flatMap((line) => (line.kind === '+' ? line.text : [])) : [];
-  return { isCured: change !== undefined && passes(file, change.after), added, printed };
+  // With a diff, these are the findings of linting the edited text.
+  const { problems } = plans[0]!.after;
+  return { isCured: change !== undefined && problems.length === 0, after: change?.after ?? text, added, printed };
 }

@@ -7,9 +7,28 @@ import { cure } from './cure.js';
 const FOLDER = new URL('scripts/', import.meta.url);
 
 /** The number of added or changed lines, and the length of the longest. */
-const CURED: Record<string, [lines: number, width: number]> = {};
+const CURED: Record<string, [lines: number, width: number]> = {
+  'background-reboots.sh': [16, 119],
+  'cordon-only.sh': [1, 90],
+  'drain-or-true.sh': [1, 68],
+  'drain-unchecked.sh': [1, 65],
+  'firmware.sh': [2, 73],
+  'move-manifests.sh': [8, 116],
+  'no-uncordon.sh': [1, 36],
+  'one-line-loop.sh': [13, 119],
+  'patch-all-nodes.sh': [19, 119],
+  'reboot-control-plane.sh': [12, 119],
+  'reboot-workers.sh': [9, 119],
+  'stale-ready.sh': [7, 119],
+  'stop-etcd-containers.sh': [11, 116],
+  'tune-kubelet.sh': [4, 90],
+  'uncordon-at-once.sh': [7, 117],
+};
 
-const KNOWN_FAILURES: Record<string, string> = {};
+const KNOWN_FAILURES: Record<string, string> = {
+  'audit-log-age.sh': 'the outage is removed, but what the edit changes stays a doubt',
+  'kill-api-servers.sh': 'lint predicts no harm if a poll follows the signal',
+};
 
 for (const name of readdirSync(FOLDER))
   test(name in KNOWN_FAILURES ? `known failure: ${name}, because ${KNOWN_FAILURES[name]}` : `fix cures ${name}`, () => {

@@ -130,10 +130,7 @@ test('for a playbook, fix suggests serial and a wait, but does not write the fil
 
 test('fix adds wait loops to a script, or gives instructions where lines cannot be inserted', () => {
   const script = (separator: string) => `#!/bin/sh\nfor n in cp-1 cp-2; do\n  ssh "ops@$n" sudo reboot${separator}done\n`;
-  assert.match(
-    fix(script('\n'), cluster(), 'roll.sh').printed,
-    /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until kubectl get node "\$n"/,
-  );
+  assert.match(fix(script('\n'), cluster(), 'roll.sh').printed, /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until kubectl get node "\$n"/);
   const { runbook } = fix(script('; '), cluster(), 'roll.sh').plans[0]!;
   assert.equal(runbook?.changes, []);
   assert.match(runbook!.instructions[0]!.text, /roll.sh:3: .*etcd-healthy/);

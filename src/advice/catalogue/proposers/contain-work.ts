@@ -50,7 +50,9 @@ export const containWork: Proposer = (context) => {
   const isOnOneNode = (step: ActionStep): boolean =>
     step.batch === undefined && context.steps.every((entry) => entry.step.id !== step.id || entry.nodeCount === 1);
   const doubted = new Set(context.hazards?.flatMap(({ doubt }) => doubt?.hostWork ?? []));
-  const unknown = actionsOf(context.plan.steps).filter((step) => doubted.has(step.id) && isHostWork(step)).filter((step) => isDrainedBefore(context, step) || isOnOneNode(step));
+  const unknown = actionsOf(context.plan.steps)
+    .filter((step) => doubted.has(step.id) && isHostWork(step))
+    .filter((step) => isDrainedBefore(context, step) || isOnOneNode(step));
   if (unknown.length === 0) return [];
   const contained = (visit: readonly Step[]): readonly Step[] => {
     const work = unknown.find((step) => visit.includes(step));

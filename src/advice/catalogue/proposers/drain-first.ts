@@ -95,7 +95,9 @@ function drained(context: MitigationContext, step: ActionStep): Step[] {
     return [
       insertedStep(step, { id: `drain-before-${step.id}`, action: 'drain', ...nodes, flags: DRAIN_FLAGS }),
       awaited(context, own),
-      ...(back && !isUncordonedAfter(context, step) ? [insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...nodes })] : []),
+      ...(back && !isUncordonedAfter(context, step)
+        ? [insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...nodes })]
+        : []),
     ];
   };
   if (step.nodes === undefined || step.batch === undefined) return around(step);

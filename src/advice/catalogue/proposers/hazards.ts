@@ -75,7 +75,7 @@ const everyMinor: Remedy = ({ plan, inventory }) => {
 const stopAtFailedDrain: Remedy = (context) => ({
   change: 'stop if a drain fails',
   steps: rewriteSteps(context.plan.steps, (step) => {
-    const isIgnored = step.action === 'drain' && step.onFailure === 'continue' && !step.pool;
+    const isIgnored = step.action === 'drain' && step.onFailure === 'continue' && !step.pool && isBlamed(context, step);
     return [isIgnored ? { ...step, onFailure: 'stop' } : step];
   }),
 });

@@ -77,7 +77,11 @@ export function taskInsertion({ nodes: all, before, pauses, after }: Insertion, 
   const rollback = stops.map((task) => [task.command.undo!, scopeOf(task)] as const);
   const lines = (tasks: readonly InsertedTask[]): string[] =>
     tasks.flatMap((task) => taskLines(task.command, { ...scopeOf(task), isRescued: rollback.length > 0 }));
-  return { before: withRescue(lines(before), rollback), pauses: lines(pauses), after: after.length > 0 ? withRescue(lines(after), rollback) : [] };
+  return {
+    before: withRescue(lines(before), rollback),
+    pauses: lines(pauses),
+    after: after.length > 0 ? withRescue(lines(after), rollback) : [],
+  };
 }
 
 /** Whether a step is the `reboot` module, which waits for its host. A step is located at the name of its module. */
@@ -105,7 +109,11 @@ export function ansibleInsertion(place: InsertionPlace, source: Source, site: Si
   if (/^\s+when:/m.test(text.slice(item.start, item.end)) && insertion.after.some(({ command }) => command.bootId)) return [];
   const { before, pauses, after } = taskInsertion(insertion, site, aliases);
   const indent = ' '.repeat(column);
-  return [...insertLines(source, item.start, indent, before), ...insertLines(source, item.end, indent, pauses), ...insertLines(source, waitsEnd ?? item.end, indent, after)];
+  return [
+    ...insertLines(source, item.start, indent, before),
+    ...insertLines(source, item.end, indent, pauses),
+    ...insertLines(source, waitsEnd ?? item.end, indent, after),
+  ];
 }
 
 /** Whether a step is a later task of the same list. */

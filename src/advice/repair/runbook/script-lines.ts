@@ -79,8 +79,7 @@ export function simpleLine(command: Command, style: ScriptStyle): string {
 
 function waitLines(command: Command, timeout: number, style: ScriptStyle): string[] {
   const check = simpleLine(command, style);
-  if (!command.mayTimeOut)
-    return [`set_timeout ${timeout}`, `until ${check}; do retry ${message(command.title, style)}; done`];
+  if (!command.mayTimeOut) return [`set_timeout ${timeout}`, `until ${check}; do retry ${message(command.title, style)}; done`];
   return [
     `deadline=$(($(date +%s) + ${timeout}))`,
     `until ${check}; do`,

@@ -13,6 +13,12 @@ function statementAround(text: string, { start, end }: Span): Syntax.Statement |
   return found;
 }
 
+/** What follows `||` instead of a fallback. One that does more than print may still make up for the failure. */
+function exiting(fallback: string): string {
+  if (fallback === 'true' || fallback === ':') return 'exit 1';
+  return /^(?:echo|printf|log\w*|warn\w*)\s/.test(fallback) ? `{ ${fallback}; exit 1; }` : `${fallback} || exit 1`;
+}
+
 /** No edits for a pipeline, a longer list or a background job. */
 export function exitOnFailure({ file, text }: Source, span: Span): Edit[] {
   const statement = statementAround(text, span);
@@ -22,7 +28,5 @@ export function exitOnFailure({ file, text }: Source, span: Span): Edit[] {
   if (command.type !== 'AndOr' || command.operators.join() !== '||') return [];
   const fallback = command.commands[1]!;
   if (fallback.type !== 'Command' || fallback.pos <= span.start) return [];
-  const written = text.slice(fallback.pos, fallback.end);
-  const doesNothing = written === 'true' || written === ':';
-  return [{ file, start: fallback.pos, end: fallback.end, text: doesNothing ? 'exit 1' : `{ ${written}; exit 1; }` }];
+  return [{ file, start: fallback.pos, end: fallback.end, text: exiting(text.slice(fallback.pos, fallback.end)) }];
 }

@@ -89,7 +89,8 @@ export function scriptInsertion(
 /** The lines for an operator to type, who reads the rollback and runs it by hand. */
 export function typedInsertion({ nodes, before, pauses, after }: Insertion, site: Site): InsertedLines {
   const words = nodes.length > 1 ? wordsFor('"$node"') : literalWords(site, nodes[0] ?? '');
-  const print = (tasks: readonly InsertedTask[]): string[] => tasks.flatMap((task) => onOwnNodes(task, (own = words) => terminalLines(task.command, own)));
+  const print = (tasks: readonly InsertedTask[]): string[] =>
+    tasks.flatMap((task) => onOwnNodes(task, (own = words) => terminalLines(task.command, own)));
   const rollback = print(before.flatMap(undoOf).reverse());
   const comments = [...new Set(rollback)].map((line) => `#   ${line.replace(/^# /, '')}`);
   return {

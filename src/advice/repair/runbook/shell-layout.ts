@@ -23,7 +23,7 @@ function ownLines(source: Source, command: Span): Layout {
     statement,
     insert: ({ before, pauses, after }, end = command.end) => [
       ...insertLines(source, statement.start, indent, before),
-...insertLines(source, statement.end, indent, pauses),
+      ...insertLines(source, statement.end, indent, pauses),
       ...insertLines(source, lineEnd(text, end), indent, after),
     ],
   };

@@ -38,7 +38,9 @@ const SSH_VALUE_OPTION = /^-[a-zA-Z46]*[BbcDEeFIiJLlmOoPpQRSWw]$/;
 
 /** The first word of an ssh call that is neither an option, its value nor a variable. */
 function remoteCommandIndex(names: readonly string[]): number {
-  const index = names.findIndex((name, at) => at > 0 && !name.startsWith('-') && !SSH_VALUE_OPTION.test(names[at - 1]!) && !isVariable(name));
+  const index = names.findIndex(
+    (name, at) => at > 0 && !name.startsWith('-') && !SSH_VALUE_OPTION.test(names[at - 1]!) && !isVariable(name),
+  );
   return index < 0 ? names.length : index;
 }
 

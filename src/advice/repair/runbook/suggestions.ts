@@ -79,12 +79,15 @@ export function suggest(
     const source = sourceOf(step);
     const own = insertion({ usesSsh: true, ...(format === 'ansible' && { isAwaited: isRebootModule(step, source) }) });
     const words = wordsFor(nodes.length > 1 ? '"$node"' : shellWord(nodes[0] ?? ''));
-    const { before, pauses, after: last } =
-      format === 'ansible'
-        ? taskInsertion(own, site, aliases)
-        : format === 'shell'
-          ? scriptInsertion(own, words, source.text)
-          : typedInsertion(own, site);
+    const {
+      before,
+      pauses,
+      after: last,
+    } = format === 'ansible'
+      ? taskInsertion(own, site, aliases)
+      : format === 'shell'
+        ? scriptInsertion(own, words, source.text)
+        : typedInsertion(own, site);
     const after = [...pauses, ...last];
     const variable = nodes.length > 1 && format !== 'ansible' && [...before, ...after].some((line) => line.includes('$node'));
     const isTyped = format !== 'ansible' && format !== 'shell' && before.length + after.length > 1;
