@@ -1,3 +1,4 @@
+# ok: outage/api-unavailable, outage/etcd-no-quorum
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: case }

@@ -4,8 +4,8 @@ import type { Call } from '../../../model/effects.js';
 import type { StepDocument } from '../runbook.js';
 import { traitsOf } from './programs.js';
 
-/** The downtime of a component that is started again right after it has stopped. */
-export const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '30s' };
+/** The downtime of a component that is started again right after it has stopped. Measured with `npm run lab:restarts`. */
+export const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '40s' };
 /** After SIGTERM, nothing kills an API server that waits for its watches to end. Measured with `npm run lab:restarts`. */
 const SIGNAL_DOWNTIME = { least: '5s', likely: '80s', most: '100s' };
 const BEFORE_REBOOT = /^(?:needs-restarting|sleep|sync|test|\[)$/;
