@@ -20,7 +20,7 @@ const CURED: Record<string, [lines: number, width: number]> = {
   'reboot-control-plane.sh': [12, 119],
   'reboot-workers.sh': [9, 119],
   'stale-ready.sh': [7, 119],
-  'stop-etcd-containers.sh': [11, 116],
+  'stop-etcd-containers.sh': [8, 116],
   'tune-kubelet.sh': [4, 90],
   'uncordon-at-once.sh': [7, 117],
 };
