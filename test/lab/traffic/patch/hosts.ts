@@ -1,4 +1,4 @@
-/** An `ssh` that runs its command in the namespaces of a node, and a `systemctl` that stops the kubelet or reboots. There is no systemd. */
+/** An `ssh` that runs its command in the namespaces of a node, and a `systemctl` that reboots, or stops or restarts the kubelet, without systemd. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,6 +20,13 @@ export const NODE_PROGRAMS = {
 case "$*" in
   reboot) : >reboot; exit 255 ;;
   'stop kubelet') pkill -x kubelet ;;
+  'restart kubelet')
+    pid=$(pgrep -xo kubelet) || exit
+    command=$(ps -ww -o args= "$pid")
+    log=$(readlink "/proc/$pid/fd/1")
+    kill "$pid"
+    while [ -e "/proc/$pid" ]; do sleep 0.02; done
+    setsid --fork $command </dev/null >>"$log" 2>&1 ;;
   is-system-running) if [ -e reboot ]; then echo stopping; else echo running; fi ;;
   *) echo "not emulated: systemctl $*" >&2; exit 1 ;;
 esac\n`,
