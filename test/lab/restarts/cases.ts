@@ -15,6 +15,7 @@ export const WAYS = {
   sed: `sudo sed -i "/- kube-apiserver/a\\    - --profiling=false" ${MANIFEST}`,
   pkill: 'sudo pkill kube-apiserver',
   'crictl-stop': 'sudo crictl stop $(sudo crictl ps --name kube-apiserver -q)',
+  'crictl-xargs': 'sudo crictl ps --name kube-apiserver -q | xargs sudo crictl stop',
   kubelet: 'sudo systemctl restart kubelet',
   'move-pause': `${MOVE_AWAY} && sleep 20 && ${MOVE_BACK}`,
   move: `${MOVE_AWAY} && ${MOVE_BACK}`,
@@ -47,6 +48,6 @@ done
 /** The scripts for all three hosts, with names such as `sed/poll`. */
 export const LOOPS: Record<string, string> = Object.fromEntries(
   Object.entries(WAITS).flatMap(([wait, lines]) =>
-    ['sed', 'pkill', 'crictl-stop'].map((way) => [`${way}/${wait}`, loopOf([lineOf(way), ...lines])]),
+    ['sed', 'pkill', 'crictl-stop', 'crictl-xargs'].map((way) => [`${way}/${wait}`, loopOf([lineOf(way), ...lines])]),
   ),
 );
