@@ -36,6 +36,10 @@ const secondsInCommon = (servers: Loop['servers']) => servers.reduce(intersect).
 const haveOverlap = (servers: Loop['servers']) =>
   servers.some((gaps, index) => intersect(gaps, servers.slice(index + 1).flat()).length > 0);
 
+/** A running server also fails probes when the machine stalls. Only one that restarts refuses connections. */
+const restartGapsOf = ({ servers, refused }: Loop) =>
+  servers.map((gaps, index) => gaps.filter((gap) => intersect([gap], refused[index]).length > 0));
+
 const inventoryOf = (version: string) => ({
   apiVersion: 'premortem.dev/v1alpha1',
   kind: 'ClusterInventory',
@@ -69,18 +73,20 @@ async function predictOutages({ script, version }: Loop): Promise<{ severity: st
 
 /** Compares the trials of one script. An outage needs a finding, and an error needs an outage in at least one trial. */
 export async function compareLoops(trials: readonly Loop[]) {
-  const outages = trials.map(({ servers }) => secondsInCommon(servers)).filter((seconds) => seconds > 0);
+  const outages = trials.map((trial) => secondsInCommon(restartGapsOf(trial))).filter((seconds) => seconds > 0);
+  const unready = trials.map(({ servers }) => secondsInCommon(servers)).filter((seconds) => seconds > 0);
   const refusals = trials.map(({ refused }) => secondsInCommon(refused)).filter((seconds) => seconds > 0);
-  const overlapping = trials.filter(({ servers }) => haveOverlap(servers));
+  const overlapping = trials.filter((trial) => haveOverlap(restartGapsOf(trial)));
   const findings = await predictOutages(trials[0]);
   const occurred = outages.length > 0;
   const agrees = occurred ? findings.length > 0 : findings.every(({ severity }) => severity !== 'error');
   const fault = occurred ? 'the outage was not predicted' : 'the predicted outage did not occur';
   const lines = [
     `${trials[0].name}: ${agrees ? 'agrees' : fault}`,
-    `no server ready: ${outages.length} of ${trials.length}, ${rangeOf(outages)}`,
+    `no server ready: ${unready.length} of ${trials.length}, ${rangeOf(unready)}`,
+    `all restarting: ${outages.length} of ${trials.length}, ${rangeOf(outages)}`,
     `no server listening: ${refusals.length} of ${trials.length}, ${rangeOf(refusals)}`,
-    `two or more not ready: ${overlapping.length} of ${trials.length}`,
+    `two or more restarting: ${overlapping.length} of ${trials.length}`,
     `predicted: ${findings.map(({ severity, message }) => `${message} (${severity})`).join('; ') || 'no outage'}`,
   ];
   return { text: lines.join('\n  '), agrees };
