@@ -311,3 +311,7 @@ export const individualNodes = memoize((nodes: Inventory['nodes']): readonly Nam
 export const MOST_POD_HOSTS = 10_000;
 
 export const isControlPlaneNode = (inventory: Inventory, name: string): boolean => isControlPlane(findNode(inventory, name)!);
+
+/** Whether a host runs a member of an external etcd, and is no node. */
+export const isEtcdMachine = (inventory: Inventory, host: string): boolean =>
+  (inventory.etcd?.members?.some(({ name, node }) => (node ?? name) === host) ?? false) && !findNode(inventory, host);

@@ -2,7 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { filesOf, lint, scriptNamed } from './judge.js';
-import { HARMLESS, MUTATIONS } from './mutations.js';
+import { FALSE_ALARMS, HARMLESS, MUTATIONS } from './mutations.js';
 import { PROCEDURES } from './table.js';
 
 const STRIDE = Number(process.env.STRIDE ?? 11);
@@ -31,12 +31,15 @@ for (const twin of harmful.filter((_, index) => index % STRIDE === 0))
   });
 
 if (STRIDE === 1)
-  test('most harmless twins get no further concern', () => {
+  test('only the known harmless twins get a further concern', () => {
     const harmless = twins.filter(isHarmless);
     const alarms = harmless.map((twin) => ({ twin, ...judge(twin) })).filter(({ further }) => further.length > 0);
     console.log(`\n${harmful.length} harmful twins; ${alarms.length} of ${harmless.length} harmless twins get a further concern`);
     for (const { twin, further } of alarms) console.log(`${titleOf(twin)}: ${further.join(', ')}`);
-    assert.ok(alarms.length < harmless.length / 2);
+    assert.equal(
+      alarms.map(({ twin }) => `${twin.script}: ${twin.mutation}`),
+      Object.keys(FALSE_ALARMS),
+    );
   });
 
 test.run();

@@ -49,3 +49,19 @@ export const HARMLESS: Readonly<Record<string, Readonly<Record<string, string>>>
   'etcd-upgrade': COMMAND_WAITS,
   'etcd-replace-member': LAST_WAIT,
 };
+
+const LATE_MEMBER = 'A restarted member may serve later than its command returns.';
+
+/** Known failures: the harmless twins that get a concern which their procedure lacks. */
+export const FALSE_ALARMS: Readonly<Record<string, string>> = {
+  'kubeadm-patch-upgrade: no drain': 'The uncordon has no cordon.',
+  'kubeadm-patch-upgrade: the drain comes after the work': 'No restart loads the installed kubelet.',
+  'kubeadm-replace-server: a failed drain is ignored': 'The rule does not ask whether the node has pods.',
+  'kubeadm-replace-server: the drain comes after the work': 'A reset before the drain leaves a doubt.',
+  'k3s-certificates: no wait': LATE_MEMBER,
+  'rke2-certificates: no wait': LATE_MEMBER,
+  'talos-upgrade: no wait': LATE_MEMBER,
+  'talos-reboot: no wait': LATE_MEMBER,
+  'etcd-defragment-stacked: no wait': 'The load balancer may not have taken the previous server back.',
+  'etcd-upgrade: no wait': LATE_MEMBER,
+};

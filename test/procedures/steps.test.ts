@@ -27,7 +27,8 @@ const RESTARTS = {
   pkill: 'ssh $n sudo pkill -f kube-apiserver',
   killall: 'ssh $n sudo killall -s SIGTERM kube-apiserver',
   'crictl stop': `ssh $n 'sudo crictl stop $(sudo crictl ps --name kube-apiserver -q)'`,
-  'a move': 'ssh $n sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/\nssh $n sudo mv /tmp/kube-apiserver.yaml /etc/kubernetes/manifests/',
+  'a move':
+    'ssh $n sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/\nssh $n sudo mv /tmp/kube-apiserver.yaml /etc/kubernetes/manifests/',
 };
 
 for (const [name, command] of Object.entries(RESTARTS))
@@ -73,7 +74,10 @@ const UNCONTAINED = {
   'no drain': [loop(WORKERS, WORK, ...CHECK), 'may still have pods'],
   'an ignored drain': [loop(WORKERS, `${DRAIN} || true`, WORK, ...CHECK, UNCORDON), 'may still have pods'],
   'no wait on the control plane': [loop(SERVERS, DRAIN, WORK, UNCORDON), 'etcd has no quorum'],
-  'two servers in one batch': [[loop(TWO, DRAIN, WORK), loop(TWO, ...CHECK, UNCORDON)].join('\n'), 'the plan stops, but etcd has no quorum'],
+  'two servers in one batch': [
+    [loop(TWO, DRAIN, WORK), loop(TWO, ...CHECK, UNCORDON)].join('\n'),
+    'the plan stops, but etcd has no quorum',
+  ],
   'all nodes at once': [together(WORKERS, WORK), UNNOTICED],
   'a call of the API': [loop(WORKERS, DRAIN, 'ssh $n kubectl frobnicate', ...CHECK, UNCORDON), /not simulated$/],
 };
@@ -89,7 +93,10 @@ for (const [onFailure, rebooted] of Object.entries({ stop: [], continue: ['worke
     const spec = '    - { name: db, namespace: shop, replicas: 1, budget: { minAvailable: 1 }, pods: [{ name: db-0, node: worker-2 }] }\n';
     const drain = { action: 'drain', onFailure, flags: { ignoreDaemonsets: true, timeout: '5m' } };
     const { timelines } = lintSteps([{ each: { nodes: ['worker-2', 'worker-4'] }, steps: [drain, { action: 'reboot' }] }], { spec });
-    assert.equal(timelines[0].steps.flatMap(({ action, nodes }) => (action === 'reboot' ? nodes : [])), rebooted);
+    assert.equal(
+      timelines[0].steps.flatMap(({ action, nodes }) => (action === 'reboot' ? nodes : [])),
+      rebooted,
+    );
   });
 
 test('an uncordon needs the webhooks for Nodes', () => {

@@ -3,7 +3,7 @@ meaning: harm
 confidence: high
 for: { drain: drain }
 when: drain.earlyUncordon != ""
-say: step {{drain.earlyUncordon}} uncordons a node that is still Ready and about to go down
+say: step {{drain.earlyUncordon}} uncordons a node while it is still Ready and its maintenance is yet to come
 identity: '{{drain.earlyUncordon}}'
 blame:
   drain.earlyUncordon: 'the empty node can receive pods from here on'

@@ -27,7 +27,7 @@ const CURED: Record<string, [lines: number, width: number]> = {
 
 const KNOWN_FAILURES: Record<string, string> = {
   'audit-log-age.sh': 'the outage is removed, but what the edit changes stays a doubt',
-  'kill-api-servers.sh': 'lint predicts no harm if a poll follows the signal',
+  'kill-api-servers.sh': 'lint predicts no harm if a poll follows the signal, and the lab measured none',
 };
 
 for (const name of readdirSync(FOLDER))

@@ -53,6 +53,11 @@ test('the old master can be removed once two others have joined and the load bal
   );
 });
 
+test('only an old kubelet may never start its API server behind an empty load balancer', () => {
+  const mayNeverEnd = (version: string) => visibleImpacts(grown([reboot], {}, version), 'api-unavailable').some(([, to]) => to === null);
+  assert.equal(['v1.20.2', 'v1.31.4'].map(mayNeverEnd), [true, false]);
+});
+
 test('a load balancer does not route to API servers that it does not list', () => {
   const timeline = grown([join(2), join(3), reboot]);
   assert.equal(visibleImpacts(timeline, 'api-unavailable')[0], [600, 904, 'certain']);
@@ -73,7 +78,7 @@ test('a load balancer that lists new API servers in advance routes to them once 
   const addresses = prepared({ address: '10.0.0.12' }, { address: '10.0.0.13' });
   assert.equal(
     addresses.impacts.flatMap(({ kind, covered, certainty }) => (kind === 'api-unavailable' && !covered ? [certainty] : [])),
-    ['possible', 'possible'],
+    ['possible'],
     'whose addresses these are is a fact to get',
   );
 });

@@ -29,7 +29,7 @@ const CASES = {
     ["ssh cp-1 'echo b | sudo tee /proc/sysrq-trigger'", 'reboot& cp-1'],
     ["ssh cp-1 'echo o > /proc/sysrq-trigger'", 'shutdown& cp-1'],
     ['ssh cp-1 systemctl start reboot.target', 'reboot& cp-1'],
-    ["ssh cp-1 'crictl ps --name etcd -q | xargs crictl stop'", 'restart cp-1'],
+    ["ssh cp-1 'crictl ps --name etcd -q | xargs crictl stop'", 'restart& cp-1'],
   ],
   'scripts in other files': [
     ['scp node.sh cp-1:/tmp/x.sh; ssh cp-1 sudo bash /tmp/x.sh', 'reboot& cp-1'],

@@ -1,7 +1,8 @@
 /** The ways in which a drain does not protect the step that it is meant for. */
+import { parseVersion } from '../../../kubernetes/versions.js';
 import { hasTrait } from '../../../model/actions.js';
 import { declaresStop } from '../../../model/effects.js';
-import type { Inventory } from '../../../model/inventory.js';
+import { type Inventory, findNode } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { notReadyDelay } from '../../simulate/nodes/eviction-policy.js';
@@ -24,20 +25,25 @@ const stopsPods = ({ action, step }: TimelineStep): boolean =>
   !step.fault &&
   (hasTrait(action, 'stopsHost') || step.stopsContainers === true || (declaresStop(step) && !step.affects?.components?.length));
 
-const needsEmptyNode = (execution: TimelineStep): boolean =>
-  stopsPods(execution) || (execution.action === 'upgrade' && execution.step.component === 'kubelet');
+/** A patch of the kubelet leaves pods running, but a new minor version requires a drain (https://kubernetes.io/releases/version-skew-policy/). */
+function needsEmptyNode(execution: TimelineStep, inventory: Inventory): boolean {
+  const { action, component, to = '' } = execution.step;
+  if (action !== 'upgrade' || component !== 'kubelet') return stopsPods(execution);
+  const versions = execution.parts.map(({ entry }) => findNode(inventory, entry)?.kubeletVersion ?? inventory.kubernetesVersion ?? '');
+  return versions.some((version) => parseVersion(version)?.minor !== parseVersion(to)?.minor);
+}
 
 /** The step that relies on a drain, and runs even if the drain fails. The policy of a platform is not up to the plan. */
 export function runsDespiteFailure(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
   const { onFailure, repeats, unwritten, pool } = drain.step;
   if (onFailure !== 'continue' || repeats || unwritten || pool) return undefined;
-  return stepsAfter(drain, steps, inventory).find(needsEmptyNode);
+  return stepsAfter(drain, steps, inventory).find((one) => needsEmptyNode(one, inventory));
 }
 
 /** An uncordon after which the scheduler can use a drained node that is about to stop, or that has stopped and is still Ready. */
 export function earlyUncordon(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
   const later = stepsAfter(drain, steps, inventory);
-  const stops = later.filter(stopsPods);
+  const stops = later.some(stopsPods) ? later.filter(stopsPods) : later.filter((one) => needsEmptyNode(one, inventory));
   return later.find((uncordon, index) => {
     if (uncordon.action !== 'uncordon' || uncordon.step.unwritten) return false;
     const stop = stops.find((one) => partsOf(one, inventory).some((part) => nodeSetOf(uncordon, inventory).hasSome(part)));

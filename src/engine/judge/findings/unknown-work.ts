@@ -57,7 +57,8 @@ function worstCaseOf(ids: readonly string[], pair: Pair): WorstCase | undefined 
 function withWorstCase(finding: Finding, { outcome, containment }: WorstCase): Finding {
   const message = `${finding.message}. If the work breaks its host, ${outcome}`;
   const { doubt: _doubt, remediation = '', evidence, ...rest } = finding;
-  if (containment) return { ...finding, message, remediation: `${remediation.replace(/\.?$/, '.')} To contain the work instead, ${containment}.` };
+  if (containment)
+    return { ...finding, message, remediation: `${remediation.replace(/\.?$/, '.')} To contain the work instead, ${containment}.` };
   const [first, ...others] = evidence;
   return { ...rest, message, severity: 'info', evidence: [{ ...first, label: 'assumed to affect only its own host' }, ...others] };
 }

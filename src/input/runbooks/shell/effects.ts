@@ -2,7 +2,7 @@
 import { lazyRegex } from '../../../model/regex.js';
 import { nodePrograms } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
-import { findNode } from '../../../model/inventory.js';
+import { findNode, isEtcdMachine } from '../../../model/inventory.js';
 import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { isNodePath } from '../commands/node-paths.js';
@@ -66,7 +66,12 @@ function scripted(state: State, document: StepDocument, [program = '', ...args]:
 /** Whether a script runs a command on a jump host or a hypervisor, which the command does not disrupt. */
 function actsElsewhere({ hosts, session }: State, command: SimpleCommand): boolean {
   const { inventory } = session.context;
-  if (!hosts || !inventory || session.scripts.size === 0 || hosts.some((host) => hasUnknown(host) || findNode(inventory, host)))
+  if (
+    !hosts ||
+    !inventory ||
+    session.scripts.size === 0 ||
+    hosts.some((host) => hasUnknown(host) || findNode(inventory, host) || isEtcdMachine(inventory, host))
+  )
     return false;
   if (readBalancerCommand(command)?.balancer) return false;
   if (HYPERVISOR.test(command.words[0]!)) return true;

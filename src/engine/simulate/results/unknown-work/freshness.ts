@@ -1,7 +1,7 @@
 /** Whether a wait would notice that a host has broken. */
 import { clusterGateSettleTime } from '../../../../kubernetes/addons/recovery.js';
 import { hasTrait } from '../../../../model/actions.js';
-import { type Inventory, findNode, etcdHost } from '../../../../model/inventory.js';
+import { type Inventory, findNode, isEtcdMachine } from '../../../../model/inventory.js';
 import { NodeSet, type NodePart } from '../../../../model/node-set.js';
 import type { ActionStep, Gate } from '../../../../model/plan.js';
 import { notReadyDelay } from '../../nodes/eviction-policy.js';
@@ -47,17 +47,11 @@ export class Suspect {
     const seesStop = gate === 'node-not-ready' || gate === 'node-rebooted' || (gate === 'host-up' && this.#seenDown.hasAll(parts));
     if (seesStop && this.#waited + continueAfter >= delay) this.#fresh.add(parts);
     if (continueAfter < Infinity) return;
-    if (gate === 'etcd-healthy') this.#unchecked.remove(own.filter((part) => isEtcdMachine(this.#inventory, part)));
+    if (gate === 'etcd-healthy') this.#unchecked.remove(own.filter((part) => isEtcdMachine(this.#inventory, part.entry)));
     const settleTime = typeof gate === 'object' ? clusterGateSettleTime(gate.command) : undefined;
     if (gate !== 'node-ready' && settleTime === undefined) return;
     this.pause(settleTime ?? 0);
     const nodes = (settleTime === undefined ? parts : own).filter(({ entry }) => findNode(this.#inventory, entry));
     this.#unchecked.remove(this.#waited >= delay ? nodes : nodes.flatMap((part) => this.#fresh.partsIn(part)));
   }
-}
-
-/** A machine of an external etcd has no pods to drain, and no Ready condition. */
-export function isEtcdMachine(inventory: Inventory, { entry }: NodePart): boolean {
-  const { etcd } = inventory;
-  return !findNode(inventory, entry) && (etcd?.members?.some((member) => etcdHost(etcd, member) === entry) ?? false);
 }

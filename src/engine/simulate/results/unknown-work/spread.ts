@@ -1,12 +1,12 @@
 /** How far a plan gets if some of its steps break their hosts, at once or at a later restart. */
 import { isRuntime, isDocker, distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { hasTrait } from '../../../../model/actions.js';
-import type { Inventory } from '../../../../model/inventory.js';
+import { type Inventory, isEtcdMachine } from '../../../../model/inventory.js';
 import { NodeSet, type NodePart } from '../../../../model/node-set.js';
 import type { ActionStep, Step } from '../../../../model/plan.js';
 import type { Batch } from '../../plan/batches.js';
 import { type StepExecution, leafExecutions } from '../../plan/executions.js';
-import { Suspect, isEtcdMachine } from './freshness.js';
+import { Suspect } from './freshness.js';
 
 export interface Spread {
   /** The executions of the work. */
@@ -66,7 +66,7 @@ export function spreadOf(planned: readonly StepExecution[], ids: ReadonlySet<str
   }
 
   function suspect(branch: Branch, execution: StepExecution, step: ActionStep): void {
-    const nodes = execution.batch.parts.filter((part) => !isEtcdMachine(inventory, part));
+    const nodes = execution.batch.parts.filter((part) => !isEtcdMachine(inventory, part.entry));
     const mayBeOtherRound = branch.isMerged && step.nodes !== undefined;
     spread.isUndrained ||= execution.batch.count === 0 || mayBeOtherRound || !branch.drained.hasAll(nodes);
     branch.suspects = [...branch.suspects, new Suspect(execution, inventory)];

@@ -1,7 +1,7 @@
 /** Upgrades that are written as a package or a replaced binary. */
 import { NO_TIME } from '../../../../model/duration.js';
 import type { Call, InstalledComponent } from '../../../../model/effects.js';
-import { findNode, type Inventory, type Node } from '../../../../model/inventory.js';
+import { findNode, type Inventory, type Node, isEtcdMachine } from '../../../../model/inventory.js';
 import { placeOf } from '../../../../model/place.js';
 import type { ActionStep, Caveat, NodeTarget, Plan } from '../../../../model/plan.js';
 import { isDocker, isSameService, OCI_RUNTIMES } from '../../../../kubernetes/platforms/components.js';
@@ -27,9 +27,6 @@ function soleCall(step: ActionStep): Call | undefined {
 /** Empty if the target has a host that is not yet a node. */
 const nodesOf = (target: NodeTarget | undefined, inventory: Inventory): Node[] =>
   target?.names.every((name) => name.includes('*') || findNode(inventory, name)) ? selectNodes(inventory, target) : [];
-
-const hasEtcdMachine = (target: NodeTarget | undefined, { etcd }: Inventory): boolean =>
-  etcd?.members?.some(({ name }) => name !== undefined && target?.names.includes(name)) ?? false;
 
 /** Installing another runtime is a migration, which starts when the kubelet is pointed at it. Docker runs on containerd. */
 function mayRun({ containerRuntimeVersion }: Node, component: string): boolean {
@@ -132,7 +129,8 @@ export function withReplacedBinaries(plan: Plan, inventory: Inventory): Plan {
     const target = step.nodes ?? batch;
     const call = soleCall(step);
     if (call) record(step, call, target);
-    if (pending.size === 0 || !(nodesOf(target, inventory).length > 0 || hasEtcdMachine(target, inventory))) return undefined;
+    if (pending.size === 0 || !(nodesOf(target, inventory).length > 0 || target?.names.some((name) => isEtcdMachine(inventory, name))))
+      return undefined;
     const [runtime] = call ? take(keysOf(target), ({ component }) => OCI_RUNTIMES.includes(component)) : [];
     if (runtime) return [simulatedAs(step, { action: 'upgrade', component: runtime.component, to: runtime.version, duration: NO_TIME })];
     if (step.action === 'restart' && step.operation !== 'stop') {
