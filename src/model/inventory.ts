@@ -314,4 +314,4 @@ export const isControlPlaneNode = (inventory: Inventory, name: string): boolean 
 
 /** Whether a host runs a member of an external etcd, and is no node. */
 export const isEtcdMachine = (inventory: Inventory, host: string): boolean =>
-  (inventory.etcd?.members?.some(({ name, node }) => (node ?? name) === host) ?? false) && !findNode(inventory, host);
+  (inventory.etcd?.members?.some((member) => etcdHost(inventory.etcd!, member) === host) ?? false) && !findNode(inventory, host);

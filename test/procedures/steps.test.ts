@@ -89,7 +89,7 @@ for (const [name, [text, expected]] of Object.entries(UNCONTAINED))
   });
 
 for (const [onFailure, rebooted] of Object.entries({ stop: [], continue: ['worker-2', 'worker-4'], 'skip-node': ['worker-4'] }))
-  test(`after a failed drain with onFailure: ${onFailure}, the plan reboots [${rebooted}]`, () => {
+  test(`after a failed drain with onFailure: ${onFailure}, the plan reboots [${rebooted.join()}]`, () => {
     const spec = '    - { name: db, namespace: shop, replicas: 1, budget: { minAvailable: 1 }, pods: [{ name: db-0, node: worker-2 }] }\n';
     const drain = { action: 'drain', onFailure, flags: { ignoreDaemonsets: true, timeout: '5m' } };
     const { timelines } = lintSteps([{ each: { nodes: ['worker-2', 'worker-4'] }, steps: [drain, { action: 'reboot' }] }], { spec });

@@ -73,7 +73,7 @@ for (const [header, tasks, expected] of [
   ['serial: 1', ['shell: "kubectl drain {{ inventory_hostname }}; echo"'], 'continue'],
 ])
   test(`reads what follows a failed task: ${JSON.stringify([header, tasks])}`, () => {
-    const { steps } = readPlaybook(play(`workers, ${String(header)}`, ...tasks, 'reboot: {}'), { withFailures: true });
+    const { steps } = readPlaybook(play(`workers, ${String(header)}`, ...[tasks].flat(), 'reboot: {}'), { withFailures: true });
     assert.is(steps.length, 1);
     assert.is(steps[0].steps[0].onFailure, expected);
   });

@@ -18,6 +18,7 @@ function isAppliedFlag({ action }: ActionStep, flag: string, value: unknown): bo
 const APPLIES = {
   downtime: (step) => hasTrait(step.action, 'hostReturns') || step.action === 'upgrade' || declaresStop(step),
   replacement: ({ action }) => action === 'replace' || hasTrait(action, 'evictsPods'),
+  onFailure: ({ action, onFailure }) => action !== 'gate' || onFailure === 'stop',
   osImage: ({ action }) => action === 'add',
   replicas: ({ workload }) => workload !== undefined,
 } satisfies Partial<Record<keyof ActionStep, (step: ActionStep) => boolean>>;
