@@ -85,7 +85,7 @@ test('components that a command stops and starts are down while it runs, or brie
   assert.equal(affected("kubeadm certs renew all && crictl ps -q --name 'kube-apiserver|etcd' | xargs crictl stop"), [
     'kube-apiserver,etcd',
     'graceful',
-    30_000,
+    40_000,
   ]);
   assert.equal(affected('crictl ps'), [undefined, undefined, undefined]);
 });

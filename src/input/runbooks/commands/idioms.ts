@@ -4,8 +4,10 @@ import type { Call } from '../../../model/effects.js';
 import type { StepDocument } from '../runbook.js';
 import { traitsOf } from './programs.js';
 
-/** The downtime of a component that is started again right after it has stopped. Measured with `npm run lab:restarts`. */
-export const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '40s' };
+/** The downtime of a component that is started again right after it has stopped. */
+const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '30s' };
+/** The same for a container that the kubelet has to replace. Measured with `npm run lab:restarts`. */
+export const CONTAINER_DOWNTIME = { least: '5s', likely: '15s', most: '40s' };
 /** After SIGTERM, nothing kills an API server that waits for its watches to end. Measured with `npm run lab:restarts`. */
 const SIGNAL_DOWNTIME = { least: '5s', likely: '80s', most: '100s' };
 const BEFORE_REBOOT = /^(?:needs-restarting|sleep|sync|test|\[)$/;
@@ -65,6 +67,6 @@ export function stoppedContainers(calls: readonly Call[]): StepDocument | undefi
   const selecting = calls.filter(({ effect }) => effect.kind === 'read-only' || effect.kind === 'stop-containers');
   const components = [...new Set(selecting.flatMap(({ staticPods = [] }) => staticPods))];
   const isSignalled = components.includes('kube-apiserver') && !selecting.some(({ program }) => program === 'crictl');
-  const duration = isSignalled ? SIGNAL_DOWNTIME : BRIEF_DOWNTIME;
+  const duration = isSignalled ? SIGNAL_DOWNTIME : CONTAINER_DOWNTIME;
   return components.length === 0 ? undefined : { affects: { components }, duration, async: true };
 }

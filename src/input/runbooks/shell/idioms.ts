@@ -1,6 +1,6 @@
 /** Commands whose effect follows from their input. */
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
-import { BRIEF_DOWNTIME } from '../commands/idioms.js';
+import { CONTAINER_DOWNTIME } from '../commands/idioms.js';
 import { traitsOf } from '../commands/programs.js';
 import { resolveHost } from '../hosts.js';
 import type { StepDocument } from '../runbook.js';
@@ -13,7 +13,7 @@ function stoppedStaticPod({ hosts, producer = '', commandText }: State, { words 
   const component = /^\S*crictl (?:ps|pods) .*name[ =](etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(listing)?.[1];
   const stops = /^\S*crictl (?:stopp?|rmp?) /.test(words.join(' ')) && words.some(hasUnknown);
   return component && stops && hosts && !hosts.some(hasUnknown)
-    ? { action: 'restart', component, nodes: hosts, duration: BRIEF_DOWNTIME, async: true }
+    ? { action: 'restart', component, nodes: hosts, duration: CONTAINER_DOWNTIME, async: true }
     : undefined;
 }
 
