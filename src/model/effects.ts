@@ -200,6 +200,8 @@ export interface Call extends CallContent {
   readonly copiesWithNode?: true;
   /** Nothing suggests that it acts beyond the host on which it runs. */
   readonly staysOnHost?: boolean;
+  /** It formats a disk, or deletes a folder that may hold a volume. */
+  readonly erasesData?: true;
   /** The network plugin that it changes. */
   readonly networkPlugin?: string | undefined;
   /** The control plane components that its arguments name. */

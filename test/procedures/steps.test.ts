@@ -50,6 +50,7 @@ const CONTAINED = {
   'without a restart': loop(WORKERS, DRAIN, WORK, ...CHECK, UNCORDON),
   'with a restart of the kubelet': loop(WORKERS, DRAIN, WORK, KUBELET, ...CHECK, UNCORDON),
   'with a reboot': loop(WORKERS, DRAIN, WORK, REBOOT, GONE, READY, UNCORDON),
+  'if it deletes a cache': loop(WORKERS, DRAIN, 'ssh $n sudo rm -rf /var/lib/cni', ...CHECK, UNCORDON),
   'on the control plane': loop(SERVERS, DRAIN, WORK, ...CHECK, UNCORDON),
 };
 
@@ -79,6 +80,8 @@ const UNCONTAINED = {
     'the plan stops, but etcd has no quorum',
   ],
   'all nodes at once': [together(WORKERS, WORK), UNNOTICED],
+  'a deleted folder': [loop(WORKERS, DRAIN, 'ssh $n sudo rm -rf /var/lib/longhorn', ...CHECK, UNCORDON), /not simulated$/],
+  'a formatted disk': [loop(WORKERS, DRAIN, 'ssh $n sudo mkfs.xfs /dev/sdb', ...CHECK, UNCORDON), /not simulated$/],
   'a call of the API': [loop(WORKERS, DRAIN, 'ssh $n kubectl frobnicate', ...CHECK, UNCORDON), /not simulated$/],
 };
 

@@ -115,9 +115,11 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   return unusedInput('input/plan', place, wording(reason), label, { severity, doubt, remediation });
 }
 
-/** A wait for a Ready node does not notice a broken static Pod, so work on the files of the control plane is not judged that way. */
-const isHostWork = ({ staysOnHost, endangersNode }: UnrecognizedStep, { namesOtherHost, onControlPlane }: CommandNodeState): boolean =>
-  staysOnHost === true && !namesOtherHost && !(endangersNode && onControlPlane);
+/** A wait for a Ready node notices neither erased data nor a broken static Pod, so such work is not judged by the loss of its host. */
+function isHostWork({ step, staysOnHost, endangersNode }: UnrecognizedStep, { namesOtherHost, onControlPlane }: CommandNodeState): boolean {
+  if (!staysOnHost || namesOtherHost || (endangersNode && onControlPlane)) return false;
+  return !callsOf(step).some(({ erasesData }) => erasesData);
+}
 
 /** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */
 function uncheckedUpgrade(step: ActionStep): Finding | undefined {

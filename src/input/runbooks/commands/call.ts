@@ -10,6 +10,7 @@ import type { SimpleCommand } from '../../../source/shell.js';
 import { editOfCall } from '../edits/commands.js';
 import { matcherOf } from './argument-patterns.js';
 import { readBalancerCommand } from './balancers/reading.js';
+import { erasesData } from './erasure.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { hostChangeOf } from './host-changes.js';
@@ -47,6 +48,7 @@ export function readCall(command: SimpleCommand, readNested: NestedReader): Call
     ...binariesOf(program, command),
     tags: [...(reading.tags ?? []), ...embeddedCalls(program, command, readNested).flatMap(({ tags = [] }) => tags)],
     staysOnHost: reading.staysOnHost ?? staysOnHost(program, command.words),
+    ...(erasesData(program, args) && { erasesData: true }),
     networkPlugin:
       !isPassive(program) && reading.effect.kind !== 'inert' && CHANGING_VERB.test(line) ? networkPluginNamedIn(line)?.name : undefined,
     looksDisruptive:

@@ -91,7 +91,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
 function reachOf(step: RunbookStep, command: string): 'nothing' | 'host' | 'cluster' {
   const changes = parseCommand(command).calls.filter((call) => !isReadOnlyCall(call) && !['inert', 'log'].includes(call.effect.kind));
   if (onlyWaits(step) || changes.length === 0) return 'nothing';
-  return changes.every(({ staysOnHost, host }) => staysOnHost && host === undefined) ? 'host' : 'cluster';
+  return changes.every(({ staysOnHost, erasesData, host }) => staysOnHost && !erasesData && host === undefined) ? 'host' : 'cluster';
 }
 
 /**
