@@ -97,4 +97,4 @@ export const stepsOf = (rounds) =>
 
 export const actionsOf = (rounds) => stepsOf(rounds).map(({ action }) => action);
 export const commandsOf = (rounds) => stepsOf(rounds).map(({ command }) => command);
-export const scriptText = (commands) => `#!/bin/bash\n${commands.join('\n')}\n`;
+export const scriptText = (commands) => `#!/bin/bash\nset -e\n${commands.join('\n')}\n`;
