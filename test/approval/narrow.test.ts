@@ -68,7 +68,8 @@ test('other node names and a narrower use stay accepted, and a lapse names its e
   const files = accepted(withScript(ROLL));
   assert.is(run(replaced(files, 'worker-', 'ip-10-0-0-'), 'lint').status, 0);
   const undrained = edited(files, drainCommand('$n'), 'kubectl cordon $n');
-  assert.match(textOf(undrained), 'The entry at premortem.yaml:5 no longer applies: its nodes are not drained.');
+  const line = files['premortem.yaml'].split('\n').findIndex((text) => text.includes('doubt:')) + 1;
+  assert.match(textOf(undrained), `The entry at premortem.yaml:${line} no longer applies: its nodes are not drained.`);
   const wider = accepted({ ...undrained, 'premortem.yaml': withScript('')['premortem.yaml'] });
   assert.is(run({ ...wider, 'plan.sh': files['plan.sh'] }, 'lint').status, 0);
 });
