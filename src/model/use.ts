@@ -1,11 +1,17 @@
 /** How widely a plan uses a step. An acceptance of the step ends when that use gets wider. */
 import { plural } from './list.js';
 
+/** From the safest state of a node to the least safe one. `attempted`: the plan continues even if the drain leaves pods. */
+const DRAIN_STATES = ['drained', 'attempted', 'undrained'] as const;
+export type DrainState = (typeof DRAIN_STATES)[number];
+
+export const leastDrained = (all: readonly DrainState[]): DrainState => DRAIN_STATES.findLast((state) => all.includes(state)) ?? 'drained';
+
 export interface Use {
   readonly onControlPlane: boolean;
   readonly onWorkers: boolean;
-  /** Some of its nodes are not drained at that time. */
-  readonly isUndrained: boolean;
+  /** The state of its least drained node at that time. */
+  readonly drain: DrainState;
   /** The most hosts that it acts on at the same time. */
   readonly atOnce: number;
 }
@@ -14,7 +20,7 @@ export interface Use {
 export const widestUse = (all: readonly Use[]): Use => ({
   onControlPlane: all.some((use) => use.onControlPlane),
   onWorkers: all.some((use) => use.onWorkers),
-  isUndrained: all.some((use) => use.isUndrained),
+  drain: leastDrained(all.map((use) => use.drain)),
   atOnce: all.reduce((most, use) => Math.max(most, use.atOnce), 0),
 });
 
@@ -22,6 +28,6 @@ export const widestUse = (all: readonly Use[]): Use => ({
 export const howWider = (accepted: Use, now: Use): string[] => [
   ...(now.onControlPlane && !accepted.onControlPlane ? ['the step now acts on the control plane'] : []),
   ...(now.onWorkers && !accepted.onWorkers ? ['the step now acts on workers'] : []),
-  ...(now.isUndrained && !accepted.isUndrained ? ['its nodes are not drained'] : []),
+  ...(leastDrained([now.drain, accepted.drain]) !== accepted.drain ? ['its nodes are not drained'] : []),
   ...(now.atOnce > accepted.atOnce ? [`the step acts on ${plural(now.atOnce, 'host')} at once instead of ${accepted.atOnce}`] : []),
 ];

@@ -64,9 +64,16 @@ for (const [where, script, more] of [
 
 const ROLL = `for n in worker-1 worker-2; do\n${drainCommand('$n')}\nssh $n fwctl apply\nkubectl uncordon $n\ndone`;
 
-test('known failure: a step that was accepted after a drain whose failure is ignored stays accepted without the drain', () => {
-  const undrained = edited(accepted(withScript(ROLL)), drainCommand('$n'), 'kubectl cordon $n');
-  assert.not.match(textOf(undrained), 'no longer applies');
+test('a drain whose failure is ignored ranks between a checked drain and none', () => {
+  const scripts = [`set -e\n${ROLL}`, ROLL, ROLL.replace(drainCommand('$n'), 'kubectl cordon $n')].map((text) => withScript(text));
+  const lapses = scripts
+    .map((files) => accepted(files))
+    .map((files) => scripts.map((now) => textOf({ ...files, 'plan.sh': now['plan.sh'] }).includes('its nodes are not drained')));
+  assert.equal(lapses, [
+    [false, true, true],
+    [false, false, true],
+    [false, false, false],
+  ]);
 });
 
 test('other node names and a narrower use stay accepted, and a lapse names its entry and the difference', () => {

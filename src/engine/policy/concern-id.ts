@@ -3,24 +3,25 @@
  * say what has changed, and let a narrower use stay accepted.
  */
 import { digestOf } from '../../model/digest.js';
-import { type Use, howWider } from '../../model/use.js';
+import { type Use, howWider, type DrainState } from '../../model/use.js';
 
 const SUBJECT_END = 6;
 const CONTENT_END = 27;
 const MOST_AT_ONCE = 0xffff;
+const DRAIN_CODES: readonly DrainState[] = ['drained', 'undrained', 'attempted'];
 
 /** The order of the texts does not matter. */
 export function concernId(subject: string, texts: readonly string[], use: Use): string {
   const content = digestOf(JSON.stringify([...new Set(texts)].sort()));
-  const flags = Number(use.onControlPlane) + 2 * Number(use.onWorkers) + 4 * Number(use.isUndrained);
+  const flags = Number(use.onControlPlane) + 2 * Number(use.onWorkers) + 4 * DRAIN_CODES.indexOf(use.drain);
   const atOnce = Math.min(use.atOnce, MOST_AT_ONCE).toString(16).padStart(4, '0');
-  return `${digestOf(subject).slice(0, SUBJECT_END)}${content.slice(SUBJECT_END, CONTENT_END)}${flags}${atOnce}`;
+  return `${digestOf(subject).slice(0, SUBJECT_END)}${content.slice(SUBJECT_END, CONTENT_END)}${flags.toString(16)}${atOnce}`;
 }
 
 function useIn(id: string): Use {
-  const flags = Number(id[CONTENT_END]);
+  const flags = Number.parseInt(id.charAt(CONTENT_END), 16);
   const atOnce = Number.parseInt(id.slice(CONTENT_END + 1), 16);
-  return { onControlPlane: (flags & 1) > 0, onWorkers: (flags & 2) > 0, isUndrained: (flags & 4) > 0, atOnce };
+  return { onControlPlane: (flags & 1) > 0, onWorkers: (flags & 2) > 0, drain: DRAIN_CODES[flags >> 2] ?? 'drained', atOnce };
 }
 
 export const hasSameSubject = (a: string, b: string): boolean => a.length === b.length && a.startsWith(b.slice(0, SUBJECT_END));

@@ -14,7 +14,7 @@ import {
   everyStep,
 } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
-import { type Use, widestUse } from '../../../model/use.js';
+import { type Use, widestUse, type DrainState, leastDrained } from '../../../model/use.js';
 import { looksDisruptive } from '../commands/steps.js';
 import { withBatchSizes } from '../plan/batch-sizes.js';
 import { nodesNamedIn, withoutNodeNames } from './names.js';
@@ -26,15 +26,21 @@ export interface StepUse extends Use {
 
 const COMMON_ROLES = /^(?:worker|node|control-plane|master|etcd)$/;
 
+/** A drain of selected pods never tries to empty its node. */
+export function drainStateAfter(step: ActionStep): DrainState {
+  if (emptiesNode(step)) return 'drained';
+  return step.action === 'drain' && step.flags?.['podSelector'] === undefined ? 'attempted' : 'undrained';
+}
+
 /** The use of some hosts. */
-export function useOfHosts(hosts: readonly string[], atOnce: number, isDrained: (node: string) => boolean, inventory: Inventory): StepUse {
+export function useOfHosts(hosts: readonly string[], atOnce: number, drainOf: (node: string) => DrainState, inventory: Inventory): StepUse {
   const names = hosts.filter((host) => findNode(inventory, host));
   const nodes = names.map((name) => findNode(inventory, name)!);
   const roles = nodes.flatMap((node) => node.roles ?? []).filter((role) => !COMMON_ROLES.test(role));
   return {
     onControlPlane: nodes.some(isControlPlane),
     onWorkers: !nodes.every(isControlPlane),
-    isUndrained: !names.every(isDrained),
+    drain: leastDrained(names.map(drainOf)),
     atOnce: Math.min(atOnce, hosts.length),
     hostKinds: [...new Set([...roles, ...hosts.filter((host) => !findNode(inventory, host))])],
   };
@@ -66,7 +72,7 @@ interface Loop {
 }
 
 /** Each drained node, with the loop during whose batch alone it is drained. */
-type Drained = Map<string, Loop | undefined>;
+type Drained = Map<string, { readonly state: DrainState; readonly during?: Loop | undefined }>;
 type Uses = (readonly [ActionStep, StepUse])[];
 
 function useOfAction(step: ActionStep, loop: Loop, drained: Drained, inventory: Inventory): StepUse {
@@ -75,10 +81,14 @@ function useOfAction(step: ActionStep, loop: Loop, drained: Drained, inventory: 
   const batch = Math.min(own.length, step.batch ?? (step.nodes ? own.length : loop.batch));
   const further = new Set(named.filter((node) => batch < own.length || !own.includes(node)));
   const ownLoop = step.nodes ? undefined : loop;
-  const isDrained = (node: string): boolean =>
-    drained.has(node) && (drained.get(node) === undefined || (drained.get(node) === ownLoop && !further.has(node)));
-  const use = useOfHosts([...new Set([...own, ...further])], batch + further.size, isDrained, inventory);
-  if (emptiesNode(step)) for (const node of own) drained.set(node, ownLoop);
+  const drainOf = (node: string): DrainState => {
+    const { state = 'undrained', during } = drained.get(node) ?? {};
+    return during === undefined || (during === ownLoop && !further.has(node)) ? state : 'undrained';
+  };
+  const use = useOfHosts([...new Set([...own, ...further])], batch + further.size, drainOf, inventory);
+  const state = drainStateAfter(step);
+  const reached = state === 'undrained' ? [] : own.filter((node) => state === 'drained' || drainOf(node) !== 'drained');
+  for (const node of reached) drained.set(node, { state, during: ownLoop });
   if (step.action === 'uncordon') for (const node of own) drained.delete(node);
   return use;
 }
@@ -111,14 +121,14 @@ function usesBelow(step: Step, loop: Loop, drained: Drained, inventory: Inventor
   if (step.kind === 'each') {
     const inner = { hosts: hostsOf(step.nodes, inventory), batch: step.batch };
     const uses = usesInTurn(step.steps, inner, drained, inventory);
-    for (const node of inner.hosts) if (drained.has(node)) drained.set(node, undefined);
+    for (const node of inner.hosts) if (drained.has(node)) drained.set(node, { state: drained.get(node)!.state });
     return uses;
   }
   // A branch cannot rely on the drains of another.
   const states = step.steps.map((): Drained => new Map(drained));
   const branches = step.steps.map((branch, index) => usesBelow(branch, loop, states[index]!, inventory));
   const uncordoned = [...drained.keys()].filter((node) => states.some((state) => !state.has(node)));
-  for (const [node, during] of states.flatMap((state) => [...state])) drained.set(node, during);
+  for (const [node, drain] of states.flatMap((state) => [...state])) drained.set(node, drain);
   for (const node of uncordoned) drained.delete(node);
   return concurrently(branches, inventory);
 }

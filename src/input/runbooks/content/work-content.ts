@@ -2,8 +2,8 @@
 import { type DoubtContent, isGeneral } from '../../../model/doubt.js';
 import type { Finding } from '../../../model/finding.js';
 import { type Place, samePlace, tokens } from '../../../model/place.js';
-import { actionsOf, emptiesNode, type Pair } from '../../../model/plan.js';
-import { widestUse } from '../../../model/use.js';
+import { actionsOf, type Pair } from '../../../model/plan.js';
+import { widestUse, type DrainState, leastDrained } from '../../../model/use.js';
 import type { Json } from '../../../model/values.js';
 import { folderOf, baseName } from '../../../source/paths.js';
 import { significantText } from '../../../source/secrets/significant.js';
@@ -14,7 +14,7 @@ import { placeAt } from '../problems.js';
 import type { Invocation } from '../runbook.js';
 import { usedFiles } from './local-files.js';
 import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
-import { type StepUse, useOfHosts, stepUses, usesAt, stepContent } from './step-uses.js';
+import { type StepUse, useOfHosts, stepUses, usesAt, stepContent, drainStateAfter } from './step-uses.js';
 
 /** The file of a plan, and what its reader has recorded. */
 export interface PlanSource {
@@ -63,11 +63,14 @@ function writtenAt(place: Place, source: PlanSource, hasSteps: boolean): string[
 function usesOfInvocations(all: readonly Invocation[], { plan, inventory }: Pair): StepUse[] {
   const hostsOf = ({ hosts, texts }: Invocation): readonly string[] => (hosts.length > 0 ? hosts : nodesNamedIn(texts().join(), inventory));
   const tasks = all.filter(({ batch }) => batch);
-  if (tasks.length === 0) return [useOfHosts([...new Set(all.flatMap(hostsOf))], Infinity, () => false, inventory)];
-  const unreliable = actionsOf(plan.steps).filter((step) => step.action === 'drain' && !emptiesNode(step));
-  const isDrained = ({ batch }: Invocation): boolean =>
-    batch?.drain !== undefined && !unreliable.some(({ at }) => samePlace(at, placeAt(batch.drain!)));
-  return tasks.map((task) => ({ ...useOfHosts(hostsOf(task), 0, () => isDrained(task), inventory), atOnce: task.batch!.size }));
+  if (tasks.length === 0) return [useOfHosts([...new Set(all.flatMap(hostsOf))], Infinity, () => 'undrained', inventory)];
+  const drains = actionsOf(plan.steps).filter((step) => step.action === 'drain');
+  const drainOf = ({ batch }: Invocation): DrainState => {
+    if (batch?.drain === undefined) return 'undrained';
+    const written = placeAt(batch.drain);
+    return leastDrained(drains.filter(({ at }) => samePlace(at, written)).map(drainStateAfter));
+  };
+  return tasks.map((task) => ({ ...useOfHosts(hostsOf(task), 0, () => drainOf(task), inventory), atOnce: task.batch!.size }));
 }
 
 const outlineOf = ({ plan, inventory }: Pair): string[] =>
