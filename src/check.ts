@@ -6,6 +6,7 @@ import type { Rule } from './engine/judge/rule/rule.js';
 import { alreadyBrokenFindings } from './engine/judge/findings/already-broken.js';
 import { withGuessCaveat } from './engine/judge/findings/guessed-outages.js';
 import { summarize, orderFindings } from './engine/judge/findings/order.js';
+import { openEditor } from './gitops/edits/editor.js';
 import type { Finding } from './model/finding.js';
 import type { Inventory } from './model/inventory.js';
 import type { Pair, Plan } from './model/plan.js';
@@ -61,7 +62,7 @@ export function* checkIncrementally(files: readonly Parsed[], rules: readonly Ru
 export function readInputs(files: readonly Parsed[], options: ReadOptions = {}, rules: readonly Rule[] = []): Read {
   const ruleKinds = resourceRequestsOf(rules);
   const inputs = ruleKinds.length === 0 ? files : files.map((file) => ({ ...file, ruleKinds }));
-  return read(inputs, options);
+  return read(inputs, { ...options, openEditor: (inventory, all) => openEditor(inventory, all, rules) });
 }
 
 /** What one plan does to one cluster. Plain data: a thread may send it to another. */

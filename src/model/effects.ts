@@ -274,7 +274,7 @@ export function deletesOf(step: WithEffects): Deletions {
  */
 export function isOpaque(step: ActionStep): boolean {
   const { action, workload, affects } = step;
-  if (action === 'apply') return workload === undefined && !affects?.workloads?.length;
+  if (action === 'apply') return workload === undefined && !affects?.workloads?.length && (!step.edit || step.unknownPart !== undefined);
   if (action !== 'run' || isReadOnly(step)) return false;
   const { namespaces, workloads, affected } = deletesOf(step);
   return !affected || (namespaces.length + workloads.length === 0 && !affects?.workloads);

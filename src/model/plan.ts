@@ -1,7 +1,9 @@
 import { type MemberSwitches, SWITCHES_BY_OPERATION, type MemberOperation } from './balancer-requests.js';
+import type { ClusterEdit, WorkloadEdit } from './cluster-edit.js';
 import type { Range } from './duration.js';
 import type { CommandEffects } from './effects.js';
 import type { Inventory } from './inventory.js';
+import { memoize } from './memoize.js';
 import type { Located, Place } from './place.js';
 import type { NodeTemplate, PoolRollout, RolloutSettings } from './rollout.js';
 import type { WorkCommand } from './work.js';
@@ -163,6 +165,10 @@ export interface ActionStep extends StepBase {
   readonly manifest?: string;
   /** `configure`: new values by path below the inventory's spec. List items are addressed by name. */
   readonly set?: Readonly<Record<string, unknown>>;
+  /** `run`, `apply`: what the step changes in Kubernetes objects as it begins. */
+  readonly edit?: ClusterEdit;
+  /** `rollout`: a controller replaces only the pods whose template an edit has changed. */
+  readonly followsEdit?: true;
   readonly loadBalancer?: string;
   /** The host of the load balancer that receives the change, or `ACTIVE_INSTANCE`. Without it, all instances do. */
   readonly instance?: string;
@@ -339,6 +345,11 @@ export const isOnlyFailures = ({ steps }: Plan): boolean => steps.length > 0 && 
 export function actionsOf(steps: readonly Step[]): ActionStep[] {
   return steps.flatMap((step) => (step.kind === 'action' ? [step] : actionsOf(step.steps)));
 }
+
+/** What the steps change in workloads, in order. */
+export const workloadEditsOf = memoize((steps: readonly Step[]): readonly WorkloadEdit[] =>
+  actionsOf(steps).flatMap(({ edit }) => edit?.workloads ?? []),
+);
 
 /** All steps in pre-order, including nested ones. */
 export function everyStep(steps: readonly Step[]): Step[] {

@@ -1,4 +1,5 @@
 /** Writes the changes into the plain manifests of a repository, keeping their comments and layout. */
+import { patched, mergeKeyAt } from '../../kubernetes/patch.js';
 import type { ObjectName, Patch, WorkloadChange } from '../../model/patches.js';
 import { list } from '../../model/list.js';
 import { token } from '../../model/place.js';
@@ -9,7 +10,7 @@ import type { Change } from '../repair/change.js';
 import { applyEdits, combineEdits, editFailure, eolOf, type Outcome } from '../repair/edit.js';
 import { appendToBlockList, type Editable, removeKey, setValue } from '../repair/mapping.js';
 import { yamlLines } from '../../source/yaml/write.js';
-import { idOf, type InputObject, MERGE_KEYS, type Objects, objectsInFile, patched } from '../catalogue/patches/objects.js';
+import { idOf, type InputObject, type Objects, objectsInFile } from '../catalogue/patches/objects.js';
 import { isChart } from '../../kubernetes/reconcilers.js';
 import { isRefusal, type Refusal } from '../catalogue/patches/step.js';
 
@@ -30,8 +31,8 @@ function patchEdits(document: Editable, pointer: string, object: Json, patch: Js
     const [old, below] = [fieldOf(object, key), `${pointer}/${token(key)}`];
     if (value === null) own.push(removeKey(document, pointer, key));
     else if (isRecord(value) && isRecord(old)) nested.push(...patchEdits(document, below, old, value));
-    else if (Object.hasOwn(MERGE_KEYS, key) && recordsOf(old).length > 0)
-      nested.push(...listEdits(document, below, recordsOf(old), recordsOf(value), MERGE_KEYS[key]!));
+    else if (mergeKeyAt(key) !== undefined && recordsOf(old).length > 0)
+      nested.push(...listEdits(document, below, recordsOf(old), recordsOf(value), mergeKeyAt(key)!));
     else if (old !== value) own.push(setValue(document, pointer, [key], value));
   }
   return [...nested, ...own];

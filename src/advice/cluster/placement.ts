@@ -1,8 +1,9 @@
 /** Where the pods run once workloads have been scaled and rolled out. The scheduler's choice is unknown, so both extremes are tried. */
+import { patched } from '../../kubernetes/patch.js';
 import { RolloutScheduler, type WorkloadPlacer } from '../../kubernetes/scheduler/rollout-scheduler.js';
 import type { Inventory, Pod } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
-import { type ObjectEdit, type Objects, patched } from '../catalogue/patches/objects.js';
+import type { ObjectEdit, Objects } from '../catalogue/patches/objects.js';
 import type { Option, Room } from '../catalogue/patches/options.js';
 
 /** `together`: a workload's new pods share one node wherever its constraints allow that. `apart`: each gets a node of its own. */

@@ -1,3 +1,4 @@
+import { withEdit } from '../../model/cluster-edit.js';
 import { applySet } from '../../model/configure.js';
 import type { Inventory, Node } from '../../model/inventory.js';
 import { everyMember, type Members, overlap, union, without } from '../../model/node-set.js';
@@ -8,7 +9,7 @@ import { isClusterUpgrade } from './facts/upgrades.js';
 import { isEverywhere, nodeSetOf } from './facts/targets.js';
 
 /**
- * Splits the plan into phases, each with the inventory as earlier `configure` and `upgrade` steps have left it. A phase holds the
+ * Splits the plan into phases, each with the inventory as earlier edits and `configure` and `upgrade` steps have left it. A phase holds the
  * executions that start in it, and all impacts. After an upgrade, a new phase starts only at the next step on an API server, so that the
  * number of phases does not grow with the number of batches.
  */
@@ -27,7 +28,7 @@ export function phasesOf(world: World): readonly World[] {
   for (const execution of world.timeline.steps.toSorted((a, b) => a.from - b.from)) {
     const startsPhase = () =>
       (execution.action === 'upgrade' && isClusterUpgrade(execution, world.inventory)) ||
-      pending.some(({ action }) => action === 'configure') ||
+      pending.some(({ action, step }) => action === 'configure' || step.edit) ||
       serversOf(execution, world.inventory).length > 0;
     if (pending.length > 0 && execution.action !== 'configure' && startsPhase()) close();
     if (execution.loadBalancers) {
@@ -46,7 +47,8 @@ const FIELDS: Readonly<Record<string, 'kubeletVersion' | 'kubeProxyVersion'>> = 
   'kube-proxy': 'kubeProxyVersion',
 };
 
-function changesInventory({ step: { action, set, instance, component, to } }: TimelineStep): boolean {
+function changesInventory({ step: { action, set, instance, component, to, edit } }: TimelineStep): boolean {
+  if (edit) return true;
   return action === 'configure'
     ? set !== undefined && instance === undefined
     : action === 'upgrade' && to !== undefined && (component === 'etcd' || Object.hasOwn(FIELDS, component ?? ''));
@@ -66,7 +68,8 @@ function inventoryUpdater(): (inventory: Inventory, execution: TimelineStep) => 
     return without(everyMember(node), has).length === 0;
   }
   return (inventory, execution) => {
-    const { action, set, component, to, at } = execution.step;
+    const { action, set, component, to, at, edit } = execution.step;
+    if (edit) return withEdit(inventory, edit);
     if (action === 'configure') return applySet(inventory, set ?? {}, at).inventory;
     if (component === 'etcd') {
       if (!inventory.etcd) return inventory;

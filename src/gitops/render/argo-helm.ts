@@ -1,12 +1,12 @@
 /** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
 import { type DesiredObject, nameOf } from '../../input/read/desired-object.js';
+import { asYaml11 } from '../../source/yaml/yaml-1-1.js';
 import { mergeValues } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Parameter, type Release, type RenderContext, skip } from './context.js';
 import { parseValues, readValues } from './helm-values.js';
 import { requireFile } from './kustomize-stage.js';
 import { joinPath } from '../tree.js';
-import { asYaml11 } from './yaml-1-1.js';
 
 export function releaseOf(context: RenderContext, application: DesiredObject, source: Json, chart: Release['chart']): Release {
   const { tree } = context;

@@ -1,5 +1,6 @@
 /** Reads chart values as Helm does. */
 import { uniqueBy } from '../../model/collections.js';
+import { asYaml11 } from '../../source/yaml/yaml-1-1.js';
 import { mergeValues, setValue } from '../desired/values.js';
 import { type Json, recordOf } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -7,7 +8,6 @@ import { parseYaml } from '../../source/yaml/parse.js';
 import type { Parameter, RenderContext } from './context.js';
 import { requireFile } from './kustomize-stage.js';
 import { RenderError } from './tools.js';
-import { asYaml11 } from './yaml-1-1.js';
 import { memoize } from '../../model/memoize.js';
 
 function valuesIn(name: string, { documents, problems, source }: Parsed | ReturnType<typeof parseYaml>): Json {

@@ -10,6 +10,7 @@ import {
   objectsIn,
   withNamespace,
 } from '../../input/read/desired-object.js';
+import { asYaml11, withOctals } from '../../source/yaml/yaml-1-1.js';
 import { mergeValues } from '../desired/values.js';
 import { isEqual, isRecord, type Json, listAt, omit, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -23,7 +24,6 @@ import { checkLocalBases, shapingOfOmitted, withoutOmittedTargets } from './kust
 import { findKustomize, lacksKustomize } from './kustomize-program.js';
 import { type ObjectName, requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
 import { RenderError, type StagedFiles, unlessRefused } from './tools.js';
-import { asYaml11, withOctals } from './yaml-1-1.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
 export interface Build {

@@ -124,7 +124,8 @@ export const admissionOf = memoizePerKey(admit, (side, key) => `${side} ${key}`)
  */
 export function refusalOf(cluster: ClusterChange, side: Side, key: string): string | undefined {
   const isSupplied = ({ type, text }: Objection): boolean =>
-    type === 'missing' && admissionOf(cluster, 'base', key).objections.some((other) => other.text === text);
+    (type === 'missing' || cluster.base.get(key)?.isObserved === true) &&
+    admissionOf(cluster, 'base', key).objections.some((other) => other.text === text);
   const { objections, violated } = admissionOf(cluster, side, key);
   const refusal = objections.find((one) => one.outcome === 'rejected' && !isSupplied(one))?.text;
   return refusal ?? (violated?.isEnforced && key.startsWith('Pod ') ? `it violates the Pod Security level ${violated.level}` : undefined);

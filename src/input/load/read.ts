@@ -8,6 +8,8 @@ import type { RunbookReading } from '../../model/reading.js';
 import { locator } from '../../source/location.js';
 import type { Source } from '../../source/source.js';
 import { withWorkContent } from '../runbooks/content/work-content.js';
+import type { OpenEditor } from '../runbooks/objects/request.js';
+import { withEditedObjects } from '../runbooks/objects/resolve.js';
 import { withBatchSizes } from '../runbooks/plan/batch-sizes.js';
 import { readFile } from './documents.js';
 import { isInvalid, pairPlans } from './pairing.js';
@@ -51,6 +53,8 @@ export interface ReadOptions {
   readonly today?: string | undefined;
   /** What owners have declared about the workloads of a file's cluster. Later declarations win. */
   readonly declarations?: (file: string) => readonly Declaration[];
+  /** Judges the steps that edit objects. Without it, they stay doubts. */
+  readonly openEditor?: OpenEditor;
   /** Changes the cluster of each plan in memory, for a trial. */
   readonly assume?: (inventory: Inventory) => Inventory;
 }
@@ -92,7 +96,9 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
   const pairs = valid.map(({ plan: written, inventory, source }): Pair => {
     const upgraded = registered('platformManifests').reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
-    const plan = resolveCommands(withAppliedObjects(upgraded, inventory, files), inventory);
+    const edited = source && withEditedObjects({ plan: upgraded, inventory }, source, () => options.openEditor?.(inventory, files));
+    findings.push(...(edited?.findings ?? []));
+    const plan = resolveCommands(withAppliedObjects(edited?.plan ?? upgraded, inventory, files), inventory);
     const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
     const problems = [...ofPlatforms, ...consistencyProblems(plan, inventory, options.today)];
     findings.push(...(source ? withWorkContent(problems, { plan, inventory }, source) : problems));

@@ -16,6 +16,8 @@ export interface DesiredObject {
   readonly owners: readonly string[];
   /** The object was derived from chart values without the chart: only replicas, placement and budgets are known. */
   readonly partial?: true;
+  /** The object is that of a dump, so the API server has accepted it. A field that it lacks may have been left out. */
+  readonly isObserved?: true;
   /** The deployer does not prune, so the object stays in the cluster when it leaves the repository. */
   readonly retained?: true;
   /**

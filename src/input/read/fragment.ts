@@ -5,6 +5,7 @@ import type { Finding } from '../../model/finding.js';
 import type * as model from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Basis, Located, Place } from '../../model/place.js';
+import type { Json } from '../../model/values.js';
 import type { TrackedCheck } from '../../model/virtual-ip.js';
 import type { Source } from '../../source/source.js';
 import type { InferenceWithDefaults } from './assumed.js';
@@ -48,6 +49,8 @@ export interface Parsed {
   readonly cluster?: string;
   /** Applies a repository's manifests to the facts of the cluster that this file describes. */
   readonly overlay?: (observed: readonly Fragment[]) => readonly Fragment[];
+  /** The manifests that `overlay` applies, for the cluster of this name. */
+  readonly overlaid?: (cluster: string) => readonly { readonly value: Json; readonly place: Place }[];
 }
 
 /** A value that stands alone, with where it stands. */

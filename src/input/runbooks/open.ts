@@ -6,6 +6,7 @@ import type { Input, Parsed } from '../read/fragment.js';
 import { API_VERSION } from '../read/native/kind.js';
 import type { ChartRenderer } from './commands/local-charts.js';
 import { NO_FILES } from './context.js';
+import type { KustomizationRenderer } from './objects/manifests.js';
 import type { RunbookContext, RunbookReader } from './runbook.js';
 
 export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace'> {
@@ -24,6 +25,7 @@ declare module '../read/fragment.js' {
     readonly repository?: Runbook['files'];
     /** Set for a plan whose commands may upgrade a local Helm chart. */
     readonly renderChart?: ChartRenderer;
+    readonly renderKustomization?: KustomizationRenderer;
   }
 }
 

@@ -2,6 +2,7 @@
 import type { Severity } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Answer, GuessSummary } from '../../model/reading.js';
+import type { SimpleCommand } from '../../source/shell.js';
 import type { Comment, Span } from '../../source/source.js';
 import type { Input } from '../read/fragment.js';
 import type { OnFailure } from '../../model/plan.js';
@@ -108,6 +109,8 @@ export interface Invocation {
   readonly folders: readonly string[];
   /** The working directory of a command. */
   readonly directory?: string;
+  /** A shell command, its input, and the files that the script has written so far. */
+  readonly shell?: { readonly command: SimpleCommand; readonly input: string | undefined; readonly written: ReadonlyMap<string, string> };
   /** The path that it copies a file to. */
   readonly destination?: string | undefined;
   /** The values of the variables that a template refers to. */

@@ -1,4 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
+import type { Parsed } from '../../input/read/fragment.js';
 import { cached } from '../../model/memoize.js';
 import type { ChartRenderer } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
@@ -6,15 +7,19 @@ import { parseInput } from '../../input/read/parse.js';
 import { normalizePath } from './files.js';
 import renderChart from './render-chart.js';
 
-/** Renders the charts in a plan's repository with `helm template`, offline and once each. */
-export function chartRenderer(plan: string): ChartRenderer {
+/** Renders the charts and kustomizations in a plan's repository, offline and once each. */
+export function localRenderers(plan: string): Pick<Parsed, 'renderChart' | 'renderKustomization'> {
   const folder = resolve(dirname(plan));
   const here = process.cwd();
   const inTree = (path: string): string => normalizePath(relative(folder, resolve(here, path))) || '.';
   const results = new Map<string, readonly Json[] | undefined>();
-  return (release, kubernetesVersion) => {
+  const ofRelease: ChartRenderer = (release, kubernetesVersion) => {
     const key = JSON.stringify([release, kubernetesVersion]);
     const local = { ...release, chart: inTree(release.chart), valueFiles: release.valueFiles.map(inTree) };
     return cached(results, key, () => renderChart(folder, local, kubernetesVersion, parseInput));
+  };
+  return {
+    renderChart: ofRelease,
+    renderKustomization: (path) => cached(results, path, () => renderChart(folder, inTree(path), undefined, parseInput)),
   };
 }

@@ -1,5 +1,6 @@
-/** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm. */
+/** Loaded on first use (`tooling/lazy-modules.ts`), since it starts helm or kustomize. */
 import '../../plugins/registry/all.js';
+import { renderResources } from '../../gitops/render/kustomize.js';
 import type { LocalRelease } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import type { parseInput } from '../../input/read/parse.js';
@@ -10,15 +11,15 @@ import { RenderError } from '../../gitops/render/tools.js';
 import { InstalledTools } from '../gitops/tools.js';
 import { FolderTree } from '../gitops/tree.js';
 
-/** The objects of a release; undefined unless all of them are known. `parse` is passed in to keep the readers out of this chunk. */
+/** The objects of a release, or of the kustomization in a folder; undefined unless all of them are known. `parse` is passed in to keep the readers out of this chunk. */
 export default function renderChart(
   folder: string,
-  { valueFiles, ...release }: LocalRelease,
+  source: LocalRelease | string,
   kubernetesVersion: string | undefined,
   parse: typeof parseInput,
 ): Json[] | undefined {
   const context: RenderContext = {
-    tree: new FolderTree(folder, [release.chart], parse),
+    tree: new FolderTree(folder, [typeof source === 'string' ? source : source.chart], parse),
     tools: new InstalledTools({}),
     kubernetesVersion,
     ...emptyRecords(),
@@ -27,6 +28,8 @@ export default function renderChart(
     postpones: () => false,
   };
   try {
+    if (typeof source === 'string') return kustomized(context, source);
+    const { valueFiles, ...release } = source;
     const values = readValues(context, valueFiles);
     const objects = renderRelease(context, { ...release, values, inputs: valueFiles, place: startOf(release.chart) });
     const isEncrypted = valueFiles.some((file) => context.tree.role(file) === 'encrypted');
@@ -40,4 +43,10 @@ export default function renderChart(
   } finally {
     context.tools.close();
   }
+}
+
+function kustomized(context: RenderContext, path: string): Json[] | undefined {
+  if (context.tree.kustomizationIn(path) === undefined) return undefined;
+  const objects = renderResources(context, { resources: [path], place: startOf(path) });
+  return context.gaps.length === 0 ? objects.map(({ value }) => value) : undefined;
 }

@@ -26,8 +26,8 @@ import type { ProjectOptions } from '../../model/options.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { fileNote } from './file-problem.js';
 import { glob, isGlob } from './glob.js';
+import { localRenderers } from './local-charts.js';
 import { isWithin, repositoryFiles } from './repository-files.js';
-import { chartRenderer } from './local-charts.js';
 
 const plansOf = (configuration: Configuration): ConfiguredPlan[] => configuration.all().flatMap(({ plans }) => plans ?? []);
 
@@ -94,11 +94,10 @@ export function withRunbookOptions(
     throw new CommandError('arguments after -- are for a runbook, and none is named');
   const parsed = discovered.parsed.map((file): Parsed => {
     const { runbook } = file;
-    if (!runbook)
-      return mayReadFiles(file) ? { ...file, repository: repositoryFiles(file.file), renderChart: chartRenderer(file.file) } : file;
+    if (!runbook) return mayReadFiles(file) ? { ...file, repository: repositoryFiles(file.file), ...localRenderers(file.file) } : file;
     return {
       ...file,
-      renderChart: chartRenderer(file.file),
+      ...localRenderers(file.file),
       runbook: { ...runbook, variables: new Map([...runbook.variables, ...Object.entries(vars)]), args: args ?? runbook.args },
     };
   });

@@ -114,7 +114,11 @@ function withOverlays(inputs: DiscoveredInputs, states: readonly ClusterState[])
       const state = own.find(({ snapshot }) => name === undefined || snapshot?.inventory.name === name);
       return state?.apply(observed).fragments ?? observed;
     };
-    return { ...input, overlay };
+    const overlaid: Parsed['overlaid'] = (cluster) => {
+      const state = own.find(({ snapshot }) => snapshot?.inventory.name === cluster) ?? own[0]!;
+      return state.objects.filter(({ partial }) => !partial);
+    };
+    return { ...input, overlay, overlaid };
   });
   return { ...inputs, parsed };
 }

@@ -6,6 +6,7 @@ import { describeDuration } from '../../model/duration.js';
 import { objectsIn } from '../../input/read/desired-object.js';
 import { type Json, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
+import { asYaml11 } from '../../source/yaml/yaml-1-1.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
 import {
   NoTimeLeft,
@@ -17,7 +18,6 @@ import {
   unlessFailing,
   withoutCredentials,
 } from '../../gitops/render/tools.js';
-import { asYaml11 } from '../../gitops/render/yaml-1-1.js';
 import { cached, lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';

@@ -1,9 +1,10 @@
 /** The Kubernetes objects of the input files, and the same files with other objects. */
+import { patched } from '../../../kubernetes/patch.js';
 import { groupBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import type { ObjectName } from '../../../model/patches.js';
 import { type Place, tokens } from '../../../model/place.js';
-import { isRecord, type Json, recordOf, recordsOf, stringOf } from '../../../model/values.js';
+import { type Json, recordOf, stringOf } from '../../../model/values.js';
 import type { Parsed } from '../../../input/read/fragment.js';
 import { Remarks } from '../../../model/remarks.js';
 import { placeAt } from '../../../model/cursor.js';
@@ -47,25 +48,6 @@ export function indexObjects(files: readonly Parsed[]): Objects {
     copiesOf: ({ kind, namespace, name }) => byName(inNamespace(kind, namespace)).get(name) ?? [],
   };
 }
-
-/** The `patchMergeKey` of the lists that are patched here (kubernetes/api `core/v1/types.go`, PodSpec). */
-export const MERGE_KEYS: Readonly<Record<string, string>> = { containers: 'name', topologySpreadConstraints: 'topologyKey' };
-
-/** An object after a strategic merge patch without directives. */
-export function patched(object: Json, patch: Json): Json {
-  const result = { ...object };
-  for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key];
-    else if (Object.hasOwn(MERGE_KEYS, key)) result[key] = mergedList(recordsOf(object[key]), recordsOf(value), MERGE_KEYS[key]!);
-    else result[key] = isRecord(value) ? patched(recordOf(object[key]), value) : value;
-  }
-  return result;
-}
-
-const mergedList = (items: readonly Json[], patches: readonly Json[], key: string): Json[] => [
-  ...items.map((item) => patched(item, patches.find((patch) => patch[key] === item[key]) ?? {})),
-  ...patches.filter((patch) => !items.some((item) => patch[key] === item[key])),
-];
 
 /** A patch of the object at a place, or a new object beside it. The requests of a node are summed over the pods of one list. */
 export interface ObjectEdit {

@@ -1,4 +1,5 @@
 /** The changes to a pod template: a readiness probe, a preStop sleep and a spread constraint. One rollout deploys them all. */
+import { patched } from '../../../kubernetes/patch.js';
 import { rolloutPace } from '../../../kubernetes/rolling-update.js';
 import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
 import { containersWithoutPreStop, DEFAULT_GRACE_SECONDS, isOnlyProxied, servingOf } from '../../../kubernetes/serving.js';
@@ -6,7 +7,6 @@ import { isSince } from '../../../kubernetes/versions.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { type Json, valuesAt } from '../../../model/values.js';
-import { patched } from './objects.js';
 import { NEEDS_PROBE, readinessProbes } from './probes.js';
 import { isRefusal, patchCommand, patchOf, type Refusal, rolloutStatus, type Step, type Target, type TemplatePart } from './step.js';
 import { rolloutObstacle } from '../../../kubernetes/software/obstacles.js';

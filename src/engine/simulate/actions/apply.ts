@@ -2,18 +2,19 @@
 import { rollout, scale } from './pods.js';
 import type { ActionHandler } from './handler.js';
 import { declaresStop } from '../../../model/effects.js';
-import { stopAffected } from './run.js';
+import { stopAffected, applyClusterEdit } from './run.js';
 import { placeOf } from '../../../model/place.js';
 import type { World } from '../engine/world.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { list } from '../../../model/list.js';
 
 /**
- * With `replicas`, this scales the workload. Otherwise the named workloads are rolled out, unless their pod template is unchanged, which is
- * explored because manifests are not read here.
+ * A manifest that was read takes effect as an edit. With `replicas`, this scales the workload. Otherwise the named workloads are rolled out, unless their pod template is unchanged, which is
+ * explored because their manifest was not read.
  */
 export const apply: ActionHandler = {
   begin(world, step, batch, execution) {
+    if (step.edit) return void applyClusterEdit(world, step.edit);
     const isScaled = step.workload !== undefined && step.replicas !== undefined;
     if (isScaled) scale.begin(world, step, batch, execution);
     const listed = new Set([step.workload ?? [], step.affects?.workloads ?? []].flat());
@@ -24,7 +25,7 @@ export const apply: ActionHandler = {
     world.assume({
       fact: `what ${step.id} changes`,
       assumed: 'nothing that moves a pod',
-      why: 'the plan names no workload, and manifests are not read',
+      why: 'the plan names no workload, and its manifest was not read',
       place: placeOf(step, 'action'),
     });
     return undefined;

@@ -12,6 +12,7 @@ import { areEvictablePodsKnown } from '../workload/evictable.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { reasonFromStep, type SelectedPod, UNKNOWN_HOST } from '../workload/pod-set.js';
 import { startTimeFor } from '../workload/start-time.js';
+import { rollOutEdit } from './edit-rollout.js';
 import type { ActionHandler } from './handler.js';
 import { removedFlagRefusal } from '../drain/removed-flag.js';
 import { durationQuestion } from '../engine/questions.js';
@@ -131,7 +132,8 @@ function readyWithin({ choices }: World, { id, duration, at }: ActionStep, facts
 export const rollout: ActionHandler = {
   begin(world, step, _batch, { duration }) {
     const workload = step.workload ?? step.component;
-    const pods = workload === undefined ? [] : replacedPods(world.pods.select([workload], undefined), step);
+    const all = workload === undefined ? [] : replacedPods(world.pods.select([workload], undefined), step);
+    const pods = step.followsEdit ? all.filter(({ set, pod }) => set.outdatedFacts(pod)) : all;
     const [first] = pods;
     if (!first || first.set.facts.strategy?.type === 'OnDelete') return undefined;
     const { facts, replicas } = first.set;
@@ -141,6 +143,7 @@ export const rollout: ActionHandler = {
     }
     const { size, surges } = roundOf(world.before, facts, replicas);
     const turns = Math.ceil(pods.length / size);
+    if (step.followsEdit) return void rollOutEdit(world, step, pods, { size, surges });
     const ready = surges ? undefined : readyWithin(world, step, facts, turns);
     if (facts.kind === 'StatefulSet' && step.duration === undefined) {
       // In reverse ordinal order, each after the previous is Ready (kubernetes `pkg/controller/statefulset/stateful_set_control.go`,

@@ -1,7 +1,9 @@
+import { type ClusterEdit, withEdit } from '../../../model/cluster-edit.js';
 import { deletesOf, hasTag, returnsImmediately, stopsNoWorkload, declaresStop } from '../../../model/effects.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
+import { reloadBalancerSettings } from '../balancer/administration.js';
 import { batchesOf, EMPTY_BATCH, type Batch } from '../plan/batches.js';
 import { QUICK_COMMAND_DURATION } from '../engine/timing.js';
 import { type PodSet, reasonFromStep } from '../workload/pod-set.js';
@@ -24,6 +26,7 @@ export const run: ActionHandler = {
   begin(world, step, batch, execution) {
     if (hasTag(step, 'may-remove-etcd-member')) world.etcd?.removeReplacedMembers();
     operatorsOf(world)?.upgrade(step);
+    if (step.edit) applyClusterEdit(world, step.edit);
     stopWorkloads(world, step, execution.duration);
     const end = stopAffected(world, step, batch, execution);
     return () => {
@@ -32,6 +35,12 @@ export const run: ActionHandler = {
     };
   },
 };
+
+export function applyClusterEdit(world: World, edit: ClusterEdit): void {
+  const inventory = withEdit(world.inventory(), edit);
+  reloadBalancerSettings(world, inventory);
+  world.workloads.applyEdit(edit, inventory);
+}
 
 /** The nodes under `affects`, or else those of the step. */
 export function affectedBatch(world: World, { affects }: ActionStep, batch: Batch): Batch {

@@ -5,6 +5,7 @@ import { isReadByKubelet, missingReferencesOf, type StartReference } from '../..
 import { groupBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { actionsOf } from '../../../model/plan.js';
+import { isEqual } from '../../../model/values.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import type { NodeLabels } from '../nodes/labels.js';
 import type { Population } from '../nodes/population.js';
@@ -58,7 +59,8 @@ function removedLabels({ workloads, steps }: Population, labels: NodeLabels): De
       absence: `no node has ${text} any more`,
       causes: () => [change() ?? []].flat(),
       isAvailable: () => !change() || labels.countMatching(selector) !== 0,
-      blocks: ({ set, creation }) => creation !== undefined && users.includes(set.facts),
+      blocks: ({ set, creation }) =>
+        creation !== undefined && users.some(({ key }) => key === set.facts.key) && isEqual(set.facts.nodeSelector, selector),
     };
   });
 }

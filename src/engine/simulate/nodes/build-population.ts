@@ -14,7 +14,7 @@ import {
 import { cached, memoize } from '../../../model/memoize.js';
 import { namesOfPart, partNamed } from '../../../model/node-set.js';
 import { type Located, placeOf } from '../../../model/place.js';
-import { actionsOf, type Plan } from '../../../model/plan.js';
+import { actionsOf, type Plan, workloadEditsOf } from '../../../model/plan.js';
 import { ownEndpointsOf, plannedEndpointsOf } from '../balancer/own-endpoints.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';
@@ -188,7 +188,8 @@ export function wholePopulation(inventory: Inventory, plan: Plan): Population {
       for (const name of node.count === undefined ? [node.name] : namesOfPart(partNamed(inventory, node.name)))
         if ((hostsOf.get(node)?.length ?? 0) >= MOST_CORDONED_MEMBERS || !addHost(name, node)) break;
   const workloads = sharedList(inventory)(affectedWorkloads(inventory, plan, hosts));
-  if (base.total <= MOST_POD_HOSTS && workloads.some((facts) => constrainedWorkloads(inventory).has(facts)))
+  const editsTemplates = workloadEditsOf(plan.steps).some(({ hasNewTemplate }) => hasNewTemplate);
+  if (base.total <= MOST_POD_HOSTS && (editsTemplates || workloads.some((facts) => constrainedWorkloads(inventory).has(facts))))
     for (const { name, node } of individualNodes(inventory.nodes)) addHost(name, node);
   for (const { name, node } of freedNodes(inventory, plan)) addHost(name, node);
   if (workloads.length > 0) for (const node of emptyDrainedNodes(inventory, plan, hosts)) addHost(node.name, node);

@@ -1,7 +1,7 @@
 import { clusterGateSettleTime } from '../../../kubernetes/addons/recovery.js';
 import { pollsApi } from '../../../model/gate-command.js';
 import { placeOf } from '../../../model/place.js';
-import type { Gate, Step } from '../../../model/plan.js';
+import { type Gate, type Step, workloadEditsOf } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
 import { hostsWithOldProcess, isApiserverRestarting } from '../control-plane/background-restarts.js';
 import { usesLocalEtcd } from '../control-plane/local-apiserver.js';
@@ -164,9 +164,14 @@ function isAsBrokenAsBefore(set: PodSet): boolean {
 }
 
 /** `workloads` limits the check to their pods. */
-function podsNotReady({ pods }: World, workloads?: readonly string[]): Worded | undefined {
+function podsNotReady({ pods, workloads: { sets }, population }: World, workloads?: readonly string[]): Worded | undefined {
   const checked = workloads && new Set(workloads.map((workload) => pods.findSet(workload)));
-  const waiting = pods.pending().filter((set) => checked?.has(set) ?? !isAsBrokenAsBefore(set));
+  // The replacement of a pod with a stable identity is only created once that pod is gone.
+  const isRollingOut = (set: PodSet): boolean =>
+    set.facts.editedIn !== undefined && set.healthy() < set.replicas && !pods.pending().includes(set);
+  const rollingOut =
+    workloadEditsOf(population.steps).length === 0 ? [] : sets.filter((set) => set.kind !== 'DaemonSet' && isRollingOut(set));
+  const waiting = [...pods.pending(), ...rollingOut].filter((set) => checked?.has(set) ?? !isAsBrokenAsBefore(set));
   if (waiting.length === 0) return undefined;
   const [first, ...others] = new Set(waiting.map(({ facts }) => facts.label));
   const named = others.length === 0 ? first : `${first} and ${others.length} more`;

@@ -6,7 +6,6 @@ import { cached, lazy } from '../../../model/memoize.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { hasRunningPodOn } from '../workload/tolerations.js';
-import { allWorkloads } from './constrained-workloads.js';
 import { capacityOf, podRequestsOf, requestsExtendedResource } from './state/node-capacity.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
 import type { SchedulerContext } from './types.js';
@@ -20,13 +19,14 @@ type ViewOf = (set: PodSet, withTopology: boolean) => ClusterView;
 export function createClusterViews(context: SchedulerContext, onOutdated: (set: PodSet) => void): ViewOf {
   const { machines, workloads, cordonsAndTaints } = context;
   const { inventory, hosts } = context.population;
-  const setsByTemplate = lazy(() => new Map<PodTemplate, PodSet>(workloads.sets.map((set) => [set.facts, set])));
-  const countPods = createPodCounters(watchPods, (reader) => onOutdated(setsByTemplate().get(reader)!));
+  const setsByKey = lazy(() => new Map(workloads.sets.map((set) => [set.facts.key, set])));
+  const setOf = (template: PodTemplate): PodSet | undefined => setsByKey().get((template as WorkloadFacts).key);
+  const countPods = createPodCounters(watchPods, (reader) => onOutdated(setOf(reader)!));
   const exclusions = new Map<string, ReadonlySet<string>>();
   let exclusionsVersion = -1;
 
   function watchPods(template: PodTemplate, listener: PodListener): void {
-    const set = setsByTemplate().get(template);
+    const set = setOf(template);
     // The pods of a workload that is not part of the run stay where they are.
     if (!set) for (const { node } of (template as WorkloadFacts).pods) if (node !== undefined) listener(node, 1, false);
     set?.watch((pod, change) => {
@@ -60,7 +60,7 @@ export function createClusterViews(context: SchedulerContext, onOutdated: (set: 
 
   const create: ViewOf = (set, withTopology) => ({
     nodes: withTopology ? individualNodes(inventory.nodes) : [],
-    workloads: allWorkloads(inventory),
+    workloads: workloads.templates(),
     countPods,
     isCordoned: ({ name }) =>
       hosts.has(name) ? cordonsAndTaints.cordoned.has(name) : cordonsAndTaints.unschedulable.hasName(inventory, name),
@@ -69,7 +69,11 @@ export function createClusterViews(context: SchedulerContext, onOutdated: (set: 
     freeResources: (node) => freeResources(set.facts, node),
     excludedNodes: (tainted) => excludedNodes(set.facts, tainted),
   });
-  // A view reads the current state, so one serves all pods of a set.
+  // A view reads the current state, so one serves all pods of a set until a step edits a workload.
   const [plain, topological] = [new Map<PodSet, ClusterView>(), new Map<PodSet, ClusterView>()];
-  return (set, withTopology) => cached(withTopology ? topological : plain, set, () => create(set, withTopology));
+  return (set, withTopology) => {
+    const views = withTopology ? topological : plain;
+    if (views.get(set)?.workloads !== workloads.templates()) views.set(set, create(set, withTopology));
+    return views.get(set)!;
+  };
 }

@@ -15,14 +15,20 @@ export const allWorkloads = memoize((inventory: Inventory): readonly WorkloadFac
 /** The workloads whose placement depends on other pods or on volumes. They need every node to be simulated individually. */
 export const constrainedWorkloads = memoize((inventory: Inventory): ReadonlySet<WorkloadFacts> => {
   const workloads = allWorkloads(inventory);
-  const isConstrained = (facts: WorkloadFacts): boolean =>
+  const hasConstraints = (facts: WorkloadFacts): boolean =>
     facts.scheduling !== undefined || repellingTerms(workloads).has(facts) || facts.pods.some(({ volumeTopology }) => volumeTopology);
-  return new Set(workloads.filter((facts) => facts.kind !== 'DaemonSet' && isConstrained(facts)));
+  return new Set(workloads.filter((facts) => facts.kind !== 'DaemonSet' && hasConstraints(facts)));
 });
+
+/** The same for one workload, which a step may have edited. */
+export const isConstrained = (inventory: Inventory, facts: WorkloadFacts): boolean =>
+  facts.editedIn
+    ? [...constrainedWorkloads(facts.editedIn)].some(({ key }) => key === facts.key)
+    : constrainedWorkloads(inventory).has(facts);
 
 /** Whether a workload has such constraints, and the filters apply them in full. */
 export const areConstraintsSimulated = (population: Population, facts: WorkloadFacts): boolean =>
-  !hasGroupNodes(population) && constrainedWorkloads(population.inventory).has(facts);
+  !hasGroupNodes(population) && isConstrained(population.inventory, facts);
 
 /** The shape of a workload's constraints, without the names of the workloads that they select. */
 export function schedulingProfile(inventory: Inventory, facts: WorkloadFacts): unknown {

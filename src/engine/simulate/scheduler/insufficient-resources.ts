@@ -1,6 +1,6 @@
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { DisruptionReason, PodSet } from '../workload/pod-set.js';
-import { constrainedWorkloads } from './constrained-workloads.js';
+import { isConstrained } from './constrained-workloads.js';
 import { mayTolerateControlPlane } from './dns-scenarios.js';
 import type { Filtering } from './filtering.js';
 import { hasGroupNodes } from './group-nodes.js';
@@ -59,7 +59,7 @@ export function createInsufficientResources(
   /** Whether the feasible nodes depend only on the pod's template, and not on its volumes or on other pods. */
   const isInterchangeable = ({ facts }: PodSet): boolean =>
     !(facts.dns || facts.spreading === 'required' || facts.nodeSkew || facts.zoneSpreading) &&
-    !(hasLocalVolume(facts) || hasZonalVolume(facts) || constrainedWorkloads(population.inventory).has(facts));
+    !(hasLocalVolume(facts) || hasZonalVolume(facts) || isConstrained(population.inventory, facts));
 
   function known({ set, onControlPlane }: SchedulingRequest): ResourceShortage | undefined {
     const shortage = shortages.get(set.facts, onControlPlane);

@@ -1,19 +1,24 @@
+import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import { alsoSelects } from '../../../kubernetes/disruption-budget.js';
 import { conflictingHostPort } from '../../../kubernetes/host-ports.js';
 import { normalizeReference, podReferences, workloadReferences } from '../../../model/workload-ref.js';
 import { deletesOf } from '../../../model/effects.js';
-import { append, groupBy } from '../../../model/collections.js';
-import { hostAddresses, type Inventory, type Pod } from '../../../model/inventory.js';
+import { append, groupBy, uniqueBy } from '../../../model/collections.js';
+import { hostAddresses, type Inventory, type Pod, workloadPath } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
-import { actionsOf, type Plan } from '../../../model/plan.js';
+import { actionsOf, type Plan, workloadEditsOf } from '../../../model/plan.js';
 import { affectedServices } from '../service/affected-services.js';
-import { dnsFacts, endpointFacts, hasUnknownPlacement, unlistedDns, type WorkloadFacts, workloadFacts } from './facts.js';
+import { dnsFacts, endpointFacts, hasUnknownPlacement, unlistedDns, type WorkloadFacts, workloadFacts, factsWithoutPods } from './facts.js';
 
 /** The workloads that a plan can affect: those with a pod on a host or an unknown node, and those that a step names. */
 export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: ReadonlyMap<string, unknown>): readonly WorkloadFacts[] {
   const steps = actionsOf(plan.steps);
   const deleted = steps.map(deletesOf);
   const deletedNamespaces = new Set(deleted.flatMap(({ namespaces }) => namespaces));
+  const edited = uniqueBy(
+    workloadEditsOf(plan.steps).map(({ workload }) => workload),
+    workloadPath,
+  );
   const named = new Set([
     ...steps.flatMap(({ pods = [], workload, affects }) => [
       ...pods,
@@ -21,6 +26,7 @@ export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: Reado
       ...(affects?.workloads ?? []),
     ]),
     ...deleted.flatMap(({ workloads }) => workloads),
+    ...edited.map(workloadPath),
   ]);
   const dns = dnsFacts(inventory) ?? unlistedDns(inventory, named);
   const listed = workloadFacts(inventory);
@@ -45,6 +51,10 @@ export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: Reado
   const shared = affected.size > 0 ? sharedServices(inventory) : [];
   const peers = new Set(shared.flatMap(({ behind }) => (behind.some((key) => keys.has(key)) ? behind : [])));
   const budgets = new Set([...affected].flatMap(({ budget }) => budget ?? []));
+  const withoutPods = edited.filter(
+    (workload) =>
+      workload.kind !== 'DaemonSet' && workloadKey(inventory, workload) !== dns?.key && !byKey(listed).has(workloadPath(workload)),
+  );
   return [
     ...(dns ? [dns] : []),
     ...inOrder(listed, [...affected, ...entangled(listed), ...[...peers].flatMap((key) => byKey(listed).get(key) ?? [])]).filter(
@@ -57,6 +67,7 @@ export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: Reado
           [...affected].some(({ budget, namespace }) => budget && namespace === facts.namespace && alsoSelects(budget, facts.budget))),
     ),
     ...ownerless.filter((facts) => affected.has(facts)),
+    ...withoutPods.map((workload) => factsWithoutPods(inventory, workload)),
   ];
 }
 

@@ -16,6 +16,7 @@ import { memoize } from '../../../model/memoize.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { dnsNames, dnsNamespaces, runsOnEveryNode } from '../../../kubernetes/platforms/cluster-dns.js';
+import { omit } from '../../../model/values.js';
 import { defaultToleration } from '../nodes/eviction-policy.js';
 import { POD_GRACE_PERIOD } from '../engine/timing.js';
 import { runsOnce } from '../../../kubernetes/pod-owners.js';
@@ -84,6 +85,8 @@ export interface WorkloadFacts extends Copied {
   readonly place: Place;
   readonly requestsAt: Place;
   readonly unsealedAt: Place;
+  /** Set once a step has changed the workload: the inventory that has it in this form. */
+  readonly editedIn?: Inventory;
 }
 
 /** What the static filters read. */
@@ -244,3 +247,16 @@ export function endpointFacts(inventory: Inventory, service: Service): WorkloadF
   const place = placeOf(service, 'endpoints');
   return { ...factsOf(inventory, { name, at }, endpoints), key: `endpoints of ${label}`, label, namespace, place, requestsAt: place };
 }
+
+/** A workload that has no pod until a step creates it or scales it up. */
+export const factsWithoutPods = (inventory: Inventory, workload: Workload): WorkloadFacts =>
+  factsOf(inventory, { ...omit(workload, ['budget']), replicas: 0 }, []);
+
+/** The facts of a workload in an edited inventory. Its initial pods and replicas stay. */
+export const editedFacts = memoize((inventory: Inventory) =>
+  memoize((old: WorkloadFacts): WorkloadFacts => {
+    const workload = inventory.workloads.find((one) => workloadPath(one) === old.key);
+    const facts = old.dns ? dnsFacts(inventory) : workload && factsOf(inventory, workload, old.pods);
+    return facts ? { ...facts, replicas: old.replicas, editedIn: inventory } : old;
+  }),
+);

@@ -38,9 +38,9 @@ const initialStateOf = memoize((pods: readonly Pod[]) => {
 
 /** A pod set that keeps its counts up to date. Rarely used state is allocated on demand: a run can have tens of thousands of sets. */
 export class IndexedPodSet implements PodSet {
-  readonly facts: WorkloadFacts;
+  facts: WorkloadFacts;
   readonly kind: WorkloadFacts['kind'];
-  readonly budgetPeers: readonly PodSet[];
+  budgetPeers: readonly PodSet[] = NONE;
   hostPortConflicts: readonly PodSet[] = NONE;
   budget: Budget | undefined;
   replicas: number;
@@ -54,24 +54,22 @@ export class IndexedPodSet implements PodSet {
   #all: readonly RunningPod[] | undefined;
   #healthy: number;
   #terminatingEndpoints: readonly string[] = NONE;
+  #outdated: Map<string, WorkloadFacts> | undefined;
   #failing: Set<string> | undefined;
   #listeners: Parameters<PodSet['watch']>[0][] | undefined;
   #waiting: Map<string, Cause> | undefined;
 
-  /** The set adds itself to `budgetPeers`. */
-  constructor(facts: WorkloadFacts, budgetPeers: PodSet[], hooks: PodSetHooks) {
+  constructor(facts: WorkloadFacts, hooks: PodSetHooks) {
     this.facts = facts;
     this.kind = facts.kind;
     this.budget = facts.budget;
     this.replicas = facts.replicas;
-    this.budgetPeers = budgetPeers;
     this.#hooks = hooks;
     const initial = initialStateOf(facts.pods);
     this.#byName = new Map(initial.byName);
     this.#namesByHost = initial.namesByNode && new Map(initial.namesByNode);
     this.#addresses = initial.addresses.fork();
     this.#healthy = initial.healthy;
-    budgetPeers.push(this);
     this.#changed();
   }
 
@@ -158,8 +156,8 @@ export class IndexedPodSet implements PodSet {
   add(pod: RunningPod): void {
     const previous = this.named(pod.name);
     if (!previous || previous.host !== pod.host || previous.nodeClass !== pod.nodeClass) {
-      if (previous) this.#hooks.moved(this.facts, previous, false);
-      this.#hooks.moved(this.facts, pod, true);
+      if (previous) this.#hooks.moved(this.outdatedFacts(previous) ?? this.facts, previous, false);
+      this.#hooks.moved(this.outdatedFacts(pod) ?? this.facts, pod, true);
     }
     this.#store(pod, previous);
     this.#changed();
@@ -174,7 +172,7 @@ export class IndexedPodSet implements PodSet {
     this.#addresses.lose(pod.address, cause, pod.alive && !pod.terminating);
     if (this.facts.dns && pod.readyAt === undefined) this.#deleted.push(pod);
     this.#changed();
-    this.#hooks.moved(this.facts, pod, false);
+    this.#hooks.moved(this.outdatedFacts(pod) ?? this.facts, pod, false);
   }
 
   terminate(name: string, cause: readonly Cause[]): void {
@@ -212,6 +210,17 @@ export class IndexedPodSet implements PodSet {
   removeEndpoint(address: string, cause: readonly Cause[]): void {
     this.#addresses.lose(address, cause, false);
     this.unlist(address);
+  }
+
+  outdatedFacts({ address }: RunningPod): WorkloadFacts | undefined {
+    return this.#outdated?.get(address);
+  }
+
+  /** With `hasNewTemplate`, the current pods keep the facts that they were created with. */
+  revise(facts: WorkloadFacts, hasNewTemplate: boolean): void {
+    if (hasNewTemplate) this.#outdated = new Map(this.pods.map((pod) => [pod.address, this.outdatedFacts(pod) ?? this.facts]));
+    this.facts = facts;
+    this.#changed();
   }
 
   setBudget(budget: Budget | undefined): void {

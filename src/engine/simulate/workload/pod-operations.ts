@@ -22,7 +22,7 @@ const hasAllReplicas = ({ facts }: PodSet): boolean => facts.pods.filter(({ term
  * scenario, if only briefly, so that a check of the likely scenario alone does not pass on the strength of an estimate.
  */
 function startBesideSleep({ inventory, assume }: RunContext, { set, pod }: SelectedPod, time: number): number {
-  const { facts } = set;
+  const facts = set.outdatedFacts(pod) ?? set.facts;
   const { observedStart, minStartSeconds = 0 } = facts;
   const sleep = REPLACES_AT_ONCE.has(facts.kind) && !facts.attachedVolume ? fallbackTimeOf(inventory, facts) : 0;
   if (sleep === 0 || set.pods.some(({ alive, terminating, host }) => alive && !terminating && host !== pod.host)) return time;
@@ -73,7 +73,8 @@ export function createPodOperations(parts: LifecycleParts): PodOperations {
     surge({ set, pod }, reason, time, onReady) {
       const error = population.total > 1 ? multiAttachError(set.facts, choices, clock.now) : undefined;
       const stopOld = (): void => {
-        remove({ set, pod: set.named(pod.name) ?? pod }, reason);
+        const old = set.named(pod.name);
+        if (!set.outdatedFacts(pod) || old?.terminating === false) remove({ set, pod: old ?? pod }, reason);
         onReady?.();
       };
       if (!error) return replace({ set, pod }, reason, time, stopOld);

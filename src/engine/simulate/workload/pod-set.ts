@@ -1,3 +1,4 @@
+import type { ClusterEdit } from '../../../model/cluster-edit.js';
 import type { Budget, Inventory, Pod } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
@@ -37,6 +38,7 @@ export interface EndpointHealth {
 
 /** The current pods and endpoints of one workload. */
 export interface PodSet {
+  /** Its pod template is that of new pods. */
   readonly facts: WorkloadFacts;
   readonly kind: WorkloadFacts['kind'];
   /** The current budget and desired replicas; `facts` has the initial ones. */
@@ -51,6 +53,8 @@ export interface PodSet {
   readonly version: number;
   /** Running pods that are marked not Ready because their node is: the node by pod name. */
   markedNotReady?: Map<string, string>;
+  /** The facts with the template of a pod, if a step has changed that template since. */
+  outdatedFacts(pod: RunningPod): WorkloadFacts | undefined;
   named(name: string): RunningPod | undefined;
   podsOn(host: string): readonly RunningPod[];
   /** Reports the current pods, then every change: the pod's old state with -1, and its new state with 1. */
@@ -106,6 +110,10 @@ export interface Workloads {
   readonly recordHost: (set: PodSet, host: string) => void;
   /** Sets whose operator has allowed evictions against their budget, which no longer applies. */
   readonly budgetExempt: Set<PodSet>;
+  /** Applies an edit, whose result is the given inventory. */
+  readonly applyEdit: (edit: ClusterEdit, inventory: Inventory) => void;
+  /** The current facts of every workload whose pods the scheduler counts. The same array until they change. */
+  readonly templates: () => readonly WorkloadFacts[];
   readonly reloadBudgets: (inventory: Inventory) => void;
 }
 

@@ -103,7 +103,7 @@ export function createPodTerminations(run: RunContext): PodTerminations {
       const time = terminationTime(run, set, reason);
       due.set(pod.host, Math.max(due.get(pod.host) ?? 0, clock.now + time));
       // The few requests that are sent to a pod without a preStop sleep before its endpoint is removed are a note on the cluster.
-      const responds = set.facts.dns ? time : Math.min(time, Math.max(lag, fallbackTimeOf(inventory, set.facts)));
+      const responds = set.facts.dns ? time : Math.min(time, Math.max(lag, fallbackTimeOf(inventory, set.outdatedFacts(pod) ?? set.facts)));
       clock.schedule(clock.now + responds, EVENT_RANK.world, () => set.kill(pod.name, chain));
       clock.schedule(clock.now + time, EVENT_RANK.control, () => {
         dependencies.release({ set, pod });

@@ -15,15 +15,17 @@ export const simulatedWorkloads = memoize(
 );
 
 /** Undefined for cluster DNS, and for the endpoints of a Service without a known workload. */
-export const workloadOfFacts = (inventory: Inventory, { key }: WorkloadFacts): Workload | undefined => workloadsByKey(inventory).get(key);
+export const workloadOfFacts = (inventory: Inventory, { key, editedIn }: WorkloadFacts): Workload | undefined =>
+  workloadsByKey(editedIn ?? inventory).get(key);
 
 export function servingOfFacts(inventory: Inventory, facts: WorkloadFacts): Serving | undefined {
   const workload = workloadOfFacts(inventory, facts);
-  return workload && servingOf(inventory, workload);
+  return workload && servingOf(facts.editedIn ?? inventory, workload);
 }
 
 /** Whether a new pod gets requests before it is known to listen. An input without container statuses may just have left the probes out. */
-export function isReadyBeforeServing(inventory: Inventory, facts: WorkloadFacts): boolean {
+export function isReadyBeforeServing(initial: Inventory, facts: WorkloadFacts): boolean {
+  const inventory = facts.editedIn ?? initial;
   // A drain replaces no pod of a DaemonSet.
   const workload = facts.hasContainerStatuses && facts.kind !== 'DaemonSet' && workloadOfFacts(inventory, facts);
   // Finding the Services is slower than looking at the containers.

@@ -90,7 +90,7 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   const { step, place, isPartial, isDisruptive, description } = unrecognized;
   if (step.action === 'apply') {
     const message = identified(
-      `${step.id} applies a manifest but does not specify the affected workloads: it is not simulated`,
+      `${step.id} ${step.unknownPart ?? 'applies a manifest but does not specify the affected workloads: it is not simulated'}`,
       'opaque-manifest',
       step.id,
     );

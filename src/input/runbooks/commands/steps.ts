@@ -100,7 +100,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
     const pods = selectWorkloads(effect.query, inventory).references;
     return [pods.length > 0 ? { action: 'gate', gate: 'pods-ready', pods } : { action: 'gate', gate: { command: text } }];
   }
-  const set = inventory && policySettings(effects, inventory);
+  const set = inventory && !inventory.objects?.size && policySettings(effects, inventory);
   if (set) return [{ action: 'configure', set, duration: '1s' }];
   const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
   // An operator who types a command sees the machine go down and come back.

@@ -27,7 +27,7 @@ type Work = Required<Omit<DoubtContent, 'members'>>;
 const fileAt = ({ file }: Place, { parsed }: PlanSource): Parsed => parsed.runbook?.included.get(file) ?? parsed;
 
 /** Those at a place, including the calls around them, such as that of ssh. */
-function invocationsAt(place: Place, source: PlanSource): Invocation[] {
+export function invocationsAt(place: Place, source: PlanSource): Invocation[] {
   if (source.invocations.length === 0) return [];
   const { start, end } = fileAt(place, source).source.locate(place.pointer);
   return source.invocations.filter(({ at }) => at.file === place.file && at.start < end && start < at.end);

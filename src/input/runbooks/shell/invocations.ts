@@ -2,6 +2,7 @@
 import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { shellComments, type SimpleCommand, quoteWord, formatCommand, hasUnknown } from '../../../source/shell.js';
 import type { Session, State, Script } from './state.js';
+import { inputOf } from './streams.js';
 import { scalarOf } from './variables.js';
 
 /** The variables that a script has put into the environment of its commands so far. */
@@ -47,5 +48,13 @@ export function recordInvocation(state: State, command: SimpleCommand): void {
     return [...own, ...environment, ...computed.flatMap((text) => linesComputing(script, text))];
   }
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
-  session.context.invocations.push({ at, hosts, texts, folders: [directory], directory, destination });
+  session.context.invocations.push({
+    at,
+    hosts,
+    texts,
+    folders: [directory],
+    directory,
+    destination,
+    shell: { command, input: inputOf(state), written },
+  });
 }

@@ -104,7 +104,10 @@ const referencesIn = memoize((inventory: Inventory) => memoize((step: ActionStep
 
 /** Names that match no workload or pod, and workloads whose pods are unknown. */
 export const workloadGaps: Account = (world, step) =>
-  referencesIn(world.before)(step).flatMap(({ name, field, gaps }) => gaps ?? knownNameGaps(world, name, step, field));
+  referencesIn(world.before)(step).flatMap(({ name, field, gaps }) => {
+    const isCreatedByPlan = gaps !== undefined && world.pods.findSet(name)?.facts.editedIn !== undefined;
+    return isCreatedByPlan ? [] : (gaps ?? knownNameGaps(world, name, step, field));
+  });
 
 export const rolloutGaps: Account = (world, step, batch) => {
   const gaps = workloadGaps(world, step, batch);

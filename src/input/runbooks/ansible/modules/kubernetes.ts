@@ -1,6 +1,9 @@
 /** The kubernetes.core modules, as the equivalent kubectl and helm commands. */
 import { jsonOrUndefined } from '../../../../model/values.js';
 import { hasUnknown } from '../../../../source/shell.js';
+import { isWorkloadKind } from '../../commands/programs/kubectl/objects.js';
+import { MERGING_MANAGER } from '../../objects/kubectl.js';
+import { documentsIn } from '../../objects/manifests.js';
 import { fromYaml } from '../jinja/filters.js';
 import { isUnknown, isYes, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
@@ -100,10 +103,42 @@ function manifestOf(call: Call): string {
   return written ?? contentOf(call, textOf(mappingOf(template)['path'] ?? template ?? src), template !== undefined) ?? '';
 }
 
+/** The module patches an existing object, unless it is told to apply or to replace it. */
+function verbOf({ apply, force }: Mapping): string[] {
+  if (isYes(apply)) return ['apply'];
+  return isYes(force) ? ['replace'] : ['apply', '--server-side', '--force-conflicts', `--field-manager=${MERGING_MANAGER}`];
+}
+
+/** These arguments change which objects the module edits, or how. */
+const UNREAD_ARGUMENTS = ['merge_type', 'label_selectors', 'append_hash', 'generate_name', 'delete_all', 'delete_options'];
+
+/** Runs kubectl with the objects of the k8s module as its input. Undefined unless they are known, and the input has objects too. */
+function withManifest(call: Call, verb: readonly string[]): Outcome | undefined {
+  const args = call.args();
+  if (!call.run.context.inventory?.objects?.size || UNREAD_ARGUMENTS.some((name) => name in args)) return undefined;
+  const { name, namespace, kind, api_version: apiVersion = 'v1', definition, resource_definition: given = definition } = args;
+  const documents = given === undefined || typeof given === 'string' ? documentsIn(manifestOf(call)) : listOf(given);
+  const objects = documents
+    ?.map(mappingOf)
+    .map((one) => ({ apiVersion, kind, ...one, metadata: { name, namespace, ...mappingOf(one['metadata']) } }));
+  if (!objects?.length || hasUnknown(textOf(documents))) return undefined;
+  const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
+  const awaited = isYes(args['wait']) && verb[0] !== 'delete' ? objects.filter((one) => isWorkloadKind(textOf(one.kind))) : [];
+  const timeout = `--timeout=${textOf(args['wait_timeout'] ?? WAIT_SECONDS)}s`;
+  const outcomes = [
+    runEquivalent(call, `${commandLine('kubectl', verb, '-f', '-')} <<< ${commandLine(input)}`),
+    ...awaited.map((one) =>
+      kubectl(call, 'rollout', 'status', one.kind, one.metadata.name, flag('namespace', one.metadata.namespace), timeout),
+    ),
+  ];
+  return { steps: outcomes.flatMap(({ steps }) => steps) };
+}
+
 export function object(call: Call): Outcome {
   const { kind, words, spec, labels } = objectOf(call.args());
   const manifest = call.args()['src'] ?? '-';
-  if (call.args()['state'] === 'absent') return kubectl(call, 'delete', kind ? [kind, ...words] : ['-f', manifest]);
+  if (call.args()['state'] === 'absent')
+    return (!kind && withManifest(call, ['delete'])) || kubectl(call, 'delete', kind ? [kind, ...words] : ['-f', manifest]);
   const controlled = applyManifest(call, manifestOf(call));
   if (controlled) return controlled;
   if (textOf(spec).includes('restartedAt')) return kubectl(call, 'rollout', 'restart', kind, words);
@@ -121,6 +156,8 @@ export function object(call: Call): Outcome {
   if (isYes(call.args()['wait']) && !['definition', 'resource_definition', 'src', 'template'].some((key) => key in call.args()))
     return info(call);
   if (Object.keys(spec).join() === 'replicas') return kubectl(call, 'scale', kind, words, flag('replicas', spec['replicas']));
+  const edited = withManifest(call, verbOf(call.args()));
+  if (edited) return edited;
   if (/^(?:|node|deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'apply', '-f', manifest);
   noteUnrecognized(call, call.task.module, 'cluster');
   return NOTHING;

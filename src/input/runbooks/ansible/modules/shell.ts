@@ -84,6 +84,8 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   const { action, command, affects, gate } = document;
   if (action === 'gate') return !isMapping(gate) || isRecoveryGate(gate);
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return true;
+  const editsObjects = call.task.module.startsWith('k8s') || parseCommand(command).calls.some(({ policy }) => policy);
+  if (editsObjects && call.run.context.inventory?.objects?.size) return true;
   const upgradesNode = upgradesPackages(command) && !isOutside(call, step);
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }

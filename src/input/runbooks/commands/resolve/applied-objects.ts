@@ -1,21 +1,17 @@
-/** Reads the manifests and local charts that commands apply, to learn which objects they create. */
+/** Reads the local charts that commands apply, to learn which objects they create. */
 import { entityKind } from '../../../../kubernetes/dependencies/entity.js';
 import type { CallContent, CreatedObject, RenderedWorkload } from '../../../../model/edits.js';
 import { type Call, callsOf } from '../../../../model/effects.js';
 import type { Inventory } from '../../../../model/inventory.js';
 import { actionsOf, type Plan } from '../../../../model/plan.js';
-import { openText } from '../../../../source/open.js';
 import { resolve, folderOf } from '../../../../source/paths.js';
-import { hasUnknown, simpleCommands } from '../../../../source/shell.js';
-import { apiGroupOf, isWorkload, kindOf, nameOf, objectsIn } from '../../../read/desired-object.js';
+import { simpleCommands } from '../../../../source/shell.js';
+import { apiGroupOf, isWorkload, kindOf, nameOf } from '../../../read/desired-object.js';
 import { type Json, listAt, numberAt, textAt } from '../../../../model/values.js';
 import type { Parsed } from '../../../read/fragment.js';
 import type { RepositoryFiles } from '../../runbook.js';
-import { parseArguments } from '../flags.js';
 import { localReleaseOf } from '../local-charts.js';
-import { declaredFlags } from '../program.js';
 import { programOf } from '../programs.js';
-import { KUBECTL_FLAGS } from '../programs/kubectl/kubectl.js';
 import { rewriteActions } from './rewrite.js';
 
 interface Context extends Pick<Parsed, 'renderChart'> {
@@ -25,39 +21,20 @@ interface Context extends Pick<Parsed, 'renderChart'> {
   readonly inventory: Inventory;
 }
 
-const objectOf = (value: Json, namespace: string | undefined): CreatedObject => ({
+export const createdObjectOf = (value: Json, namespace: string | undefined): CreatedObject => ({
   kind: entityKind(apiGroupOf({ value }), kindOf({ value })),
   name: nameOf({ value }),
   namespace: textAt(value, 'metadata.namespace') ?? namespace,
 });
 
-const imagesOf = (workload: Json): string[] =>
+export const templateImagesOf = (workload: Json): string[] =>
   ['initContainers', 'containers'].flatMap((list) =>
     listAt(workload, `spec.template.spec.${list}`).flatMap((container) => textAt(container, 'image') ?? []),
   );
 
-function manifestContent(words: readonly string[], { files, folders }: Context): CallContent {
-  const { all, value, has } = parseArguments(words, `${declaredFlags(KUBECTL_FLAGS)} f|filename= prune *`);
-  if (has('prune') || hasUnknown(value('namespace') ?? '')) return {};
-  const creates: CreatedObject[] = [];
-  const images: string[] = [];
-  for (const name of all('filename')) {
-    const [text] = folders.flatMap((folder) => files.read(resolve(folder, name)) ?? []);
-    const opened = text === undefined ? undefined : openText(name, text);
-    const objects = opened?.problems.length === 0 ? objectsIn({ file: name, documents: opened.documents }) : [];
-    const hasPlaceholder = objects.some(({ value: one }) =>
-      /[^\w.:-]/.test(nameOf({ value: one }) + (textAt(one, 'metadata.namespace') ?? '')),
-    );
-    if (objects.length === 0 || hasPlaceholder) return {};
-    creates.push(...objects.map((object) => objectOf(object.value, value('namespace'))));
-    images.push(...objects.filter(isWorkload).flatMap((object) => imagesOf(object.value)));
-  }
-  return { creates, images };
-}
-
 const workloadOf = (value: Json, namespace: string): RenderedWorkload => ({
-  ...objectOf(value, namespace),
-  images: imagesOf(value),
+  ...createdObjectOf(value, namespace),
+  images: templateImagesOf(value),
   replicas: numberAt(value, 'spec.replicas'),
 });
 
@@ -69,13 +46,13 @@ function chartContent(words: readonly string[], { files, folders, renderChart, i
   const objects = renderChart?.({ ...release, ...paths }, inventory.kubernetesVersion);
   if (!objects) return {};
   return {
-    creates: objects.map((value) => objectOf(value, release.namespace)),
+    creates: objects.map((value) => createdObjectOf(value, release.namespace)),
     rendered: objects.filter((value) => isWorkload({ value })).map((value) => workloadOf(value, release.namespace)),
   };
 }
 
 /** A command on another host reads that host's files. */
-const appliesFiles = ({ manifest, chart, host }: Call): boolean => host === undefined && (manifest ?? chart) !== undefined;
+const appliesFiles = ({ chart, host }: Call): boolean => host === undefined && chart !== undefined;
 
 /** Only commands of one call are read. The arguments are parsed again, because a `Call` keeps no values. */
 export function withAppliedObjects(plan: Plan, inventory: Inventory, inputs: readonly Parsed[]): Plan {
@@ -88,7 +65,7 @@ export function withAppliedObjects(plan: Plan, inventory: Inventory, inputs: rea
     if (!call || other || !appliesFiles(call) || step.command === undefined || (step.nodes ?? batch)) return undefined;
     const [command] = simpleCommands(step.command);
     if (!command || programOf(command) !== call.program) return undefined;
-    const content = (call.chart ? chartContent : manifestContent)(command.words.slice(1), context);
+    const content = chartContent(command.words.slice(1), context);
     return content.creates && [{ ...step, effects: { ...step.effects!, calls: [{ ...call, ...content }] } }];
   });
 }

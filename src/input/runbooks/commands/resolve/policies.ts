@@ -1,4 +1,4 @@
-/** Turns a change of a PodDisruptionBudget or of a webhook's failure policy into a `configure` step. */
+/** Turns a change of a PodDisruptionBudget or of a webhook's failure policy into a `configure` step, for an input that lacks the object. */
 import { dnsWorkload } from '../../../../kubernetes/procedure/site.js';
 import { matchesSelectorString } from '../../../../kubernetes/selector.js';
 import type { CommandEffects, PolicyChange } from '../../../../model/effects.js';

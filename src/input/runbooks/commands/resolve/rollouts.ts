@@ -48,7 +48,7 @@ function referencesOf(rolled: Rolled, inventory: Inventory): readonly string[] {
 const registryOf = (image: string): string | undefined => /^[^/]*[.:][^/]*(?=\/)/.exec(image)?.[0];
 
 /** The registries that a workload needs are those of its old images, so an image from another one does not count. */
-const hasNewImage = (images: readonly string[], old: readonly string[]): boolean =>
+export const hasNewImage = (images: readonly string[], old: readonly string[]): boolean =>
   images.some((image) => !old.includes(image) && old.some((other) => registryOf(other) === registryOf(image)));
 
 function withNewImages(step: ActionStep, inventory: Inventory): ActionStep[] | undefined {

@@ -1,7 +1,7 @@
 import { isRecord } from '../../model/values.js';
 import { memoize } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
-import type { Source } from '../../source/source.js';
+import type { Source } from '../source.js';
 
 /** go-yaml/yaml `resolve.go` and `decode.go` */
 const TRUE = /^(?:y|Y|yes|Yes|YES|on|On|ON)$/;

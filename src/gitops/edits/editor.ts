@@ -1,0 +1,111 @@
+/** Judges the edits of a plan in turn, each as `diff` judges the same change in a pull request. */
+import type { Rule } from '../../engine/judge/rule/rule.js';
+import { isWorkload } from '../../input/read/desired-object.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import type { ObjectEditor, EditRequest, EditingStep, EditOutcome } from '../../input/runbooks/objects/request.js';
+import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import type { Finding } from '../../model/finding.js';
+import type { Inventory } from '../../model/inventory.js';
+import { firstOf } from '../../model/list.js';
+import { lazy } from '../../model/memoize.js';
+import { identityText } from '../../model/wording.js';
+import type { ClusterChange } from '../clusters.js';
+import { clusterState } from '../cluster-state.js';
+import { workloadKey } from '../desired/workloads.js';
+import { mergeOf, whyUnjudged } from '../merge/merge.js';
+import { LISTED } from '../merge/outcome.js';
+import { shortName } from '../merge/sides.js';
+import { effectOfChange, unsimulatedEffects } from './effect.js';
+import { type LiveCluster, initialCluster, asClusterChange, clusterAfter } from './live-cluster.js';
+import { type EditedObject, editedObjectsOf } from './object-edits.js';
+
+/** These states do harm only through a later disruption, which the plan's own steps show. They are reported if the plan leaves them. */
+const LATENT = /^manifest\/(?:budget-\S+|dns-single-replica|dns-on-control-plane|webhook-single-replica)$/;
+/** These rules take the nodes as they are before the first step. */
+const ABOUT_NODES = /^manifest\/(?:pods-unschedulable|rollout-stalls)$/;
+
+const identityOf = (finding: Finding): string => `${finding.rule} ${finding.severity} ${identityText(finding)}`;
+
+function newFindings(change: ClusterChange, rules: readonly Rule[]): Finding[] {
+  const findingsOn = (side: 'base' | 'head'): Finding[] => clusterState(change, side, change.snapshot, undefined, 'all').findings(rules);
+  const found = change.changed.length === 0 ? [] : findingsOn('head');
+  const old = new Set(found.length === 0 ? [] : findingsOn('base').map(identityOf));
+  return found.filter((finding) => !old.has(identityOf(finding)));
+}
+
+/** Selectors can only be matched if the workloads have their labels, and a workload can only be compared if the input has its object. */
+function isDescribed({ inventory, objects }: LiveCluster, edits: readonly EditedObject[]): boolean {
+  const namespaces = new Set(edits.map(({ key }) => nameOfEntity(key).namespace));
+  const unobserved = new Set(edits.flatMap(({ key }) => (objects.has(key) ? [] : key)));
+  const neighbours = inventory.workloads.filter(({ namespace = 'default', kind }) => namespaces.has(namespace) && kind !== 'Pod');
+  return neighbours.every((workload) => workload.labels && !unobserved.has(workloadKey(workload)));
+}
+
+export function openEditor(inventory: Inventory, files: readonly Parsed[], rules: readonly Rule[]): ObjectEditor {
+  const initial = lazy(() => initialCluster(inventory, files));
+  const hasWorkloads = (): boolean => [...initial().objects.values()].some(isWorkload);
+  const followed: (readonly [EditRequest, EditingStep])[] = [];
+  /** Each edited object, from its first version to its last. */
+  const overall = new Map<string, EditedObject>();
+  const findings: Finding[] = [];
+  let latest: LiveCluster | undefined;
+  const current = (): LiveCluster => latest ?? initial();
+
+  function commit(edits: readonly EditedObject[], change = asClusterChange(current(), edits)): void {
+    latest = clusterAfter(current(), change, edits);
+    for (const edit of edits) overall.set(edit.key, { ...edit, before: (overall.get(edit.key) ?? edit).before });
+  }
+
+  function catchUp(): void {
+    for (const [request, { place }] of followed.splice(0)) {
+      const edits = editedObjectsOf(request, current().objects, place);
+      if (edits) commit(edits);
+    }
+  }
+
+  function edit(request: EditRequest, { place, followsNodeChange }: EditingStep): EditOutcome | undefined {
+    if (!hasWorkloads()) return undefined;
+    catchUp();
+    const edits = editedObjectsOf(request, current().objects, place);
+    if (!edits || !isDescribed(current(), edits)) return undefined;
+    const requested = asClusterChange(current(), edits);
+    const found = newFindings(requested, rules);
+    const uncertain = found.filter(({ rule }) => followsNodeChange && ABOUT_NODES.test(rule));
+    for (const finding of found)
+      if (!uncertain.includes(finding)) findings.push({ ...finding, evidence: [{ ...finding.evidence[0], place }] });
+
+    const rejected = new Set(mergeOf(requested).objects.flatMap(({ action, object }) => (action === 'reject' ? object : [])));
+    const accepted = edits.filter(({ key }) => !rejected.has(shortName(key)));
+    const change = rejected.size === 0 ? requested : asClusterChange(current(), accepted);
+    commit(accepted, change);
+    const effect = effectOfChange(change);
+    const { unjudged, listed } = unjudgedParts(change, accepted);
+    return {
+      edit: effect,
+      ids: accepted.map(({ key }) => key),
+      unjudged: [...unjudged, ...(uncertain.length > 0 ? ['whether the new pods fit on the nodes that the plan has changed'] : [])],
+      unsimulated: unsimulatedEffects(change, effect),
+      listed,
+    };
+  }
+
+  function allFindings(): Finding[] {
+    if (!findings.some(({ rule }) => LATENT.test(rule))) return findings;
+    catchUp();
+    const lasting = new Set(newFindings(asClusterChange(initial(), [...overall.values()]), rules).map(identityOf));
+    return findings.filter((finding) => !LATENT.test(finding.rule) || lasting.has(identityOf(finding)));
+  }
+
+  return { edit, follow: (request, step) => void followed.push([request, step]), findings: allFindings };
+}
+
+function unjudgedParts(change: ClusterChange, edits: readonly EditedObject[]): Pick<EditOutcome, 'unjudged' | 'listed'> {
+  const unjudged = new Set(edits.flatMap(({ guesses = [] }) => guesses));
+  const listed = new Set<string>();
+  for (const { key, uncompared = [] } of edits) {
+    const reason = change.changed.includes(key) ? whyUnjudged(change, key) : undefined;
+    if (reason !== undefined) unjudged.add(reason);
+    if (uncompared.length > 0) listed.add(`${shortName(key)}: ${firstOf(uncompared, LISTED)}, which the snapshot lacks`);
+  }
+  return { unjudged: [...unjudged], listed: [...listed] };
+}

@@ -1,0 +1,65 @@
+/** What `kubectl patch` and `kubectl set` make of an object. Flags follow `kubectl SUBCOMMAND --help` of 1.34. */
+import { immutableJSONPatch, type JSONPatchDocument } from 'immutable-json-patch';
+import { mergePatched, patched } from '../../../kubernetes/patch.js';
+import { matchesWildcard } from '../../../model/pattern.js';
+import { tokens } from '../../../model/place.js';
+import { type Json, isList, unlessThrows, isRecord, recordOf, stringOf, fieldOf, listAt, textAt } from '../../../model/values.js';
+import type { Arguments } from '../commands/flags.js';
+
+/** Undefined if kubectl would fail, or if the change needs a field that the input lacks. */
+export type ObjectChange = (object: Json) => Json | undefined;
+
+export function patchChange(body: unknown, type: string): ObjectChange | undefined {
+  if (type === 'json' && isList(body)) return (object) => unlessThrows(() => body.reduce(applyOperation, object));
+  if (!isRecord(body)) return undefined;
+  if (type === 'merge') return (object) => mergePatched(object, body);
+  return type === 'strategic' ? (object) => patched(object, body) : undefined;
+}
+
+/** The library accepts the removal of a missing field, which the API server refuses. */
+function applyOperation(object: Json, operation: unknown): Json {
+  const { op, path } = recordOf(operation);
+  const target = tokens(stringOf(path)).reduce<unknown>(
+    (parent, key) => (isList(parent) ? parent[Number(key)] : fieldOf(parent, key)),
+    object,
+  );
+  if ((op === 'remove' || op === 'replace') && target === undefined) throw new RangeError('the patch names a missing field');
+  return immutableJSONPatch(object, [operation] as JSONPatchDocument);
+}
+
+/** Patches the containers that a pattern selects. */
+function containerChange(pattern: string, patch: Json, lists: readonly string[] = ['containers']): ObjectChange {
+  return (object) => {
+    const entries = lists.flatMap((field) => {
+      const names = listAt(object, `spec.template.spec.${field}`).map((container) => textAt(container, 'name') ?? '');
+      const selected = names.filter((name) => matchesWildcard(name, pattern));
+      return selected.length === 0 ? [] : [[field, selected.map((name) => ({ name, ...patch }))] as const];
+    });
+    return entries.length === 0 ? undefined : patched(object, { spec: { template: { spec: Object.fromEntries(entries) } } });
+  };
+}
+
+const splitAssignment = (word: string): [string, string] => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)];
+
+function variablePatch(word: string): Json {
+  if (!word.includes('=')) return { name: word.slice(0, -1), $patch: 'delete' };
+  const [name, value] = splitAssignment(word);
+  return { name, value, valueFrom: undefined };
+}
+
+/** `assignments` are the operands such as `NAME=VALUE` and `NAME-`. */
+export function setChange(subcommand: string, assignments: readonly string[], { all, value }: Arguments): ObjectChange | undefined {
+  const containers = value('containers') ?? '*';
+  const variables = [...all('env'), ...assignments];
+  if (subcommand === 'env' && !variables.includes('-')) return containerChange(containers, { env: variables.map(variablePatch) });
+  if (subcommand === 'resources') {
+    const given = ['limits', 'requests'].filter((flag) => value(flag));
+    const resources = given.map((flag) => [flag, Object.fromEntries(value(flag)!.split(',').map(splitAssignment))]);
+    return containerChange(containers, { resources: Object.fromEntries(resources) });
+  }
+  if (subcommand !== 'image') return undefined;
+  const changes = assignments
+    .map(splitAssignment)
+    .map(([name, image]) => containerChange(name, { image }, ['initContainers', 'containers']));
+  return (object) => changes.reduce<Json | undefined>((current, change) => current && change(current), object);
+}

@@ -1,0 +1,54 @@
+/** What a step asks of the API server, and the interface of the editor that judges it. `gitops/edits/` implements that editor. */
+import type { ClusterEdit } from '../../../model/cluster-edit.js';
+import type { Finding } from '../../../model/finding.js';
+import type { Place } from '../../../model/place.js';
+import type { Json } from '../../../model/values.js';
+import type { Inventory } from '../../../model/inventory.js';
+import type { Parsed } from '../../read/fragment.js';
+
+/** An object as a command names it. The kind is spelled as in the command. */
+export interface NamedObject {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** `merge` is an apply that removes no field. */
+export type ManifestVerb = 'apply' | 'merge' | 'create' | 'replace' | 'delete';
+
+/** `namespace` is undefined for that of the kubeconfig context. */
+export type EditRequest = { readonly namespace: string | undefined } & (
+  | { readonly verb: ManifestVerb; readonly manifests: readonly Json[] }
+  | { readonly verb: 'delete'; readonly named: readonly NamedObject[] }
+  /** `change` returns undefined if it cannot be applied to the object. */
+  | { readonly verb: 'patch'; readonly named: readonly NamedObject[]; readonly change: (object: Json) => Json | undefined }
+);
+
+export interface EditOutcome {
+  readonly edit: ClusterEdit;
+  /** The ids of the objects that the request names. */
+  readonly ids: readonly string[];
+  /** What was not judged, as phrases. */
+  readonly unjudged: readonly string[];
+  /** What is not simulated for later steps that stop pods, as phrases. */
+  readonly unsimulated: readonly string[];
+  /** The changed settings of applications, which are not judged and are no doubt. */
+  readonly listed: readonly string[];
+}
+
+export interface EditingStep {
+  readonly place: Place;
+  /** An earlier step has added nodes, or changed which pods they accept. */
+  readonly followsNodeChange: boolean;
+}
+
+/** The objects of one cluster, as the steps of one plan change them in turn. */
+export interface ObjectEditor {
+  /** Undefined if the input lacks an object that the request needs. */
+  readonly edit: (request: EditRequest, step: EditingStep) => EditOutcome | undefined;
+  /** Records a change that another action simulates, such as `scale`. */
+  readonly follow: (request: EditRequest, step: EditingStep) => void;
+  /** The harms of all edits. */
+  readonly findings: () => Finding[];
+}
+
+export type OpenEditor = (inventory: Inventory, files: readonly Parsed[]) => ObjectEditor;

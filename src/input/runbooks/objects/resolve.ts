@@ -1,0 +1,164 @@
+/** Gives each step that edits objects its effect, and adds what the controllers then do. */
+import { nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
+import { hasTrait } from '../../../model/actions.js';
+import type { ClusterEdit } from '../../../model/cluster-edit.js';
+import type { CallContent } from '../../../model/edits.js';
+import { type Call, callsOf } from '../../../model/effects.js';
+import type { Finding } from '../../../model/finding.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { firstOf } from '../../../model/list.js';
+import { placeOf } from '../../../model/place.js';
+import { type Step, type Action, type ActionStep, type Caveat, type Plan, everyStep, actionsOf, type Pair } from '../../../model/plan.js';
+import { omit, pick } from '../../../model/values.js';
+import { isWorkload } from '../../read/desired-object.js';
+import { isWorkloadKind } from '../commands/programs/kubectl/objects.js';
+import { createdObjectOf, templateImagesOf } from '../commands/resolve/applied-objects.js';
+import { simulatedAs, rewriteActions } from '../commands/resolve/rewrite.js';
+import { hasNewImage } from '../commands/resolve/rollouts.js';
+import { referenceOf } from '../commands/resolve/workloads.js';
+import type { PlanSource } from '../content/work-content.js';
+import { asKubeProxyRestart } from '../plan/kube-proxy.js';
+import { isEditingCall } from './kubectl.js';
+import type { EditRequest, EditOutcome, ObjectEditor } from './request.js';
+import { appliesManifest, objectCallOf, requestReader, followedRequests } from './step-requests.js';
+
+/** Each edit takes several passes over the cluster, so further ones stay doubts. The project's own limit. */
+const MAX_EDITS = 100;
+const NAMED = 3;
+const CHANGES_NODES: ReadonlySet<Action> = new Set<Action>(['add', 'replace', 'label', 'taint']);
+
+/** What the manifests of a request create. That is known even if the input lacks the objects. */
+function contentOf(request: EditRequest): CallContent {
+  if (!('manifests' in request) || request.verb === 'delete') return {};
+  return {
+    creates: request.manifests.map((value) => createdObjectOf(value, request.namespace)),
+    images: request.manifests.filter((value) => isWorkload({ value })).flatMap(templateImagesOf),
+  };
+}
+
+const withCalls = (step: ActionStep, replace: (call: Call) => Call | Call[]): ActionStep =>
+  step.effects
+    ? { ...step, effects: { ...step.effects, calls: callsOf(step).flatMap((call) => (isEditingCall(call) ? replace(call) : call)) } }
+    : step;
+
+/** The calls that stand for one whose edit is known: one for each object that it deletes or patches, and one for what was not judged. */
+function knownCalls(call: Call, { verb }: EditRequest, ids: readonly string[], isJudged: boolean): Call[] {
+  const ofObjects = (verb === 'delete' || verb === 'patch' ? ids : []).map((id): Call => {
+    const { kind, name, namespace } = nameOfEntity(id);
+    const namespaces = kind === 'Namespace' ? [name] : [];
+    const workloads = isWorkloadKind(kind) ? [`${namespace}/${name}`] : [];
+    const stopsPods = verb === 'delete' && namespaces.length + workloads.length > 0;
+    return {
+      program: call.program,
+      effect: stopsPods ? { kind: 'delete', namespaces, workloads } : { kind: 'inert' },
+      immediate: true,
+      objects: { verb: verb === 'delete' ? verb : 'edit', namespace, named: [{ kind, name }] },
+    };
+  });
+  const rest = omit(call, ['rolls', 'policy', 'objects', 'unreadContent']);
+  const looksDisruptive = call.networkPlugin !== undefined && call.looksDisruptive === true;
+  return [{ ...rest, effect: { kind: isJudged ? 'inert' : 'unknown' }, immediate: true, looksDisruptive }, ...ofObjects];
+}
+
+/** kubectl returns before the controllers have acted. */
+function controllerSteps(step: ActionStep, { workloads }: ClusterEdit, inventory: Inventory): ActionStep[] {
+  const reactions = workloads.flatMap(({ workload, fields, isCreated, hasNewTemplate }): Partial<ActionStep>[] => {
+    const reference = referenceOf(workload);
+    const { replicas, kind, images = [] } = workload;
+    const isScaled = fields.includes('replicas') && replicas !== undefined && kind !== 'DaemonSet';
+    const oldImages = inventory.workloads.find((one) => referenceOf(one) === reference)?.images ?? [];
+    const rollout = {
+      action: 'rollout',
+      workload: reference,
+      followsEdit: true,
+      ...(hasNewImage(images, oldImages) && { newImages: true as const }),
+    } as const;
+    return [
+      ...(isScaled ? [{ action: 'scale', workload: reference, replicas } as const] : []),
+      ...(hasNewTemplate && !isCreated ? [rollout] : []),
+    ];
+  });
+  const base = { kind: 'action', action: 'run', gates: [], unwritten: true, async: true, ...pick(step, ['at', 'onFailure']) } as const;
+  return reactions.map((fields, index) => asKubeProxyRestart(simulatedAs({ ...base, at: step.at, id: `${step.id}/${index + 1}` }, fields)));
+}
+
+const listedCaveat = (listed: readonly string[]): Caveat => ({
+  key: 'application settings',
+  severity: 'info',
+  message: `the settings of an application are not judged (${firstOf(listed, NAMED)})`,
+  advice: 'the rest of the edit is simulated',
+});
+
+function editedSteps(step: ActionStep, request: EditRequest, outcome: EditOutcome, inventory: Inventory): Step[] {
+  const { edit, ids, unjudged, listed } = outcome;
+  const {
+    gates,
+    wait,
+    workload: _workload,
+    caveats = [],
+    ...command
+  } = withCalls(step, (call) => knownCalls(call, request, ids, unjudged.length === 0));
+  const own: ActionStep = {
+    ...command,
+    action: step.action === 'apply' ? 'apply' : 'run',
+    gates: [],
+    edit,
+    caveats: [...caveats.filter(({ key }) => !key.endsWith(' content')), ...(listed.length > 0 ? [listedCaveat(listed)] : [])],
+    ...(unjudged.length > 0 && { unknownPart: `is simulated, but a part of its edit was not judged (${firstOf(unjudged, NAMED)})` }),
+  };
+  const steps = [own, ...controllerSteps(step, edit, inventory)];
+  return [...steps.slice(0, -1), { ...steps.at(-1)!, gates, ...(wait && { wait }) }];
+}
+
+/** The outermost loop or parallel group of each step. Edits are judged once and in their written order, which such a group may not keep. */
+function groupsOf({ steps }: Plan): Map<Step, Step> {
+  const groups = everyStep(steps).filter(({ kind }) => kind === 'each' || kind === 'parallel');
+  return new Map(groups.toReversed().flatMap((group) => actionsOf([group]).map((step) => [step, group])));
+}
+
+export function withEditedObjects(
+  { plan, inventory }: Pair,
+  source: PlanSource,
+  openEditor: () => ObjectEditor | undefined,
+): { plan: Plan; findings: Finding[] } {
+  const steps = actionsOf(plan.steps);
+  if (!steps.some((step) => appliesManifest(step) || objectCallOf(step))) return { plan, findings: [] };
+  const editor = openEditor();
+  const requestOf = requestReader(plan, source);
+  const groups = groupsOf(plan);
+  const editedIn = new Map<string, Step | undefined>();
+  const lastDisruption = steps.findLastIndex(({ action }) => hasTrait(action, 'affectsNodePods') || hasTrait(action, 'evictsPods'));
+  const hasCordons = inventory.nodes.some(({ unschedulable }) => unschedulable);
+  const firstNodeChange = steps.findIndex(({ action }) => CHANGES_NODES.has(action) || (hasCordons && action === 'uncordon'));
+  let position = -1;
+  let count = 0;
+
+  /** What the position of an edit in the plan leaves unknown. */
+  function unknownInPlan(step: ActionStep, { ids, unsimulated, edit }: EditOutcome): string[] {
+    const group = groups.get(step);
+    const dependsOnOrder = group?.kind === 'parallel' || (group && edit.workloads.some(({ hasNewTemplate }) => hasNewTemplate));
+    const repeated = dependsOnOrder ? ids.filter((id) => editedIn.get(id) === group) : [];
+    for (const id of ids) editedIn.set(id, group);
+    const precedesDisruption = position < lastDisruption || (group !== undefined && lastDisruption >= 0);
+    return [...repeated.map((id) => `the order of the edits of ${id}`), ...(precedesDisruption ? unsimulated : [])];
+  }
+
+  const edited = rewriteActions(plan, (step, batch) => {
+    position++;
+    if (count >= MAX_EDITS) return undefined;
+    const place = placeOf(step, step.action === 'apply' ? 'manifest' : 'command');
+    const editing = { place, followsNodeChange: firstNodeChange >= 0 && firstNodeChange < position };
+    const request = requestOf(step, (step.nodes ?? batch) !== undefined);
+    if (!request) {
+      for (const followed of followedRequests(step, inventory)) editor?.follow(followed, editing);
+      return undefined;
+    }
+    count++;
+    const read = withCalls(step, (call) => ({ ...call, ...contentOf(request) }));
+    const outcome = editor?.edit(request, editing);
+    if (!outcome) return [read];
+    return editedSteps(read, request, { ...outcome, unjudged: [...outcome.unjudged, ...unknownInPlan(step, outcome)] }, inventory);
+  });
+  const findings = editor?.findings() ?? [];
+  return { plan: edited, findings: findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name })) };
+}
