@@ -76,12 +76,11 @@ runs:
         path: ${{ runner.temp }}/premortem-${{ steps.sources.outputs.hash }}
         key: premortem-build-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.hash }}
     - id: charts
-      if: inputs.allow-remote == 'true'
       uses: actions/cache/restore@0057852bfaa89a56745cba8c7296529d2fc39830 # v4.3.0
       with:
         path: ${{ runner.temp }}/premortem-cache
-        key: premortem-charts-${{ github.run_id }}-${{ github.run_attempt }}
-        restore-keys: premortem-charts-
+        key: premortem-cache-${{ steps.sources.outputs.hash }}-${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: premortem-cache-${{ steps.sources.outputs.hash }}-
     - id: premortem
       shell: bash
       # Inputs are passed as environment variables, so that they cannot inject commands into the script.
@@ -169,7 +168,7 @@ runs:
           cp -- "$comment" "$MARKDOWN"
         fi
 
-        # Rendered manifests stay out of the cache that other pull requests can read.
+        # Other pull requests can read the cache. It keeps the charts, and the builds of committed files without credentials.
         rm -rf "$XDG_CACHE_HOME/premortem/renders"
         if [ "$(downloads)" != "$restored" ]; then echo "downloaded=true" >> "$GITHUB_OUTPUT"; fi
         {

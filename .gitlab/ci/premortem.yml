@@ -29,6 +29,10 @@ premortem:
     PREMORTEM_ALLOW_REMOTE: $[[ inputs.allow-remote ]]
     PREMORTEM_UNCOMMITTED: $[[ inputs.uncommitted ]]
     PREMORTEM_PACKAGE: '$[[ inputs.package ]]'
+  cache:
+    key: premortem
+    paths: [.premortem-cache]
+    when: always
   # shellcheck disable=SC2086 # the paths are split into separate arguments
   script:
     - |
@@ -37,6 +41,12 @@ premortem:
         echo "premortem is not installed: set the input package to a tarball or git URL of it, or choose an image that has it" >&2
         exit 2
       fi
+    # GitLab caches only paths in the checkout. A cache that was committed there is not used.
+    - |
+      XDG_CACHE_HOME=$(mktemp -d) && export XDG_CACHE_HOME
+      cache=.premortem-cache/$(echo "$PREMORTEM_PACKAGE" | cksum | cut -d ' ' -f 1)
+      if [ -d "$cache" ] && [ -z "$(git ls-files .premortem-cache)" ]; then mv "$cache" "$XDG_CACHE_HOME/premortem"; fi
+      rm -rf .premortem-cache
     - status=0 options=
     - if [ "$PREMORTEM_ALLOW_REMOTE" = true ]; then options=--allow-remote; fi
     - if [ "$PREMORTEM_UNCOMMITTED" = true ]; then options="$options --uncommitted"; fi
@@ -60,6 +70,11 @@ premortem:
     # It comes last, so that the check does not read its reports as input.
     - premortem lint --gitops $options --quiet --fail-on never -f gitlab -o gl-code-quality-report.json $reports $PREMORTEM_PATHS
       || echo 'the reports for GitLab may be incomplete' >&2
+    # Other merge requests can read the cache. It keeps the charts, and the builds of committed files without credentials.
+    - |
+      rm -rf "$XDG_CACHE_HOME/premortem/renders"
+      if [ -d "$XDG_CACHE_HOME/premortem" ]; then mkdir .premortem-cache && mv "$XDG_CACHE_HOME/premortem" "$cache"; fi
+      rm -rf "$XDG_CACHE_HOME"
     - exit "$status"
   artifacts:
     when: always

@@ -1,13 +1,14 @@
 import type { GitOpsSettings } from '../model/options.js';
+import { mayBeRunbook } from './areas/runbooks.js';
 import { neededDownloads } from './downloads.js';
 import { type Repository, SHARED, type Snapshot } from './repository.js';
 import { isDocument } from '../source/file-names.js';
 import { type ClusterChange, clusterChanges } from './clusters.js';
-import type { Deployments, RenderPolicy } from './deploy.js';
+import { type Deployments, type RenderPolicy, targetOfDeployment } from './deploy.js';
 import { renderReached, type Simulated } from './reach.js';
 import { isSnapshotOf, renderRepository } from './targets.js';
 import type { Tools } from './render/tools.js';
-import { mayAffectCluster } from './infrastructure-files.js';
+import { editsRunbook, mayAffectCluster } from './infrastructure-files.js';
 
 export interface RenderedRepository extends Repository {
   readonly deployments: Deployments;
@@ -56,18 +57,22 @@ function simulatedTargets({ snapshots, deployments }: RenderedRepository, settin
   };
 }
 
-/** With `scope` set to `reached`, builds that cannot affect the findings of the change are neither rendered nor downloaded. */
+/** The targets to render in full. Of the others, builds that cannot affect the findings are neither rendered nor downloaded. */
+export type RenderScope = 'all' | ReadonlySet<string>;
+
 export function compareRepositories(
   before: Repository,
   after: Repository,
   settings: GitOpsSettings,
   tools: Tools,
-  scope: 'reached' | 'all',
+  scope: RenderScope,
 ): RepositoryChange {
-  const isLazy = scope === 'reached' && !needsEverything(before, after);
+  const isWhole = (target: string): boolean => scope === 'all' || scope.has(target);
+  const mayPostpone = scope !== 'all' && !needsEverything(before, after);
+  const isLazy = (target: string): boolean => mayPostpone && !isWhole(target);
   const offline = { ...tools, allowRemote: false };
   const downloaded = new Set<string | undefined>();
-  const toolsOf = (id?: string): Tools => (scope === 'all' || downloaded.has(id) ? tools : offline);
+  const toolsOf = (id?: string): Tools => (scope === 'all' || downloaded.has(id) || (id && isWhole(targetOfDeployment(id))) ? tools : offline);
   try {
     for (;;) {
       const change = renderSides(before, after, settings, { isLazy, toolsOf });
@@ -78,6 +83,13 @@ export function compareRepositories(
   } finally {
     tools.close();
   }
+}
+
+/** Without its root, the folders of the base were rendered as if they were applied by hand. */
+function repairsRoot(base: Deployments, head: Deployments): boolean {
+  if (base.hasController || !head.hasController) return false;
+  const roots = new Set(head.renderings.map(({ owner }) => owner));
+  return base.gaps.some(({ owner, error }) => error !== undefined && roots.has(owner));
 }
 
 function renderSides(before: Repository, after: Repository, settings: GitOpsSettings, policy: RenderPolicy): RepositoryChange {
@@ -92,6 +104,8 @@ function renderSides(before: Repository, after: Repository, settings: GitOpsSett
   const base = render(before);
   markDamaged(base.deployments.used);
   const head = before === after ? base : render(after, base.deployments);
+  if (!policy.isRootRepaired && repairsRoot(base.deployments, head.deployments))
+    return renderSides(before, after, settings, { ...policy, isRootRepaired: true });
   base.deployments.addClustersOf(head.deployments);
   head.deployments.addClustersOf(base.deployments);
   renderReached(base.deployments, head.deployments, simulatedTargets(head, settings));
@@ -100,6 +114,7 @@ function renderSides(before: Repository, after: Repository, settings: GitOpsSett
     ...deployments.used,
     ...tree.files.filter((file) => mayAffectCluster(tree, file)),
   ]);
+  files.push(...head.tree.files.filter((file) => head.ownFiles.has(file) ? mayBeRunbook(file) : editsRunbook(file, base.tree, head.tree)));
   const links = [...head.tree.outsideLinks].filter(([link, target]) => base.tree.outsideLinks.get(link) !== target).map(([link]) => link);
   const changedFiles = new Set([...links, ...[...new Set(files)].filter((file) => base.tree.text(file) !== head.tree.text(file))].sort());
   return { base, head, settings, changedFiles, clusters: clusterChanges(base.deployments, head.deployments, head.snapshots, settings) };

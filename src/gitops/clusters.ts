@@ -17,6 +17,8 @@ import { sharedObjectFindings } from './shared-objects.js';
 /** The desired state of one cluster before and after a change. Objects are keyed by `keyOf`. */
 export interface ClusterChange {
   readonly name: string;
+  /** The targets that deploy to it, apart from the shared one. */
+  readonly targets: readonly string[];
   /** Its snapshot in the head, if it has one. */
   readonly snapshot: Snapshot | undefined;
   /** The target that was chosen for the snapshot among several that fit it. */
@@ -73,8 +75,8 @@ export function clusterChanges(
   if (bound.length + unbound.length === 0) unbound.push(UNNAMED);
   const removalOf = removalLookup(base, head, headName);
   const isHidden = hiddenLookup({ deployments: head, headName: (name) => name }, { deployments: base, headName });
-  return [...bound, ...unbound.map((name) => ({ name, snapshot: undefined, targets: [name] }))].map(({ targets, ...cluster }) => {
-    const { snapshot } = cluster;
+  return [...bound, ...unbound.map((name) => ({ name, snapshot: undefined, targets: [name] }))].map((cluster) => {
+    const { snapshot, targets } = cluster;
     const declared = (side: Targets): Map<string, DeployedObject[]> => {
       const own = withObservedNamespaces(
         targets.flatMap((target) => side.get(target) ?? []),

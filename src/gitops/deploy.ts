@@ -31,9 +31,13 @@ export interface OwnedGap extends Gap {
 
 export const deploymentId = ({ target, owner }: Pick<Task, 'target' | 'owner'>): string => `${target}\n${owner}`;
 
+export const targetOfDeployment = (id: string): string => id.slice(0, id.indexOf('\n'));
+
 export interface RenderPolicy {
   /** Postpones each run of kustomize or helm whose output cannot lead to further files. */
-  readonly isLazy: boolean;
+  readonly isLazy: (target: string) => boolean;
+  /** The head shows that a controller deploys the repository, through a root that does not build in the base. */
+  readonly isRootRepaired?: true;
   /** The tools for a `deploymentId`, or for a render outside any deployment. They differ only in `allowRemote`. */
   readonly toolsOf: (id?: string) => Tools;
 }
@@ -175,7 +179,7 @@ export class Deployments {
   }
 
   private start(task: Task): void {
-    if (!this.policy.isLazy || this.policy.toolsOf(deploymentId(task)).allowRemote) return this.render(task);
+    if (!this.policy.isLazy(task.target) || this.policy.toolsOf(deploymentId(task)).allowRemote) return this.render(task);
     const { parent, target, host, owner, place } = task;
     const settings = JSON.stringify([parent?.value.metadata, parent?.value.spec]);
     const identity = JSON.stringify([target, host, owner, place, parent?.owners, this.capabilitiesOf(target).kubernetesVersion]) + settings;
@@ -216,7 +220,7 @@ export class Deployments {
 
   private render(task: Task): void {
     const next = this.pending.find((tasks) => tasks.length > 0)?.slice(0, this.policy.toolsOf().lanes) ?? [];
-    this.startAhead(next, (build) => this.policy.isLazy && !new BuildSources([], [build], this.texts).leadsFurther(this.tree));
+    this.startAhead(next, (build) => this.policy.isLazy(task.target) && !new BuildSources([], [build], this.texts).leadsFurther(this.tree));
     const context = this.contextOf(task);
     this.complete(task, context, renderOrRecord(context, task));
   }

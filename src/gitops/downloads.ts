@@ -8,7 +8,7 @@ import { deploymentId, type Deployments, isDeployer } from './deploy.js';
 import { textsIn } from './desired/values.js';
 import type { Rendering } from './render/context.js';
 import { isBelow } from './tree.js';
-import { undeployedFiles } from './unjudged.js';
+import { undeployedFiles } from './unread-files.js';
 
 /** The kinds that cannot be judged without the workload that they select. */
 const SCALING = /^(?:PodDisruptionBudget|HorizontalPodAutoscaler)$/;

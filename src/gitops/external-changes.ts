@@ -31,14 +31,20 @@ function describe(path: string, before: unknown, after: unknown): string {
   return `spec.${path} from ${shown('before')} to ${shown('after')}`;
 }
 
+/** The changed paths below `spec` whose effect the repository does not show. */
+export function changedExternalFields(before: DesiredObject, after: DesiredObject): string[] {
+  const old = externalFields(before);
+  const now = externalFields(after);
+  return [...new Set([...old.keys(), ...now.keys()])].filter((path) => !isEqual(old.get(path), now.get(path)));
+}
+
 /** Why the change of a deployer or a source was not judged, if it was not. */
 export function externalChange(before: DesiredObject | undefined, after: DesiredObject | undefined): string | undefined {
   if (!before) return undefined;
   const subject = `${kindOf(before)} ${namespaceOf(before)}/${nameOf(before)}`;
   if (!after) return isFluxSource(before) ? `${subject} is deleted, so whatever is deployed from it is no longer updated` : undefined;
   const [old, now] = [externalFields(before), externalFields(after)];
-  const changes = [...new Set([...old.keys(), ...now.keys()])]
-    .filter((path) => !isEqual(old.get(path), now.get(path)))
+  const changes = changedExternalFields(before, after)
     .map((path) => describe(path, old.get(path), now.get(path)));
   return changes.length === 0 ? undefined : `${subject} changes ${changes.join(' and ')}, whose effect the repository does not show`;
 }

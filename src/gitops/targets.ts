@@ -134,7 +134,7 @@ export function renderRepository(
   const installations = variantsOf(appsOfApps, files).filter((unit) => !deployments.used.has(unit.values));
   deployments.deploy(selectEnvironments(tree, installations), (unit) => valuesName(unit)!);
   // What a controller stops deploying is not deployed by hand instead.
-  if (deployments.hasController || base?.hasController) return deployments;
+  if (deployments.hasController || base?.hasController || policy.isRootRepaired) return deployments;
 
   // Charts come last, because a HelmRelease or a kustomization may install them with its own values.
   const targetOf = withRivals((unit) => targetByValues(unit, names) ?? targetByPath(unit, names) ?? SHARED, units, otherUnits);

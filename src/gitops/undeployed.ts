@@ -6,7 +6,7 @@ import { problem } from '../input/read/explain/problem.js';
 import type { RepositoryChange } from './change.js';
 import { startOf } from './render/context.js';
 import { isKustomization } from './tree.js';
-import { undeployedFiles } from './unjudged.js';
+import { undeployedFiles } from './unread-files.js';
 
 function syntaxErrors({ base, head }: RepositoryChange, file: string): readonly Finding[] {
   const isManifest = head.tree.role(file) === 'invalid' || (isKustomization(file) && /^\s*[^\s#-]/m.test(head.tree.text(file) ?? ''));

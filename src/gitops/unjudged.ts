@@ -1,7 +1,6 @@
 /** Says what a change touches that was not judged. */
-import { posix } from 'node:path';
 import { yamlLines } from '../advice/repair/write.js';
-import type { Doubt } from '../model/doubt.js';
+import type { Unused } from '../model/doubt.js';
 import type { Masker } from '../model/masked.js';
 import type { Place } from '../model/place.js';
 import { memoize } from '../model/memoize.js';
@@ -11,20 +10,20 @@ import { isEqual, textAt, valueAt, type Json, recordOf, isRecord } from '../mode
 import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object.js';
 import { significantContent } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
-import { shortName, storedChanges } from './merge/sides.js';
-import { DEPLOYER_GROUP } from './render/units.js';
+import { storedChanges } from './merge/sides.js';
 import { refusalOf } from './validation/admission.js';
-import { groupBy, uniqueBy } from '../model/collections.js';
+import { groupBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
-import { matchesPath, baseName } from '../source/paths.js';
+import { baseName } from '../source/paths.js';
 import { whyUnjudged } from './merge/merge.js';
 import { changedPlace } from './blame.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
-import { type Deployments, isDeployer, type OwnedGap } from './deploy.js';
-import { externalChange, isFluxSource } from './external-changes.js';
-import { isTerraformOutput } from './infrastructure-files.js';
-import { isBelow, isKustomization } from './tree.js';
+import { isDeployer, type OwnedGap } from './deploy.js';
+import { changedExternalFields, externalChange, isFluxSource } from './external-changes.js';
+import { deploysInfrastructure } from './areas/cluster.js';
+import { deliversOnlyApplication, editsOnlyApplication, whyPartIsUnjudged } from './areas/edits.js';
+import { unreadFiles } from './unread-files.js';
 import { type Finding, UNJUDGED } from '../model/finding.js';
 import { unusedInput } from '../input/read/explain/problem.js';
 import { identified } from '../model/wording.js';
@@ -34,10 +33,9 @@ export interface Unjudged {
   readonly reason: string;
   /** The edited line, if it is known. */
   readonly place?: Place;
+  /** The edit touches nothing on which the cluster relies. It is listed, and is no doubt. */
+  readonly isOfApplication?: boolean;
 }
-
-/** The reason for a file that no deployment reads and that is no manifest, such as a README. */
-const UNSUPPORTED = 'unsupported format';
 
 /** The gaps of one side whose content the other side does not have. */
 export function differingGaps(own: readonly OwnedGap[], other: readonly OwnedGap[]): OwnedGap[] {
@@ -51,53 +49,23 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
   const { base, head, changedFiles } = change;
   const changedGaps = differingGaps(head.deployments.gaps, base.deployments.gaps);
   const gaps = [...changedGaps, ...differingGaps(base.deployments.gaps, head.deployments.gaps).filter(({ kind }) => kind === 'skipped')];
-  const unrendered = gaps.flatMap(({ place, inputs = [], files, reason }) => {
+  const unrendered = gaps.flatMap(({ place, inputs = [], files, reason, owner, hasExactObjects = false }) => {
     const direct = [place.file, ...inputs].filter((file) => changedFiles.has(file));
-    return (direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file))).map((file) => ({ file, reason }));
+    const isOfApplication = hasExactObjects && !change.clusters.some((cluster) => deploysInfrastructure(cluster, owner));
+    return (direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file))).map((file) => ({ file, reason, isOfApplication }));
   });
-  const unread = [...changedFiles].flatMap((file) => {
-    const reason = whyUnread(change, file);
-    return reason === undefined ? [] : [{ file, reason: reason === UNDEPLOYED ? whyUndeployed(head.deployments, file) : reason }];
-  });
-  const firstOfEachFile = [...groupBy([...unread, ...unrendered], ({ file }) => file).values()].map(([first]) => first!);
-  const all = [...firstOfEachFile, ...unjudgedObjects(change).map(({ file, reason }) => ({ file, reason }))];
-  return uniqueBy(all, (one) => `${one.file}\n${one.reason}`);
+  const ofFiles = oneOfEach([...unreadFiles(change), ...unrendered], ({ file }) => file);
+  const ofObjects = unjudgedObjects(change).map(({ key: _key, object: _object, ...entry }) => entry);
+  return oneOfEach([...ofFiles, ...ofObjects], ({ file, reason }) => `${file}\n${reason}`);
 }
+
+/** The first doubt of each group, or else its first entry. */
+const oneOfEach = (entries: readonly Unjudged[], keyOf: (entry: Unjudged) => string): Unjudged[] =>
+  [...groupBy(entries, keyOf).values()].map((group) => group.find(({ isOfApplication }) => !isOfApplication) ?? group[0]!);
 
 /** Whether each changed file was rendered in full. */
 export const isFullyRendered = ({ base, head, changedFiles }: RepositoryChange, unjudged: readonly Unjudged[]): boolean =>
   unjudged.length === 0 && [...changedFiles].every((file) => [base, head].some(({ deployments }) => deployments.used.has(file)));
-
-/** The changed files of the head that look deployable, and that no deployment reads. */
-export const undeployedFiles = (change: RepositoryChange): string[] =>
-  [...change.changedFiles].filter((file) => change.head.tree.kind(file) === 'file' && whyUnread(change, file) === UNDEPLOYED);
-
-function whyUnread({ base, head, settings }: RepositoryChange, file: string): string | undefined {
-  if (base.ownFiles.has(file) || head.ownFiles.has(file) || settings.exclude.some((pattern) => matchesPath(file, pattern)))
-    return undefined;
-  if (head.tree.outsideLinks.has(file)) return undefined;
-  const { tree, deployments } = head.tree.kind(file) === 'file' ? head : base;
-  const role = tree.role(file);
-  if (role === 'encrypted') return 'encrypted';
-  if (deployments.used.has(file) || role === 'input') return undefined;
-  if (isTerraformOutput(tree, file)) return 'only version bumps are read from a Terraform state, and it has none';
-  if (role === 'template') return 'a template that is not rendered';
-  const isDeployable =
-    role === 'manifest' || role === 'invalid' || isKustomization(file) || tree.charts.some((chart) => isBelow(file, chart));
-  return isDeployable ? UNDEPLOYED : UNSUPPORTED;
-}
-
-/** A build that fails has not read all that it lists, and the deployers among its files were not followed. */
-function whyUndeployed({ tree, renderings }: Deployments, file: string): string {
-  for (const { owner, context } of renderings) {
-    const error = context.gaps.find((gap) => gap.error !== undefined)?.error;
-    if (error === undefined) continue;
-    const files = [...context.used].flatMap((own) => (isKustomization(own) ? tree.list(posix.dirname(own)) : own));
-    const mayDeploy = files.some((own) => own === file || DEPLOYER_GROUP.test(tree.text(own) ?? ''));
-    if (mayDeploy) return `${shortName(owner)} may deploy it, and cannot be rendered: ${error}`;
-  }
-  return UNDEPLOYED;
-}
 
 /** `object` is undefined if the change deletes it. */
 type UnjudgedObject = Unjudged & { readonly key: string; readonly object: DesiredObject | undefined };
@@ -106,13 +74,18 @@ const unjudgedObjects = memoize((change: RepositoryChange): UnjudgedObject[] =>
   change.clusters.flatMap((cluster) =>
     cluster.changed.flatMap((key) => {
       const object = cluster.head.get(key) ?? cluster.base.get(key)!;
-      const reason = whyNotJudged(cluster, key, object);
-      if (reason === undefined) return [];
+      const cause = whyNotJudged(change, cluster, key);
+      if (cause === undefined) return [];
       const { file } = changedPlace(change, cluster, key) ?? object.place;
-      return { file, reason, key, object: cluster.head.get(key) };
+      const isUntouched = cluster.maybeOld.has(key) && !change.changedFiles.has(file);
+      return { file: (isUntouched && repairedFile(change)) || file, ...cause, key, object: cluster.head.get(key) };
     }),
   ),
 );
+
+/** A changed file of a build that failed in the base. */
+const repairedFile = ({ base, changedFiles }: RepositoryChange): string | undefined =>
+  base.deployments.gaps.flatMap(({ error, files }) => (error === undefined ? [] : files)).find((file) => changedFiles.has(file));
 
 /** Whether only the revision of a source changes, and only releases that were rendered use the source. */
 function isRenderedBump(cluster: ClusterChange, key: string): boolean {
@@ -127,13 +100,23 @@ function isRenderedBump(cluster: ClusterChange, key: string): boolean {
   return releases.length > 0 && releases.every(({ rendering }) => rendering === 'complete') && usersBy('spec.sourceRef').length === 0;
 }
 
-function whyNotJudged(cluster: ClusterChange, key: string, object: DesiredObject): string | undefined {
-  if (cluster.maybeOld.has(key)) return 'the base was not rendered, so it is unknown what changes';
-  if (cluster.ambiguous.includes(key)) return `${key} is declared more than once, and only one changed declaration was applied`;
-  if (hasUnresolvedVariables(object)) return 'a variable has no known value';
+function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, key: string): Omit<Unjudged, 'file'> | undefined {
+  const old = cluster.base.get(key);
+  const now = cluster.head.get(key);
+  const object = (now ?? old)!;
+  if (cluster.maybeOld.has(key)) return { reason: 'the base was not rendered, so it is unknown what changes' };
+  if (cluster.ambiguous.includes(key)) return { reason: `${key} is declared more than once, and only one changed declaration was applied` };
+  if (hasUnresolvedVariables(object)) return { reason: 'a variable has no known value' };
   if (isRenderedBump(cluster, key)) return undefined;
-  if (isDeployer(object) || isFluxSource(object)) return externalChange(cluster.base.get(key), cluster.head.get(key));
-  return refusalOf(cluster, 'head', key) ? undefined : whyUnjudged(cluster, key);
+  if (isDeployer(object) || isFluxSource(object)) {
+    const reason = externalChange(old, now);
+    if (reason === undefined) return undefined;
+    // The users of a deleted source are reported as broken dependencies.
+    return { reason, isOfApplication: !now || deliversOnlyApplication(clusters, key, changedExternalFields(old!, now)) };
+  }
+  if (refusalOf(cluster, 'head', key)) return undefined;
+  const reason = whyUnjudged(cluster, key) ?? whyPartIsUnjudged(cluster, key);
+  return reason === undefined ? undefined : { reason, isOfApplication: editsOnlyApplication(cluster, key) };
 }
 
 const NAMED = 10;
@@ -170,13 +153,13 @@ function withoutSecretValues(object: DesiredObject): Json {
   return kindOf(object) === 'Secret' ? { ...rest, names: Object.keys({ ...recordOf(data), ...recordOf(stringData) }) } : object.value;
 }
 
-/** The changes that may affect a cluster and were not judged, as doubts. `mask` hides the values that come from Secrets. */
-export const unjudgedDoubts = (entries: readonly Unjudged[], change: RepositoryChange, mask: Masker): Finding[] =>
-  entries
-    .filter(({ reason }) => reason !== UNSUPPORTED)
-    .map((entry) => {
-      const { file, reason, place = { file, pointer: '/0' } } = entry;
-      const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
-      const doubt: Doubt = { cause: 'unjudged-edit', content: { subject: file, texts: mask(editedTexts(entry, change)) } };
-      return unusedInput(UNJUDGED, place, message, 'not judged', { severity: 'info', doubt });
-    });
+/** A doubt for each edit, or a note for that of an application. `mask` hides the values that come from Secrets. */
+export const unjudgedFindings = (entries: readonly Unjudged[], change: RepositoryChange, mask: Masker): Finding[] =>
+  entries.map((entry) => {
+    const { file, reason, place = { file, pointer: '/0' } } = entry;
+    const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
+    const unused: Unused = entry.isOfApplication
+      ? { irrelevant: 'it concerns only an application' }
+      : { doubt: { cause: 'unjudged-edit', content: { subject: file, texts: mask(editedTexts(entry, change)) } } };
+    return unusedInput(UNJUDGED, place, message, 'not judged', { severity: 'info', ...unused });
+  });

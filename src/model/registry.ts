@@ -1,6 +1,10 @@
+import type { AddonSupportSpec } from '../generated/documents.js';
+
 /** How the programs of a platform, add-on or balancer appear in any text, before a reader has been chosen. */
 export interface ProgramSyntax {
   readonly name: string;
+  /** The names of its controllers in a cluster, by what they do for that cluster. */
+  readonly infrastructure?: Readonly<Partial<Record<NonNullable<AddonSupportSpec['area']>, readonly string[]>>>;
   /** The subcommands with which the program of this name runs kubectl. */
   readonly kubectlSubcommands?: readonly string[];
   /** A pattern for the part of a command line that precedes a credential. source/secrets/programs.ts has its building blocks. */

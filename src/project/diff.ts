@@ -12,6 +12,8 @@ import { checkOutHead, findJobEdits, jobEditRemarks, repeatInBase } from './chan
 import { doubtfulRootRemarks } from '../gitops/doubtful-roots.js';
 import type { Analysis } from './analyze.js';
 import { removedFactsRemark, changedRulesRemarks } from './changes/restore-facts.js';
+import { snapshotBasisRemarks } from './changes/snapshot-basis.js';
+import { today } from './system/today.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
 import type { View } from '../gitops/disclosure/publication.js';
 import { isFullyRendered, unjudgedRemarks } from '../gitops/unjudged.js';
@@ -34,7 +36,9 @@ export async function diffProject(base: string, head: string, given: ProjectOpti
     progress.stage('rendering manifests');
     const gitops = prepareDiff(sides.base, sides.head, options, 'reached', progress);
     const change = await analyzeChange({ ...sides, gitops, options }, progress);
-    const result = withRemarks(compareSides(change, gitops, options), change, gitops, sides);
+    const compared = withRemarks(compareSides(change, gitops, options), change, gitops, sides);
+    const basis = snapshotBasisRemarks(gitops.change, change.after, options.today ?? today());
+    const result = { ...compared, remarks: [...basis, ...compared.remarks] };
 
     const { local, published } = gitops.views;
     return { ...inView(result, local), ...(published && { published: inView(result, published) }) };
@@ -82,7 +86,7 @@ function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, options: Proje
     verdict: isInvalid ? 'no-verdict' : verdict.code,
     status: isInvalid ? 2 : status,
     differences: differences.map(gitops.attribute),
-    unjudged: [...gitops.unjudged, ...change.balancers.unjudged.map(({ file, reason }) => ({ file, reason }))],
+    unjudged: [...gitops.unjudged, ...change.balancers.unjudged].map(({ file, reason }) => ({ file, reason })),
     before: { report: before.report, sources: before.sources, unread: before.unread },
     after: { report: after.report, sources: { ...after.sources, spot }, unread: after.unread },
     failing,

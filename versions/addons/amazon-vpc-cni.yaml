@@ -11,6 +11,7 @@ spec:
   name: Amazon VPC CNI
   components: [aws-vpc-cni, vpc-cni]
   apiGroups: [crd.k8s.amazonaws.com]
+  area: network
   images: [amazon-k8s-cni]
   sameChartVersion: true
   expected: true

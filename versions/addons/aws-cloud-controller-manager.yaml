@@ -8,5 +8,6 @@ spec:
     - https://github.com/kubernetes/cloud-provider-aws/blob/master/docs/README.md#compatibility-with-kubernetes
   name: AWS cloud controller manager
   components: [aws-cloud-controller-manager]
+  area: control-plane
   images: [provider-aws/cloud-controller-manager]
   sameMinorSince: "1.20"

@@ -10,6 +10,7 @@ spec:
     - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/blob/master/charts/aws-ebs-csi-driver/Chart.yaml
   name: Amazon EBS CSI driver
   components: [aws-ebs-csi-driver]
+  area: storage
   images: [aws-ebs-csi-driver]
   newestKubernetes: "1.36"
   releases:

@@ -9,6 +9,7 @@ spec:
     - https://github.com/kubernetes-sigs/aws-efs-csi-driver/blob/master/charts/aws-efs-csi-driver/Chart.yaml
   name: Amazon EFS CSI driver
   components: [aws-efs-csi-driver]
+  area: storage
   images: [aws-efs-csi-driver]
   newestKubernetes: "1.36"
   releases:

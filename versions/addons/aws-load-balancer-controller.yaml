@@ -10,6 +10,7 @@ spec:
   name: AWS Load Balancer Controller
   components: [aws-load-balancer-controller]
   apiGroups: [elbv2.k8s.aws]
+  area: ingress
   images: [aws-load-balancer-controller]
   charts:
     - { chart: "3.0", release: "3.0" }

@@ -16,6 +16,7 @@ spec:
   name: Calico
   components: [calico, calico-node, tigera-operator]
   apiGroups: [projectcalico.org, operator.tigera.io]
+  area: network
   images: [calico/node, rancher/hardened-calico]
   otherImages: [calico/kube-controllers, calico/typha, calico/apiserver, calico/csi, tigera/operator]
   sameChartVersion: true

@@ -14,6 +14,7 @@ spec:
   name: Cilium
   components: [cilium]
   apiGroups: [cilium.io]
+  area: network
   images: [cilium/cilium]
   otherImages: [cilium/operator, cilium/operator-generic, cilium/operator-aws, cilium/operator-azure]
   sameChartVersion: true

@@ -10,6 +10,7 @@ spec:
     - https://github.com/kubernetes/autoscaler/pull/4990
   name: Cluster Autoscaler
   components: [cluster-autoscaler]
+  area: nodes
   images: [cluster-autoscaler]
   tested: true
   sameMinorSince: "1.12"

@@ -9,6 +9,7 @@ spec:
   name: Contour
   components: [contour]
   apiGroups: [projectcontour.io]
+  area: ingress
   images: [projectcontour/contour]
   newestKubernetes: "1.36"
   releases:

@@ -9,6 +9,7 @@ spec:
     - https://github.com/kubernetes-csi/csi-driver-nfs/blob/master/README.md
   name: NFS CSI driver
   components: [csi-driver-nfs]
+  area: storage
   images: [sig-storage/nfsplugin]
   sameChartVersion: true
   newestKubernetes: "1.36"

@@ -8,6 +8,7 @@ spec:
     - https://github.com/kubernetes-sigs/descheduler/blob/master/README.md#compatibility-matrix
   name: Descheduler
   components: [descheduler]
+  area: maintenance
   images: [descheduler/descheduler]
   sameChartVersion: true
   tested: true

@@ -9,6 +9,7 @@ spec:
   name: Envoy Gateway
   components: [envoy-gateway, gateway-helm]
   apiGroups: [gateway.envoyproxy.io]
+  area: ingress
   images: [envoyproxy/gateway]
   newestKubernetes: "1.36"
   releases:

@@ -9,6 +9,7 @@ spec:
     - https://github.com/kubernetes-sigs/external-dns/issues/2168
   name: ExternalDNS
   components: [external-dns]
+  area: dns
   images: [external-dns]
   newestKubernetes: "1.36"
   releases:

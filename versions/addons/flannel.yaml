@@ -10,6 +10,7 @@ spec:
     - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: Flannel
   components: [flannel]
+  area: network
   images: [flannel-io/flannel, flannel/flannel, coreos/flannel, flannelcni/flannel, rancher/hardened-flannel]
   sameChartVersion: true
   newestKubernetes: "1.36"

@@ -14,6 +14,7 @@ spec:
   name: Gatekeeper
   components: [gatekeeper]
   apiGroups: [gatekeeper.sh]
+  area: admission
   images: [openpolicyagent/gatekeeper]
   sameChartVersion: true
   newestKubernetes: "1.36"

@@ -11,6 +11,7 @@ spec:
     - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: ingress-nginx
   components: [ingress-nginx]
+  area: ingress
   images:
     - ingress-nginx/controller
     - ingress-nginx/controller-chroot

@@ -9,6 +9,7 @@ spec:
     - https://github.com/MicrosoftDocs/azure-aks-docs/blob/main/articles/aks/istio-support-policy.md
   name: Istio add-on for AKS
   provider: AKS
+  area: network
   images: [mcr.microsoft.com/oss/istio/pilot, mcr.microsoft.com/oss/v2/istio/pilot]
   otherImages: [istio/install-cni]
   newestKubernetes: "1.36"

@@ -12,6 +12,7 @@ spec:
   name: Istio
   components: [istio, istiod]
   apiGroups: [istio.io]
+  area: network
   images: [istio/pilot, istio-release/pilot, registry.istio.io/release/pilot, istio/release/pilot]
   excludedImages: [mcr.microsoft.com/oss/istio/pilot, mcr.microsoft.com/oss/v2/istio/pilot]
   otherImages: [istio/install-cni]

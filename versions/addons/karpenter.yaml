@@ -11,6 +11,7 @@ spec:
   name: Karpenter
   components: [karpenter]
   apiGroups: [karpenter.sh, karpenter.k8s.aws]
+  area: nodes
   images: [karpenter/controller]
   excludedImages: [aks/karpenter/controller]
   sameChartVersion: true

@@ -9,6 +9,7 @@ spec:
     - https://github.com/kubereboot/website/blob/main/content/en/docs/installation.md
   name: kured
   components: [kured]
+  area: maintenance
   images: [kubereboot/kured, weaveworks/kured]
   expected: true
   newestKubernetes: "1.36"

@@ -10,6 +10,7 @@ spec:
   name: Kyverno
   components: [kyverno]
   apiGroups: [kyverno.io]
+  area: admission
   images: [kyverno/kyverno]
   otherImages: [kyverno/background-controller, kyverno/cleanup-controller, kyverno/reports-controller]
   newestKubernetes: "1.36"

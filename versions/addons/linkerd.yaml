@@ -10,6 +10,7 @@ spec:
   name: Linkerd
   components: [linkerd, linkerd-control-plane]
   apiGroups: [linkerd.io]
+  area: network
   images: [linkerd/controller]
   otherImages: [linkerd/policy-controller]
   tagPrefix: stable-

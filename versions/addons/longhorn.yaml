@@ -12,6 +12,7 @@ spec:
   name: Longhorn
   components: [longhorn]
   apiGroups: [longhorn.io]
+  area: storage
   images: [longhorn-manager, longhornio/longhorn-manager]
   sameChartVersion: true
   newestKubernetes: "1.36"

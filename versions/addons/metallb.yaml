@@ -11,6 +11,7 @@ spec:
   name: MetalLB
   components: [metallb]
   apiGroups: [metallb.io]
+  area: network
   images: [metallb/controller]
   otherImages: [metallb/speaker, metallb/frr-k8s]
   sameChartVersion: true

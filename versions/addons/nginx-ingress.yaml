@@ -8,6 +8,7 @@ spec:
     - https://github.com/nginx/documentation/blob/main/content/includes/nic/compatibility-tables/nic-k8s.md
     - https://github.com/nginx/kubernetes-ingress/issues/1832
   name: F5 NGINX Ingress Controller
+  area: ingress
   images: [nginx/nginx-ingress, nginx-ic/nginx-plus-ingress, nginx-ic-nap/nginx-plus-ingress]
   tested: true
   newestKubernetes: "1.36"

@@ -10,6 +10,7 @@ spec:
   name: Rook
   components: [rook, rook-ceph]
   apiGroups: [ceph.rook.io]
+  area: storage
   images: [rook/ceph]
   otherImages: [cephcsi/cephcsi, cephcsi/ceph-csi-operator]
   sameChartVersion: true

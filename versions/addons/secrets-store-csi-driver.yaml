@@ -10,6 +10,7 @@ spec:
   name: Secrets Store CSI Driver
   components: [secrets-store-csi-driver]
   apiGroups: [secrets-store.csi.x-k8s.io]
+  area: storage
   images: [csi-secrets-store/driver]
   sameChartVersion: true
   newestKubernetes: "1.36"

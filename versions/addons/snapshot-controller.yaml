@@ -11,6 +11,7 @@ spec:
     - https://github.com/rancher/rke2/blob/master/scripts/build-images
   name: CSI snapshot controller
   components: [snapshot-controller]
+  area: storage
   images: [sig-storage/snapshot-controller, rancher/hardened-snapshot-controller]
   newestKubernetes: "1.36"
   releases:

@@ -13,6 +13,7 @@ spec:
   name: Traefik
   components: [traefik]
   apiGroups: [traefik.io]
+  area: ingress
   images: [traefik, rancher/hardened-traefik]
   newestKubernetes: "1.36"
   releases:

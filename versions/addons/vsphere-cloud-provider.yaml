@@ -8,6 +8,7 @@ spec:
     - https://github.com/kubernetes/cloud-provider-vsphere/blob/master/README.md#compatibility-with-kubernetes
   name: vSphere cloud provider
   components: [vsphere-cpi]
+  area: control-plane
   images: [cloud-pv-vsphere/cloud-provider-vsphere]
   sameChartVersion: true
   sameMinorSince: "1.29"

@@ -10,6 +10,7 @@ spec:
     - https://github.com/rajch/weave/blob/master/README.md
   name: Weave Net
   components: [weave-net]
+  area: network
   images: [weaveworks/weave-kube]
   otherImages: [weaveworks/weave-npc]
   retired:

@@ -12,7 +12,7 @@ import type { Unjudged } from '../unjudged.js';
 import { assessPlatformBump, bundleRemarks, checkBundles } from './bundles.js';
 import { chartBumps, NOT_RENDERED } from './chart-values.js';
 import { checkVersions } from './checks.js';
-import { clusterOf } from './clusters.js';
+import { bumpedCluster } from './clusters.js';
 import { componentBumps } from './components.js';
 import { type DeclaredSides, parsedFile } from './declared.js';
 import { type Bump, coversControlPlane, findBumps, minorsBetween, productOf, withoutPrefix } from './find.js';
@@ -53,6 +53,11 @@ export function versionBumps(change: RepositoryChange, sides: DeclaredSides): De
       ...byFile.flatMap(([file, own]) => unjudgedParts(change, file, own, planned)),
       ...planned.flatMap(({ unjudged }) => unjudged),
       ...published.unjudged,
+      ...outcomes.flatMap(({ bump, rollout }) =>
+        'notSimulated' in rollout && parseVersion(bump.version)
+          ? { file: bump.place.file, place: bump.place, reason: `the rollout of ${bump.subject}: ${rollout.notSimulated}` }
+          : [],
+      ),
     ],
     remarks: [
       ...outcomes.map(({ bump, rollout }) => describe(bump, rollout)),
@@ -84,7 +89,7 @@ const simulationComparesVersions = ({ scope, snapshot }: Bump, rollout: Rollout)
 /** Findings from the repository alone, for what the simulation does not cover. */
 function staticFindings(bump: Bump, rollout: Rollout, sides: DeclaredSides, change: RepositoryChange, rules: readonly Rule[]): Finding[] {
   if (simulationComparesVersions(bump, rollout)) return [];
-  const cluster = change.clusters.find(({ snapshot }) => snapshot && snapshot === bump.snapshot) ?? clusterOf(bump, sides.head, change);
+  const cluster = bumpedCluster(bump, sides.head, change);
   return [
     ...(bump.newImage === undefined ? checkVersions(bump, sides) : []),
     ...(cluster ? apisRemovedByBump(bump, cluster) : []),

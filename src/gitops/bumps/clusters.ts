@@ -1,8 +1,9 @@
 /** Relates declared versions to the clusters that manifests are deployed to. */
-import type { RepositoryChange } from '../change.js';
+import type { RenderScope, RepositoryChange } from '../change.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DeclaredVersion } from './declared.js';
-import { coversControlPlane, minorsBetween } from './find.js';
+import { SHARED } from '../repository.js';
+import { type Bump, coversControlPlane, minorsBetween } from './find.js';
 
 /** The control-plane version that a repository declares for each cluster. */
 export type ClusterVersions = ReadonlyMap<ClusterChange, string>;
@@ -19,6 +20,16 @@ export function clusterOf(
   const isOnly = clusters.length === 1 && all.every((other) => other.tool !== tool || other.cluster === cluster);
   return clusters.find(({ name }) => names.includes(name)) ?? (isOnly ? clusters[0] : undefined);
 }
+
+/** A version bump concerns every object of its cluster. If that cluster is not known, it may be any. */
+export function scopeOfBumps(bumps: readonly Bump[], all: readonly DeclaredVersion[], change: RepositoryChange): RenderScope {
+  const clusters = bumps.map((bump) => bumpedCluster(bump, all, change));
+  if (clusters.length === 0 || !clusters.every((cluster) => cluster !== undefined)) return 'all';
+  return new Set([SHARED, ...clusters.flatMap(({ targets }) => targets)]);
+}
+
+export const bumpedCluster = (bump: Bump, all: readonly DeclaredVersion[], change: RepositoryChange): ClusterChange | undefined =>
+  change.clusters.find(({ snapshot }) => snapshot && snapshot === bump.snapshot) ?? clusterOf(bump, all, change);
 
 /** A cluster whose declarations disagree on the minor version has none. */
 export function clusterVersions(change: RepositoryChange, all: readonly DeclaredVersion[]): ClusterVersions {

@@ -8,7 +8,7 @@ import { token, tokens } from '../../model/place.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, namespaceOf } from '../../input/read/desired-object.js';
 import { isPodAutoscaler, scaleTargetOf } from '../desired/replicas.js';
 import { changedValues } from '../desired/values.js';
-import { listAt, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
+import { isEqual, listAt, recordAt, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import { type MergeSide, shortName } from './sides.js';
 
 /** An edge, or one to a part of its target, such as a key. */
@@ -27,7 +27,7 @@ export const placeIn = ({ place }: DesiredObject, path: readonly (string | numbe
 export const manifestNeeds = (side: MergeSide, before: MergeSide): Need[] => [
   ...keyNeeds(side),
   ...targetPortNeeds(side, before),
-  ...versionNeeds(side),
+  ...versionNeeds(side, before),
   ...[...side.objects.values()].flatMap((object) => [...fluxNeeds(object), ...namedNeeds(object, before), ...scaleNeeds(object)]),
 ];
 
@@ -84,8 +84,9 @@ function targetPortNeeds({ inventory }: MergeSide, before: MergeSide): Need[] {
 }
 
 /** A custom resource can be applied only in a version that its definition serves. */
-function versionNeeds({ objects }: MergeSide): Need[] {
-  const definitions = [...objects.values()].filter((object) => kindOf(object) === 'CustomResourceDefinition');
+function versionNeeds({ objects }: MergeSide, before: MergeSide): Need[] {
+  const declared = [...objects.values()].filter((object) => kindOf(object) === 'CustomResourceDefinition');
+  const definitions = declared.map((one) => (one.delivery.update === 'never' && before.objects.get(keyOf(one))) || one);
   if (definitions.length === 0) return [];
   const byKind = new Map(definitions.map((one) => [`${textAt(one.value, 'spec.group')} ${textAt(one.value, 'spec.names.kind')}`, one]));
   return [...objects].flatMap(([from, object]): Need[] => {
@@ -95,7 +96,8 @@ function versionNeeds({ objects }: MergeSide): Need[] {
     const [to, part] = [keyOf(definition), textAt(object.value, 'apiVersion')?.split('/')[1] ?? ''];
     const need = { from, to, ...STATED, when: 'request', via: 'apiVersion', part, place: placeIn(object, ['apiVersion']) } as const;
     const isServed = versions.some((version) => textAt(version, 'name') === part && valueAt(version, 'served') !== false);
-    return [isServed ? need : { ...need, problem: `${to} does not serve the version ${part}` }];
+    const cause = isEqual(definition.value, objects.get(to)?.value) ? '' : ', because its deployer does not update it';
+    return [isServed ? need : { ...need, problem: `${to} does not serve the version ${part}${cause}` }];
   });
 }
 

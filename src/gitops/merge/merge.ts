@@ -119,6 +119,14 @@ function withDeclaredKinds(effect: ObjectEffect, cluster: ClusterChange): Object
   return { ...effect, object: rename(object), details: details.map(rename), ...(cascades && { cascades: cascades.map(rename) }) };
 }
 
+/** Whether the pace of a rollout depends on a feature gate, and is therefore not simulated. */
+export function usesGatedLimit(cluster: ClusterChange, key: string): boolean {
+  const old = cluster.base.get(key);
+  const now = cluster.head.get(key);
+  if (!old || !now || !gatedLimit(now)) return false;
+  return gatedLimit(now) !== gatedLimit(old) || mergeOf(cluster).restarts.some((restart) => restart.key === key);
+}
+
 /** Why the change of an object was not fully judged. Undefined if it was. */
 export function whyUnjudged(cluster: ClusterChange, key: string): string | undefined {
   const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
@@ -137,10 +145,8 @@ export function whyUnjudged(cluster: ClusterChange, key: string): string | undef
   const unresolved = unmetNeedsOf(cluster).flatMap(({ need, failure }) =>
     failure === 'unknown' && (providers.get(need.from)?.key ?? need.from) === key ? [shortName(need.to)] : [],
   );
-  const limit = old && now && gatedLimit(now);
-  const usesLimit = limit && (limit !== gatedLimit(old) || mergeOf(cluster).restarts.some((restart) => restart.key === key));
   const reasons = [
-    ...(usesLimit ? [`${limit}, which stops several pods at once if its feature gate is on`] : []),
+    ...(usesGatedLimit(cluster, key) ? [`${gatedLimit(object)}, which stops several pods at once if its feature gate is on`] : []),
     ...(unknown.length > 0 ? [firstOf(fieldNames(unknown), LISTED)] : []),
     ...(needSnapshot.length > 0 && !cluster.snapshot ? [`${firstOf(fieldNames(needSnapshot), LISTED)} without a snapshot`] : []),
     ...(unresolved.length > 0 ? [`the existence of ${firstOf([...new Set(unresolved)], LISTED)}`] : []),

@@ -34,7 +34,7 @@ export interface Provider {
 }
 
 export interface MergeSide {
-  readonly objects: ReadonlyMap<string, DesiredObject>;
+  readonly objects: ClusterChange['head'];
   readonly applied: Applied;
   /** Undefined if neither manifests nor a snapshot state anything. */
   readonly inventory: Inventory | undefined;

@@ -24,6 +24,8 @@ export interface Gap {
   readonly error?: string;
   /** No object is missing from the result because of it. */
   readonly hasAllObjects?: true;
+  /** The objects are also as they will be deployed. Only a hook or a check was left out. */
+  readonly hasExactObjects?: true;
   /** What was left out is a chart that was not downloaded. */
   readonly isRemoteChart?: true;
   /** The program that would render it is not installed, so a change of it fails the check. */

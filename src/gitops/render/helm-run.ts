@@ -90,6 +90,7 @@ function renderUnpacked(
       place,
       kind: 'skipped',
       hasAllObjects: true,
+      hasExactObjects: true,
       reason: 'the values schema refers to other documents, which are not read',
       content: release.values,
       inputs: release.inputs,

@@ -7,7 +7,7 @@ import { isRecord, type Json, listAt, omit, textAt, textsAt } from '../../model/
 import { parseYaml } from '../../source/yaml/parse.js';
 import { omitsObjects, type RenderContext, skip, startOf } from './context.js';
 import { withDigests } from './secret-generator.js';
-import { RenderError, type StagedFiles } from './tools.js';
+import { READS_REMOTE, RenderError, type StagedFiles } from './tools.js';
 import { joinPath } from '../tree.js';
 
 export interface ObjectName {
@@ -127,6 +127,11 @@ export function localReference(stage: Stage, file: string, target: string): stri
   return `./${staged.startsWith(`${folder}/`) ? staged.slice(folder.length + 1) : posix.relative(`/${folder}`, `/${staged}`)}`;
 }
 
+function remoteReference({ files }: Stage, reference: string): string {
+  files.set(READS_REMOTE, '');
+  return reference;
+}
+
 function skipDownload({ gaps }: Stage, file: string, what: string, content: string): [] {
   gaps.push({ place: startOf(file), kind: 'skipped', needsDownload: true, reason: `a remote ${what} needs --allow-remote`, content });
   return [];
@@ -137,7 +142,7 @@ function rewriteResource(stage: Stage, file: string, reference: string): string[
   if (REMOTE.test(reference) && stage.tree.kind(target) === 'missing') {
     const isWeb = /^(?:https?:\/\/|github\.com\/)/.test(reference) && !reference.includes('/..');
     if (!isWeb) return skip(stage, startOf(file), 'a remote base is not an HTTP(S) URL', reference);
-    return stage.tools.allowRemote ? [reference] : skipDownload(stage, file, 'base', reference);
+    return stage.tools.allowRemote ? [remoteReference(stage, reference)] : skipDownload(stage, file, 'base', reference);
   }
   stageResource(stage, target);
   return [localReference(stage, file, target)];
@@ -146,7 +151,7 @@ function rewriteResource(stage: Stage, file: string, reference: string): string[
 function rewritePath(stage: Stage, file: string, reference: string): string {
   const target = resolveReference(file, reference);
   if (/^https?:/.test(reference)) {
-    if (stage.tools.allowRemote && !reference.includes('/..')) return reference;
+    if (stage.tools.allowRemote && !reference.includes('/..')) return remoteReference(stage, reference);
     skipDownload(stage, file, 'file', reference);
   }
   stageFile(stage, target);

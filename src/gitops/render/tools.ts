@@ -34,6 +34,9 @@ export class NoTimeLeft extends TimedOut {}
 
 export type StagedFiles = Map<string, string | Uint8Array>;
 
+/** The name of an empty staged file, which says that the build reads a remote base or file. Its result is never cached. */
+export const READS_REMOTE = 'reads-remote';
+
 const decode = memoize((bytes: Uint8Array): string => new TextDecoder().decode(bytes));
 
 /** The content of a staged file as text. Empty if there is no such file. */

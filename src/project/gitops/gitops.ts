@@ -7,7 +7,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { identityOf } from '../../engine/judge/findings/fingerprint.js';
 import { versionBumps } from '../../gitops/bumps/bumps.js';
-import { clusterVersions } from '../../gitops/bumps/clusters.js';
+import { clusterVersions, scopeOfBumps } from '../../gitops/bumps/clusters.js';
 import { declaredSides } from '../../gitops/bumps/declared.js';
 import { isAtBump } from '../../gitops/bumps/plan.js';
 import { changedSince } from '../changes/git.js';
@@ -20,14 +20,14 @@ import type { Repository } from '../../gitops/repository.js';
 import { CommandError } from '../../model/command-error.js';
 import { shortName } from '../../gitops/merge/sides.js';
 import { changedPlace, changedSubject } from '../../gitops/blame.js';
-import { compareRepositories, type RepositoryChange } from '../../gitops/change.js';
+import { compareRepositories, type RenderScope, type RepositoryChange } from '../../gitops/change.js';
 import { desiredState, type DesiredState, withMoreFindings } from './desired-state.js';
 import { cachingParser, type Parser } from '../../gitops/parser.js';
 import { openRepository } from './repository.js';
 import { lendSnapshots } from './shared-snapshot.js';
 import { InstalledTools } from './tools.js';
 import { FolderTree } from './tree.js';
-import { type Unjudged, unjudgedDoubts, unjudgedFiles, unjudgedRemarks } from '../../gitops/unjudged.js';
+import { type Unjudged, unjudgedFiles, unjudgedFindings, unjudgedRemarks } from '../../gitops/unjudged.js';
 import { indexedFiles } from '../changes/stored-files.js';
 import { createViews, type Views } from '../../gitops/disclosure/publication.js';
 import type { Progress } from '../../model/progress.js';
@@ -64,15 +64,15 @@ export function prepareDiff(
   const listsPaths = before.settings.clusters.some(({ paths }) => paths.length > 0);
   const settings = { exclude, clusters: listsPaths ? clusters : clusters.map((cluster) => ({ ...cluster, paths: [] })) };
   const tools = new InstalledTools(options, progress);
-  const compare = (wanted: typeof scope) => {
+  const compare = (wanted: RenderScope) => {
     const change = compareRepositories(before, after, settings, tools, wanted);
     const declared = declaredSides(change);
     return { change, declared, derived: versionBumps(change, declared) };
   };
-  const first = compare(scope);
-  // A version bump concerns every object of its cluster.
+  const first = compare(scope === 'all' ? scope : new Set());
   const isPartial = tools.allowRemote || first.change.head.deployments.postponed.size > 0;
-  const { change, declared, derived } = first.derived.sources.length > 0 && isPartial ? compare('all') : first;
+  const needsMore = scope !== 'all' && first.derived.sources.length > 0 && isPartial;
+  const { change, declared, derived } = needsMore ? compare(scopeOfBumps(first.derived.bumps, first.declared.head, first.change)) : first;
   const versions = clusterVersions(change, declared.base);
   const bumped = new Set(derived.sources.map(({ file }) => file));
   const unjudged = [...derived.unjudged, ...unjudgedFiles(change).filter(({ file }) => !bumped.has(file))];
@@ -81,10 +81,11 @@ export function prepareDiff(
     state: desiredState(change, 'head', versions, derived),
     views: createViews(change, derived.bumps),
   }));
+  shareBuilds(tools, views, options);
   // Without the setting, the remarks name these changes.
   const doubtsAbout: GitOpsDiff['doubtsAbout'] = (edits) =>
-    unjudgedDoubts(
-      edits.filter(({ file }) => before.failsOnDoubt(file) || after.failsOnDoubt(file)),
+    unjudgedFindings(
+      edits.filter(({ file, isOfApplication }) => !isOfApplication && (before.failsOnDoubt(file) || after.failsOnDoubt(file))),
       change,
       views.local.mask,
     );
@@ -99,6 +100,11 @@ export function prepareDiff(
     remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
     attribute: (difference) => attribute(change, difference),
   };
+}
+
+/** Other jobs may read a result only if git stores all that was read for it. */
+function shareBuilds(tools: InstalledTools, { published }: Views, { showUncommitted }: ProjectOptions): void {
+  if (!published && !showUncommitted) tools.shareBuilds();
 }
 
 /** The check of overrides and the views render again. */
@@ -119,13 +125,14 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
     const tools = new InstalledTools(options, progress);
     const state = compareRepositories(repository, repository, repository.settings, tools, 'all');
     const views = closing(tools, () => createViews(state, []));
+    shareBuilds(tools, views, options);
     return { ...desiredState(state, 'head', clusterVersions(state, declaredSides(state).head)), views };
   }
   const revision = locateSide(changedSince(options.changedSince).base, true);
   try {
     const edits = options.committedOnly && findJobEdits(revision);
     if (edits) repeatInBase(edits, revision);
-    const { base, head, views } = prepareDiff(
+    const { base, head, views, change, unjudged } = prepareDiff(
       { ...revision, paths: paths.map((path) => relativeToCwd(path)) },
       here,
       // lint has no remarks, so it always needs the findings about what was not judged.
@@ -133,10 +140,12 @@ export function prepareLint(paths: readonly string[], options: LintOptions, prog
       'reached',
       progress,
     );
+    const ofApplications = unjudged.filter(({ isOfApplication }) => isOfApplication);
+    const notes = unjudgedFindings(ofApplications, change, views.local.mask);
     const identity = (finding: Finding): string => finding.severity + identityOf(finding);
     const findings: DesiredState['findings'] = (rules) => {
       const known = new Set(base.findings(rules).map(identity));
-      return head.findings(rules).filter((finding) => !known.has(identity(finding)));
+      return [...head.findings(rules).filter((finding) => !known.has(identity(finding))), ...notes];
     };
     return { ...head, extraPlans: () => [], findings, views };
   } finally {

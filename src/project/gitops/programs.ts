@@ -1,7 +1,9 @@
 /** Finds kustomize and helm, also behind the shim of a version manager, which would not work without the user's environment. */
 import { spawnSync } from 'node:child_process';
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
+import { cached } from '../../model/memoize.js';
 import { unlessThrows } from '../../model/values.js';
 import { repositoryOf } from '../changes/git.js';
 import { temporaryFolder } from '../changes/temporary-folder.js';
@@ -18,6 +20,15 @@ function shortTextOf(file: string): string {
 }
 
 export const isScript = (file: string): boolean => shortTextOf(file).startsWith('#!');
+
+const digests = new Map<string, string>();
+
+/** The same for each installation of a program, since a CI job installs its tools anew. */
+export function digestOfProgram(file: string): string {
+  const { size, ctimeMs } = statSync(file);
+  const state = JSON.stringify([file, size, ctimeMs]);
+  return cached(digests, state, () => unlessThrows(() => hash('sha256', readFileSync(file))) ?? state);
+}
 
 /** A shim of mise is a link to mise, and one of asdf is a script that calls `asdf exec` (https://asdf-vm.com/manage/versions.html). */
 function managerOf(shim: string): string | undefined {

@@ -6,7 +6,10 @@ import { createCipheriv, createDecipheriv, hash, randomBytes } from 'node:crypto
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import type { Json } from '../../model/values.js';
+import { textsIn } from '../../gitops/desired/values.js';
+import { credentialsIn } from '../../gitops/disclosure/credentials.js';
+import { type Json, recordOf } from '../../model/values.js';
+import { withoutSecrets } from '../../source/secrets/find.js';
 import { ageOf, cacheFolder, store } from './cache-folder.js';
 
 /** Older entries are deleted, in milliseconds. The project's own limit. */
@@ -20,22 +23,32 @@ export interface RenderCache {
   readonly write: (digest: string, objects: readonly Json[]) => void;
 }
 
-function prepareFolder(): string | undefined {
+function prepareFolder(name: string): string | undefined {
   const root = cacheFolder();
   if (root === undefined) return undefined;
   try {
-    const folder = join(root, 'renders');
+    const folder = join(root, name);
     mkdirSync(folder, { recursive: true });
-    for (const file of readdirSync(folder).map((name) => join(folder, name))) if (ageOf(file) > MAX_AGE) rmSync(file, { force: true });
+    for (const file of readdirSync(folder).map((entry) => join(folder, entry))) if (ageOf(file) > MAX_AGE) rmSync(file, { force: true });
     return folder;
   } catch {
     return undefined;
   }
 }
 
-/** Without a folder that can be written, nothing is kept. */
-export function openRenderCache(): RenderCache {
-  const folder = prepareFolder();
+/** Whether an object shows a credential. The data of a Secret counts unless SOPS has encrypted it. */
+export function holdsCredential(object: Json): boolean {
+  if (object.kind === 'CustomResourceDefinition') return false;
+  if (object.kind === 'Secret') {
+    const values = Object.values({ ...recordOf(object.data), ...recordOf(object.stringData) });
+    return values.some((value) => !String(value).startsWith('ENC['));
+  }
+  return credentialsIn(object).length > 0 || [...textsIn(object)].some((text) => withoutSecrets(text) !== text);
+}
+
+/** `renders` stays on one machine, and the CI templates pass `builds` on to other jobs. Without a writable folder, nothing is kept. */
+export function openRenderCache(name: 'renders' | 'builds'): RenderCache {
+  const folder = prepareFolder(name);
   if (folder === undefined) return { read: () => undefined, write: () => undefined };
   const fileOf = (digest: string): string => join(folder, hash('sha256', `name ${digest}`));
   const keyOf = (digest: string): Buffer => hash('sha256', `key ${digest}`, 'buffer');

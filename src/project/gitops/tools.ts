@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { describeDuration } from '../../model/duration.js';
@@ -10,6 +10,7 @@ import { asYaml11 } from '../../source/yaml/yaml-1-1.js';
 import { type TemporaryFolder, temporaryFolder } from '../changes/temporary-folder.js';
 import {
   NoTimeLeft,
+  READS_REMOTE,
   type RemoteChart,
   RenderError,
   type StagedFiles,
@@ -26,8 +27,8 @@ import { CommandError } from '../../model/command-error.js';
 import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
-import { findProgram, isScript, searchPath } from './programs.js';
-import { openRenderCache } from './render-cache.js';
+import { digestOfProgram, findProgram, isScript, searchPath } from './programs.js';
+import { holdsCredential, openRenderCache } from './render-cache.js';
 import type { RenderOptions } from '../../model/options.js';
 import { isOfRemoteBase, retrying } from './retry.js';
 
@@ -53,7 +54,10 @@ export class InstalledTools implements Tools {
   private readonly archives = new Map<string, Uint8Array | RenderError>();
   /** The runs that have been started, as functions that wait for their objects. */
   private readonly running = new Map<string, () => readonly Json[]>();
-  private readonly cache = lazy(openRenderCache);
+  private readonly cache = lazy(() => openRenderCache('renders'));
+  private readonly sharedCache = lazy(() => openRenderCache('builds'));
+  /** The digests of the local builds of kustomize that the shared cache lacks. A chart may be private, or generate keys. */
+  private readonly unshared = new Set<string>();
   private runner: ProcessRunner | undefined;
   private charts: ChartCache | undefined;
 
@@ -75,15 +79,17 @@ export class InstalledTools implements Tools {
 
   /** Returns the digest of all input. */
   readonly start = (program: string, args: readonly string[], files: StagedFiles): string => {
-    const { size, mtimeMs } = statSync(program);
-    const hash = createHash('sha256').update(JSON.stringify([VERSION, program, size, mtimeMs, args]));
+    const hash = createHash('sha256').update(JSON.stringify([VERSION, this.identify(program), args]));
     for (const [name, content] of files) hash.update(`\0${name}\0${content.length}\0`).update(content);
     const digest = hash.digest('hex');
     if (this.results.has(digest) || this.running.has(digest)) return digest;
     // A remote base is no part of the digest. The files of a downloaded chart are.
-    const mayDownload = this.allowRemote && args[0] !== 'template';
+    const mayDownload = files.has(READS_REMOTE);
     const cache = mayDownload ? undefined : this.cache();
-    const kept = cache?.read(digest);
+    const isShareable = !mayDownload && args[0] !== 'template';
+    const shared = isShareable ? this.sharedCache().read(digest) : undefined;
+    if (isShareable && !shared) this.unshared.add(digest);
+    const kept = shared ?? cache?.read(digest);
     if (kept) this.results.set(digest, kept);
     else {
       const folder = this.copy(files);
@@ -101,6 +107,24 @@ export class InstalledTools implements Tools {
 
   readonly render = (program: string, args: readonly string[], files: StagedFiles): readonly Json[] =>
     this.finish(this.start(program, args, files));
+
+  /** Copies the builds without credentials to the cache that other jobs read. */
+  shareBuilds(): void {
+    for (const digest of this.unshared) {
+      const objects = this.results.get(digest);
+      if (objects && !(objects instanceof RenderError) && !objects.some(holdsCredential)) this.sharedCache().write(digest, objects);
+    }
+  }
+
+  /** A wrapper stays the same when the program behind it is replaced. */
+  private identify(program: string): string {
+    return digestOfProgram(program) + (isScript(program) ? this.versionOf(program).stdout : '');
+  }
+
+  private versionOf(program: string): Ended {
+    const args = basename(program).startsWith('kubectl') ? ['version', '--client'] : ['version'];
+    return cached(this.versionChecks, program, () => this.spawn(program, args, this.scratch())());
+  }
 
   private finish(digest: string): readonly Json[] {
     const wait = this.running.get(digest);
@@ -142,7 +166,7 @@ export class InstalledTools implements Tools {
       const ended = wait();
       this.remaining -= performance.now() - started;
       if (ended.hasTimedOut) throw new TimedOut(`rendering ${exceeded(this.timeout)}`);
-      if (ended.code !== 0) this.requireStart(program, cwd);
+      if (ended.code !== 0) this.requireStart(program);
       if (typeof ended.code !== 'number')
         throw new RenderError(`${basename(program)} did not finish: ${ended.code ?? 'a signal ended it'}`);
       if (ended.code !== 0) throw failureOf(ended, cwd);
@@ -156,12 +180,11 @@ export class InstalledTools implements Tools {
   }
 
   /** A program that cannot print its version fails on both sides, which would pass for a build that was broken before. */
-  private requireStart(program: string, cwd: string): void {
-    const args = basename(program).startsWith('kubectl') ? ['version', '--client'] : ['version'];
-    const ended = cached(this.versionChecks, program, () => this.spawn(program, args, cwd)());
+  private requireStart(program: string): void {
+    const ended = this.versionOf(program);
     if (ended.code === 0) return;
     throw new CommandError(
-      `${program} cannot be started: ${failureOf(ended, cwd).message || `it ended with ${ended.code ?? 'a signal'}`}`,
+      `${program} cannot be started: ${failureOf(ended, this.scratch()).message || `it ended with ${ended.code ?? 'a signal'}`}`,
       'it runs without your environment and home folder: put the folder of the real program first in PATH',
     );
   }

@@ -9,6 +9,9 @@ import { isNative } from '../../read/native/kind.js';
 
 const DAY = 86_400_000;
 
+/** Both are dates such as `2026-11-24`. NaN if one is not. */
+export const daysBetween = (day: string, today: string): number => Math.round((Date.parse(today) - Date.parse(day)) / DAY);
+
 /** The passing of time alone fails no pipeline. */
 export const ONLY_OLD = { severity: 'info', irrelevant: 'old data is used as it is' } as const;
 
@@ -52,7 +55,7 @@ export function staleFacts({ file, documents }: Pick<Parsed, 'file' | 'documents
 
 function staleSnapshot(collectedAt: unknown, place: Place, today: string, after: number): Finding[] {
   const day = String(collectedAt).slice(0, 10);
-  const days = Math.round((Date.parse(today) - Date.parse(day)) / DAY);
+  const days = daysBetween(day, today);
   if (after === 0 || Number.isNaN(days) || days <= after) return [];
   const message = identified(
     `the snapshot was collected ${days} days ago, on ${day}: the cluster may have changed since`,

@@ -12,6 +12,7 @@ const MONITOR_HINT = { command: 'tmsh list ltm monitor # for HAProxy, add haprox
 
 export const f5: BalancerVendor = {
   name: 'f5-bigip',
+  infrastructure: { ingress: ['bigip-ctlr'] },
   keepsStickyClients: true,
   undocumented: ['monitors-offline-members', 'resets-deleted-connections'],
   configurationSource: 'tmsh list ltm',

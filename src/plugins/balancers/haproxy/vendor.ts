@@ -43,6 +43,7 @@ function runtimeCommand(
 
 export const haproxy: BalancerVendor = {
   name: 'haproxy',
+  infrastructure: { ingress: ['haproxy-ingress'] },
   configurationSource: 'haproxy.cfg',
   factHints: { onMarkedDown: { command: 'cat /etc/haproxy/haproxy.cfg # on the HAProxy host', fallback: "HAProxy's default is none" } },
   fields: `${CHECK_FIELDS} timeouts/client timeouts/server timeouts/tunnel timeouts/connect timeouts/check timeouts/user monitor/fastinter

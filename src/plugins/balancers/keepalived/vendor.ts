@@ -16,6 +16,7 @@ export const ipvs: BalancerVendor = {
 export const keepalived: BalancerVendor = {
   ...ipvs,
   name: 'keepalived',
+  infrastructure: { network: ['keepalived'] },
   configurationSource: 'keepalived.conf',
   runsAs: 'vrrp',
   preemptionCommand: 'grep nopreempt /etc/keepalived/keepalived.conf',

@@ -36,6 +36,7 @@ export const electionTime = (lease: Lease, shortest: Lease = lease): Range => ({
  */
 export const kubeVip: BalancerVendor = {
   name: 'kube-vip',
+  infrastructure: { network: ['kube-vip'] },
   fields: `${CHECK_FIELDS} expireNodestConn connectionTermination lbEnable`,
   runsAs: 'pod',
   traits(balancer) {

@@ -19,6 +19,7 @@ const FAIL_TIMEOUT = 10_000;
 
 export const nginx: BalancerVendor = {
   name: 'nginx',
+  infrastructure: { ingress: ['nginx-ingress'] },
   configurationSource: 'nginx -T',
   outputPreamble: 'nginx: ',
   fields: 'timeouts/connect timeouts/proxy timeouts/retry retries passive proxySocketKeepalive redispatch',

@@ -2,6 +2,7 @@ import type { Platform } from '../../../kubernetes/platforms/platform.js';
 
 export const clusterApi: Platform = {
   name: 'cluster-api',
+  infrastructure: { nodes: ['cluster-api'] },
   title: 'Cluster API',
   drainsBeforeReplacing: (keeper) => keeper.endsWith('ControlPlane'),
   // kubernetes-sigs/cluster-api, MachineRollingUpdateDeployment;

@@ -14,6 +14,7 @@ export const UPGRADE_WITHOUT_DRAIN = 'upgrade Talos without a drain';
 
 export const talos: Platform = {
   name: 'talos',
+  infrastructure: { maintenance: ['tuppr', 'talosctl'] },
   title: 'Talos',
   signs: { osImage: 'Talos' },
   // siderolabs/talos `internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go`, StartAllServices;

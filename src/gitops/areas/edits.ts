@@ -1,0 +1,74 @@
+/** Decides whether the unjudged edit of an object concerns only an application. */
+import { kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { listAt, textAt, valueAt } from '../../model/values.js';
+import type { ClusterChange } from '../clusters.js';
+import { unjudgedFields } from '../desired/judged-fields.js';
+import { textsIn } from '../desired/values.js';
+import { usesGatedLimit } from '../merge/merge.js';
+import { storedChanges } from '../merge/sides.js';
+import { opaqueDeployers } from '../merge/unknown-sources.js';
+import { affectedData } from '../merge/volumes.js';
+import { areaOf, deploysInfrastructure } from './cluster.js';
+import { areaOfField, podSpecOf } from './objects.js';
+
+/** A new object of these kinds does nothing until another one names it. RBAC only adds permissions. */
+const INERT = /^(?:(?:Cluster)?Role(?:Binding)?|ServiceAccount|Gateway(?:Class)?|RuntimeClass|PersistentVolume(?:Claim)?) /;
+/** These restrict only their own namespace. */
+const RESTRICTING = /^(?:NetworkPolicy|ResourceQuota|LimitRange) /;
+
+function isInertAddition(cluster: ClusterChange, key: string): boolean {
+  if (!RESTRICTING.test(key)) return INERT.test(key);
+  const namespace = namespaceOf(cluster.head.get(key)!);
+  const existing = [...cluster.base.values(), ...(cluster.snapshot?.objects ?? [])];
+  const isNew = cluster.head.has(`Namespace ${namespace}`) && !cluster.base.has(`Namespace ${namespace}`);
+  return isNew && !existing.some((object) => namespaceOf(object) === namespace);
+}
+
+/** Whether a deployment that was not rendered may use the object, as far as its values and its name show. */
+function mayHaveUnknownUser(cluster: ClusterChange, key: string, name: string): boolean {
+  return opaqueDeployers(key, cluster).some(
+    ({ charts }) => charts.length === 0 || charts.some((chart) => name.startsWith(chart.name) || textsIn(chart.values).has(name)),
+  );
+}
+
+export function editsOnlyApplication(cluster: ClusterChange, key: string): boolean {
+  const old = cluster.base.get(key);
+  const now = cluster.head.get(key);
+  if (!old) return isInertAddition(cluster, key) || areaOf(cluster, key) === undefined;
+  if (areaOf(cluster, key) || usesGatedLimit(cluster, key)) return false;
+  const changes = storedChanges(cluster, key);
+  if (!now) {
+    const mayOwnVolumes = !podSpecOf(old) && changes.some((path) => areaOfField(old, path) === 'storage');
+    return !mayOwnVolumes && !mayHaveUnknownUser(cluster, key, nameOf(old)) && affectedData([key], cluster)?.outcome !== 'at-risk';
+  }
+  const { unknown, needSnapshot } = unjudgedFields(now, changes);
+  return ![...unknown, ...(cluster.snapshot ? [] : needSnapshot)].some((path) => areaOfField(now, path));
+}
+
+/** What remains unknown when a part is started, stopped or deleted. For an application, the rollout is all that is judged. */
+export function whyPartIsUnjudged(cluster: ClusterChange, key: string): string | undefined {
+  const old = cluster.base.get(key);
+  const now = cluster.head.get(key);
+  const object = (now ?? old)!;
+  const kind = kindOf(object);
+  if (!now && affectedData([key], cluster)?.outcome === 'at-risk') return `${kind}: the reclaim policy of its volumes`;
+  const acts = podSpecOf(object) !== undefined || (kind.endsWith('WebhookConfiguration') && !cluster.snapshot);
+  if (!old) return acts && areaOf(cluster, key) ? `${kind}: what it does to the cluster` : undefined;
+  const isStopped = valueAt(now?.value, 'spec.replicas') === 0 && valueAt(old.value, 'spec.replicas') !== 0;
+  const isDeleted = !now && (acts || /^(?:Service|ConfigMap|Secret|Namespace|CustomResourceDefinition)$/.test(kind));
+  return (isStopped || isDeleted) && areaOf(cluster, key) ? `${kind}: what the cluster loses without it` : undefined;
+}
+
+/** Whether a deployer takes values or variables from a Secret or ConfigMap of this name. */
+export const isInputOfDeployer = ({ deployers }: ClusterChange, name: string): boolean =>
+  [...deployers.head.values()].some(({ object }) =>
+    ['spec.valuesFrom', 'spec.postBuild.substituteFrom'].some((path) => listAt(object?.value, path).some((one) => textAt(one, 'name') === name)),
+  );
+
+/** The fields of a deployer that decide when and how its objects are applied, and not which ones. */
+const DELIVERY = /^(?:dependsOn|suspend|ignoreDifferences|syncPolicy\.syncOptions|(?:install|upgrade)\.\w+)$/;
+
+/** The same decision for a deployer or a source. `fields` are the changed paths below `spec` whose effect is unknown. */
+export function deliversOnlyApplication(clusters: readonly ClusterChange[], key: string, fields: readonly string[]): boolean {
+  return fields.every((path) => DELIVERY.test(path)) && !clusters.some((cluster) => deploysInfrastructure(cluster, key));
+}

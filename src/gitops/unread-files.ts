@@ -1,0 +1,93 @@
+/** The changed files that no deployment, plan or snapshot accounts for. */
+import { posix } from 'node:path';
+import { apiGroupOf, isApiObject, kindOf, nameOf, objectsIn } from '../input/read/desired-object.js';
+import { UNDEPLOYED } from '../report/compare/rendered-diff.js';
+import { matchesPath } from '../source/paths.js';
+import { areaOf } from './areas/cluster.js';
+import { isInputOfDeployer } from './areas/edits.js';
+import { manifestTouchesInfrastructure, textTouchesInfrastructure } from './areas/files.js';
+import { mayBeRunbook } from './areas/runbooks.js';
+import type { RenderedRepository, RepositoryChange } from './change.js';
+import type { Deployments } from './deploy.js';
+import { isTerraformOutput, mayAffectCluster } from './infrastructure-files.js';
+import { shortName } from './merge/sides.js';
+import { DEPLOYER_GROUP } from './render/units.js';
+import { isBelow, isKustomization } from './tree.js';
+import type { Unjudged } from './unjudged.js';
+
+const REASONS = {
+  encrypted: 'encrypted',
+  configuration: 'configuration of a cluster that belongs to no snapshot',
+  state: 'only version bumps are read from a Terraform state, and it has none',
+  template: 'a template that is not rendered',
+  undeployed: UNDEPLOYED,
+  runbook: 'a runbook that is not listed under plans in premortem.yaml',
+  unsupported: 'unsupported format',
+} as const;
+
+/** Such as the configuration of a kubelet. It is read as a fact, and a fact without a cluster is never used. */
+function isLooseConfiguration({ tree, snapshots, deployments }: RenderedRepository, file: string): boolean {
+  if (tree.role(file) !== 'input' || deployments.used.has(file)) return false;
+  if (snapshots.some(({ inventory }) => inventory.files.includes(file))) return false;
+  const objects = tree.parsed(file).documents.filter(isApiObject);
+  return objects.length > 0 && objects.every((value) => !apiGroupOf({ value }).startsWith('premortem.') && value.items === undefined);
+}
+
+function whyUnread({ base, head, settings }: RepositoryChange, file: string): keyof typeof REASONS | undefined {
+  if (settings.exclude.some((pattern) => matchesPath(file, pattern)) || head.tree.outsideLinks.has(file)) return undefined;
+  const side = head.tree.kind(file) === 'file' ? head : base;
+  if (isLooseConfiguration(side, file)) return 'configuration';
+  if (base.ownFiles.has(file) || head.ownFiles.has(file)) return undefined;
+  const { tree, deployments } = side;
+  const role = tree.role(file);
+  if (role === 'encrypted') return 'encrypted';
+  if (deployments.used.has(file) || role === 'input') return undefined;
+  if (isTerraformOutput(tree, file)) return 'state';
+  if (role === 'template') return 'template';
+  if (mayBeRunbook(file) && !mayAffectCluster(tree, file) && !base.deployments.used.has(file)) return 'runbook';
+  const isDeployable =
+    role === 'manifest' || role === 'invalid' || isKustomization(file) || tree.charts.some((chart) => isBelow(file, chart));
+  return isDeployable ? 'undeployed' : 'unsupported';
+}
+
+/** A build that fails has not read all that it lists, and the deployers among its files were not followed. */
+function brokenDeployerOf({ tree, renderings }: Deployments, file: string): string | undefined {
+  for (const { owner, context } of renderings) {
+    const error = context.gaps.find((gap) => gap.error !== undefined)?.error;
+    if (error === undefined) continue;
+    const files = [...context.used].flatMap((own) => (isKustomization(own) ? tree.list(posix.dirname(own)) : own));
+    const mayDeploy = files.some((own) => own === file || DEPLOYER_GROUP.test(tree.text(own) ?? ''));
+    if (mayDeploy) return `${shortName(owner)} may deploy it, and cannot be rendered: ${error}`;
+  }
+  return undefined;
+}
+
+/** Whether an encrypted file has only Secrets that are deployed, and on which no release and no part of the cluster relies. */
+function hasOnlyApplicationSecrets({ base, head, clusters }: RepositoryChange, file: string): boolean {
+  const declared = [base, head].flatMap(({ tree }) => objectsIn(tree.parsed(file)));
+  if (declared.some((object) => kindOf(object) !== 'Secret')) return false;
+  const deployed = clusters.flatMap((cluster) =>
+    [...cluster.base, ...cluster.head].flatMap(([key, object]) => (object.place.file === file ? { cluster, key, object } : [])),
+  );
+  const isReliedOn = deployed.some(({ cluster, key, object }) => areaOf(cluster, key) || isInputOfDeployer(cluster, nameOf(object)));
+  return deployed.length > 0 && !isReliedOn;
+}
+
+export function unreadFiles(change: RepositoryChange): Unjudged[] {
+  const trees = [change.base.tree, change.head.tree] as const;
+  return [...change.changedFiles].flatMap((file): Unjudged[] => {
+    const cause = whyUnread(change, file);
+    if (cause === undefined) return [];
+    const broken = cause === 'undeployed' ? brokenDeployerOf(change.head.deployments, file) : undefined;
+    if (broken !== undefined) return [{ file, reason: broken }];
+    const isOfApplication =
+      (cause === 'undeployed' && !manifestTouchesInfrastructure(file, trees)) ||
+      (cause === 'unsupported' && !textTouchesInfrastructure(file, trees)) ||
+      (cause === 'encrypted' && hasOnlyApplicationSecrets(change, file));
+    return [{ file, reason: REASONS[cause], isOfApplication }];
+  });
+}
+
+/** The changed files of the head that look deployable, and that no deployment reads. */
+export const undeployedFiles = (change: RepositoryChange): string[] =>
+  [...change.changedFiles].filter((file) => change.head.tree.kind(file) === 'file' && whyUnread(change, file) === 'undeployed');
