@@ -128,6 +128,7 @@ runs:
           echo "status=2" >> "$GITHUB_OUTPUT"
           exit 2
         fi
+        mkdir -p "$XDG_CACHE_HOME/premortem/builds"
         downloads() { find "$XDG_CACHE_HOME/premortem" -type f 2> /dev/null | sort; }
         restored=$(downloads)
         options=(-f github)

@@ -47,6 +47,7 @@ premortem:
       cache=.premortem-cache/$(echo "$PREMORTEM_PACKAGE" | cksum | cut -d ' ' -f 1)
       if [ -d "$cache" ] && [ -z "$(git ls-files .premortem-cache)" ]; then mv "$cache" "$XDG_CACHE_HOME/premortem"; fi
       rm -rf .premortem-cache
+      mkdir -p "$XDG_CACHE_HOME/premortem/builds"
     - status=0 options=
     - if [ "$PREMORTEM_ALLOW_REMOTE" = true ]; then options=--allow-remote; fi
     - if [ "$PREMORTEM_UNCOMMITTED" = true ]; then options="$options --uncommitted"; fi
@@ -73,7 +74,7 @@ premortem:
     # Other merge requests can read the cache. It keeps the charts, and the builds of committed files without credentials.
     - |
       rm -rf "$XDG_CACHE_HOME/premortem/renders"
-      if [ -d "$XDG_CACHE_HOME/premortem" ]; then mkdir .premortem-cache && mv "$XDG_CACHE_HOME/premortem" "$cache"; fi
+      mkdir .premortem-cache && mv "$XDG_CACHE_HOME/premortem" "$cache"
       rm -rf "$XDG_CACHE_HOME"
     - exit "$status"
   artifacts:

@@ -72,7 +72,8 @@ export function compareRepositories(
   const isLazy = (target: string): boolean => mayPostpone && !isWhole(target);
   const offline = { ...tools, allowRemote: false };
   const downloaded = new Set<string | undefined>();
-  const toolsOf = (id?: string): Tools => (scope === 'all' || downloaded.has(id) || (id && isWhole(targetOfDeployment(id))) ? tools : offline);
+  const toolsOf = (id?: string): Tools =>
+    scope === 'all' || downloaded.has(id) || (id && isWhole(targetOfDeployment(id))) ? tools : offline;
   try {
     for (;;) {
       const change = renderSides(before, after, settings, { isLazy, toolsOf });
@@ -114,7 +115,9 @@ function renderSides(before: Repository, after: Repository, settings: GitOpsSett
     ...deployments.used,
     ...tree.files.filter((file) => mayAffectCluster(tree, file)),
   ]);
-  files.push(...head.tree.files.filter((file) => head.ownFiles.has(file) ? mayBeRunbook(file) : editsRunbook(file, base.tree, head.tree)));
+  files.push(
+    ...head.tree.files.filter((file) => (head.ownFiles.has(file) ? mayBeRunbook(file) : editsRunbook(file, base.tree, head.tree))),
+  );
   const links = [...head.tree.outsideLinks].filter(([link, target]) => base.tree.outsideLinks.get(link) !== target).map(([link]) => link);
   const changedFiles = new Set([...links, ...[...new Set(files)].filter((file) => base.tree.text(file) !== head.tree.text(file))].sort());
   return { base, head, settings, changedFiles, clusters: clusterChanges(base.deployments, head.deployments, head.snapshots, settings) };

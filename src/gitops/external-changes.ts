@@ -44,7 +44,6 @@ export function externalChange(before: DesiredObject | undefined, after: Desired
   const subject = `${kindOf(before)} ${namespaceOf(before)}/${nameOf(before)}`;
   if (!after) return isFluxSource(before) ? `${subject} is deleted, so whatever is deployed from it is no longer updated` : undefined;
   const [old, now] = [externalFields(before), externalFields(after)];
-  const changes = changedExternalFields(before, after)
-    .map((path) => describe(path, old.get(path), now.get(path)));
+  const changes = changedExternalFields(before, after).map((path) => describe(path, old.get(path), now.get(path)));
   return changes.length === 0 ? undefined : `${subject} changes ${changes.join(' and ')}, whose effect the repository does not show`;
 }

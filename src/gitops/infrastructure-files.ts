@@ -34,7 +34,11 @@ const mayConfigureHosts = (tree: Tree, file: string): boolean =>
 export function mayAffectCluster(tree: Tree, file: string): boolean {
   if (tree.onlyDeclaresObjects(file) || tree.role(file) !== 'other') return true;
   if (isTerraformOutput(tree, file) || isVariablesFile(file)) return true;
-  return !UNRELATED.test(posix.basename(file)) && !/^docs?\//.test(file) && (INFRASTRUCTURE.test(file) || mayDeclareNodes(tree, file) || mayConfigureHosts(tree, file));
+  return (
+    !UNRELATED.test(posix.basename(file)) &&
+    !/^docs?\//.test(file) &&
+    (INFRASTRUCTURE.test(file) || mayDeclareNodes(tree, file) || mayConfigureHosts(tree, file))
+  );
 }
 
 /** Whether a change adds or edits commands that maintain a cluster. */

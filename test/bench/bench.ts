@@ -11,7 +11,7 @@ import { build } from 'esbuild';
 import '../../src/plugins/registry/all.js';
 import { embedded } from '../../src/tooling/embedded.js';
 import { COMMON_JS_BANNER, withoutDevtools } from '../../src/tooling/screens.js';
-import { addedByDownloads } from './checks.js';
+import { cachedBump } from './checks.js';
 import { choosing } from './choices.js';
 import { clusterList, plan } from './cluster.js';
 import { againstEarlier } from './earlier.js';
@@ -147,7 +147,7 @@ if (process.argv[2] === 'gitops') {
 }
 
 if (process.argv[2] === 'bump') {
-  addedByDownloads(cli, process.argv.slice(3), folder);
+  cachedBump(cli, process.argv.slice(3), folder);
   process.exit();
 }
 

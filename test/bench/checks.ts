@@ -1,5 +1,5 @@
 /** Changes whose `diff` runs validation and the check of overrides. */
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { put } from '../cli/git.js';
 import { CHART, release } from '../gitops/chart.js';
@@ -37,14 +37,18 @@ export const diffCommands = (folder: string): Record<string, readonly string[]> 
   'diff, 20 chart values': bump(join(folder, 'chart'), chart),
 });
 
-/** As in the action, the charts are cached and the renders are not. The target allows twice the offline `diff` and both renders. */
-export function addedByDownloads(cli: string, sides: string[], folder: string): void {
+/** As in the action, the charts and the shared builds are cached, and the other renders are not. */
+export function cachedBump(cli: string, [base, head, earlier]: string[], folder: string): void {
   process.env.XDG_CACHE_HOME = folder;
-  function withoutRenders(...flags: string[]): number {
+  mkdirSync(join(folder, 'premortem/builds'), { recursive: true });
+  function job(program: string, ...flags: string[]): number {
     rmSync(join(folder, 'premortem/renders'), { recursive: true, force: true });
-    return measure(folder, [cli, 'diff', ...sides.map((side) => resolve(side)), ...flags]).cpu;
+    return measure(folder, [resolve(program), 'diff', resolve(base), resolve(head), ...flags]).cpu;
   }
-  const pairs = Array.from({ length: 3 }, () => [withoutRenders('--allow-remote'), withoutRenders()]);
-  const [remote, offline] = [0, 1].map((index) => Math.min(...pairs.map((pair) => pair[index])));
-  console.log(`diff --allow-remote / diff  ${(remote / offline).toFixed(2)}  (${remote.toFixed(2)} s / ${offline.toFixed(2)} s of CPU)`);
+  const first = job(cli, '--allow-remote');
+  const pairs = Array.from({ length: 3 }, () => [job(cli, '--allow-remote'), earlier ? job(earlier, '--allow-remote') : job(cli)]);
+  const [own, other] = [0, 1].map((index) => Math.min(...pairs.map((pair) => pair[index])));
+  const baseline = earlier ? 'the earlier build (target: 0.5 of 8207a5a5)' : 'diff';
+  console.log(`diff --allow-remote / ${baseline}  ${(own / other).toFixed(2)}  (${own.toFixed(2)} s / ${other.toFixed(2)} s of CPU)`);
+  console.log(`with an empty cache  ${(first / other).toFixed(2)}`);
 }

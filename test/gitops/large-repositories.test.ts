@@ -16,7 +16,7 @@ const rendering = requires(test, 'kustomize and helm', hasRenderers);
 /** `before` is shell code that precedes each run of kustomize, with the test's folder in $TOP. */
 function withChange(base: Files, changes: Files, before: string, use: (comment: (...args: string[]) => string, folder: string) => void) {
   const { folder, remove } = folderWith({ ...texts(base, 'base/'), ...texts({ ...base, ...changes }, 'head/') });
-  const script = `#!/bin/sh\nTOP=${folder} PATH=/usr/bin:/bin\n${before}\nexec ${new InstalledTools({}).find('kustomize')} "$@"\n`;
+  const script = `#!/bin/sh\nTOP=${folder} PATH=/usr/bin:/bin\n[ "$1" = version ] && exit\n${before}\nexec ${new InstalledTools({}).find('kustomize')} "$@"\n`;
   writeFileSync(join(folder, 'kustomize'), script);
   chmodSync(join(folder, 'kustomize'), 0o755);
   const env = { PATH: folder, XDG_CACHE_HOME: join(folder, 'cache') };

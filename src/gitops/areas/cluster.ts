@@ -107,5 +107,7 @@ export function areaOf(cluster: ClusterChange, key: string): Area | undefined {
 export function deploysInfrastructure(cluster: ClusterChange, id: string): boolean {
   const isOwn = (object: DesiredObject | undefined): boolean => object?.owners.includes(id) === true;
   const deployers = [...cluster.deployers.head.values()].filter((deployer) => deployer.id === id || isOwn(deployer.object));
-  return deployers.some(areaOfCharts) || [...cluster.head].some(([key, object]) => isOwn(object) && podSpecOf(object) && areaOf(cluster, key));
+  return (
+    deployers.some(areaOfCharts) || [...cluster.head].some(([key, object]) => isOwn(object) && podSpecOf(object) && areaOf(cluster, key))
+  );
 }

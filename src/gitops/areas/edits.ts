@@ -62,7 +62,9 @@ export function whyPartIsUnjudged(cluster: ClusterChange, key: string): string |
 /** Whether a deployer takes values or variables from a Secret or ConfigMap of this name. */
 export const isInputOfDeployer = ({ deployers }: ClusterChange, name: string): boolean =>
   [...deployers.head.values()].some(({ object }) =>
-    ['spec.valuesFrom', 'spec.postBuild.substituteFrom'].some((path) => listAt(object?.value, path).some((one) => textAt(one, 'name') === name)),
+    ['spec.valuesFrom', 'spec.postBuild.substituteFrom'].some((path) =>
+      listAt(object?.value, path).some((one) => textAt(one, 'name') === name),
+    ),
   );
 
 /** The fields of a deployer that decide when and how its objects are applied, and not which ones. */

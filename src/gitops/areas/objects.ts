@@ -1,5 +1,5 @@
 /** What one object shows of its area, without the rest of its cluster. The lists are the project's own. */
-import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { apiGroupOf, type DesiredObject, isKind, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { fromAddons } from '../../kubernetes/addons/installations.js';
 import { isCustomGroup } from '../../kubernetes/dependencies/entity.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
@@ -29,7 +29,7 @@ const FIELDS: AreaPatterns = [
   ['nodes', /^(?:node(?:Selector|Name)|affinity|tolerations|topologySpreadConstraints|schedulerName|(?:runtime|priority)ClassName)$/],
   ['nodes', /^(?:host(?:Port|Path|Network|PID|IPC)|privileged)$|\/node-selector$/],
   ['storage', /^(?:persistentVolumeClaim\w*|volumeClaimTemplates?|storage(?:Class(?:Name)?)?|persistence|nfs|iscsi|csi)$/],
-  ['ingress', /^ingressClassName$|\/ingress\.class$|-snippets?$/],
+  ['ingress', /^(?:ingress|gateway)ClassName$|\/ingress\.class$|-snippets?$/],
   ['admission', /^pod-security\.kubernetes\.io\/enforce/],
 ];
 
@@ -73,6 +73,12 @@ const routeKinds = lazy(() => [...fromAddons(({ routes }) => routes), ...fromPla
 const isRoute = (kind: string, group: string): boolean =>
   (/^Ingress$|Route$/.test(kind) && !isCustomGroup(group)) || routeKinds().some((route) => route.kind === kind && route.group === group);
 
+/** A Gateway that admits only the routes of its own namespace is as much a part of an application as an Ingress. */
+const isPrivateGateway = (object: DesiredObject): boolean =>
+  isKind(object, 'gateway.networking.k8s.io', 'Gateway') &&
+  valueAt(object.value, 'spec.allowedListeners') === undefined &&
+  listAt(object.value, 'spec.listeners').every((listener) => (textAt(listener, 'allowedRoutes.namespaces.from') ?? 'Same') === 'Same');
+
 function areaOfKind(object: DesiredObject): Area | 'application' | undefined {
   const kind = kindOf(object);
   const group = apiGroupOf(object);
@@ -81,6 +87,7 @@ function areaOfKind(object: DesiredObject): Area | 'application' | undefined {
     return isCustomGroup(defined) ? areaOfGroup(defined) : 'control-plane';
   }
   if (isRoute(kind, group)) return 'application';
+  if (isPrivateGateway(object)) return undefined;
   const area = areaOfGroup(group) ?? areaMatching(KINDS, kind);
   // An unknown resource outside all namespaces may configure anything.
   const isClusterWide = isCustomGroup(group) && textAt(object.value, 'metadata.namespace') === undefined;

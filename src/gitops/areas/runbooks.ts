@@ -3,19 +3,23 @@ import { nodeApiClients, nodePrograms } from '../../kubernetes/platforms/names.j
 import { lazyRegex } from '../../model/regex.js';
 import { areaNamedIn } from './names.js';
 
-const ON_HOSTS = /reboot|poweroff|shutdown +(?:-|now)|systemctl +(?:\S+ +)?(?:stop|restart|disable|mask)|etcdctl|ipmitool|iptables|k8s_drain/;
+const ON_HOSTS =
+  /reboot|poweroff|shutdown +(?:-|now)|systemctl +(?:\S+ +)?(?:stop|restart|disable|mask)|etcdctl|ipmitool|iptables|k8s_drain/;
 const ON_NODES =
   /(?:drain|cordon|taint) +\S|(?:delete|patch|label|debug) +nodes?|(?:upgrade|update|delete|scale|rolling-update)[ -](?:cluster|node-?(?:group|pool))|(?:clusters?|node-?pools?) +(?:upgrade|update|delete|resize)/;
 const CHANGING_VERB = /upgrade|reset|apply|patch|delete|remove|uninstall|install|restart|scale|edit|replace|set|shutdown|renew/;
 
 const maintenancePattern = lazyRegex`(?<![\w-])(?:${ON_HOSTS}|${ON_NODES}|${() => [...nodePrograms(), ...nodeApiClients()]}\b.{0,200}\b${CHANGING_VERB}\b)`;
 const apiWritePattern = lazyRegex`\b(?:kubectl|oc|helm)\b.{0,200}\b${CHANGING_VERB}\b`;
-const SHARED_OBJECTS = /kube-system|webhookconfiguration|\b(?:pvc?|persistentvolume\w*|storageclass|networkpolicy|delete +(?:ns|namespaces?|crds?))\b/i;
+const SHARED_OBJECTS =
+  /kube-system|webhookconfiguration|\b(?:pvc?|persistentvolume\w*|storageclass|networkpolicy|delete +(?:ns|namespaces?|crds?))\b/i;
 
 /** Whether a script may act on nodes, or may change a part on which the cluster relies. */
 export function hasMaintenanceCommand(script: string): boolean {
   const code = script.replaceAll(/^[ \t]*#.*/gm, '').replaceAll('\\\n', ' ');
-  return maintenancePattern().test(code) || (apiWritePattern().test(code) && (SHARED_OBJECTS.test(code) || areaNamedIn(code) !== undefined));
+  return (
+    maintenancePattern().test(code) || (apiWritePattern().test(code) && (SHARED_OBJECTS.test(code) || areaNamedIn(code) !== undefined))
+  );
 }
 
 const SCRIPT = /\.(?:sh|bash|zsh|ps1|py|mk|just|csv|tsv)$|(?:^|\/)(?:[\w-]+|taskfile\.ya?ml)$/i;

@@ -70,7 +70,8 @@ function withoutHooks({ gaps }: RenderContext, { place, keepsHooks }: Release, o
   const isKept = (value: Json): boolean => keepsHooks === true && !isIdleHook(value);
   const hookOf = (value: Json): unknown => recordAt(value, 'metadata.annotations')['helm.sh/hook'];
   const content = objects.filter((value) => !isKept(value) && /pre-|post-/.test(String(hookOf(value))));
-  if (content.length > 0) gaps.push({ place, kind: 'skipped', hasAllObjects: true, hasExactObjects: true, reason: 'Helm hooks are not simulated', content });
+  if (content.length > 0)
+    gaps.push({ place, kind: 'skipped', hasAllObjects: true, hasExactObjects: true, reason: 'Helm hooks are not simulated', content });
   return objects.filter((value) => isKept(value) || hookOf(value) === undefined);
 }
 

@@ -141,7 +141,11 @@ function missingInventory(plan: Plan, readings: readonly FileReading[], overridd
     );
   if (named === undefined)
     return report(
-      identified(`there is no inventory for ${name}: the plan names none, and its directory contains none`, 'no-inventory', name),
+      identified(
+        `there is no inventory for ${name}: the plan names none, and its directory contains none (set inventory in premortem.yaml)`,
+        'no-inventory',
+        name,
+      ),
     );
   const hint = didYouMean(named, files);
   return report(

@@ -13,7 +13,9 @@ const NAMED = 3;
 /** The days on which the files were collected. Dumps and inventories have no date. */
 function collectionDays({ parsed }: Pick<Analysis, 'parsed'>): Map<string, string> {
   return new Map(
-    parsed.flatMap(({ file, documents }) => documents.filter(isSnapshot).map(({ collectedAt }) => [file, String(collectedAt).slice(0, 10)])),
+    parsed.flatMap(({ file, documents }) =>
+      documents.filter(isSnapshot).map(({ collectedAt }) => [file, String(collectedAt).slice(0, 10)]),
+    ),
   );
 }
 

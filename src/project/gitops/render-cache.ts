@@ -6,10 +6,7 @@ import { createCipheriv, createDecipheriv, hash, randomBytes } from 'node:crypto
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { textsIn } from '../../gitops/desired/values.js';
-import { credentialsIn } from '../../gitops/disclosure/credentials.js';
-import { type Json, recordOf } from '../../model/values.js';
-import { withoutSecrets } from '../../source/secrets/find.js';
+import type { Json } from '../../model/values.js';
 import { ageOf, cacheFolder, store } from './cache-folder.js';
 
 /** Older entries are deleted, in milliseconds. The project's own limit. */
@@ -36,17 +33,7 @@ function prepareFolder(name: string): string | undefined {
   }
 }
 
-/** Whether an object shows a credential. The data of a Secret counts unless SOPS has encrypted it. */
-export function holdsCredential(object: Json): boolean {
-  if (object.kind === 'CustomResourceDefinition') return false;
-  if (object.kind === 'Secret') {
-    const values = Object.values({ ...recordOf(object.data), ...recordOf(object.stringData) });
-    return values.some((value) => !String(value).startsWith('ENC['));
-  }
-  return credentialsIn(object).length > 0 || [...textsIn(object)].some((text) => withoutSecrets(text) !== text);
-}
-
-/** `renders` stays on one machine, and the CI templates pass `builds` on to other jobs. Without a writable folder, nothing is kept. */
+/** Without a folder that can be written, nothing is kept. */
 export function openRenderCache(name: 'renders' | 'builds'): RenderCache {
   const folder = prepareFolder(name);
   if (folder === undefined) return { read: () => undefined, write: () => undefined };

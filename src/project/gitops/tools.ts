@@ -28,7 +28,8 @@ import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
 import { digestOfProgram, findProgram, isScript, searchPath } from './programs.js';
-import { holdsCredential, openRenderCache } from './render-cache.js';
+import { openSharedBuilds } from './shared-builds.js';
+import { openRenderCache } from './render-cache.js';
 import type { RenderOptions } from '../../model/options.js';
 import { isOfRemoteBase, retrying } from './retry.js';
 
@@ -55,9 +56,9 @@ export class InstalledTools implements Tools {
   /** The runs that have been started, as functions that wait for their objects. */
   private readonly running = new Map<string, () => readonly Json[]>();
   private readonly cache = lazy(() => openRenderCache('renders'));
-  private readonly sharedCache = lazy(() => openRenderCache('builds'));
-  /** The digests of the local builds of kustomize that the shared cache lacks. A chart may be private, or generate keys. */
-  private readonly unshared = new Set<string>();
+  private readonly sharedCache = lazy(openSharedBuilds);
+  /** The local builds of kustomize that the shared cache lacks. A chart may be private, or generate keys. */
+  private readonly unshared = new Map<string, StagedFiles>();
   private runner: ProcessRunner | undefined;
   private charts: ChartCache | undefined;
 
@@ -86,9 +87,9 @@ export class InstalledTools implements Tools {
     // A remote base is no part of the digest. The files of a downloaded chart are.
     const mayDownload = files.has(READS_REMOTE);
     const cache = mayDownload ? undefined : this.cache();
-    const isShareable = !mayDownload && args[0] !== 'template';
-    const shared = isShareable ? this.sharedCache().read(digest) : undefined;
-    if (isShareable && !shared) this.unshared.add(digest);
+    const sharedCache = mayDownload || args[0] === 'template' ? undefined : this.sharedCache();
+    const shared = sharedCache?.read(digest, files);
+    if (sharedCache && !shared) this.unshared.set(digest, new Map(files));
     const kept = shared ?? cache?.read(digest);
     if (kept) this.results.set(digest, kept);
     else {
@@ -108,11 +109,11 @@ export class InstalledTools implements Tools {
   readonly render = (program: string, args: readonly string[], files: StagedFiles): readonly Json[] =>
     this.finish(this.start(program, args, files));
 
-  /** Copies the builds without credentials to the cache that other jobs read. */
+  /** Copies the new builds to the cache that other jobs read. */
   shareBuilds(): void {
-    for (const digest of this.unshared) {
+    for (const [digest, files] of this.unshared) {
       const objects = this.results.get(digest);
-      if (objects && !(objects instanceof RenderError) && !objects.some(holdsCredential)) this.sharedCache().write(digest, objects);
+      if (objects && !(objects instanceof RenderError)) this.sharedCache()?.write(digest, files, objects);
     }
   }
 

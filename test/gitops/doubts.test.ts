@@ -1,0 +1,189 @@
+import { readFileSync } from 'node:fs';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { requires } from '../requires.js';
+import { CHART, release } from './chart.js';
+import { application } from './prepared.js';
+import { deployment, diffOf, type Files, hasRenderers, IDLE_DRILL, object, snapshot } from './pull-request.js';
+
+const test = suite('gitops: which unjudged edits are doubts');
+const rendering = requires(test, 'kustomize and helm', hasRenderers);
+
+const RBAC = 'rbac.authorization.k8s.io/v1';
+const settings = (name: string, value: string, namespace = 'shop') => ({
+  ...object('v1', 'ConfigMap', name, undefined, namespace),
+  data: { value },
+});
+const running = (name: string, image: string, argument: string, pod = {}, namespace = 'shop') =>
+  deployment(2, { containers: [{ name, image, args: [argument] }], ...pod }, name, namespace);
+const mounting = (name: string) => ({ volumes: [{ name, configMap: { name } }] });
+const role = (name: string, resource: string) => ({
+  ...object(RBAC, 'Role', name),
+  rules: [{ apiGroups: [''], verbs: ['get'], resources: [resource] }],
+});
+const gateway = (name: string, hostname: string, from: string) =>
+  object('gateway.networking.k8s.io/v1', 'Gateway', name, { listeners: [{ name, hostname, allowedRoutes: { namespaces: { from } } }] });
+const encrypted = (name: string, value: string) => ({
+  ...object('v1', 'Secret', name),
+  stringData: { a: `ENC[${value}]` },
+  sops: { mac: value },
+});
+
+/** Nothing but the dependency graph shows that `guard` admits pods. */
+const UNCHANGED: Files = {
+  'guard.yaml': [
+    running('guard', 'example.com/guard:1', 'a', { ...mounting('rules'), serviceAccountName: 'guard' }),
+    object('v1', 'Service', 'guard', { selector: { app: 'guard' }, ports: [{ port: 443 }] }),
+    {
+      ...object(RBAC, 'RoleBinding', 'guard'),
+      roleRef: { kind: 'Role', name: 'guard' },
+      subjects: [{ kind: 'ServiceAccount', name: 'guard' }],
+    },
+    {
+      ...object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'guard'),
+      webhooks: [{ name: 'guard.example.com', clientConfig: { service: { name: 'guard', namespace: 'shop' } } }],
+    },
+  ],
+  'edge.yaml': running('edge', 'traefik:v3.1.0', 'a', {}, 'edge'),
+};
+
+const ofApplications = (value: string): Files => ({
+  'web.yaml': running('web', 'example.com/web:1', value, mounting('web')),
+  'web-settings.yaml': settings('web', value),
+  'reader.yaml': role('reader', value),
+  'database.yaml': object('example.com/v1', 'Database', 'books', { owner: value }),
+  'alerts.yaml': object('monitoring.coreos.com/v1', 'PrometheusRule', 'coredns', { groups: [{ name: value }] }, 'kube-system'),
+  'own-gateway.yaml': gateway('own', value, 'Same'),
+  'infra/bucket.tf': `resource "aws_s3_bucket" "logs" {\n  bucket = "${value}"\n}\n`,
+  'teams.yaml': `owner: ${value}\n`,
+});
+
+const ofCluster = (value: string): Files => ({
+  'rules.yaml': settings('rules', value),
+  'guard-role.yaml': role('guard', value),
+  'edge-settings.yaml': settings('options', value, 'edge'),
+  'proxy.yaml': settings('kube-proxy', value, 'kube-system'),
+  'restarter.yaml': running('restarter', 'ghcr.io/kubereboot/kured:1.15.0', value, {}, 'tools'),
+  'placed.yaml': deployment(2, { nodeSelector: { disk: value } }, 'placed'),
+  'pool.yaml': object('metallb.io/v1beta1', 'IPAddressPool', 'pool', { addresses: [value] }),
+  'policy.yaml': object('networking.k8s.io/v1', 'NetworkPolicy', 'deny', { podSelector: { matchLabels: { app: value } } }),
+  'shared-gateway.yaml': gateway('shared', value, 'All'),
+  'store.yaml': object('example.com/v1', 'Database', 'store', { storage: { size: value } }),
+  'hidden.yaml': encrypted('hidden', value),
+  'hosts/kubelet.yaml': { apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration', clusterDomain: value },
+  'hosts/containerd.toml': `root = "/${value}"\n`,
+  'infra/eks.tf': `resource "aws_eks_cluster" "prod" {\n  version = "${value}"\n  role_arn = aws_iam_role.main.arn\n}\n`,
+  'infra/role.tf': `resource "aws_iam_role" "main" {\n  name = "${value}"\n}\n`,
+  'infra/prod.tfvars': `release = "${value}"\n`,
+  'runbooks/all.sh': `ssh ${value} sudo reboot\n`,
+  'runbooks/page.md': `\`\`\`sh\nkubectl drain ${value}\n\`\`\`\n`,
+});
+
+function filesOf(base: Files, changes: Files) {
+  const { status, findings, json } = diffOf({ ...UNCHANGED, ...base }, changes, ['--fail-on-doubt']);
+  const doubted = findings.filter(({ rule }) => rule === 'input/unjudged').map(({ location }) => location.file);
+  return { status, doubted: doubted.sort(), listed: json.unjudged.map(({ file }) => file).sort() };
+}
+
+test('the settings of applications are listed, and pass', () => {
+  const expected = { status: 0, doubted: [], listed: Object.keys(ofApplications('a')).sort() };
+  assert.equal(filesOf({ ...ofCluster('a'), ...ofApplications('a') }, ofApplications('b')), expected);
+});
+
+test('an edit of a part on which the cluster relies is a doubt', () => {
+  assert.equal(filesOf(ofCluster('a'), ofCluster('b')).doubted, Object.keys(ofCluster('a')).sort());
+});
+
+test('additions that nothing uses pass, and so do prose and other scripts', () => {
+  const changes = {
+    'a.yaml': [settings('notes', 'a'), role('reader', 'pods')],
+    'list.sh': '# no reboot\nls\n',
+    'README.md': 'Never reboot.\n',
+  };
+  assert.equal(filesOf({}, changes), { status: 0, doubted: [], listed: ['a.yaml', 'a.yaml'] });
+});
+
+test('a deleted claim, a deleted controller, a new maintenance tool and a bump without a snapshot are doubts', () => {
+  const plan = (version: string) => object('upgrade.cattle.io/v1', 'Plan', 'all', { upgrade: { image: 'rancher/k3s-upgrade' }, version });
+  const base = { 'claim.yaml': object('v1', 'PersistentVolumeClaim', 'data', {}), 'upgrade.yaml': plan('v1.30.4+k3s1') };
+  const changes = {
+    'claim.yaml': undefined,
+    'edge.yaml': undefined,
+    'tool.yaml': ofCluster('a')['restarter.yaml'],
+    'upgrade.yaml': plan('v1.30.5+k3s1'),
+  };
+  assert.equal([...new Set(filesOf(base, changes).doubted)], Object.keys(changes));
+});
+
+const collected = (day: string) =>
+  JSON.stringify({
+    ...JSON.parse(snapshot()),
+    apiVersion: 'premortem.dev/v1alpha1',
+    kind: 'ClusterSnapshot',
+    collectedAt: `${day}T10:00:00Z`,
+    sources: { nodes: 'collected', pods: 'collected' },
+  });
+
+test('the verdict names the age of the snapshot, and that the change edits it', () => {
+  const base = { ...IDLE_DRILL, 'clusters/prod/cluster.json': collected('2026-01-01'), 'apps/web.yaml': deployment(2) };
+  const remarksOf = (more: Files) => diffOf(base, { 'apps/web.yaml': deployment(3), ...more }, ['--today', '2026-01-11']).remarks;
+  assert.match(remarksOf({}), /^The verdict rests on the snapshot of prod \(collected on 2026-01-01, 10 days ago\)/);
+  assert.match(
+    remarksOf({ 'clusters/prod/cluster.json': collected('2026-01-10') }),
+    /^This change also edits the snapshot of prod.*\n.*1 day ago/,
+  );
+});
+
+test('the configuration of the guide judges a plan in changes/', () => {
+  const guide = readFileSync(new URL('../../docs/guides/check-pull-requests.md', import.meta.url), 'utf8');
+  const base = {
+    'premortem.yaml': /# premortem.yaml\n[^`]+/.exec(guide)[0],
+    'clusters/prod/snapshot.json': snapshot(),
+    'apps/web.yaml': deployment(2),
+  };
+  const withStep = (step: object) =>
+    diffOf(base, {
+      'changes/plan.yaml': {
+        apiVersion: 'premortem.dev/v1alpha1',
+        kind: 'ChangePlan',
+        metadata: { name: 'plan' },
+        spec: { steps: [step] },
+      },
+    });
+  assert.is(withStep({ action: 'wait', duration: '1m' }).status, 0);
+  const harmful = withStep({ action: 'run', command: 'ssh cp-1 sudo reboot' });
+  assert.equal([harmful.status, harmful.rules.some((rule) => rule.startsWith('outage/'))], [1, true]);
+});
+
+rendering('the repair of a root has no effect on what it deploys', () => {
+  const base = {
+    'root/kustomization.yaml': { resources: ['a.yaml', 'b.yaml'] },
+    'root/a.yaml': application({ path: 'shop' }),
+    'root/b.yaml': application({ path: 'notes' }),
+    'shop/web.yaml': [{ ...deployment(2), metadata: { name: 'web' } }],
+    'notes/notes.yaml': settings('notes', 'a'),
+  };
+  const { json, status } = diffOf(base, { 'root/b.yaml': application({ path: 'notes' }, {}, { name: 'notes' }) });
+  assert.equal([status, json.unjudged.map(({ file }) => file)], [0, ['root/b.yaml']]);
+  assert.not.match(JSON.stringify(json), 'default/web');
+});
+
+rendering('a version that only the folder crds adds is not served after an upgrade', () => {
+  const side = (...versions: string[]): Files => ({
+    'chart/Chart.yaml': CHART,
+    'chart/crds/cart.yaml': object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'carts.example.com', {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { kind: 'Cart', plural: 'carts' },
+      versions: versions.map((name) => ({ name, served: true, storage: name === 'v1', schema: { openAPIV3Schema: { type: 'object' } } })),
+    }),
+    'release.yaml': release({}),
+    'cart.yaml': object(`example.com/${versions.at(-1)}`, 'Cart', 'main'),
+  });
+  assert.match(
+    diffOf(side('v1'), side('v1', 'v2')).findings[0].message,
+    'does not serve the version v2, because its deployer does not update it',
+  );
+});
+
+test.run();
