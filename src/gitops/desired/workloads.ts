@@ -3,6 +3,7 @@ import type { Fragment } from '../../input/read/fragment.js';
 import { POD_FACT_NAMES, POD_FACTS } from '../../input/read/kubectl/pod-facts.js';
 import { isDns } from '../../input/read/join/dns.js';
 import { type DesiredObject, keyOf, objectKey } from '../../input/read/desired-object.js';
+import { comparedTemplate } from '../stored/stored-form.js';
 import { replicasAfterApply, type ScaleRange } from './replicas.js';
 import type { WorkloadUpdate } from './rollout.js';
 import { groupBy } from '../../model/collections.js';
@@ -65,9 +66,14 @@ export function updateOf(object: DesiredObject, declared: Workload, context: Upd
     ...(replicas !== undefined && { replicas }),
   };
   const differsFromCluster = !observed || !isEqual(templateOf(observed), templateOf(workload));
-  const differsFromBase = previous !== undefined && !isEqual(valueAt(previous, 'spec.template'), valueAt(object.value, 'spec.template'));
+  const differsFromBase = previous !== undefined && !isEqual(comparedTemplate(previous), comparedTemplate(object.value));
   const autoscaled = range !== undefined && range.max > range.min;
   return { workload, observed, templateChanged: differsFromCluster || differsFromBase, autoscaled };
 }
 
-const templateOf = (workload: Workload): unknown => [pick(workload, TEMPLATE), workload.nodeSelector ?? {}];
+/** A dump spells out the defaults that a manifest leaves out. */
+const templateOf = (workload: Workload): unknown => ({
+  ...pick(workload, TEMPLATE),
+  nodeSelector: workload.nodeSelector ?? {},
+  hostPorts: workload.hostPorts?.map((port) => ({ protocol: 'TCP', ...port })) ?? [],
+});

@@ -8,7 +8,10 @@ import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { lazy } from '../../model/memoize.js';
+import type { Place } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';
+import { areaOf } from '../areas/cluster.js';
+import { whyPartIsUnjudged, editsOnlyApplication } from '../areas/edits.js';
 import type { ClusterChange } from '../clusters.js';
 import { clusterState } from '../cluster-state.js';
 import { workloadKey } from '../desired/workloads.js';
@@ -21,10 +24,16 @@ import { type EditedObject, editedObjectsOf } from './object-edits.js';
 
 /** These states do harm only through a later disruption, which the plan's own steps show. They are reported if the plan leaves them. */
 const LATENT = /^manifest\/(?:budget-\S+|dns-single-replica|dns-on-control-plane|webhook-single-replica)$/;
+/** The simulation shows for how long a workload is stopped, but not what a changed selector or label does. */
+const STOPPED = /^manifest\/(?:service-without-pods|dns-stopped)$/;
 /** These rules take the nodes as they are before the first step. */
 const ABOUT_NODES = /^manifest\/(?:pods-unschedulable|rollout-stalls)$/;
 
-const identityOf = (finding: Finding): string => `${finding.rule} ${finding.severity} ${identityText(finding)}`;
+/** As in `diff`, a finding is another one if another field causes it. */
+function identityOf(finding: Finding): string {
+  const field = /\/spec\/\w+$/.exec(finding.evidence[0].place.pointer)?.[0];
+  return [finding.rule, finding.severity, identityText(finding), field].join(' ');
+}
 
 function newFindings(change: ClusterChange, rules: readonly Rule[]): Finding[] {
   const findingsOn = (side: 'base' | 'head'): Finding[] => clusterState(change, side, change.snapshot, undefined, 'all').findings(rules);
@@ -47,7 +56,7 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
   const followed: (readonly [EditRequest, EditingStep])[] = [];
   /** Each edited object, from its first version to its last. */
   const overall = new Map<string, EditedObject>();
-  const findings: Finding[] = [];
+  const harms: { readonly finding: Finding; readonly place: Place; readonly mustLast: boolean }[] = [];
   let latest: LiveCluster | undefined;
   const current = (): LiveCluster => latest ?? initial();
 
@@ -71,14 +80,15 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     const requested = asClusterChange(current(), edits);
     const found = newFindings(requested, rules);
     const uncertain = found.filter(({ rule }) => followsNodeChange && ABOUT_NODES.test(rule));
-    for (const finding of found)
-      if (!uncertain.includes(finding)) findings.push({ ...finding, evidence: [{ ...finding.evidence[0], place }] });
 
     const rejected = new Set(mergeOf(requested).objects.flatMap(({ action, object }) => (action === 'reject' ? object : [])));
     const accepted = edits.filter(({ key }) => !rejected.has(shortName(key)));
     const change = rejected.size === 0 ? requested : asClusterChange(current(), accepted);
     commit(accepted, change);
     const effect = effectOfChange(change);
+    const keepsSelection = effect.services.size === 0 && !effect.workloads.some(({ fields }) => fields.includes('labels'));
+    for (const finding of found.filter((one) => !uncertain.includes(one)))
+      harms.push({ finding, place, mustLast: LATENT.test(finding.rule) || (keepsSelection && STOPPED.test(finding.rule)) });
     const { unjudged, listed } = unjudgedParts(change, accepted);
     return {
       edit: effect,
@@ -89,23 +99,30 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     };
   }
 
-  function allFindings(): Finding[] {
-    if (!findings.some(({ rule }) => LATENT.test(rule))) return findings;
+  const lasting = lazy(() => {
     catchUp();
-    const lasting = new Set(newFindings(asClusterChange(initial(), [...overall.values()]), rules).map(identityOf));
-    return findings.filter((finding) => !LATENT.test(finding.rule) || lasting.has(identityOf(finding)));
-  }
+    return new Set(newFindings(asClusterChange(initial(), [...overall.values()]), rules).map(identityOf));
+  });
+  const allFindings = (): Finding[] =>
+    harms
+      .filter(({ finding, mustLast }) => !mustLast || lasting().has(identityOf(finding)))
+      .map(({ finding, place }) => ({ ...finding, evidence: [{ ...finding.evidence[0], place }] }));
 
   return { edit, follow: (request, step) => void followed.push([request, step]), findings: allFindings };
 }
+
+/** As a step of a plan, a Job, a Pod or a custom resource starts work that is as unknown as that of an unrecognized command. */
+const STARTS_WORK = /^(?:Job|Pod|\w+\.\S+) /;
 
 function unjudgedParts(change: ClusterChange, edits: readonly EditedObject[]): Pick<EditOutcome, 'unjudged' | 'listed'> {
   const unjudged = new Set(edits.flatMap(({ guesses = [] }) => guesses));
   const listed = new Set<string>();
   for (const { key, uncompared = [] } of edits) {
-    const reason = change.changed.includes(key) ? whyUnjudged(change, key) : undefined;
-    if (reason !== undefined) unjudged.add(reason);
-    if (uncompared.length > 0) listed.add(`${shortName(key)}: ${firstOf(uncompared, LISTED)}, which the snapshot lacks`);
+    const reason = change.changed.includes(key) ? (whyUnjudged(change, key) ?? whyPartIsUnjudged(change, key)) : undefined;
+    if (reason !== undefined) (!STARTS_WORK.test(key) && editsOnlyApplication(change, key) ? listed : unjudged).add(reason);
+    if (uncompared.length === 0) continue;
+    const lacking = `${shortName(key)}: ${firstOf(uncompared, LISTED)}, which the snapshot lacks`;
+    (areaOf(change, key) === undefined ? listed : unjudged).add(lacking);
   }
   return { unjudged: [...unjudged], listed: [...listed] };
 }

@@ -76,6 +76,7 @@ export function asClusterChange({ inventory, fragments, objects }: LiveCluster, 
   const deployers = new Map([[deployer.id, deployer]]);
   return {
     name: inventory.name,
+    targets: [],
     snapshot: { inventory, file: inventory.at.file, fragments, objects: [...objects.values()] },
     deployers: { base: deployers, head: deployers },
     maybeOld: new Set(),

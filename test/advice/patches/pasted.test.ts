@@ -19,9 +19,9 @@ test('a replica, a new budget and a relaxed budget make the drain pass', () => {
   assert.equal(verdictsOf(server('shop/web', [1, 2], { budget: { minAvailable: 2 } })), ['do-not-start', 'no-impact-predicted']);
 });
 
-test('known failure: a patch of an autoscaler or of a pod template is not read back, and is a doubt', () => {
-  assert.is(verdictsOf(server('shop/web', [1]), autoscaler('shop/web', { minReplicas: 1, maxReplicas: 4 }))[1], 'incomplete');
-  assert.is(verdictsOf(server('shop/web', [1], { container: PROBE }))[1], 'incomplete');
+test('a patch of an autoscaler or of a pod template makes the drain pass', () => {
+  assert.is(verdictsOf(server('shop/web', [1]), autoscaler('shop/web', { minReplicas: 1, maxReplicas: 4 }))[1], 'no-impact-predicted');
+  assert.is(verdictsOf(server('shop/web', [1], { container: PROBE }))[1], 'no-impact-predicted');
 });
 
 test.run();

@@ -71,12 +71,15 @@ export async function actAsKubelet(plane: ControlPlane, pod: ApiObject) {
   else await patch(plane, `${urlOf(pod)}/status`, { status: { phase: 'Running', podIP, conditions: [{ type: 'Ready', status: 'True' }] } });
 }
 
+const isStalledRollout = (pods: readonly ApiObject[]) =>
+  pods.some(unschedulable) && new Set(pods.map(({ metadata }) => metadata.labels['pod-template-hash'])).size > 1;
+
 async function controllersAreDone(plane: ControlPlane, ids: readonly string[], pods: readonly ApiObject[]) {
   if (!pods.every((pod) => isRunning(pod) || unschedulable(pod))) return false;
   return (await listAll(plane, ids, 'Deployment', 'StatefulSet', 'PodDisruptionBudget')).every((object) =>
     object.kind === 'PodDisruptionBudget'
       ? object.status.currentHealthy === podsOf(object, pods).filter(isRunning).length
-      : object.spec.replicas === podsOf(object, pods).length,
+      : object.spec.replicas === podsOf(object, pods).length || isStalledRollout(podsOf(object, pods)),
   );
 }
 

@@ -115,6 +115,7 @@ export function generateCase(seed: number) {
     nodes: hosts.map((name, index) => nodeOf(context, name, index)),
     objects: apps.flatMap((app) => workloadOf(context, app)),
     drains: [...new Set([random.pick(hosts), ...(random.chance(0.5) ? [random.pick(hosts)] : [])])],
+    anotherPodSpec: (app: string) => podSpecOf(context, app),
   };
 }
 

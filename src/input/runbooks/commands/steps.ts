@@ -97,7 +97,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
     return [document['action'] === 'reboot' ? { ...run, async: true } : run];
   const effect = soleEffect(effects);
   if (effect?.kind === 'workloads' && effect.action === 'gate' && inventory) {
-    const pods = selectWorkloads(effect.query, inventory).references;
+    const pods = effect.replicas === undefined ? selectWorkloads(effect.query, inventory).references : [];
     return [pods.length > 0 ? { action: 'gate', gate: 'pods-ready', pods } : { action: 'gate', gate: { command: text } }];
   }
   const set = inventory && !inventory.objects?.size && policySettings(effects, inventory);

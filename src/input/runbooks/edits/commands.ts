@@ -144,7 +144,7 @@ export function editOfRedirection(
   return { ...located(edit, directory), ...bootSettingsOf('>', [], edit) };
 }
 
-const unwrapped = (command: SimpleCommand): SimpleCommand => unwrapLocally(command) ?? command;
+export const unwrapped = (command: SimpleCommand): SimpleCommand => unwrapLocally(command) ?? command;
 
 /** The edit of `kubectl get configmap NAME -o yaml | sed SCRIPT | kubectl apply -f -`. */
 export function editOfPipeline(commands: readonly SimpleCommand[]): Pick<Call, 'edit'> {

@@ -18,6 +18,7 @@ import { hasNewImage } from '../commands/resolve/rollouts.js';
 import { referenceOf } from '../commands/resolve/workloads.js';
 import type { PlanSource } from '../content/work-content.js';
 import { asKubeProxyRestart } from '../plan/kube-proxy.js';
+import { withGatesOnEdits } from './gates.js';
 import { isEditingCall } from './kubectl.js';
 import type { EditRequest, EditOutcome, ObjectEditor } from './request.js';
 import { appliesManifest, objectCallOf, requestReader, followedRequests } from './step-requests.js';
@@ -160,5 +161,8 @@ export function withEditedObjects(
     return editedSteps(read, request, { ...outcome, unjudged: [...outcome.unjudged, ...unknownInPlan(step, outcome)] }, inventory);
   });
   const findings = editor?.findings() ?? [];
-  return { plan: edited, findings: findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name })) };
+  return {
+    plan: withGatesOnEdits(edited, inventory),
+    findings: findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name })),
+  };
 }

@@ -6,10 +6,11 @@ import { samePlace } from '../../../model/place.js';
 import { type ActionStep, type Plan, actionsOf } from '../../../model/plan.js';
 import { folderOf } from '../../../source/paths.js';
 import { simpleCommands, showUnknown } from '../../../source/shell.js';
-import { unwrapLocally, programOf } from '../commands/programs.js';
+import { programOf } from '../commands/programs.js';
 import { inferredEffects } from '../commands/resolve/rewrite.js';
 import { type PlanSource, invocationsAt } from '../content/work-content.js';
 import { NO_FILES } from '../context.js';
+import { unwrapped } from '../edits/commands.js';
 import type { Invocation } from '../runbook.js';
 import { type Call, isReadOnlyCall, callsOf } from '../../../model/effects.js';
 import { displayPath } from '../shell/script.js';
@@ -34,8 +35,8 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
   const steps = actionsOf(plan.steps);
   const commands = lazy(() =>
     parsed.runbook
-      ? invocations.flatMap(({ shell, hosts }) => (shell && hosts.length === 0 ? shell.command : []))
-      : [...(plan.typed?.values() ?? [])].flatMap(({ text, hasNodes }) => (hasNodes ? [] : simpleCommands(text))),
+      ? invocations.flatMap(({ shell, hosts }) => (shell && hosts.length === 0 ? unwrapped(shell.command) : []))
+      : [...(plan.typed?.values() ?? [])].flatMap(({ text, hasNodes }) => (hasNodes ? [] : simpleCommands(text).map(unwrapped))),
   );
   const local: ManifestSource = {
     files: parsed.runbook?.files ?? parsed.repository ?? NO_FILES,
@@ -49,7 +50,7 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
   /** A command in a loop has a step for each execution, unless the loop was folded. */
   function invocationOf(step: ActionStep, words: readonly string[]): Invocation | undefined {
     const textOf = (all: readonly string[] = []): string => all.slice(1).map(displayPath).map(showUnknown).join(' ');
-    const own = invocationsAt(step.at, planSource).filter(({ shell }) => textOf(shell?.command.words) === textOf(words));
+    const own = invocationsAt(step.at, planSource).filter(({ shell }) => textOf(shell && unwrapped(shell.command).words) === textOf(words));
     const twins = steps.filter(({ at, command }) => command === step.command && samePlace(at, step.at));
     if (own.length === twins.length) return own[twins.indexOf(step)];
     const contents = new Set(own.map(({ texts, directory, shell }) => [directory, shell?.input, ...texts()].join()));
@@ -63,7 +64,7 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
     }
     const call = objectCallOf(step);
     const [first, second] = call ? simpleCommands(step.command ?? '') : [];
-    const command = first && (unwrapLocally(first) ?? first);
+    const command = first && unwrapped(first);
     if (!call || !command || (second && step.effects?.flow !== 'unchecked') || programOf(command) !== call.program) return undefined;
     if (!parsed.runbook) {
       const isElsewhere = isOnNodes || commands().some(({ words }) => words[0] === 'cd');
@@ -72,7 +73,7 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
     const { shell, hosts = [], directory = '' } = invocationOf(step, command.words) ?? {};
     const folders = shell && hosts.length === 0 ? [directory, ...local.folders] : [];
     const source = { ...local, folders, input: shell?.input, written: shell?.written ?? local.written };
-    return editRequestOf(call, (shell?.command ?? command).words.slice(1), source);
+    return editRequestOf(call, unwrapped(shell?.command ?? command).words.slice(1), source);
   };
 }
 

@@ -64,7 +64,7 @@ export function selectWorkloads(query: WorkloadQuery, inventory: Inventory): Sel
 export const withSelectedWorkloads = (plan: Plan, inventory: Inventory): Plan =>
   rewriteActions(plan, (step) => {
     const effect = soleEffect(inferredEffects(step));
-    if (effect?.kind !== 'workloads') return undefined;
+    if (effect?.kind !== 'workloads' || (effect.action === 'gate' && effect.replicas !== undefined)) return undefined;
     const { query, action } = effect;
     // Validation reports named workloads that do not exist.
     const isNamed = query.references.length > 0 && action !== 'gate';

@@ -21,7 +21,7 @@ import {
 import { withWaitGates } from '../node-pools.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
-import { editedObjects } from './objects.js';
+import { editedObjects, queryOf, objectsOf, isWorkloadKind } from './objects.js';
 import { createBudget, patchedPolicy } from './policies.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
@@ -62,7 +62,8 @@ const annotate: Subcommand = {
 function patchAsCommand(body: string, args: Arguments): Reading | undefined {
   const match = /^\{spec:\{(\w+):(\w+)\}\}$/.exec(body) ?? /^\[\{op:(?:add|replace),path:\/spec\/(\w+),value:(\w+)\}\]$/.exec(body);
   const [, field, value = ''] = match ?? [];
-  if (field === 'replicas') return scale.read({ ...args, value: (name) => (name === 'replicas' ? value : args.value(name)) });
+  const query = field === 'replicas' && /^\d+$/.test(value) ? queryOf(objectsOf(args.operands), args) : undefined;
+  if (query?.kinds.every(isWorkloadKind)) return { effect: { kind: 'workloads', action: 'scale', replicas: Number(value), query } };
   if (field !== 'unschedulable' || !/^(?:true|false|null)$/.test(value)) return undefined;
   return { ...onNodes(args.operands, args, { action: value === 'true' ? 'cordon' : 'uncordon' }), immediate: true };
 }

@@ -45,6 +45,9 @@ export const wait: Subcommand = {
     if (condition === 'condition=complete') return completion(args);
     if (condition === 'condition=ready' && isEveryRunningPod(args))
       return { ...clusterStep({ action: 'gate', gate: 'pods-ready' }), timeout, waits: true };
+    const [, count] = /^jsonpath=\{\.status\.readyreplicas\}=(\d+)$/.exec(condition) ?? [];
+    const query = count === undefined ? undefined : queryOf(objectsOf(args.operands), args);
+    if (query) return { effect: { kind: 'workloads', action: 'gate', query, replicas: Number(count) }, timeout, waits: true };
     const waitsForPods = /^condition=(?:ready|available)$/.test(condition) && !args.has('field-selector');
     return { ...(waitsForPods ? { ...podsReady(queryOf(objectsOf(args.operands), args)), timeout } : OTHER_WAIT), waits: true };
   },
