@@ -66,6 +66,7 @@ const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^diff$/, /^(advice\/repair|report)\//],
   [/^@huggingface\/jinja$/, /ansible\/jinja\/parse/],
   [/^unbash$/, /^source\/shell/],
+  [/^immutable-json-patch$/, /objects\/changes\.ts$/],
   [/^micromark/, /markdown\/micromark/],
   [/^(@e965\/xlsx|fflate)$/, /tables\/workbook\//],
   [/^ignore$/, /(git|source)-ignore\.ts$/],
@@ -99,7 +100,7 @@ function list(folder: string, pattern: RegExp): string[] {
 }
 
 const specifiersIn = (text: string): string[] =>
-  [...text.matchAll(/(?<![-'\w])(?:from|import)\s*\(?\s*(['"])([^'"\n]+)\1/g)].map((match) => match[2]!);
+  [...text.matchAll(/(?<![-.'\w])(?:from|import)\s*\(?\s*(['"])([^'"\n]+)\1/g)].map((match) => match[2]!);
 
 /** Imports of a file that the tables above do not allow. */
 export function strays(file: string, text: string): string[] {

@@ -1,4 +1,5 @@
 /** Judges the edits of a plan in turn, each as `diff` judges the same change in a pull request. */
+import { assumeHarm } from '../../engine/decision/meaning.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
 import { isWorkload } from '../../input/read/desired-object.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -6,21 +7,18 @@ import type { ObjectEditor, EditRequest, EditingStep, EditOutcome } from '../../
 import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
-import { firstOf } from '../../model/list.js';
 import { lazy } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';
-import { areaOf } from '../areas/cluster.js';
-import { whyPartIsUnjudged, editsOnlyApplication } from '../areas/edits.js';
 import type { ClusterChange } from '../clusters.js';
 import { clusterState } from '../cluster-state.js';
 import { workloadKey } from '../desired/workloads.js';
-import { mergeOf, whyUnjudged } from '../merge/merge.js';
-import { LISTED } from '../merge/outcome.js';
+import { mergeOf } from '../merge/merge.js';
 import { shortName } from '../merge/sides.js';
 import { effectOfChange, unsimulatedEffects } from './effect.js';
 import { type LiveCluster, initialCluster, asClusterChange, clusterAfter } from './live-cluster.js';
 import { type EditedObject, editedObjectsOf } from './object-edits.js';
+import { unjudgedParts } from './unjudged-parts.js';
 
 /** These states do harm only through a later disruption, which the plan's own steps show. They are reported if the plan leaves them. */
 const LATENT = /^manifest\/(?:budget-\S+|dns-single-replica|dns-on-control-plane|webhook-single-replica)$/;
@@ -76,7 +74,7 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     if (!hasWorkloads()) return undefined;
     catchUp();
     const edits = editedObjectsOf(request, current().objects, place);
-    if (!edits || !isDescribed(current(), edits)) return undefined;
+    if (!edits || !isDescribed(current(), edits) || edits.some(({ key }) => key.startsWith('Node '))) return undefined;
     const requested = asClusterChange(current(), edits);
     const found = newFindings(requested, rules);
     const uncertain = found.filter(({ rule }) => followsNodeChange && ABOUT_NODES.test(rule));
@@ -106,23 +104,7 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
   const allFindings = (): Finding[] =>
     harms
       .filter(({ finding, mustLast }) => !mustLast || lasting().has(identityOf(finding)))
-      .map(({ finding, place }) => ({ ...finding, evidence: [{ ...finding.evidence[0], place }] }));
+      .map(({ finding, place }) => ({ ...assumeHarm(finding), evidence: [{ ...finding.evidence[0], place }] }));
 
   return { edit, follow: (request, step) => void followed.push([request, step]), findings: allFindings };
-}
-
-/** As a step of a plan, a Job, a Pod or a custom resource starts work that is as unknown as that of an unrecognized command. */
-const STARTS_WORK = /^(?:Job|Pod|\w+\.\S+) /;
-
-function unjudgedParts(change: ClusterChange, edits: readonly EditedObject[]): Pick<EditOutcome, 'unjudged' | 'listed'> {
-  const unjudged = new Set(edits.flatMap(({ guesses = [] }) => guesses));
-  const listed = new Set<string>();
-  for (const { key, uncompared = [] } of edits) {
-    const reason = change.changed.includes(key) ? (whyUnjudged(change, key) ?? whyPartIsUnjudged(change, key)) : undefined;
-    if (reason !== undefined) (!STARTS_WORK.test(key) && editsOnlyApplication(change, key) ? listed : unjudged).add(reason);
-    if (uncompared.length === 0) continue;
-    const lacking = `${shortName(key)}: ${firstOf(uncompared, LISTED)}, which the snapshot lacks`;
-    (areaOf(change, key) === undefined ? listed : unjudged).add(lacking);
-  }
-  return { unjudged: [...unjudged], listed: [...listed] };
 }

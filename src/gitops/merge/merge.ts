@@ -25,6 +25,7 @@ import { nameIn, shortName, sidesOf, storedChanges } from './sides.js';
 import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';
+import { unservedWebhooks } from './unserved-webhooks.js';
 import { type Update, updateOutcome } from './updates.js';
 
 export interface Merge extends MergeEffect {
@@ -132,6 +133,8 @@ export function whyUnjudged(cluster: ClusterChange, key: string): string | undef
   const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
   const object = (now ?? old)!;
   if (!(old && now) && !isJudgedAsWhole(object, now ? 'create' : 'delete')) return `${kindOf(object)} is not simulated`;
+  const unserved = now ? unservedWebhooks(cluster, key) : [];
+  if (unserved.length > 0) return `${kindOf(object)}: whether ${firstOf(unserved, LISTED)} has a backend`;
   const mayBeUsed = !now && !cluster.snapshot && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
   if (mayBeUsed) return `${kindOf(object)}: its users in what was not rendered`;
   const { unknown = [], needSnapshot = [] } =

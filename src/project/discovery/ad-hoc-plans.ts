@@ -18,6 +18,8 @@ import { hasClusterData } from '../../input/load/documents.js';
 import { parseInput } from '../../input/read/parse.js';
 import { glob, isGlob } from './glob.js';
 import type { AdHocPlans } from '../../model/options.js';
+import { localRenderers } from './local-charts.js';
+import { repositoryFiles } from './repository-files.js';
 import { refuseNamedPlans, withUnusedFiles } from './unused-files.js';
 
 /** Replaces the discovered plans by the requested ones, for every cluster. Throws if one of them would be simulated on no cluster. */
@@ -79,7 +81,12 @@ function commandPlan(commands: readonly string[], cluster: Inventory): Parsed {
     '',
   ].join('\n');
   const file = normalizePath(join(dirname(cluster.at.file), COMMANDS_FILE));
-  return { ...parseInput({ file, text }), inventory: [...cluster.files] };
+  return {
+    ...parseInput({ file, text }),
+    inventory: [...cluster.files],
+    repository: repositoryFiles(COMMANDS_FILE),
+    ...localRenderers(COMMANDS_FILE),
+  };
 }
 
 /** A drill for each cluster that it applies to, and a note for each other cluster. */

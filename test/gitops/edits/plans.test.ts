@@ -84,7 +84,7 @@ test('an edit protects only the steps after it, and a restored state is not repo
   const blocked = [web([1, 2], { maxUnavailable: 0 })];
   expect(judged(script(DRAIN, APPLY), HALF, blocked), BLOCKS);
   expect(judged(script('kubectl delete -f m/a.yaml', DRAIN, WAIT, APPLY), STRICT, blocked), PASSES);
-  expect(judged(script('kubectl -n shop delete pdb web', DRAIN), STRICT, blocked), /warning manifest\/budget-removed/);
+  expect(judged(script('kubectl -n shop delete pdb web', DRAIN), STRICT, blocked), /^review-first[^]*manifest\/budget-removed/);
 });
 
 test('each execution of a here-document has its own content', () => {
@@ -154,6 +154,26 @@ test('what breaks a Service or is rejected is an error at its step', () => {
   expect(judged(script(`kubectl -n shop patch svc web -p '{"spec":{"selector":{"app":"wbe"}}}'`)), /error manifest\/service-without-pods/);
   expect(judged(script(`kubectl -n shop patch svc web -p '{"spec":{"ports":[{"port":80,"targetPort":"nope"}]}}'`)), /error manifest\//);
   expect(judged(script(APPLY), deployment().replaceAll('"app":"web"', '"app":"web","tier":"a"')), /error manifest\/rejected/);
+});
+
+test('a Corefile in an applied folder is judged', () => {
+  const corefile = (text) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns', namespace: 'kube-system' }, data: { Corefile: text } });
+  const old = '.:53 {\n  kubernetes cluster.local\n  forward . /etc/resolv.conf\n  cache 30\n}\n';
+  const after = (text) => judged(script('kubectl apply -f m'), JSON.stringify(corefile(text)), [web(), [corefile(old)]]);
+  expect(after(old.replace('30', '60')), PASSES);
+  expect(after(old.replace('cache', 'cahce')), /^do-not-start/);
+});
+
+test('a new webhook without a known backend, a Job and a deleted Service are doubts', () => {
+  const webhook = (name) => {
+    const webhooks = [{ name: 'a.example.com', sideEffects: 'None', admissionReviewVersions: ['v1'], clientConfig: { service: { ...metadata, name, port: 80 } } }];
+    return JSON.stringify({ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration', metadata: { name: 'a' }, webhooks });
+  };
+  expect(judged(script(APPLY), webhook('web')), PASSES);
+  expect(judged(script(APPLY), webhook('missing')), DOUBT);
+  const template = { spec: { restartPolicy: 'Never', containers: [container] } };
+  expect(judged(script(APPLY), JSON.stringify({ apiVersion: 'batch/v1', kind: 'Job', metadata, spec: { template } })), DOUBT);
+  expect(judged(script('kubectl delete -f m/a.yaml'), JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata })), DOUBT);
 });
 
 test.run();

@@ -3,7 +3,7 @@ import { patched } from '../../../kubernetes/patch.js';
 import { type Inventory, workloadsReferredTo } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { samePlace } from '../../../model/place.js';
-import { type ActionStep, type Plan, actionsOf } from '../../../model/plan.js';
+import { type ActionStep, type Plan, actionsOf, isExcerpt } from '../../../model/plan.js';
 import { folderOf } from '../../../source/paths.js';
 import { simpleCommands, showUnknown } from '../../../source/shell.js';
 import { programOf } from '../commands/programs.js';
@@ -40,7 +40,7 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
   );
   const local: ManifestSource = {
     files: parsed.runbook?.files ?? parsed.repository ?? NO_FILES,
-    folders: [folderOf(plan.at.file), ''],
+    folders: isExcerpt(plan) ? [''] : [folderOf(plan.at.file), ''],
     input: undefined,
     written: new Map(),
     commands,
