@@ -1,10 +1,11 @@
 /** Decides whether the unjudged edit of an object concerns only an application. */
-import { kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { type DesiredObject, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { listAt, textAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { unjudgedFields } from '../desired/judged-fields.js';
 import { textsIn } from '../desired/values.js';
 import { usesGatedLimit } from '../merge/merge.js';
+import { isOpaque } from '../merge/removals.js';
 import { storedChanges } from '../merge/sides.js';
 import { opaqueDeployers } from '../merge/unknown-sources.js';
 import { affectedData } from '../merge/volumes.js';
@@ -24,12 +25,22 @@ function isInertAddition(cluster: ClusterChange, key: string): boolean {
   return isNew && !existing.some((object) => namespaceOf(object) === namespace);
 }
 
-/** Whether a deployment that was not rendered may use the object, as far as its values and its name show. */
-function mayHaveUnknownUser(cluster: ClusterChange, key: string, name: string): boolean {
-  return opaqueDeployers(key, cluster).some(
-    ({ charts }) => charts.length === 0 || charts.some((chart) => name.startsWith(chart.name) || textsIn(chart.values).has(name)),
-  );
+const REFERENCED = /(?:ConfigMap|Secret|Service|ServiceAccount)$/;
+
+/** Whether a deployment that was not rendered may use a deleted object, as far as its namespace, values and name show. */
+function mayHaveUnknownUser(cluster: ClusterChange, key: string): boolean {
+  const old = cluster.base.get(key)!;
+  if (!REFERENCED.test(kindOf(old))) return false;
+  return opaqueDeployers(key, cluster).some(({ charts, object }) => {
+    if (charts.length > 0) return charts.some(({ name, values }) => nameOf(old).startsWith(name) || textsIn(values).has(nameOf(old)));
+    const target = textAt(object?.value, 'spec.targetNamespace') ?? textAt(object?.value, 'spec.destination.namespace');
+    return target === undefined || target === namespaceOf(old);
+  });
 }
+
+/** Whether it is unknown if the deletion of an object deletes data. */
+const mayDeleteData = (cluster: ClusterChange, key: string): boolean =>
+  isOpaque(key, cluster) || affectedData([key], cluster)?.outcome === 'at-risk';
 
 export function editsOnlyApplication(cluster: ClusterChange, key: string): boolean {
   const old = cluster.base.get(key);
@@ -39,11 +50,14 @@ export function editsOnlyApplication(cluster: ClusterChange, key: string): boole
   const changes = storedChanges(cluster, key);
   if (!now) {
     const mayOwnVolumes = !podSpecOf(old) && changes.some((path) => areaOfField(old, path) === 'storage');
-    return !mayOwnVolumes && !mayHaveUnknownUser(cluster, key, nameOf(old)) && affectedData([key], cluster)?.outcome !== 'at-risk';
+    return !mayOwnVolumes && !mayHaveUnknownUser(cluster, key) && !mayDeleteData(cluster, key);
   }
   const { unknown, needSnapshot } = unjudgedFields(now, changes);
   return ![...unknown, ...(cluster.snapshot ? [] : needSnapshot)].some((path) => areaOfField(now, path));
 }
+
+const portsOf = ({ value }: DesiredObject): string[] =>
+  listAt(value, 'spec.ports').map((port) => `${valueAt(port, 'port')}/${textAt(port, 'protocol') ?? 'TCP'}`);
 
 /** What remains unknown when a part is started, stopped or deleted. For an application, the rollout is all that is judged. */
 export function whyPartIsUnjudged(cluster: ClusterChange, key: string): string | undefined {
@@ -51,9 +65,11 @@ export function whyPartIsUnjudged(cluster: ClusterChange, key: string): string |
   const now = cluster.head.get(key);
   const object = (now ?? old)!;
   const kind = kindOf(object);
-  if (!now && affectedData([key], cluster)?.outcome === 'at-risk') return `${kind}: the reclaim policy of its volumes`;
+  if (!now && mayDeleteData(cluster, key)) return `${kind}: whether data is deleted with it`;
   const acts = podSpecOf(object) !== undefined || (kind.endsWith('WebhookConfiguration') && !cluster.snapshot);
   if (!old) return acts && areaOf(cluster, key) ? `${kind}: what it does to the cluster` : undefined;
+  const dropsPort = now && kind === 'Service' && portsOf(old).some((port) => !portsOf(now).includes(port));
+  if (dropsPort && areaOf(cluster, key)) return `${kind}: the clients of its former port`;
   const isStopped = valueAt(now?.value, 'spec.replicas') === 0 && valueAt(old.value, 'spec.replicas') !== 0;
   const isDeleted = !now && (acts || /^(?:Service|ConfigMap|Secret|Namespace|CustomResourceDefinition)$/.test(kind));
   return (isStopped || isDeleted) && areaOf(cluster, key) ? `${kind}: what the cluster loses without it` : undefined;

@@ -3,7 +3,6 @@ import { objectsIn } from '../../input/read/desired-object.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { lazyRegexWith } from '../../model/regex.js';
 import { registered } from '../../model/registry.js';
-import { significantText } from '../../source/secrets/significant.js';
 import { isDeployer } from '../deploy.js';
 import { isFluxSource } from '../external-changes.js';
 import type { Tree } from '../tree.js';
@@ -23,6 +22,7 @@ const namesInfrastructure = (text: string): boolean =>
 
 /** Sources of releases, and files whose content is hidden. */
 const OPAQUE = /\.(?:jsonnet|libsonnet|cue|gotmpl|age|gpg|enc)$|values|(?:^|\/)(?:roles|tasks)\//i;
+const COMMENT = /^[ \t]*(?:#|\/\/) .*\n/gm;
 const TERRAFORM = /\.(?:tf|tofu|tfvars|hcl|tf(?:vars)?\.json)$/;
 
 /** A resource affects what it names. A variable, module or provider may affect any resource of the repository. */
@@ -41,7 +41,7 @@ function terraformTouchesInfrastructure(before: string, after: string, trees: re
 
 /** For a file in a format that is not read. */
 export function textTouchesInfrastructure(file: string, trees: readonly [base: Tree, head: Tree]): boolean {
-  const [before = '', after = ''] = trees.map((tree) => significantText(tree.text(file) ?? ''));
+  const [before = '', after = ''] = trees.map((tree) => (tree.text(file) ?? '').replaceAll(COMMENT, ''));
   if (TERRAFORM.test(file)) return terraformTouchesInfrastructure(before, after, trees);
   return OPAQUE.test(file) || [file, before, after].some(namesInfrastructure);
 }

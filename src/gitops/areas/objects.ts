@@ -6,7 +6,7 @@ import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { findResult } from '../../model/collections.js';
 import { lazy } from '../../model/memoize.js';
-import { listAt, textAt, textsAt, valueAt } from '../../model/values.js';
+import { listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { type Area, areaNamedIn, areaOfGroup, areaOfImage, isApplicationImage } from './names.js';
 import { hasMaintenanceCommand } from './runbooks.js';
 
@@ -77,7 +77,7 @@ const isRoute = (kind: string, group: string): boolean =>
 const isPrivateGateway = (object: DesiredObject): boolean =>
   isKind(object, 'gateway.networking.k8s.io', 'Gateway') &&
   valueAt(object.value, 'spec.allowedListeners') === undefined &&
-  listAt(object.value, 'spec.listeners').every((listener) => (textAt(listener, 'allowedRoutes.namespaces.from') ?? 'Same') === 'Same');
+  listAt(object.value, 'spec.listeners').every((listener) => (recordAt(listener, 'allowedRoutes.namespaces').from ?? 'Same') === 'Same');
 
 function areaOfKind(object: DesiredObject): Area | 'application' | undefined {
   const kind = kindOf(object);

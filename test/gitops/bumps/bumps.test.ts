@@ -111,12 +111,10 @@ test('a Talos bump reboots as many nodes at once as tuppr allows', () => {
 });
 
 test('other changes in the file of a version bump are listed as not checked', () => {
-  assert.equal(diffOf(kubespray('1.30.4'), kubespray('1.30.5')).unjudged, []);
-  const { unjudged } = diffOf(kubespray('1.30.4'), kubespray('1.30.5', 'east', { kube_proxy_mode: 'ipvs' }));
-  assert.equal(
-    unjudged.map(({ reason }) => reason),
-    ['changes other than the version'],
-  );
+  const reasonsFor = (head) => diffOf(kubespray('1.30.4'), head).unjudged.map(({ reason }) => reason);
+  const rollout = 'the rollout of kube_version: there is no snapshot';
+  assert.equal(reasonsFor(kubespray('1.30.5')), [rollout]);
+  assert.equal(reasonsFor(kubespray('1.30.5', 'east', { kube_proxy_mode: 'ipvs' })), ['changes other than the version', rollout]);
 });
 
 test('Terraform source is listed as not checked, with instructions for checking it', () => {
