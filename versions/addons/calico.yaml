@@ -3,7 +3,7 @@ kind: AddonSupport
 metadata:
   name: calico
 spec:
-  date: "2026-08-21"
+  date: "2026-09-29"
   sources:
     - https://github.com/tigera/docs/tree/main/calico_versioned_docs
     - https://github.com/tigera/docs/tree/archive-os-3.24/calico_versioned_docs
@@ -18,10 +18,10 @@ spec:
   apiGroups: [projectcalico.org, operator.tigera.io]
   area: network
   images: [calico/node, rancher/hardened-calico]
-  otherImages: [calico/kube-controllers, calico/typha, calico/apiserver, calico/csi, tigera/operator]
+  otherImages: [calico/calico, calico/kube-controllers, calico/typha, calico/apiserver, calico/csi, tigera/operator]
   sameChartVersion: true
   tested: true
-  newestKubernetes: "1.36"
+  newestKubernetes: "1.37"
   releases:
     - { from: "3.21", to: "3.22", checkedFrom: "1.24", maxKubernetes: "1.24", failure: Typha needs the removed EndpointSlice API v1beta1 }
     - { from: "3.24", minKubernetes: "1.22", maxKubernetes: "1.25" }
@@ -33,3 +33,4 @@ spec:
     - { from: "3.30", minKubernetes: "1.31", maxKubernetes: "1.35" }
     - { from: "3.31", minKubernetes: "1.32", maxKubernetes: "1.35" }
     - { from: "3.32", minKubernetes: "1.34", maxKubernetes: "1.36" }
+    - { from: "3.33", minKubernetes: "1.35", maxKubernetes: "1.37" }

@@ -113,6 +113,14 @@ const EXAMPLES = {
     tlsRoutes('v1'),
   ),
   'calico gateway-api 3.32.1': calicoGateway('3.32.0', '3.32.1'),
+  'calico cni-version 3.33': onNodes(upgrade('calico', '3.33.0'), calico('3.32.2'), { containerRuntimeVersion: 'cri-o://1.23.5' }, {}),
+  'calico fips-images 3.33': example(upgrade('calico', '3.33.0'), (tag) => [...nodes(), ...calico(tag)], '3.32.2-fips', '3.32.2'),
+  'calico gateway-namespace 3.33': example(
+    upgrade('calico', '3.33.0'),
+    (image) => [...nodes(), ...calico('3.32.2'), ...workload('gateway', image)],
+    'quay.io/calico/envoy-gateway:v3.32.2',
+    'example.com/gateway:1.0',
+  ),
   'cilium metallb-bgp 1.17': settings('1.17.0', on('bgp-announce-lb-ip'), on('enable-bgp-control-plane')),
   'cilium consul 1.17': settings('1.17.0', { kvstore: 'consul' }, { kvstore: 'etcd' }),
   'cilium cluster-name 1.17': settings('1.17.0', { 'cluster-name': 'Prod_1' }, { 'cluster-name': 'prod-1' }),
@@ -172,6 +180,12 @@ const EXAMPLES = {
     [],
     { kernelVersion: '3.10.0-1160.el7.x86_64' },
     RHEL_KERNEL,
+  ),
+  'containerd removed-settings 2.4': example(
+    upgrade('containerd', '2.4.1', { node: 'n1' }),
+    (version) => nodes('v1.33.4', { containerRuntimeVersion: `containerd://${version}` }),
+    '2.3.2',
+    '2.4.0',
   ),
   'coredns removed-directive 1.5.0': corefile('1.4.0', '1.5.0', 'proxy . /etc/resolv.conf', 'forward . /etc/resolv.conf'),
   'coredns removed-directive 1.7.0': corefile(
