@@ -30,7 +30,7 @@ const UNKNOWN = /\uFDD0([^\uFDD0\uFDD1]*)\uFDD1/g;
 /** A placeholder for a value that is known only at run time. It can be part of any string. */
 export const unknownValue = (name: string): string => `\uFDD0${name.replaceAll(/\W/g, '_')}\uFDD1`;
 export const hasUnknown = (text: string): boolean => text.includes('\uFDD0');
-export const unknownNames = (text: string): string[] => [...text.matchAll(UNKNOWN)].map((match) => match[1]!);
+export const unknownNames = (text: string): string[] => (hasUnknown(text) ? [...text.matchAll(UNKNOWN)].map((match) => match[1]!) : []);
 export const replaceUnknown = (text: string, replace: (name: string) => string): string =>
   text.replaceAll(UNKNOWN, (_, name: string) => replace(name));
 /** Prints unknown values as `${NAME}`. */

@@ -107,7 +107,7 @@ export function idOfFinding(finding: Finding, origin: FindingOrigin): string {
   const hide = (text: string): string => significantText(origin.sources.mask(text));
   const ownPlan = doubt && isInPlan(finding) ? plan : undefined;
   const looksDisruptive = doubt && ruled === 'error' ? ['error'] : [];
-  return concernId(JSON.stringify([rule, ownPlan, hide(subject)]), [...texts.map(hide), ...looksDisruptive], use);
+  return concernId(JSON.stringify([rule, ownPlan, hide(subject)]), [...[...new Set(texts)].map(hide), ...looksDisruptive], use);
 }
 
 /** The id that version 0.7.0 printed for a doubt. It covers only the first line of a step. */

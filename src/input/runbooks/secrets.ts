@@ -1,5 +1,5 @@
 /** Marks the values that a runbook uses as credentials while it is read. Reports mask them. */
-import { memoize } from '../../model/memoize.js';
+import { memoize, memoizeRecent } from '../../model/memoize.js';
 import { findSecrets, TEXT } from '../../source/secrets/find.js';
 import { isDescriptive, isSecretVariable } from '../../source/secrets/names.js';
 import { readsPassword } from '../../source/secrets/programs.js';
@@ -43,10 +43,16 @@ export function markVariable(context: Context, name: string, value: unknown, exp
   if (isSecretVariable(name) || (context.secrets.size > 0 && isDerived())) markSecret(context, value);
 }
 
+/** Each host of a play runs the same commands. */
+const secretsInCommand = memoizeRecent(
+  (text): string[] => findSecrets(text, TEXT).spans.map(({ start, end }) => text.slice(start, end)),
+  1000,
+);
+
 /** Marks what an expanded command passes as a credential, however the value reached it. */
 export function markCommand(context: Context, command: SimpleCommand): void {
   if (command.input === undefined && !command.words.some((word) => word.startsWith('-'))) return;
   const text = formatCommand(command);
-  for (const { start, end } of findSecrets(text, TEXT).spans) markSecret(context, text.slice(start, end));
+  for (const secret of secretsInCommand(text)) markSecret(context, secret);
   if (command.input !== undefined && readsPassword(text)) markSecret(context, command.input.split('\n', 1)[0]!.replace(/^\w+:/, ''));
 }

@@ -27,6 +27,7 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
   const root = rootOf(canonicalPath(dirname(runbook)));
   const texts = new Map<string, string | undefined>();
   const digests = new Map<string, string | undefined>();
+  const listings = new Map<string, readonly string[]>();
   function access<T>(path: string, use: (real: string) => T): T | undefined {
     try {
       if (!existsSync(resolve(here, path))) return undefined;
@@ -49,8 +50,10 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
     },
     digest: (file) => cached(digests, file, () => access(file, digestOfFile)),
     list: (folder) =>
-      (access(folder, (real) => readdirSync(real).sort()) ?? []).flatMap(
-        (name) => access(join(folder, name), (real) => (statSync(real).isDirectory() ? `${name}/` : name)) ?? [],
+      cached(listings, folder, () =>
+        (access(folder, (real) => readdirSync(real).sort()) ?? []).flatMap(
+          (name) => access(join(folder, name), (real) => (statSync(real).isDirectory() ? `${name}/` : name)) ?? [],
+        ),
       ),
   };
 }

@@ -1,4 +1,5 @@
 /** Decides from a name whether its value is a credential. */
+import { memoizeRecent } from '../../model/memoize.js';
 
 /** Parts of keys in Kubernetes objects, kubeconfig files, BIG-IP, keepalived and HAProxy. */
 const PARTS =
@@ -41,7 +42,9 @@ export const isDescriptive = (name: string): boolean => DESCRIBES.test(wordsOf(n
 export const CHINESE_NAME = /密码|密碼|口令|密钥|秘钥|密鑰|令牌|凭证|凭据/;
 
 /** For the name of a variable, an option, a header or a table column. People abbreviate these more than APIs do. */
-export function isSecretVariable(name: string): boolean {
+export const isSecretVariable = memoizeRecent(suggestsSecret, 5000);
+
+function suggestsSecret(name: string): boolean {
   if (name.length > 100 || name === 'PWD' || (HARMLESS.test(name) && !/^secret$/i.test(name))) return false;
   const words = wordsOf(name);
   const last = words.at(-1) ?? '';

@@ -1,4 +1,5 @@
 /** The part of a text that an acceptance is bound to. */
+import { memoizeRecent } from '../../model/memoize.js';
 import { findSecrets, TEXT, maskSpans } from './find.js';
 import { isSecretName } from './names.js';
 
@@ -19,13 +20,16 @@ function withoutManifestSecrets(text: string): string {
   return documents.join('').replaceAll(NAMED_VALUE, (pair, name: string) => (isSecretName(name) ? name : pair));
 }
 
+/** The tasks of a playbook share most of their arguments and templates. */
+const MAX_CACHED = 5000;
+
 /** A text without comment lines, blank lines and the credentials that it shows. Even the length of a credential is gone. */
-export function significantText(text: string): string {
+export const significantText = memoizeRecent((text): string => {
   const lines = text.split(/\r?\n/).filter((line) => !COMMENT_OR_BLANK.test(line));
   const code = withoutManifestSecrets(lines.join('\n'));
   const spans = [...findSecrets(code, TEXT).spans, ...findSecrets(code, { syntax: 'data' }).spans];
   return maskSpans(code, spans).replaceAll(/\*{2,}/g, '**');
-}
+}, MAX_CACHED);
 
 const CREDENTIAL_NAME = /pass|pw|secret|token|cred|key/i;
 

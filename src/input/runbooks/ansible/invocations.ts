@@ -1,7 +1,7 @@
 /** Records each task with all that decides what it does. */
 import type { Call } from './modules/call.js';
 import { cached } from './documents.js';
-import { lazy } from '../../../model/memoize.js';
+import { lazy, memoizeRecent } from '../../../model/memoize.js';
 import { isSecretVariable } from '../../../source/secrets/names.js';
 import { keywordOf } from './iterations.js';
 import { wordSet, textOf, type Mapping, isYes, isMapping } from './jinja/values.js';
@@ -15,14 +15,16 @@ const LABELS = wordSet('name tags when register');
 const INVENTORY_VARIABLES = wordSet('hostvars groups vars');
 const WRITES_FILE = wordSet('copy template get_url lineinfile blockinfile replace');
 
-/** A template with an unknown condition cannot be rendered, but the values that it uses are still known. */
-function variablesIn(template: string, { environment }: Call): string[] {
+/** All hosts render the same templates. */
+const namesIn = memoizeRecent((template): string[] => {
   const expressions = template.match(/\{[{%][^}]{0,1000}\}/g) ?? [];
   const names = new Set(expressions.flatMap((expression) => expression.match(/[A-Za-z_]\w*/g) ?? []));
-  return [...names]
-    .filter((name) => !INVENTORY_VARIABLES.has(name) && !isSecretVariable(name))
-    .map((name) => `${name}: ${textOf(environment.variable(name))}`);
-}
+  return [...names].filter((name) => !INVENTORY_VARIABLES.has(name) && !isSecretVariable(name));
+});
+
+/** A template with an unknown condition cannot be rendered, but the values that it uses are still known. */
+const variablesIn = (template: string, { environment }: Call): string[] =>
+  namesIn(template).map((name) => `${name}: ${textOf(environment.variable(name))}`);
 
 const asLines = (mapping: Mapping): string[] => Object.entries(mapping).map(([key, value]) => `${key}: ${textOf(value)}`);
 

@@ -1,4 +1,5 @@
 /** Resolves variables in the precedence order of ansible-core's vars/manager.py. */
+import { memoizePerKey } from '../../../model/memoize.js';
 import { isList, lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { unknownValue } from '../../../source/shell.js';
@@ -51,15 +52,24 @@ export function inventoryLayers({ inventory, documents }: Project, folder: strin
   ];
 }
 
+/** All tasks of a role see the same roles, so their defaults and variables are merged once. */
+const roleLayers = memoizePerKey(
+  ({ roleVariables }: Batch['run'], roles: readonly string[]): Record<'defaults' | 'variables', Mapping> => {
+    const all = roles.map(roleVariables);
+    return { defaults: merge(all.map((role) => role.defaults)), variables: merge(all.map((role) => role.variables)) };
+  },
+  (roles) => roles.join('\n'),
+);
+
 /** The layers that facts override, in rising precedence. */
 function lowerLayers({ batch, roles, variables }: TaskScope, host: string): Mapping[] {
-  const visible = [...batch.publicRoles, ...roles].map(batch.run.roleVariables);
+  const visible = roleLayers(batch.run, [...batch.publicRoles, ...roles]);
   return [
-    ...visible.map((role) => role.defaults),
+    visible.defaults,
     ...hostLayers(batch, host),
     ...batch.variables,
     ...(batch.variableFiles.get(host) ?? []),
-    ...visible.map((role) => role.variables),
+    visible.variables,
     ...variables,
     ...batch.run.host(host).included,
   ];

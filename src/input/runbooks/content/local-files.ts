@@ -1,5 +1,6 @@
 /** The files of the repository that a command names, and those that these name in turn. */
 import { uniqueBy } from '../../../model/collections.js';
+import { memoizePerKey } from '../../../model/memoize.js';
 import { lookUp } from '../../../model/values.js';
 import { resolve, folderOf, baseName, matchesPath } from '../../../source/paths.js';
 import { significantContent } from '../../../source/secrets/significant.js';
@@ -59,15 +60,27 @@ function pathsIn(text: string, isFile: boolean): { readonly path: string; readon
   });
 }
 
+/** Few words of a command name a file, so each folder is listed once instead of being asked for each word. A file system may ignore case. */
+const entryNamesIn = memoizePerKey(
+  (files: RepositoryFiles, folder: string): ReadonlySet<string> =>
+    new Set(files.list(folder || '.').map((name) => name.replace(/\/$/, '').toLowerCase())),
+);
+
 /** A path on a host may be a copy of a local file, so its name alone is looked up too. */
 function filesNamed(path: string, folders: readonly string[], search: FileSearch): string[] {
   const spellings = path.startsWith('/') ? [path, `.${path}`] : [path];
   const isSameName = (file: string): boolean => contentOf(file, search.files) !== undefined;
+  const entriesOf = (folder: string): ReadonlySet<string> => entryNamesIn(search.files, folder);
+  const [first = ''] = path.toLowerCase().split('/');
+  const isPlain = /^[^.*][^*]*$/.test(first) && !path.includes('..');
   for (const folder of folders) {
+    if (isPlain && !entriesOf(folder).has(first)) continue;
     const found = spellings.flatMap((spelling) => filesAt(resolve(folder, spelling), search));
     if (found.length > 0) return found;
   }
-  return folders.map((folder) => resolve(folder, baseName(path))).filter(isSameName);
+  const name = baseName(path);
+  const holders = folders.filter((folder) => entriesOf(folder).has(name.toLowerCase()));
+  return holders.map((folder) => resolve(folder, name)).filter(isSameName);
 }
 
 /** The significant content of each file. */

@@ -1,6 +1,6 @@
 /** The names in a text that differ between two snapshots of one cluster. */
 import { type Inventory, findNode } from '../../../model/inventory.js';
-import { memoize } from '../../../model/memoize.js';
+import { memoize, cached } from '../../../model/memoize.js';
 import { resolveHost } from '../hosts.js';
 
 const WORD = /[A-Za-z0-9]+(?:[._-]+[A-Za-z0-9]+)*/g;
@@ -8,7 +8,7 @@ const WORD = /[A-Za-z0-9]+(?:[._-]+[A-Za-z0-9]+)*/g;
 const MAX_PARTS = 16;
 
 /** A word, or a part of it as in `worker-1-bmc`, that names one node. */
-function nodeIn(word: string, inventory: Inventory): { readonly spelling: string; readonly node: string } | undefined {
+function findNodeIn(word: string, inventory: Inventory): { readonly spelling: string; readonly node: string } | undefined {
   const parts = word.split(/(?<=[._-])/).slice(0, MAX_PARTS);
   for (let length = parts.length; length > 0; length--)
     for (let start = 0; start + length <= parts.length; start++) {
@@ -22,6 +22,9 @@ function nodeIn(word: string, inventory: Inventory): { readonly spelling: string
     }
   return undefined;
 }
+
+const nodesByWord = memoize((_: Inventory) => new Map<string, ReturnType<typeof findNodeIn>>());
+const nodeIn: typeof findNodeIn = (word, inventory) => cached(nodesByWord(inventory), word, () => findNodeIn(word, inventory));
 
 /** The nodes that a text names, also by an address. */
 export const nodesNamedIn = (text: string, inventory: Inventory): string[] =>

@@ -1,6 +1,8 @@
 /** Binds each doubt about a plan to the work that it is about: the resolved command, its input, its local files and its use. */
+import { groupBy } from '../../../model/collections.js';
 import { type DoubtContent, isGeneral } from '../../../model/doubt.js';
 import type { Finding } from '../../../model/finding.js';
+import { memoize } from '../../../model/memoize.js';
 import { type Place, samePlace, tokens } from '../../../model/place.js';
 import { actionsOf, type Pair } from '../../../model/plan.js';
 import { widestUse, type DrainState, leastDrained } from '../../../model/use.js';
@@ -26,17 +28,26 @@ type Work = Required<Omit<DoubtContent, 'members'>>;
 
 const fileAt = ({ file }: Place, { parsed }: PlanSource): Parsed => parsed.runbook?.included.get(file) ?? parsed;
 
+const invocationsByFile = memoize((all: readonly Invocation[]) => groupBy(all, ({ at }) => at.file));
+
 /** Those at a place, including the calls around them, such as that of ssh. */
 export function invocationsAt(place: Place, source: PlanSource): Invocation[] {
   if (source.invocations.length === 0) return [];
   const { start, end } = fileAt(place, source).source.locate(place.pointer);
-  return source.invocations.filter(({ at }) => at.file === place.file && at.start < end && start < at.end);
+  return (invocationsByFile(source.invocations).get(place.file) ?? []).filter(({ at }) => at.start < end && start < at.end);
 }
+
+const copiesByDestination = memoize((all: readonly Invocation[]) =>
+  groupBy(
+    all.filter(({ destination = '' }) => /\w/.test(destination)),
+    ({ destination = '' }) => destination,
+  ),
+);
 
 /** Adds the invocations that have copied the files which the others name. */
 function withCopies(own: readonly Invocation[], { invocations }: PlanSource): Invocation[] {
   const text = [...new Set(own.flatMap(({ texts }) => texts()))].join('\n');
-  const copies = invocations.filter(({ destination = '' }) => /\w/.test(destination) && text.includes(destination));
+  const copies = [...copiesByDestination(invocations)].flatMap(([destination, same]) => (text.includes(destination) ? same : []));
   return [...new Set([...own, ...copies])];
 }
 
