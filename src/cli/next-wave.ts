@@ -23,6 +23,7 @@ import { terminalProgress } from './terminal/progress.js';
 import { printToStderr } from './terminal/streams.js';
 import { openRollout } from '../project/maintenance/open-rollout.js';
 import type { Masked } from '../model/masked.js';
+import { isPageFormat } from '../report/reporters.js';
 
 export interface NextValues extends GateValues {
   readonly live?: boolean;
@@ -40,7 +41,7 @@ function checkUsage({ since, selector, format, targets, maintenance, forecast }:
   if (since === undefined) throw new CommandError('--next needs --since', 'collect a snapshot before the first node');
   if (maintenance !== undefined && forecast === undefined) throw new CommandError('--maintenance needs --forecast');
   if (targets) throw new CommandError('--next prints one format');
-  if (format === 'markdown') throw new CommandError('--next has no Markdown', 'use --format json');
+  if (isPageFormat(format)) throw new CommandError('--next has no Markdown, HTML or ticket', 'use --format json');
   checkSelector(selector);
 }
 

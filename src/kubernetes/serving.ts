@@ -33,12 +33,20 @@ function servingContainers(all: readonly Container[], ports: readonly Partial<Po
   return declaring.length > 0 ? { own: declaring, isGuess: false } : { own: all, isGuess: true };
 }
 
+/** Whether the first container of the pod has a probe, and declares the first port of each Service. Other ports are then those of sidecars. */
+function isServerProbed(inventory: Inventory, [main]: readonly Container[], services: readonly Service[]): boolean {
+  if (!main?.isProbed || isKnownSidecar(inventory, main)) return false;
+  const firstPorts = services.map((service) => portsOf(inventory, service).find((port) => !isPassivePort(port))!);
+  return firstPorts.every((port) => !servingContainers([main], [port]).isGuess);
+}
+
 function findServing(inventory: Inventory, workload: Workload): Serving | undefined {
   if (workload.kind === 'Job' || (inventory.dns && isDns(workload, inventory.dns))) return undefined;
   const services = servicesSelecting(inventory, workload).filter((service) => !portsOf(inventory, service).every(isPassivePort));
   if (services.length === 0) return undefined;
   const ports = services.flatMap((service) => portsOf(inventory, service)).filter((port) => !isPassivePort(port));
-  const { own, isGuess } = servingContainers(inventory.objects?.get(workloadId(workload))?.containers ?? [], ports);
+  const containers = inventory.objects?.get(workloadId(workload))?.containers ?? [];
+  const { own, isGuess } = servingContainers(containers, ports);
   const sleeps = own.length > 0 ? own.map(({ preStopSeconds = 0 }) => preStopSeconds) : [workload.preStopSeconds ?? 0];
   const hasProbe = own.some(({ isProbed }) => isProbed);
   const unprobed = own.filter((one) => !one.isProbed && !(hasProbe && isKnownSidecar(inventory, one))).length;
@@ -46,7 +54,7 @@ function findServing(inventory: Inventory, workload: Workload): Serving | undefi
     services,
     containers: own,
     // If no container declares the port, the one with a probe is taken to be the server.
-    lacksProbe: unprobed > 0 && (!isGuess || unprobed === own.length),
+    lacksProbe: unprobed > 0 && (!isGuess || unprobed === own.length) && !isServerProbed(inventory, containers, services),
     sleepSeconds: Math.min(...sleeps, workload.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS),
   };
 }

@@ -57,11 +57,17 @@ export interface Harm {
 }
 
 /** The entry, comment, annotation or option that accepts a harm. */
-export interface AcceptedBy {
+export interface AcceptedBy extends Pick<Suppression, 'until' | 'owner' | 'ticket'> {
   readonly by: Suppression['by'] | Toleration['by'];
   readonly reason: string;
   /** Absent for an option. */
   readonly place?: Place;
+}
+
+export function acceptedBy(entry: Suppression | Toleration): AcceptedBy {
+  const { by, reason = '', place, until } = entry;
+  const { owner, ticket } = 'rules' in entry ? entry : {};
+  return { by, reason, ...(place && { place }), ...(until && { until }), ...(owner && { owner }), ...(ticket && { ticket }) };
 }
 
 export interface Decision {

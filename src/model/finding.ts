@@ -2,7 +2,7 @@ import type { Concern, NarrowEntry } from './concern.js';
 import type { AcceptedBy, Harm } from './decision.js';
 import type { Place } from './place.js';
 import type { GuessSummary } from './reading.js';
-import type { ImpactKind } from './timeline.js';
+import type { Impact, ImpactKind } from './timeline.js';
 import type { Doubt } from './doubt.js';
 
 export type Severity = 'error' | 'warning' | 'info';
@@ -114,6 +114,8 @@ export interface Finding {
   readonly doubt?: Doubt;
   /** What must be true for the plan to start, as clauses. The input does not show that they hold. */
   readonly conditions?: readonly string[];
+  /** What happens unless the conditions hold, if the timeline does not show that. */
+  readonly hiddenImpacts?: readonly Impact[];
   /** Identifies an unsettled doubt or condition in `ignores`. Set with the policy. */
   readonly doubtId?: string;
   /** What can be accepted of it. Set with the policy. */
@@ -161,6 +163,11 @@ export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
 
 /** Whether the configuration or a toleration has made a note of a finding. */
 export const isLoweredToNote = ({ severity, ruled = severity }: Finding): boolean => severity === 'info' && ruled !== 'info';
+
+/** The facts that rules lack, as nouns. */
+export const missingFactNames = (findings: readonly Finding[]): string[] => [
+  ...new Set(findings.flatMap(({ missing }) => missing?.name ?? missing?.fact ?? [])),
+];
 
 /** The local files that the unknown commands of a plan use. */
 export const filesOfUnknownWork = (findings: readonly Finding[], plan: string): string[] =>

@@ -4,7 +4,7 @@ import type { Finding } from './finding.js';
 import type { ForGood } from './patches.js';
 import type { ActionStep } from './plan.js';
 import type { VersionSource } from './readiness.js';
-import type { Timeline } from './timeline.js';
+import type { Timeline, ClusterInput, StepName } from './timeline.js';
 import type { RemedyKind, WorkCommand } from './work.js';
 import type { Grounds, Verdict } from './verdict.js';
 
@@ -163,6 +163,10 @@ export interface Part {
   readonly isIncomplete: boolean;
   /** The doubts, conditions and warnings of the plan. */
   readonly grounds: Grounds;
+  /** The generated steps that its findings mention. */
+  readonly stepNames: readonly StepName[];
+  /** The facts that rules lack, as nouns. */
+  readonly missingFacts: readonly string[];
 }
 
 /** What precedes the first wave of an upgrade. */
@@ -183,6 +187,7 @@ export interface Precaution {
 }
 
 export interface Waves extends ClusterAnswer, Order {
+  readonly inputs: readonly ClusterInput[];
   /** The reader has the script or the plan already. */
   readonly isEmitted?: boolean;
   /** The version that an upgrade starts from. */

@@ -342,6 +342,21 @@ export interface Stuck {
   readonly failed?: true;
 }
 
+/** What reports call a step whose id the user has not written. */
+export interface StepName {
+  readonly id: string;
+  readonly name: string;
+  /** What tells it from other steps of that name, such as its line. */
+  readonly details: readonly string[];
+}
+
+/** A file that describes a cluster. */
+export interface ClusterInput {
+  readonly file: string;
+  /** Absent if the file has no date. `day` is YYYY-MM-DD, and `days` is negative for a day in the future. */
+  readonly age?: { readonly basis: 'collected' | 'heartbeat' | 'observed'; readonly day: string; readonly days: number };
+}
+
 /** What a plan does to one cluster. Times are integer milliseconds from the start of the plan. */
 export interface Timeline {
   readonly plan: string;
@@ -349,6 +364,9 @@ export interface Timeline {
   readonly planFile: string;
   /** The files that describe the cluster. A stored report of an earlier version lacks them. */
   readonly clusterFiles?: readonly string[];
+  /** This and `stepNames` are added to the final report. */
+  readonly inputs?: readonly ClusterInput[];
+  readonly stepNames?: readonly StepName[];
   readonly nodes: number;
   /** Of kube-proxy, where every node has the same: `none` where something else serves Services. */
   readonly kubeProxyMode?: string;

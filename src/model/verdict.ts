@@ -1,4 +1,5 @@
 /** The answer to "may I start?", which `lint`, `waves` and `review` share. */
+import type { AcceptedBy } from './decision.js';
 
 /** The headline of each code, from the worst to the best. The codes are part of the JSON output. */
 export const HEADLINES = {
@@ -25,6 +26,10 @@ export type RiskKind = (typeof RISK_KINDS)[number];
 export interface AcceptedRisk {
   readonly kind: RiskKind;
   readonly topic: string;
+  /** A clause that says what happens. */
+  readonly text: string;
+  /** Undefined if the configuration gives its rule the severity `info`. */
+  readonly acceptance: AcceptedBy | undefined;
 }
 
 export const VERDICT_CODES = Object.keys(HEADLINES) as readonly VerdictCode[];

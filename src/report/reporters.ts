@@ -9,6 +9,7 @@ const loaders = {
   markdown: async () => (await import('./formats/markdown.js')).markdown,
   html: async () => (await import('./formats/html.js')).html,
   gitlab: async () => (await import('./formats/gitlab.js')).gitlab,
+  ticket: async () => (await import('./formats/ticket.js')).ticket,
 } as const satisfies Readonly<Record<string, () => Promise<FullReporter>>>;
 
 export type Format = keyof typeof loaders;
@@ -17,6 +18,12 @@ export type Format = keyof typeof loaders;
 export const reporters: Readonly<Record<Format, () => Promise<FullReporter>>> = loaders;
 
 export const FORMATS: readonly string[] = ['pretty', ...Object.keys(reporters)];
+
+/** The formats that open with what an approver needs. */
+export const PAGE_FORMATS = ['ticket', 'markdown', 'html'] as const;
+export type PageFormat = (typeof PAGE_FORMATS)[number];
+
+export const isPageFormat = (name: string | undefined): name is PageFormat => PAGE_FORMATS.some((format) => format === name);
 
 export function isFormat(name: string): name is Format {
   return Object.hasOwn(reporters, name);

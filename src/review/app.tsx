@@ -1,7 +1,7 @@
 import { Box, Text, useInput } from 'ink';
-import { memo, useSyncExternalStore } from 'react';
+import { memo, useState, useSyncExternalStore } from 'react';
 import { type Colour, type Line, paint } from '../report/text/paint.js';
-import { keysOf } from './key.js';
+import { createKeyReader } from './key.js';
 import type { Session } from './session.js';
 import { view } from './view.js';
 
@@ -32,6 +32,7 @@ export const Rows = ({
 /** Renders the session's state and passes keys to it. */
 export function App({ session, subscribe }: { readonly session: Session; readonly subscribe: (listener: () => void) => () => void }) {
   const state = useSyncExternalStore(subscribe, session.state);
+  const [keysOf] = useState(createKeyReader);
   useInput((input, key) => {
     for (const one of keysOf(input, key)) session.press(one);
   });

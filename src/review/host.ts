@@ -2,8 +2,9 @@ import type { Timeline } from '../model/timeline.js';
 import type { Change } from '../advice/repair/change.js';
 import type { Subject } from './subject.js';
 import type { NodeRow } from '../model/staging.js';
-import type { Answer, Question } from './cluster/questions.js';
+import type { Answer, Question, Answers } from './cluster/questions.js';
 import type { Trial } from '../advice/repair/repair.js';
+import type { PageFormat } from '../report/reporters.js';
 
 /** Receives progress messages of long work, and can cancel it. */
 export interface ProgressListener {
@@ -46,6 +47,8 @@ export interface ReviewHost {
   readonly text: (file: string) => { readonly text: string | undefined } | { readonly why: string };
   /** Copies to the terminal's clipboard, if it has one. */
   readonly copy: (text: string) => void;
-  /** Renders a report in one of lint's formats. */
-  readonly print: (subject: Subject, format: string) => Promise<string>;
+  /** Renders a report in one of lint's formats. A ticket covers only the timeline with the given index. */
+  readonly print: (subject: Subject, format: string, timeline?: number) => Promise<string>;
+  /** Renders waves as the command does, with the staged choices that they assume. */
+  readonly printWaves: (waves: Answers['waves'], format: PageFormat, trials: readonly string[]) => Promise<string>;
 }

@@ -47,7 +47,7 @@ const CONTROLS: Readonly<Record<string, string>> = {
 const REPORT = /^\[[\d;?<=>]*[A-Za-z~]$/;
 
 /**
- * The keys of one event by name: `up`, `enter`, `ctrl-c`, or the character itself. Pasted or buffered input is split into
+ * The keys of one event by name: `up`, `enter`, `ctrl-c`, or the character itself. Buffered input is split into
  * single keys. An ESC directly before a character is Esc followed by that character.
  */
 export function keysOf(input: string, key: Pressed): string[] {
@@ -58,6 +58,33 @@ export function keysOf(input: string, key: Pressed): string[] {
   if (REPORT.test(input)) return [];
   return [...(key.meta ? ['esc'] : []), ...Array.from(input).flatMap(keyOf)];
 }
+
+/** The markers of xterm's bracketed paste mode, without their leading ESC. */
+const PASTE_START = '[200~';
+const PASTE_END = '[201~';
+const PASTE = 'paste:';
+
+/** Like `keysOf`, but a whole paste becomes one key, in which line breaks and tabs are spaces. */
+export function createKeyReader(): typeof keysOf {
+  let pasted: string[] | undefined;
+  return (input, key) => {
+    if (input === PASTE_START) pasted ??= [];
+    const keys = keysOf(input, key);
+    // Ctrl-C is the way out if the end of a paste never arrives.
+    if (key.ctrl && input === 'c') pasted = undefined;
+    if (!pasted) return keys;
+    pasted.push(keys.map((one) => (isText(one) ? one : '\n')).join(''));
+    if (input !== PASTE_END) return [];
+    const lines = pasted.join('').split('\n').filter(Boolean);
+    pasted = undefined;
+    return [PASTE + lines.join(' ')];
+  };
+}
+
+export const isPaste = (key: string): boolean => key.startsWith(PASTE);
+
+/** What a key adds to a text field. */
+export const textOfKey = (key: string): string => (isPaste(key) ? key.slice(PASTE.length) : isText(key) ? key : '');
 
 function keyOf(char: string): string | [] {
   const named = CONTROLS[char];

@@ -46,7 +46,7 @@ export const EVERYWHERE: readonly KeyHelp[] = [
 
 /** The keys of each screen, most useful first. The bottom line shows as many as fit. */
 export const KEYS: Readonly<Record<Screen['name'], readonly KeyHelp[]>> = {
-  findings: [['Enter', 'open'], ['/', 'search'], ['f', 'filter'], ['s', 'sort'], ['w', 'what if'], ['a', 'accept'], ...MOVE],
+  findings: [['Enter', 'open'], ['w', 'what if'], ['a', 'accept'], ['/', 'search'], ['f', 'filter'], ['s', 'sort'], ...MOVE],
   finding: [
     ['Tab', 'next cause'],
     ['w', 'what if'],

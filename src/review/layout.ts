@@ -1,7 +1,7 @@
 import { bodyRows, type Size } from './state.js';
 
 /** Rows of the detail pane below a list, including its separator. */
-export const detailRows = (size: Size): number => (bodyRows(size) < 14 ? 0 : Math.min(18, Math.floor((bodyRows(size) * 2) / 3)));
+export const detailRows = (size: Size): number => (bodyRows(size) < 13 ? 0 : Math.min(18, Math.floor((bodyRows(size) * 2) / 3)));
 
 export const listRows = (size: Size): number => bodyRows(size) - detailRows(size);
 
@@ -18,7 +18,7 @@ const TALL = 32;
 export const isTall = ({ rows }: Size): boolean => rows >= TALL;
 
 /** Rows below the plan's text that describe the selected step. */
-export const stepRows = (size: Size): number => (bodyRows(size) < 14 ? 3 : Math.min(10, Math.max(7, Math.floor(bodyRows(size) / 3))));
+export const stepRows = (size: Size): number => (bodyRows(size) < 13 ? 3 : Math.min(10, Math.max(7, Math.floor(bodyRows(size) / 3))));
 
 /** Rows of the table of guesses. The rest of the screen shows the runbook around the selected one. */
 export const guessRows = (size: Size): number => Math.max(1, Math.floor((bodyRows(size) - 2) / 2));

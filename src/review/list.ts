@@ -7,6 +7,8 @@ import type { Subject } from './subject.js';
 export interface Item {
   readonly index: number;
   readonly depth: 0 | 1;
+  /** The notes on missing data that the row stands for, if they are several. */
+  readonly missing?: readonly Finding[];
 }
 
 /** The sorted and filtered findings of one plan. Cached for each subject and listing. */
@@ -15,7 +17,17 @@ export function itemsOf(subject: Subject, { order, query, least }: Listing, time
   const key = JSON.stringify([order, query, least, timeline]);
   // Typing a query adds a cache entry for each letter.
   if (known.size > 8 && !known.has(key)) known.clear();
-  return cached(known, key, () => compute(subject, { order, query, least }, timeline));
+  return cached(known, key, () => {
+    const items = compute(subject, { order, query, least }, timeline);
+    return timeline === undefined || query !== '' ? items : withOneRowForMissingData(items, subject.report.findings);
+  });
+}
+
+function withOneRowForMissingData(items: readonly Item[], findings: readonly Finding[]): readonly Item[] {
+  const isMissing = ({ index }: Item): boolean => findings[index]!.missing !== undefined && findings[index]!.severity === 'info';
+  const notes = items.filter(isMissing);
+  if (notes.length < 2) return items;
+  return [...items.filter((item) => !isMissing(item)), { ...notes[0]!, missing: notes.map(({ index }) => findings[index]!) }];
 }
 
 /** The words of a query, in lower case. */

@@ -3,9 +3,10 @@ import type { WhatIf } from '../advice/repair/what-if.js';
 import { afterSaving } from './cluster/staging.js';
 import type { ReviewHost } from './host.js';
 import { back } from './press.js';
-import { type Effect, type Notice, opened, screenOf, shown, type State } from './state.js';
+import { type Effect, type Notice, opened, screenOf, type State } from './state.js';
 import type { Subject } from './subject.js';
 import { savingTrials, trialPatch } from './saving.js';
+import { exportedText } from './screens/export.js';
 
 /** Carries out an effect. Long work is left to `runPendingWork`, and `quit` and `suspend` to the caller. */
 export function perform(state: State, effect: Effect, host: ReviewHost): State | Promise<State> {
@@ -52,9 +53,11 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
     case 'export':
       if (effect.format === 'patch')
         return opened(state, { name: 'text', title: 'Export patch', text: trialPatch(state), file: effect.file, top: 0 }).state;
-      return host
-        .print(shown(state), effect.format)
-        .then((text) => opened(state, { name: 'text', title: `Export ${effect.format}`, text, file: effect.file, top: 0 }).state);
+      return exportedText(state, effect.format, host).then((text) =>
+        typeof text !== 'string'
+          ? noted(state, text.why, true)
+          : opened(state, { name: 'text', title: `Export ${effect.format}`, text, file: effect.file, top: 0 }).state,
+      );
   }
 }
 

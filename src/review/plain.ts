@@ -3,7 +3,6 @@ import { describeWhatIf } from '../advice/repair/what-if.js';
 import { parseWhatIf } from '../advice/repair/parse-what-if.js';
 import { chart } from '../report/chart/chart.js';
 import { escape } from '../model/escape.js';
-import { withSimilarCount } from '../report/findings/description.js';
 import { groupsOf } from '../report/findings/grouping.js';
 import { type Line, line, paint } from '../report/text/paint.js';
 import type { DisplayOptions } from '../report/reporter.js';
@@ -32,13 +31,16 @@ import { describeHelp } from './effects.js';
 import { measuredOutages, rowsOf } from './proposals.js';
 import { accepting } from './screens/accept.js';
 import { cardScreen } from './screens/plan.js';
-import { begin, FINDINGS, isSnapshotOnly, screenOf, shown, type State, stay } from './state.js';
+import { begin, FINDINGS, isSnapshotOnly, screenOf, shown, type State, stay, opened } from './state.js';
 import type { Subject } from './subject.js';
 import { noTimelineReason } from './no-timeline.js';
 import { findingLines } from './views/finding.js';
 import { planSteps } from './views/plan.js';
 import { podsLines } from './views/pods.js';
 import { summary, triedLines } from './views/what-if.js';
+import { exportedText, exportScreen } from './screens/export.js';
+import { withReadableNames } from '../report/findings/readable-names.js';
+import { messageOf } from './title.js';
 
 /** The state of a line-based review. */
 export interface Plain {
@@ -216,23 +218,19 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
       const listing: State = { ...state, shows: 'written', stack: [FINDINGS, { name: 'accepted', row, top: 0 }] };
       return asked(press(listing, 'D').state, say);
     }
-    case 'ticket': {
-      const { report, sources } = shown(state);
-      const timeline = report.timelines[state.timeline];
-      if (!timeline) return say(escape(noTimelineReason(shown(state))));
-      const words = ticket(report, timeline, sources);
-      return rest[0] === undefined
-        ? say(words)
-        : asked(await perform(state, { do: 'preview', file: rest[0], text: words, title: 'ticket' }, host), say);
-    }
     case 'markdown': {
       const name = nameOf(state, rest[0]);
       return say(name === undefined ? NONE : markdownOf(shown(state), name));
     }
+    case 'ticket':
     case 'export': {
-      const [format = 'pretty', file] = rest;
-      if (file === undefined) return say('export FORMAT FILE, such as export json report.json');
-      return asked(await perform(state, { do: 'preview', file, text: await host.print(shown(state), format), title: format }, host), say);
+      const [format = 'pretty', file] = verb === 'ticket' ? [verb, ...rest] : rest;
+      if (file === undefined && format !== 'ticket') return say('export FORMAT FILE, such as export json report.json');
+      const exported = await exportedText(await finishPendingWork(opened(state, exportScreen(state)).state, host), format, host);
+      if (typeof exported !== 'string') return say(escape(exported.why));
+      return file === undefined
+        ? say(exported)
+        : asked(await perform(state, { do: 'preview', file, text: exported, title: format }, host), say);
     }
     case 'again':
       return say('The files were reloaded.', await finishPendingWork({ ...state, stack: [FINDINGS], stale: 'written' }, host));
@@ -263,14 +261,14 @@ function listed(state: State, query: string, from: number, most = MOST): string 
     const { severity, rule, causeOf, plan, cluster } = finding;
     const of =
       subject.report.timelines.length < 2 || plan === undefined ? '' : escape(` (${[plan, cluster].filter(Boolean).join(' on ')})`);
-    return `${all.indexOf(item) + 1}. ${severity}: ${escape(withSimilarCount(finding))} [${rule}]${causeOf?.length ? ' (a cause)' : ''}${of}`;
+    return `${all.indexOf(item) + 1}. ${severity}: ${escape(messageOf(finding, subject.report))} [${rule}]${causeOf?.length ? ' (a cause)' : ''}${of}`;
   });
   const more = items.length - from - rows.length;
   return `${rows.length === 0 ? 'No findings.' : rows.join('\n')}\n${more > 0 ? `${plural(more, 'finding')} more: next.\n` : ''}`;
 }
 
 function verdictOf(state: State): string {
-  const { report } = shown(state);
+  const report = withReadableNames(shown(state).report);
   const groups = groupsOf(report);
   const several = groups.filter(({ timeline }) => timeline !== undefined).length > 1;
   return painted(

@@ -9,7 +9,7 @@ import { typed } from './prompt.js';
 import { accepting, press as accept } from './screens/accept.js';
 import { press as accepted } from './screens/accepted.js';
 import { press as diff } from './screens/diff.js';
-import { press as exporting } from './screens/export.js';
+import { exportScreen, press as exporting } from './screens/export.js';
 import { press as finding } from './screens/finding.js';
 import { choose, press as findings, rowOf } from './screens/findings.js';
 import { press as guesses } from './screens/guesses.js';
@@ -35,6 +35,7 @@ import {
   unfinished,
 } from './state.js';
 import { type TabName, TABS, whyHidden } from './tabs.js';
+import { isPaste } from './key.js';
 
 /**
  * The next state and the effects of a key. Pure. Ctrl-C works everywhere. An open prompt gets the key first, then the visible
@@ -45,6 +46,7 @@ export function press(given: State, key: string): Next {
   if (key === 'ctrl-z') return { state: given, effects: [{ do: 'suspend' }] };
   const { notice: _, leaving, ...state } = given;
   const screen = screenOf(state);
+  if (isPaste(key) && !state.prompt && screen.name !== 'accept') return withNotice(state, 'pasted text was ignored: no text field is open');
   const next = state.prompt
     ? typed(state, state.prompt, key)
     : (ofScreen(state, screen, key) ?? everywhere(state, screen, key, leaving ?? false));
@@ -147,7 +149,7 @@ function everywhere(state: State, screen: Screen, key: string, leaving: boolean)
     case 'F':
       return isClusterScreen(screen) || isSnapshotOnly(state.subject) ? tab(state, 'workloads') : { state, effects: [{ do: 'fix' }] };
     case 'x':
-      return opened(state, { name: 'export', row: 0 });
+      return opened(state, exportScreen(state));
     default:
       return withNotice(state, 'no such key here: ? lists them');
   }
@@ -235,5 +237,5 @@ function chosenOf(state: State): string | undefined {
   if (screen?.name === 'finding') return screen.finding;
   if (screen?.name !== 'findings') return undefined;
   const item = itemsOf(shown(state), screen, state.timeline)[rowOf(state, screen)];
-  return item && shown(state).names[item.index];
+  return item && !item.missing ? shown(state).names[item.index] : undefined;
 }

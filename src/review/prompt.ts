@@ -4,7 +4,7 @@ import { commonPrefix, completions, parseWhatIf, type Names } from '../advice/re
 import { searched as searchedDrain } from './cluster/drain-screen.js';
 import { stageWithReason, stageWork } from './cluster/staging.js';
 import { isTable } from './cluster/state.js';
-import { isText, shortened } from './key.js';
+import { shortened, textOfKey } from './key.js';
 import { searched } from './screens/findings.js';
 import { correctSelected } from './screens/guesses.js';
 import { type Next, type Prompt, withNotice, screenOf, type State, stay, withScreen } from './state.js';
@@ -26,7 +26,7 @@ export function typed(state: State, prompt: Prompt, key: string): Next {
     case 'tab':
       return prompt.asks === 'try' ? stay(completed(state, prompt)) : stay(state);
     default:
-      return isText(key) ? stay(retyped(state, prompt, prompt.text + key)) : stay(state);
+      return textOfKey(key) ? stay(retyped(state, prompt, prompt.text + textOfKey(key))) : stay(state);
   }
 }
 

@@ -4,6 +4,7 @@ import { type WhatIf, describeWhatIf } from '../advice/repair/what-if.js';
 import { type Outage, outagesOf } from './effects.js';
 import type { State } from './state.js';
 import { indexOf } from './subject.js';
+import { readableText } from '../report/findings/readable-names.js';
 
 /** A proposed mitigation, or a change that the user typed. */
 export interface Row {
@@ -20,14 +21,18 @@ export function rowsOf(state: State): readonly Row[] {
   const against = measuredOutages(state).find((outage) => isOrigin(outage, state));
   const first = against && timeline ? adviceThenOthers(against.indices, timeline).map(({ mitigation }) => mitigation) : [];
   const proposals = timeline ? [...new Set([...first, ...rankMitigations(timeline), ...timeline.counterfactuals])] : [];
-  const typed = tries.filter((one) => one.kind !== 'proposed' || !proposals.some(({ change }) => change === one.change));
+  const isSimulated = (change: string): boolean => proposals.some((proposal) => proposal.change === change);
+  const forConditions = subject.conditionChanges(state.timeline).filter((change) => !isSimulated(change));
+  const typed = tries.filter((one) => one.kind !== 'proposed' || !(isSimulated(one.change) || forConditions.includes(one.change)));
+  const reword = readableText({ stepNames: timeline?.stepNames ?? [] });
   const on = (change: string) => tries.some((one) => one.kind === 'proposed' && one.change === change);
   return [
     ...typed.map((one): Row => ({ one, words: describeWhatIf(one), on: true })),
+    ...forConditions.map((change): Row => ({ one: { kind: 'proposed', change }, words: reword(change), on: on(change) })),
     ...proposals.map(
       (proposal): Row => ({
         one: { kind: 'proposed', change: proposal.change },
-        words: proposal.change,
+        words: reword(proposal.change),
         on: on(proposal.change),
         proposal,
       }),

@@ -118,6 +118,8 @@ export interface TextScreen {
 
 export interface ExportScreen {
   readonly name: 'export';
+  /** The ticket, Markdown and HTML are those of the waves, and not of a plan. */
+  readonly ofWaves?: boolean;
   readonly row: number;
 }
 
@@ -257,8 +259,8 @@ export function unfinished(state: State): string | undefined {
 
 export const screenOf = ({ stack }: State): Screen => stack.at(-1)!;
 
-/** Rows between the title and the two lines at the bottom. */
-export const bodyRows = ({ rows }: Size): number => Math.max(4, rows - 3);
+/** Rows between the two lines at the top and the two at the bottom. */
+export const bodyRows = ({ rows }: Size): number => Math.max(3, rows - 4);
 
 export const stay = (state: State): Next => ({ state, effects: [] });
 

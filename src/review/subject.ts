@@ -73,6 +73,8 @@ export interface Subject {
   readonly podsOf: (timeline: number) => readonly StepPods[];
   /** The mitigations that are proposed for a timeline. */
   readonly wanted: (timeline: number) => readonly ProposedMitigation[];
+  /** Those of them that may meet a condition of the verdict. They are simulated only when they are tried. */
+  readonly conditionChanges: (timeline: number) => readonly string[];
   /** The output of `explain` for a rule. */
   readonly explain: (rule: string) => string | undefined;
   /** Searches for fixes, which takes longest, and returns the subject with them. Absent once that is done. */

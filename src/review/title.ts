@@ -1,13 +1,13 @@
 import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import { withSimilarCount } from '../report/findings/description.js';
-import { readableText } from '../report/findings/readable-names.js';
+import { planOf, readableText } from '../report/findings/readable-names.js';
 import { escape } from '../model/escape.js';
 import { shorten } from '../report/text/escape.js';
 import { wrap } from '../report/text/wrap.js';
 
 /** The message of a finding, with steps in words. */
-export const messageOf = (finding: Finding, { timelines }: Report): string => readableText(timelines)(withSimilarCount(finding));
+export const messageOf = (finding: Finding, report: Report): string => readableText(planOf(finding, report))(withSimilarCount(finding));
 
 /** A message in at most `height` rows. If it is longer, it names only the worst victim and drops its assumptions, before it is cut. */
 export function titleRows(message: string, columns: number, height: number, ellipsis: string): string[] {

@@ -24,8 +24,10 @@ import { view as text } from './views/text.js';
 import { view as timeline } from './views/timeline.js';
 import { view as tries } from './views/what-if.js';
 import { title } from './views/title.js';
+import { TABS } from './tabs.js';
+import { verdictLine } from './views/verdict.js';
 
-/** The whole screen: title, body, notice or prompt, and keys. It has exactly the size of the terminal. Pure. */
+/** The whole screen: title, verdict, body, notice or prompt, and keys. It has exactly the size of the terminal. Pure. */
 export function view(state: State): Line[] {
   const { size, look } = state;
   const mark = look.unicode ? '…' : '...';
@@ -34,6 +36,7 @@ export function view(state: State): Line[] {
   const rows = bodyRows(size);
   const lines = [
     title(state),
+    verdictLine(state),
     ...filled(body(state, screenOf(state)), rows).slice(0, Math.max(1, rows + 1 - status.length)),
     ...status,
     keys(state),
@@ -136,6 +139,14 @@ const BUSY: Readonly<Record<Busy['with'], string>> = {
 
 export const busyWords = ({ with: what, far }: Busy): string => `${BUSY[what]}${far === undefined ? ' ...' : `: ${far}`}`;
 
+/** The keys to fix and to export are never crowded out of a tab, unless the terminal is narrower than usual. */
+function actionKeys({ size }: State, { name }: Screen): string {
+  if (size.columns < 80 || !(name === 'finding' || TABS.some((tab) => tab.name === name))) return '';
+  // The tab of the workloads is where a cluster is fixed, and guesses are answered before anything else.
+  if (name === 'guesses') return '';
+  return name === 'workloads' ? 'x export  ' : 'F fix  x export  ';
+}
+
 /** The keys that work here, as many as fit; `?` lists all. */
 function keys(state: State): Line {
   const screen = screenOf(state);
@@ -150,7 +161,7 @@ function keys(state: State): Line {
       : [...KEYS[screen.name].slice(0, 6), ...(state.stack.length > 1 ? [['Esc', 'back'] as const] : [])].filter(
           ([key], i, all) => all.findIndex(([other]) => other === key) === i,
         );
-  const last = state.prompt || screen.name === 'accept' ? '' : 'q quit  ? all keys';
+  const last = state.prompt || screen.name === 'accept' ? '' : `${actionKeys(state, screen)}q quit  ? all keys`;
   let text = '';
   for (const [key, does] of own) {
     const next = `${text}${text === '' ? '' : '  '}${keyWords(key, state.look.unicode)} ${does}`;

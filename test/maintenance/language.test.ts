@@ -60,7 +60,10 @@ test('an outage has one length in every command, and lint states its worst case'
 });
 
 test('INCOMPLETE names its step', () => {
-  assert.match(flat(run(FILES, 'lint', 'cluster.json', '--run', './patch.sh worker-1').stdout), /INCOMPLETE.* 1 unrecognized \([\w-]+\)/);
+  assert.match(
+    flat(run(FILES, 'lint', 'cluster.json', '--run', './patch.sh worker-1').stdout),
+    /INCOMPLETE.* 1 unrecognized \(`\.\/patch\.sh worker-1` \(step 1\)\)/,
+  );
 });
 
 test('an outage that rests on a load balancer which the input lacks is not called likely, and stays an error', () => {

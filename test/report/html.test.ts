@@ -97,7 +97,7 @@ test('renders pages for several clusters, for no findings, and for unreadable in
   const one = finding('a/b', 'x', [{ place: at('a.yaml', '1:1+1'), label: 'y' }], { plan: 'p', cluster: 'c1' });
   const page = document(print(report([one], [timeline({ plan: 'p', cluster: 'c0' }), timeline({ plan: 'p', cluster: 'c1' })])));
   assert.is(textOf(named(page, 'h1')[0]!), 'DO NOT START');
-  assert.is(named(page, 'h2').length, 2);
+  assert.is(named(page, 'section').length, 2);
   const [nav] = named(page, 'nav');
   assert.is(textOf(nav!).trim().replace(/\s+/g, ' '), 'DO NOT START p on c1');
   const link = named(page, 'a').find((element) => textOf(element) === 'p on c1')!;

@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cells } from '../../src/report/text/escape.js';
-import { ticket } from '../../src/report/formats/ticket.js';
+import { ticketText } from '../../src/report/formats/ticket.js';
 import { golden } from './golden.js';
 import { clocked, incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison } from './nasty.js';
@@ -9,8 +9,8 @@ import { CONTROL_CHARACTERS, NASTY, nastySources, poison } from './nasty.js';
 const test = suite('the text for a change ticket');
 
 test('the ticket text matches its golden files, with and without clock times', () => {
-  golden('ticket.txt', ticket(incident, incident.timelines[0]!, sources));
-  golden('ticket-clock.txt', ticket(clocked, clocked.timelines[0]!, sources));
+  golden('ticket.txt', ticketText(incident, sources, '1.2.3'));
+  golden('ticket-clock.txt', ticketText(clocked, sources, '1.2.3'));
 });
 
 test('an accepted finding is listed with its owner, reason and expiry, and those affected are still notified', () => {
@@ -28,13 +28,12 @@ test('an accepted finding is listed with its owner, reason and expiry, and those
   } as const;
   const flat = (text: string) => text.replace(/\s+/g, ' ');
   const report = { ...incident, findings: findings.map(({ causeOf: _, ...one }) => one), suppressed: [{ finding: outage!, suppression }] };
-  const text = flat(ticket(report, report.timelines[0]!, sources));
-  assert.match(text, /RISK .* 1 accepted and excluded from the verdict/);
-  assert.ok(
-    text.includes(flat(`accepted error: ${outage!.message} accepted by ops, until 2026-12-31, ticket CHG-7: the shop is shut`)),
+  const text = flat(ticketText(report, sources, '1.2.3'));
+  assert.match(
     text,
+    /ACCEPTED RISKS - DNS lookups fail [^-]* Reason: the shop is shut \(accepted by ops, ticket CHG-7, until 2026-12-31\)/,
   );
-  assert.ok(flat(ticket(incident, incident.timelines[0]!, sources)).includes(': ' + flat(outage!.message)));
+  assert.ok(flat(ticketText(incident, sources, '1.2.3')).includes(': ' + flat(outage!.message)));
   assert.match(
     text.slice(text.indexOf('NOTIFY')),
     new RegExp(
@@ -48,7 +47,7 @@ test('an accepted finding is listed with its owner, reason and expiry, and those
 test('the ticket text stays within 72 columns and has no terminal control sequences', () => {
   for (let seed = 0; seed < NASTY.length; seed++) {
     const report = poison(incident, { next: seed, seed });
-    const text = ticket(report, report.timelines[0]!, nastySources(seed));
+    const text = ticketText(report, nastySources(seed), '1.2.3');
     assert.not.match(text, CONTROL_CHARACTERS);
     // A command that cannot be broken between words is left whole.
     for (const line of text.split('\n')) assert.ok(cells(line) <= 72 || /^ {4,6}(\$| ) /.test(line), line);

@@ -139,7 +139,8 @@ keys('the selected finding stays selected when other findings disappear', () => 
 
 keys('pages through thousands of findings from first to last', () => {
   const state = begin(subjectOf(many(10_000)), SMALL, DISPLAY);
-  assert.is((screenOf(after(state, 'G')) as FindingsScreen).row, 9_999);
+  // The 1,428 notes on missing data share the last row.
+  assert.is((screenOf(after(state, 'G')) as FindingsScreen).row, 10_000 - 1_428);
   const paged = screenOf(after(state, 'pagedown', 'pagedown')) as FindingsScreen;
   assert.ok(paged.row >= 2 * (listedFindings(SMALL) - 1) && paged.top > 0 && paged.row - paged.top < listedFindings(SMALL));
 });

@@ -26,7 +26,10 @@ const selected = (shown: string) => /^>.(\S+)/m.exec(shown)?.[1];
 test('a snapshot alone opens on its nodes, worst first, with the counts in the title', () =>
   withReview({}, async ({ after }) => {
     const shown = await after('');
-    assert.match(shown, /^\[6 Nodes\].* 1 blocked, 1 downtime, 3 safe\n +NODE +RESULT +PODS +TAKES +DETAIL/);
+    assert.match(
+      shown,
+      /^\[6 Nodes\].* 1 blocked, 1 downtime, 3 safe\n3 of 5 nodes can be drained now.*\n +NODE +RESULT +PODS +TAKES +DETAIL/,
+    );
     assert.match(shown, /> w-4 +blocked +1 +never.*\n +w-2 +downtime +1 +\d+s +shop\/db is unreachable/);
     assert.match(await after('i'), /3 of 5 nodes can be drained now/);
     assert.match(await after('c W'), /save to: nodes\.txt/);

@@ -139,7 +139,10 @@ beside('files saved during a simulation are reloaded, and the what-if changes ar
 
 beside('the search for fixes runs after the interface has opened', async () => {
   const search = slow(subjectWithHosts);
-  const review = open(hostOf({}), { ...subjectWithHosts, search: (waiting) => search.files.simulate(waiting) });
+  const review = open(hostOf({ print: async () => 'a ticket' }), {
+    ...subjectWithHosts,
+    search: (waiting) => search.files.simulate(waiting),
+  });
   assert.match(shown(review.session.state()), /searching for fixes/);
   review.press('x', 'enter');
   assert.match(review.session.state().notice?.text ?? '', /still searching/);
@@ -147,6 +150,7 @@ beside('the search for fixes runs after the interface has opened', async () => {
   await turn();
   assert.is(review.session.state().subject.search, undefined);
   review.press('enter');
+  await turn();
   assert.is(screenOf(review.session.state()).name, 'text');
 });
 

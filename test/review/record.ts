@@ -29,9 +29,9 @@ async function record(session: Session): Promise<Frame[]> {
   }
   await show(/nodes can be drained now/, 'premortem review: which nodes can be drained now');
   session.keys('7');
-  await show(/ restart [^]*still in the way/, '7: the workloads in the way, each with a recommended remedy');
+  await show(/still in the way[^]* restart /, '7: the workloads in the way, each with a recommended remedy');
   session.keys('R');
-  await show(/ settled [^]*still in the way/, 'R stages all remedies that need no answer');
+  await show(/still in the way[^]* settled /, 'R stages all remedies that need no answer');
   session.keys('t');
   session.type('only a cache');
   await show(/a cache_/, 't: data, DNS, the API and the ingress are decided one by one');
@@ -48,7 +48,14 @@ async function record(session: Session): Promise<Frame[]> {
   return frames;
 }
 
-const COLOURS: Readonly<Record<string, string>> = { '31': '#ff7b72', '33': '#d29922', '35': '#d2a8ff', '34': '#79c0ff', '36': '#76e3ea' };
+const COLOURS: Readonly<Record<string, string>> = {
+  '31': '#ff7b72',
+  '32': '#7ee787',
+  '33': '#d29922',
+  '35': '#d2a8ff',
+  '34': '#79c0ff',
+  '36': '#76e3ea',
+};
 /** What a code takes away. */
 const OFF: Readonly<Record<string, readonly string[]>> = { '39': Object.keys(COLOURS), '22': ['1', '2'], '27': ['7'] };
 const xml = (text: string) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');

@@ -40,9 +40,9 @@ test('a toleration settles one harm, updates the nodes and the waves, and can be
     );
     assert.match(await after(`${ACCEPT_LOSS} 6`), /worker-2 +downtime[^]*WITH 1 STAGED CHOICE/);
     const both = `${ACCEPT_LOSS} G t 'agreed' enter`;
-    assert.match(await after(`${both} 6`), /worker-2 +safe .*tolerated[^]*1 of 4 nodes would be safe/);
+    assert.match(await after(`${both} 6`), /1 of 4 nodes would be safe[^]*worker-2 +safe .*tolerated/);
     assert.match(await after('8'), /DO NOT START: no script, because shop\/db may lose its data/);
-    assert.match(await after(`${both} 8`), /REVIEW FIRST: 2 open harms, 2 nodes left out/);
+    assert.match(await after(`${both} 8`), /REVIEW FIRST: [^]*\n2 open harms, 2 nodes left out/);
     assert.match(await after(`${both} 6 u`), /worker-2 +downtime/);
     assert.match(await after(`${both} 9 ' ' 6`), /worker-2 +data loss/);
     assert.match(await after(`${both} 9 ' ' u 6`), /worker-2 +safe/);
@@ -90,7 +90,7 @@ const ALL = [
 test('one diff saves the settings, the patches and the script, and waves agrees once the patches are applied', () =>
   reviewOf({ ...FILES, 'maintain.sh': 'echo mine\n' }, async ({ start, host, folder }) => {
     const staged = await pressed(start, ALL, host);
-    assert.match(screen(staged), /4 safe\n[^]*: 0 open harms\. ~\d+m: drain, your work, reboot, uncordon\./);
+    assert.match(screen(staged), /4 safe\n[^]*\n0 open harms\. ~\d+m: drain, your work, reboot, uncordon\./);
     assert.match(screen(await pressed(staged, 'W n', host)), 'nothing was written');
     assert.equal(readdirSync('.'), ['cluster.json', 'maintain.sh']);
     const saved = await pressed(staged, 'W y', host);

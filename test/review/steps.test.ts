@@ -19,7 +19,7 @@ rmSync(folder, { recursive: true });
 const after = async (keys: string) => screen(await pressed(start, keys, host));
 
 test('the timeline begins with the impacts, and has one row for all batches of a step', async () => {
-  const rows = (await after('2')).split('\n').slice(4);
+  const rows = (await after('2')).split('\n').slice(5);
   assert.match(rows[0], /^\S+ and others *>S/);
   assert.equal(
     rows.flatMap((row) => /^\w+ 4 nodes/.exec(row) ?? []),

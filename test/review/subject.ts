@@ -46,6 +46,7 @@ export const subjectOf = (report: Report, from: Sources = sources): Subject => (
     ],
   }),
   podsOf: () => [],
+  conditionChanges: () => [],
   wanted: () => [],
   explain: (rule) => `${rule}: what it means\n\nWHY IT MATTERS\n  because\n`,
 });

@@ -83,7 +83,7 @@ test('reacts to saved files and terminal resizing, and Ctrl-C restores the termi
   session.resize(120, 40);
   await session.wait(/outage\/dns-resolution/);
   session.resize(60, 16);
-  await session.wait(/^Enter open {2}\/ search(?:(?!a accept).)*$/m);
+  await session.wait(/^Enter open {2}w what if(?:(?!s sort).)*$/m);
   const inventory = join(context.folder, 'inventory.yaml');
   writeFileSync(inventory, readFileSync(inventory, 'utf8').replace('serviceDownAction: none', 'serviceDownAction: reset'));
   await session.wait(/^(?![^]*DNS lookups fail on)[^]*reloaded/);
@@ -184,7 +184,7 @@ test('a snapshot opens on its nodes, and after t drainable accepts the node', as
   session.keys('Enter');
   await session.wait(/2 pods move/);
   session.resize(80, 24);
-  await session.wait(/^\[6 Nodes\].*safe\n.*\n> worker-3 is not safe to drain now/);
+  await session.wait(/^\[6 Nodes\].*safe\n.*\n.*\n> worker-3 is not safe to drain now/);
   session.keys('Escape');
   await session.wait(/NODE +RESULT/);
   session.keys('t');

@@ -116,7 +116,10 @@ export function insertedStep(beside: Step, step: Omit<ActionStep, 'kind' | 'at' 
 export const stepLabel = (step: Step): string =>
   step.kind === 'each' && /^each(?:-\d+)?$/.test(step.id) ? `the loop with ${actionsOf([step])[0]?.id ?? step.id}` : step.id;
 
-export const formatStepIds = (ids: readonly string[]): string => formatNames(ids, 'steps');
+export const formatStepIds = (ids: readonly string[]): string => formatNames(ids.map(withNoun), 'steps');
+
+/** These ids do not read as names on their own. */
+const withNoun = (id: string): string => (['each', 'parallel', 'sequence', 'wait', 'gate', 'run'].includes(id) ? `step ${id}` : id);
 
 /** Up to three names, or two and a count of the rest. */
 export function formatNames(names: readonly string[], pluralNoun: string): string {

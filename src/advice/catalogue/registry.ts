@@ -34,6 +34,7 @@ import { fixedVersions } from './proposers/versions.js';
 import { longWait, shortWait } from './proposers/waits.js';
 import { exemptWebhookNamespace, ignoreWebhookFailures } from './proposers/webhook-settings.js';
 import { addDisruptionBudget, addReplicaAndBudget, addSecondReplica, relaxBudget, scaleFirst } from './proposers/redundancy.js';
+import type { Finding } from '../../model/finding.js';
 
 type Role = Counterfactual['role'];
 
@@ -119,6 +120,19 @@ export const proposalsFor = (context: MitigationContext): Proposal[] =>
       // No step can precede a failure.
       (proposal.kind === 'setting' || proposal.kind === 'version' || !isOnlyFailures(context.plan)),
   );
+
+/** The steps that bring about a graceful stop which the plan only declares. */
+export function proposalsForConditions(
+  { plan, inventory }: Pick<MitigationContext, 'plan' | 'inventory'>,
+  { steps }: Timeline,
+  findings: readonly Finding[],
+): Proposal[] {
+  const own = findings.filter((finding) => finding.plan === plan.name && finding.cluster === inventory.name);
+  const impacts = own.flatMap(({ hiddenImpacts = [] }) => hiddenImpacts);
+  if (impacts.length === 0) return [];
+  const candidates = [gracefulStop, drainFirst, failOverFirst].flatMap((propose) => propose({ plan, inventory, steps, impacts }));
+  return candidates.filter((candidate) => !repeatsSteps(candidate)).map((candidate) => ({ role: 'workaround', ...candidate }));
+}
 
 /** The edit behind each mitigation of a timeline, as it applies to the plan as written. */
 export function proposalsOf(

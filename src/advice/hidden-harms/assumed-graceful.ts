@@ -74,7 +74,7 @@ function hazardsOf(impacts: readonly Impact[], plan: Plan): Cause[] {
 
 function remediationFor(inventory: Inventory, stopsServers: boolean): string {
   const details = 'Remove mode: graceful to see the causes and their verified fixes.';
-  return stopsServers && apiServerStop(inventory) ? `${details} premortem fix can then add the steps that stop kube-apiserver.` : details;
+  return stopsServers && apiServerStop(inventory) ? `premortem fix can add the steps that stop kube-apiserver. ${details}` : details;
 }
 
 /** Lints the plan again without its declared modes. `lint` takes a limit on the scenarios. */
@@ -126,5 +126,5 @@ export function* assumedGracefulStops(
     },
   );
   const evidence = [finding.evidence[0], ...hazards.map(({ place, label = '' }) => ({ place, label }))] as const;
-  return [{ ...finding, plan: plan.name, cluster: inventory.name, evidence, conditions: [condition] }];
+  return [{ ...finding, plan: plan.name, cluster: inventory.name, evidence, conditions: [condition], hiddenImpacts: impacts }];
 }

@@ -3,7 +3,7 @@ import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
-import type { Impact, Timeline } from '../../model/timeline.js';
+import { type Impact, type Timeline, kindAndTarget } from '../../model/timeline.js';
 import { isSlip } from '../catalogue/proposers/hazards.js';
 import { compareAmounts, compareByTopic, compareHarms, type Extent, type HarmChanges } from '../compare.js';
 
@@ -43,7 +43,7 @@ function extentOf(impact: Impact): Omit<Problem, 'topic'> {
 
 function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]): Problems {
   const problems = new Map<string, Problem>();
-  for (const { rule, cluster, impacts = [], evidence, count = 1 } of findings) {
+  for (const { rule, cluster, impacts = [], hiddenImpacts = [], evidence, count = 1 } of findings) {
     const add = (target: string, extent: Omit<Problem, 'topic'>): void => {
       const topic = `${cluster} ${rule} ${target}`;
       const { total = 0, lasts = 0 } = problems.get(topic) ?? {};
@@ -55,13 +55,16 @@ function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]
     // Edits move steps, so a position in the steps is no stable identity.
     const { file, pointer } = evidence[0].place;
     if (predicted.length === 0)
-      add(pointer.includes('/spec/steps') || pointer.startsWith('/#') ? '' : file + pointer, { total: count, lasts: 0 });
+      add(pointer.includes('/spec/steps') || pointer.startsWith('/#') ? '' : file + pointer, {
+        total: count + new Set(hiddenImpacts.map(kindAndTarget)).size,
+        lasts: 0,
+      });
   }
   return [...problems.values()];
 }
 
 /** Whether a warning is worth an edit even if it does not fail the run. */
-const isAlwaysFixed = ({ rule }: Finding): boolean => rule.startsWith('outage/') || isSlip(rule);
+const isAlwaysFixed = ({ rule, conditions }: Finding): boolean => rule.startsWith('outage/') || conditions !== undefined || isSlip(rule);
 
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
 export function assess({ findings, suppressed, timelines }: Report, fails: (finding: Finding) => boolean): Assessment {

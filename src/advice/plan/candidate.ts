@@ -7,7 +7,7 @@ import type { Pair, Plan } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationCandidate, MitigationContext } from '../catalogue/mitigation.js';
 import { hazardRemedies, isSlip } from '../catalogue/proposers/hazards.js';
-import { type Proposal, proposalsFor, proposalsOf } from '../catalogue/registry.js';
+import { type Proposal, proposalsFor, proposalsForConditions, proposalsOf } from '../catalogue/registry.js';
 import type { Assessment } from './assessment.js';
 import { isPlanEdit } from './plan-edit.js';
 
@@ -61,6 +61,12 @@ export function slipEdits(situation: Situation): Candidate[] {
   const hazards = situation.hazards.filter(({ rule }) => isSlip(rule));
   return hazardRemedies({ ...situation, hazards }).map((remedy) => candidateOf(remedy, remedy.cost));
 }
+
+/** The edits that may meet a condition of the verdict. */
+export const conditionEdits = (situation: Situation): Candidate[] =>
+  proposalsForConditions(situation, situation.timeline, situation.hazards)
+    .filter((proposal) => isPlanEdit(situation, proposal))
+    .map((proposal) => candidateOf(proposal, proposal.cost));
 
 /** What `lint` advises for each outage, followed by whatever else it found to help. */
 export function advisedEdits(situation: Situation): Candidate[] {

@@ -6,7 +6,16 @@ import type { EditFailure } from '../repair/edit.js';
 import { stepDocument } from '../repair/step-document.js';
 import { addedLosses, type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
-import { advisedEdits, type Candidate, detourEdits, type Situation, situationOf, slipEdits, unrankedEdits } from './candidate.js';
+import {
+  advisedEdits,
+  type Candidate,
+  conditionEdits,
+  detourEdits,
+  type Situation,
+  situationOf,
+  slipEdits,
+  unrankedEdits,
+} from './candidate.js';
 import { keepsMaintenance } from './maintenance.js';
 import { externalChanges, type Prerequisite } from './prerequisites.js';
 
@@ -76,7 +85,12 @@ const keyOf = (plan: Plan, cluster: number): string => cluster + JSON.stringify(
 const advised: Source = function* (search) {
   const edits = advisedEdits(search.situation);
   const batches = edits[0]?.serializes ? yield* smallerBatches(search) : [];
-  return [...slipEdits(search.situation), ...batches.filter(({ serializes }) => !serializes), ...edits];
+  return [
+    ...slipEdits(search.situation),
+    ...batches.filter(({ serializes }) => !serializes),
+    ...edits,
+    ...conditionEdits(search.situation),
+  ];
 };
 
 /** Edits that `lint` has not ranked are screened in the likely scenario. */

@@ -13,7 +13,7 @@ import { withCurrentVersion } from '../../maintenance/upgrade/current-version.js
 import { versionOfWaves } from '../../maintenance/upgrade/target-version.js';
 import { type PlannedWaves, planWaves, type WavesRequest } from '../../maintenance/waves/waves.js';
 import { wavesJson } from '../../report/maintenance/waves-json.js';
-import { wavesLines, wavesMarkdown } from '../../report/maintenance/waves.js';
+import { wavesLines } from '../../report/maintenance/waves.js';
 import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
 import { readStatedWork } from '../../input/runbooks/work.js';
@@ -26,6 +26,9 @@ import { selectFromArguments, type SelectionValues } from '../selected-nodes.js'
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 import { isComplete, isUsable } from '../../engine/decision/order.js';
+import { toolMetadata, withHtmlAssets } from '../../project/reporting/about.js';
+import { wavesPage } from '../../report/maintenance/waves-page.js';
+import { isPageFormat } from '../../report/reporters.js';
 
 interface WavesValues extends SelectionValues, NextValues, HostCheckValues {
   readonly next?: boolean;
@@ -172,10 +175,11 @@ async function forecast(words: readonly string[], values: WavesValues, request: 
   return planWaves(versioned ?? cluster, { ...selected, about }, progress);
 }
 
-function printOrder(result: Masked<Waves>, values: WavesValues): number {
+async function printOrder(result: Masked<Waves>, values: WavesValues): Promise<number> {
   for (const { format, output } of outputTargets(values)) {
     const display = outputCapabilities({ ...values, ...(output !== undefined && { output }) });
-    const text = format === 'json' ? wavesJson(result) : format === 'markdown' ? wavesMarkdown(result) : undefined;
+    const page = isPageFormat(format) ? wavesPage(result, format, await withHtmlAssets(toolMetadata([]), format)) : undefined;
+    const text = format === 'json' ? wavesJson(result) : page;
     writeOutput(text ?? paint(wavesLines(result, display), display.colour), output);
   }
   return isComplete(result) ? 0 : 1;

@@ -1,5 +1,5 @@
 /** The commands that answer from a snapshot alone. */
-import { FORMATS } from '../../report/reporters.js';
+import { FORMATS, PAGE_FORMATS } from '../../report/reporters.js';
 import type { Definition, Option } from '../command.js';
 import { GATE } from './cluster.js';
 import {
@@ -121,7 +121,10 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
     ]),
     { name: 'current', value: 'FILE', help: 'use this snapshot in place of the live cluster' },
     failOn,
-    ...common.map((option): Option => (option.name === 'format' || option === output ? { ...option, paired: true } : option)),
+    ...common.map((option): Option => {
+      if (option.name === 'format') return { ...format, choices: ['pretty', 'json', ...PAGE_FORMATS], paired: true };
+      return option === output ? { ...option, paired: true } : option;
+    }),
   ],
   takes: ARGUMENTS,
 };
@@ -141,7 +144,7 @@ Exit status: 0 no known blocker; 1 a blocker, or the input or the version data c
     from,
     ...live,
     { name: 'helm-releases', help: 'with --live: also read the API versions in Helm releases, from their Secrets' },
-    { ...format, choices: FORMATS, paired: true },
+    { ...format, choices: FORMATS.filter((name) => name !== 'ticket'), paired: true },
     { ...output, paired: true },
     failOn,
     failOnUnknown,

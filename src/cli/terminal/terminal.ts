@@ -1,7 +1,8 @@
 import { writeSync } from 'node:fs';
 
-const ENTER = '\x1b[?1049h\x1b[?25l\x1b[2J\x1b[H';
-const LEAVE = '\x1b[?25h\x1b[0m\x1b[?1049l';
+/** Mode 2004 makes the terminal mark pasted text. */
+const ENTER = '\x1b[?1049h\x1b[?2004h\x1b[?25l\x1b[2J\x1b[H';
+const LEAVE = '\x1b[?2004l\x1b[?25h\x1b[0m\x1b[?1049l';
 const SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT', 'SIGQUIT'] as const;
 
 /** The most that xterm and tmux accept for the clipboard. */

@@ -1,12 +1,13 @@
 /** The risks that would decide a verdict if they were not accepted. */
 import { isAboutStep } from '../../model/coverage.js';
-import { type Result, type Harm, isPredicted } from '../../model/decision.js';
+import { type Result, type Harm, isPredicted, acceptedBy } from '../../model/decision.js';
 import { type Finding, isLoweredToNote } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type RiskKind, type AcceptedRisk, CLEAN } from '../../model/verdict.js';
 import { describeDoubt } from './conditions.js';
-import { topicOf, harmsAfterPolicy, type Findings } from './decide.js';
+import { topicOf, harmsAfterPolicy, type Findings, lengthOf, oneForEachTopic } from './decide.js';
 import { verdictCodeOf } from './meaning.js';
+import type { Suppression } from '../../model/suppression.js';
 
 const KINDS_OF_RESULTS: Readonly<Record<Result, RiskKind>> = {
   'data loss': 'data-loss',
@@ -19,22 +20,44 @@ const KINDS_OF_RESULTS: Readonly<Record<Result, RiskKind>> = {
 /** The kind of risk that a harm is without its acceptance. */
 export const riskKindOf = (harm: Harm): RiskKind => KINDS_OF_RESULTS[(harm.accepted ?? harm).result];
 
-export const asAcceptedRisk = (harm: Harm): AcceptedRisk => ({ kind: riskKindOf(harm), topic: topicOf(harm) });
+export const asAcceptedRisk = (harm: Harm): AcceptedRisk => ({
+  kind: riskKindOf(harm),
+  topic: topicOf(harm),
+  text: harm.message,
+  acceptance: harm.accepted,
+});
 
 function withoutAcceptances({ tolerated: _, ...finding }: Finding): Finding {
   return isLoweredToNote(finding) ? { ...finding, severity: finding.ruled! } : finding;
 }
 
-function risksOf(finding: Finding, timelines: readonly Timeline[]): AcceptedRisk[] {
+/** A risk with the length of its harm, in milliseconds. */
+type MeasuredRisk = readonly [risk: AcceptedRisk, length: number];
+
+function risksOf(accepted: Finding, timelines: readonly Timeline[], suppression?: Suppression): MeasuredRisk[] {
+  const { tolerated = [] } = accepted;
+  const finding = withoutAcceptances(accepted);
   if (verdictCodeOf(finding, timelines) === CLEAN) return [];
-  const topic = describeDoubt(finding);
-  if (finding.doubt) return [{ kind: isAboutStep(finding) ? 'step' : 'doubt', topic }];
-  const harms = timelines.flatMap((timeline) => harmsAfterPolicy(finding, timeline)).filter(isPredicted);
-  return harms.length > 0 ? harms.map(asAcceptedRisk) : [{ kind: 'harm', topic }];
+  const isWhole = suppression !== undefined || isLoweredToNote(accepted);
+  const ofFinding = suppression && acceptedBy(suppression);
+  const harms = finding.doubt ? [] : timelines.flatMap((timeline) => harmsAfterPolicy(finding, timeline)).filter(isPredicted);
+  if (harms.length > 0)
+    return oneForEachTopic(harms).flatMap((harm): MeasuredRisk[] => {
+      const acceptance = tolerated.find(({ target }) => target === harm.target)?.acceptance ?? ofFinding;
+      return isWhole || acceptance ? [[{ ...asAcceptedRisk(harm), acceptance }, lengthOf(harm)]] : [];
+    });
+
+  const text = describeDoubt(finding);
+  const kind = isAboutStep(finding) ? 'step' : finding.doubt ? 'doubt' : 'harm';
+  const acceptances = tolerated.length > 0 ? tolerated.map(({ acceptance }) => acceptance) : [ofFinding];
+  return acceptances.map((acceptance) => [{ kind, topic: text, text, acceptance }, 0]);
 }
 
-/** The risks of the findings that are suppressed, tolerated or lowered to a note. Accepted advice is no risk. */
+/** The risks of the findings that are suppressed, tolerated or lowered to a note, the longest first. Accepted advice is no risk. */
 export function acceptedRisks({ findings, suppressed }: Findings, timelines: readonly Timeline[]): AcceptedRisk[] {
-  const accepted = [...findings.filter(isLoweredToNote), ...suppressed.map(({ finding }) => finding)];
-  return accepted.flatMap((finding) => risksOf(withoutAcceptances(finding), timelines));
+  const measured = [
+    ...findings.filter((finding) => finding.tolerated ?? isLoweredToNote(finding)).flatMap((finding) => risksOf(finding, timelines)),
+    ...suppressed.flatMap(({ finding, suppression }) => risksOf(finding, timelines, suppression)),
+  ];
+  return measured.sort(([, a], [, b]) => b - a).map(([risk]) => risk);
 }

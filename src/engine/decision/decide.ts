@@ -2,7 +2,7 @@
 import { compareText } from '../../model/compare-text.js';
 import type { NarrowEntry } from '../../model/concern.js';
 import { acceptsStep, isAboutStep } from '../../model/coverage.js';
-import { type AcceptedBy, counts, type Decision, type Harm, rankOf, worstResult } from '../../model/decision.js';
+import { type AcceptedBy, counts, type Decision, type Harm, rankOf, worstResult, acceptedBy } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import type { Report } from '../../model/report.js';
@@ -65,12 +65,11 @@ function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | u
   if (toleration) return toleration.acceptance;
   if (!suppression) return undefined;
   if (isAboutStep(finding) && !acceptsStep(suppression)) return undefined;
-  const { by, reason = '', place } = suppression;
-  return { by, reason, place };
+  return acceptedBy(suppression);
 }
 
 /** The worst harm of a topic stands for the others, and needs a toleration that covers them too. */
-function oneForEachTopic(all: readonly Harm[]): Harm[] {
+export function oneForEachTopic(all: readonly Harm[]): Harm[] {
   const topics = groupBy(all.toSorted(worstFirst), topicOf);
   return [...topics.values()].map((harms) => {
     const entries = harms.flatMap((harm) => harm.entries ?? []);

@@ -1,7 +1,7 @@
 /** The decision about a whole maintenance, from the harms of its likely scenario and from its linted plans. */
 import { uniqueBy } from '../../model/collections.js';
 import { counts, type Harm, rankOf, worstResult } from '../../model/decision.js';
-import type { Waves } from '../../model/maintenance.js';
+import type { LeftOut, Waves } from '../../model/maintenance.js';
 import type { ProjectOptions } from '../../model/options.js';
 import { CLEAN } from '../../model/verdict.js';
 import { asAcceptedRisk } from './accepted-risks.js';
@@ -15,6 +15,8 @@ type Maintenance = Pick<Waves, 'parts' | 'leftOut' | 'pools'> & {
 };
 
 const worstFirst = (harms: readonly Harm[]): Harm[] => harms.toSorted((a, b) => rankOf(a) - rankOf(b));
+
+export const describeLeftOut = ({ node }: LeftOut): string => `${node} is left out`;
 
 function whatWasChecked({ parts, pools }: Pick<Waves, 'parts' | 'pools'>): string {
   if (parts.length > 0) return 'this order passes lint';
@@ -50,7 +52,7 @@ export function decideOrder({
   const isEmpty = parts.length + pools.length === 0 && leftOut.length > 0;
   const verdict = conclude(groundsOf(reasons), ...parts.map(({ grounds }) => grounds), {
     'do-not-start': isEmpty ? ['no node can be maintained now'] : [],
-    'review-first': [...leftOut.map(({ node }) => `${node} is left out`), ...pools.flatMap(({ warnings }) => warnings)],
+    'review-first': [...leftOut.map(describeLeftOut), ...pools.flatMap(({ warnings }) => warnings)],
     [CLEAN]: [whatWasChecked({ parts, pools })],
     accepted: accepted.map(asAcceptedRisk),
   });

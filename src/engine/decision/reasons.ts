@@ -11,6 +11,7 @@ export interface Reason {
   readonly text: string;
   readonly tier: (typeof TIERS)[number];
   readonly harm?: Harm;
+  readonly finding?: Finding;
 }
 
 /** Worst first. A wide outage is felt by clients outside the cluster, or by all pods. */
@@ -48,11 +49,11 @@ export const reasonAboutInput = (code: VerdictCode, text: string): Reason => ({ 
 export function reasonOfFinding(code: VerdictCode, finding: Finding): Reason {
   const { rule, message, evidence } = finding;
   if (code === 'no-verdict') return reasonAboutInput(code, `${evidence[0].place.file} is invalid`);
-  if (rule === ALREADY_BROKEN) return { code, text: `the cluster is already broken: ${message}`, tier: 'already broken' };
-  return { code, text: message, tier: rule.startsWith('input/') ? 'input' : 'other harm' };
+  if (rule === ALREADY_BROKEN) return { code, text: `the cluster is already broken: ${message}`, tier: 'already broken', finding };
+  return { code, text: message, tier: rule.startsWith('input/') ? 'input' : 'other harm', finding };
 }
 
-function compareReasons(a: Reason, b: Reason): number {
+export function compareReasons(a: Reason, b: Reason): number {
   if (a.tier !== b.tier) return TIERS.indexOf(a.tier) - TIERS.indexOf(b.tier);
   if (!a.harm || !b.harm) return Number(!a.harm) - Number(!b.harm);
   const byAudience = audienceRankOf(a.harm) - audienceRankOf(b.harm);

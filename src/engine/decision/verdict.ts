@@ -15,7 +15,7 @@ import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm
 
 type Judged = Findings & Pick<Report, 'invalid' | 'timelines' | 'scope'>;
 
-interface Concerns {
+export interface Concerns {
   readonly open: readonly Reason[];
   readonly accepted: readonly AcceptedRisk[];
 }
@@ -65,7 +65,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
   return { open, accepted: acceptedRisks(own, [timeline]) };
 }
 
-function concernsWithoutPlan(report: Judged): Concerns {
+export function concernsWithoutPlan(report: Judged): Concerns {
   const isOutside = (finding: Finding): boolean => finding.plan === undefined || timelinesOf(finding, report.timelines).length === 0;
   const findings = report.findings.filter(isOutside);
   const invalid = invalidInput(findings, report);
@@ -81,7 +81,15 @@ function concernsWithoutPlan(report: Judged): Concerns {
   };
 }
 
-const conditionsOf = ({ conditions = [] }: Finding): Reason[] => conditions.map((text) => reasonAboutInput('start-only-if', text));
+/** All concerns of a plan. Its verdict leaves out the other errors if one of them predicts a harm. */
+export function allConcernsOfPlan(report: Judged, timeline: Timeline): Concerns {
+  const { open, accepted } = concernsOfPlan(report, timeline);
+  const errors = findingsAbout(report, timeline).findings.filter((finding) => verdictCodeOf(finding, [timeline]) === 'do-not-start');
+  return { open: [...open, ...reasonsOf('do-not-start', errors, timeline)], accepted };
+}
+
+const conditionsOf = (finding: Finding): Reason[] =>
+  (finding.conditions ?? []).map((text) => ({ ...reasonAboutInput('start-only-if', text), finding }));
 
 const predictedBy = (findings: readonly Finding[], timeline: Timeline): Harm[] =>
   findings.length === 0 ? [] : decide({ findings, suppressed: [] }, timeline).harms.filter(isPredicted);

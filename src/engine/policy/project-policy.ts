@@ -79,7 +79,7 @@ export interface ReportUnderPolicy<Sources> {
 }
 
 /** Applies the configuration, ignore comments and baselines. `sourcesWith` gets the files that findings point into beside the inputs. */
-export function applyProjectPolicy<Sources extends MaskedLines>(
+export function applyProjectPolicy<Sources extends MaskedLines & { readonly wholeLine?: MaskedLines['line'] }>(
   checked: Checked,
   project: Project,
   sourcesWith: (others: readonly Parsed[]) => Sources,
@@ -131,7 +131,7 @@ export function applyProjectPolicy<Sources extends MaskedLines>(
     today: day,
     baselines,
     locate: sources.locate,
-    line: sources.line,
+    line: sources.wholeLine ?? sources.line,
     mask: sources.mask,
     hasSeveralClusters: project.hasSeveralClusters,
     folderOfRule: (rule) => ruleset.homes.get(rule),

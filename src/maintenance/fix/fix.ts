@@ -7,7 +7,7 @@ import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Change } from '../../advice/repair/change.js';
-import { compareSafety, regresses } from '../../advice/plan/assessment.js';
+import { compareSafety, regresses, type Assessment } from '../../advice/plan/assessment.js';
 import { keepsMaintenance } from '../../advice/plan/maintenance.js';
 import type { PlanFix } from '../../advice/plan/result.js';
 import { type Linter, searchFix } from '../../advice/plan/search.js';
@@ -22,6 +22,9 @@ import { CommandError } from '../../model/command-error.js';
 import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from '../linter.js';
+import type { StepName } from '../../model/timeline.js';
+import { readableText } from '../../report/findings/readable-names.js';
+import { stepNamesOf } from '../../report/findings/step-names.js';
 
 export interface ProjectFix {
   readonly plans: Masked<readonly PlanFix[]>;
@@ -92,6 +95,18 @@ export function* fixPlan(
   return { fix: { ...fix, ...(yield* runbookFix(context, runbook, original, version)) }, version: original, best: version };
 }
 
+/** Calls the steps as the report of `lint` does. */
+function withStepNames(fix: PlanFix, stepNames: readonly StepName[]): PlanFix {
+  if (stepNames.length === 0) return fix;
+  const reword = readableText({ stepNames });
+  const reworded = (assessment: Assessment): Assessment => ({
+    ...assessment,
+    headlines: assessment.headlines.map((finding) => ({ ...finding, message: reword(finding.message) })),
+  });
+  const edits = fix.edits.map((edit) => ({ ...edit, description: reword(edit.description) }));
+  return { ...fix, edits, before: reworded(fix.before), after: reworded(fix.after) };
+}
+
 /** With `language`, the one plan is also written as a new runbook. */
 export function* fixProject(context: FixContext, language?: Language): SimulationTask<ProjectFix> {
   const isAdHoc = hasAdHocPlans(context.options);
@@ -121,7 +136,7 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
   for (const pairs of groupBy(written.read.pairs, keyOf).values()) {
     const original = yield* lintPairs(context, files, pairs);
     const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original) : undefined;
-    if (fixed) plans.push(fixed.fix);
+    if (fixed) plans.push(withStepNames(fixed.fix, stepNamesOf(pairs[0]!.plan, sources)));
     if (fixed && (language ?? (isAdHoc && fixed.fix.edits.length > 0)))
       for (const pair of fixed.best.pairs) emitted.push(yield* emitPlan(context, fixed.best.files, pair, fixed.fix, language ?? 'shell'));
     versions.push(fixed?.version ?? original);

@@ -39,6 +39,7 @@ function outcome(title: string, { headlines, duration, timelines }: Assessment, 
   const length = timelines.some(neverEnds) ? 'does not finish' : `takes about ${describeDuration(duration)}`;
   const findings = headlines.flatMap((finding, index) => [
     ...paragraph('  ', heading(finding) + (timelines.length > 1 && finding.cluster ? ` (${finding.cluster})` : '')),
+    ...(finding.conditions ?? []).flatMap((condition) => paragraph('    ', `START ONLY IF ${condition}.`)),
     ...(withAdvice && finding.remediation && headlines.findIndex(({ remediation }) => remediation === finding.remediation) === index
       ? paragraph('    Advice: ', finding.remediation.replace(/\s+/g, ' ').trim())
       : []),

@@ -11,7 +11,7 @@ import { loadPlan, planText } from '../plans.js';
 import { whatIf } from '../what-if.js';
 import { uniqueBy } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
-import { type Finding, isCountedSeparately } from '../../model/finding.js';
+import { type Finding, isCountedSeparately, missingFactNames } from '../../model/finding.js';
 import type { Part } from '../../model/maintenance.js';
 import type { Impact } from '../../model/timeline.js';
 import { typedCommands, type Work } from '../../model/work.js';
@@ -22,8 +22,11 @@ import { maskerFor } from '../../report/masking/secrets.js';
 import { type Cluster, withPlan } from '../cluster.js';
 import { verdictOfPlan } from '../../engine/decision/verdict.js';
 import { isGeneral } from '../../model/doubt.js';
+import { allFindings } from '../../model/report.js';
+import { generatedStepNames } from '../../report/findings/step-names.js';
 
-export interface LintedPlan extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete' | 'grounds'> {
+export interface LintedPlan
+  extends Pick<Part, 'findings' | 'passes' | 'failures' | 'harms' | 'isIncomplete' | 'grounds' | 'stepNames' | 'missingFacts'> {
   readonly text: string;
   readonly impacts: readonly Impact[];
 }
@@ -71,8 +74,11 @@ export function* lintPlan(
   const suppressed = report.suppressed.filter(({ finding }) => isOfPlan(finding));
   const { grounds } = verdictOfPlan({ ...report, findings: ofPlan, suppressed }, timeline);
   const hazards = ofPlan.filter((finding) => codeOf(finding) === 'review-first' && !harmsAfterPolicy(finding, timeline).some(counts));
+  const mentioned = new Set(allFindings(report).flatMap(({ message }) => message.match(/[\w/-]+/g) ?? []));
   return {
     text,
+    stepNames: generatedStepNames(pair.plan).filter(({ id }) => mentioned.has(id)),
+    missingFacts: missingFactNames(report.findings),
     grounds: {
       'do-not-start': refusals.map(({ message }) => message),
       incomplete: grounds.incomplete ?? [],

@@ -30,6 +30,7 @@ import { type LintedPlan, lintPlan, maskerOfWork } from './lint-plan.js';
 import { settingsOf } from './settings.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { decideOrder } from '../../engine/decision/order.js';
+import { withAges } from '../../input/load/input-ages.js';
 
 export interface WavesRequest {
   readonly nodes: readonly string[];
@@ -234,6 +235,7 @@ function forecastOf(
   return {
     ...about,
     ...request.about,
+    inputs: withAges(inventory.files, cluster.files.parsed, context.options.today),
     notChecked: [...(request.about?.notChecked ?? []), ...about.notChecked],
     notes: [...stoppedNodeNotes(inventory, work, inService), ...about.notes],
     ...order,

@@ -19,7 +19,7 @@ import { PLAIN_DISPLAY, type ToolInfo } from '../../report/reporter.js';
 import { isFormat, reporters } from '../../report/reporters.js';
 import type { ReviewHost, Files, FixOffer, ProgressListener } from '../../review/host.js';
 import type { Document, Subject } from '../../review/subject.js';
-import { proposedMitigations } from '../../advice/catalogue/registry.js';
+import { proposedMitigations, proposalsForConditions } from '../../advice/catalogue/registry.js';
 import { withFault } from '../../engine/simulate/plan/fault.js';
 import { podsOfSteps, withoutLongPodList } from '../../engine/simulate/pods/step-pods.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
@@ -49,6 +49,8 @@ import { runbookText, withIncludes } from '../../input/runbooks/open.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
+import { ticketText } from '../../report/formats/ticket.js';
+import { wavesPage } from '../../report/maintenance/waves-page.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
@@ -107,6 +109,9 @@ export function openReviewHost(
     const pods = simulated.map(({ plan, inventory }, i) =>
       lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))),
     );
+    const forConditions = simulated.map((pair, i) =>
+      lazy(() => proposalsForConditions(pair, checked.report.timelines[i]!, report.findings)),
+    );
     return {
       report,
       sources,
@@ -123,8 +128,9 @@ export function openReviewHost(
       podsOf: (timeline) => pods[timeline]?.() ?? [],
       wanted: (timeline) => {
         const one = checked.report.timelines[timeline];
-        return one ? proposedMitigations(simulated[timeline]!, one) : [];
+        return one ? [...proposedMitigations(simulated[timeline]!, one), ...forConditions[timeline]!()] : [];
       },
+      conditionChanges: (timeline) => forConditions[timeline]?.().map(({ change }) => change) ?? [],
       explain: (id) => {
         const rule = about.rule(id);
         return rule && 'severity' in rule ? explain(rule as Parameters<typeof explain>[0], PLAIN_DISPLAY) : undefined;
@@ -250,7 +256,9 @@ export function openReviewHost(
       return existsSync(file) ? { why: `cannot read ${file}: ${content.why}` } : { text: undefined };
     },
     copy: output.copy,
-    print: async ({ report, sources }, format) => {
+    printWaves: async (waves, format, trials) => wavesPage(waves, format, await withHtmlAssets(about, format), trials),
+    print: async ({ report, sources }, format, timeline) => {
+      if (format === 'ticket') return ticketText(report, sources, about.version, report.timelines.length > 1 ? timeline : undefined);
       const print = isFormat(format) ? await reporters[format]() : pretty;
       return print(report, sources, PLAIN_DISPLAY, await withHtmlAssets(about, format));
     },

@@ -66,7 +66,7 @@ export const stagedWaves = memoize((staged: StagedCluster) => {
     ...waves.flatMap(({ harms, nodes }) => obstaclesOf(inventory, harms, nodes)),
     ...obstaclesOf(inventory, others, []),
   ]);
-  const answer: Answers['waves'] = { ...result, obstacles, refusal: whyNoScript(result) };
+  const answer: Answers['waves'] = Object.assign({ obstacles, refusal: whyNoScript(result) }, result);
   return { answer, script: answer.refusal === undefined ? settings(0) : undefined };
 });
 

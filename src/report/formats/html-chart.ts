@@ -88,11 +88,12 @@ function axis(end: number, x: (at: number) => number, height: number, { window }
   ].join('\n');
 }
 
-function steps({ steps: all }: Timeline, x: (at: number) => number): string {
+function steps(timeline: Timeline, x: (at: number) => number): string {
+  const { steps: all } = timeline;
   const shapes = all.map((step) => {
     const { id, action, from, to } = step;
     const words = escape(stepLabel([step]));
-    const name = `${escape(stepName(id))}: ${words}, ${interval(from, to)}`;
+    const name = `${escape(stepName(id, timeline))}: ${words}, ${interval(from, to)}`;
     const width = Math.max(2, x(to) - x(from));
     const text = [words, action].find(({ length }) => width > CHARACTER_WIDTH * length);
     const label =
@@ -150,13 +151,14 @@ function legend(rows: readonly Row[]): string {
     .join('')}</ul>`;
 }
 
-function table({ steps: all, window }: Timeline, rows: readonly Row[]): string {
+function table(timeline: Timeline, rows: readonly Row[]): string {
+  const { steps: all, window } = timeline;
   const row = (cells: readonly string[]) => `<tr>${cells.map((cell) => `<td>${markup(cell)}</td>`).join('')}</tr>`;
   return `<details><summary>Show as a table</summary><div class="wide"><table>
 <thead><tr><th>step or target</th><th>time</th><th>event</th></tr></thead>
 <tbody>
 ${[
-  ...all.map((step) => row([stepName(step.id), interval(step.from, step.to), escape(stepLabel([step]))])),
+  ...all.map((step) => row([escape(stepName(step.id, timeline)), interval(step.from, step.to), escape(stepLabel([step]))])),
   ...(window?.duration === undefined ? [] : [row(['window', formatOffset(window.duration), 'closes'])]),
   ...rows.flatMap(({ label, segments }) => segments.map(({ from, to, meaning, end }) => row([label, interval(from, to, end), meaning]))),
 ].join('\n')}

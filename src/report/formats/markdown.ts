@@ -30,10 +30,11 @@ import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources } from '
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { blockerTexts, omittedPods, podRows, singleDrain } from '../sections/step-pods.js';
 import { unreadSection } from '../sections/unread.js';
-import { overallOf, verdictOf } from '../sections/verdict.js';
+import { verdictOf } from '../sections/verdict.js';
 import { plural } from '../../model/list.js';
-import { belowHeadline, type Headline, headlineText } from '../text/headline.js';
-import { trialSentences } from '../sections/trials.js';
+import { headlineText } from '../text/headline.js';
+import { openingOfReport } from '../opening/of-report.js';
+import { openingMarkdown } from '../opening/print.js';
 
 /** GitHub accepts 65,536 characters in a comment. This leaves room for additions by the job that posts it. */
 const LIMIT = 60_000;
@@ -56,8 +57,8 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const shown: Shown = { marks: new Set() };
   const one = groups.length === 1 ? groups[0] : undefined;
   const pieces: Piece[] = [
-    { rank: 0, full: `${MARK}\n${title(one ? verdictOf(one, report) : overallOf(groups, report), one?.timeline)}` },
-    ...trialSentences(report).map((trial) => ({ rank: 0, full: `**${inline(trial, NOTE)}**` })),
+    ...openingMarkdown(openingOfReport(report, groups, sources)),
+    ...(one?.timeline ? [{ rank: 0, full: inline(text(header(one.timeline, [], Infinity, false)).at(-1)!, NOTE) }] : []),
     ...groups.flatMap((group) => piecesOf(group, report, groups.length > 1, shown, sources)),
     ...block(acceptanceSection(report, sources, PLAIN_DISPLAY.columns, true), 1, 'How to accept these risks'),
     ...block(missingFacts(report, PLAIN_DISPLAY.columns), 4, 'Missing data'),
@@ -65,8 +66,8 @@ export const markdown: FullReporter = (original, given, _look, about) => {
   const { suppressed } = report.summary;
   const end = `<sub>premortem ${inlineHtml(about.version, 40)}${suppressed > 0 ? `; ${suppressed} suppressed` : ''}</sub>`;
   // The sentence on what was cut takes less than this.
-  const { text, shortened, dropped } = fitToLimit(pieces, (about.room ?? LIMIT) - end.length - 300);
-  return `${[text, ...cuts(shortened, dropped), end].join('\n\n')}\n`;
+  const { text: body, shortened, dropped } = fitToLimit(pieces, (about.room ?? LIMIT) - end.length - 300);
+  return `${MARK}\n${[body, ...cuts(shortened, dropped), end].join('\n\n')}\n`;
 };
 
 function cuts(shortened: number, dropped: number): string[] {
@@ -76,13 +77,6 @@ function cuts(shortened: number, dropped: number): string[] {
     ...(dropped > 0 ? [`${plural(dropped, 'part')} of lowest severity omitted`] : []),
   ];
   return [`**Cut to fit**: ${what.join(', ')}; \`premortem lint\` prints all.`];
-}
-
-function title(verdict: Headline, timeline: Timeline | undefined): string {
-  const [first, ...rest] = timeline ? text(header(timeline, [], Infinity, false)) : [];
-  const about = first === undefined ? [] : [`**${inline(first, HEADLINE)}**`];
-  const notes = rest.length === 0 ? [] : [inline(rest.at(-1)!, NOTE)];
-  return [`## ${inline(verdict.words, HEADLINE)}`, inline(belowHeadline(verdict), NOTE), ...about, ...notes].join('\n\n');
 }
 
 function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, sources: Sources): Piece[] {

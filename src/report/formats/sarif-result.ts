@@ -206,10 +206,14 @@ function artifact(file: string): ArtifactLocation {
   return { uri, ...(!uri.startsWith('file:') && { uriBaseId: SRCROOT }) };
 }
 
+/** In characters. A longer line may be a whole dump. */
+const MAX_SNIPPET = 1000;
+
 function physical(place: Place, sources: Sources): PhysicalLocation {
   const { file, line, column, endLine, endColumn } = sources.locate(place);
   const text = sources.line(file, line);
-  const shown = text !== undefined && endLine === line && text.length >= endColumn - 1 && endColumn > column;
+  const shown =
+    text !== undefined && endLine === line && text.length >= endColumn - 1 && endColumn > column && endColumn - column <= MAX_SNIPPET;
   return {
     artifactLocation: artifact(file),
     region: {
@@ -219,6 +223,6 @@ function physical(place: Place, sources: Sources): PhysicalLocation {
       endColumn: endLine === line ? Math.max(column, endColumn) : endColumn,
       ...(shown && { snippet: { text: escape(text.slice(column - 1, endColumn - 1)) } }),
     },
-    ...(shown && { contextRegion: { startLine: line, snippet: { text: escape(text) } } }),
+    ...(shown && text.length <= MAX_SNIPPET && { contextRegion: { startLine: line, snippet: { text: escape(text) } } }),
   };
 }

@@ -27,5 +27,5 @@ export function impactJson(impacts: Masked<readonly ClusterImpact[]>, locate: Lo
     objects: trees.map((tree) => treeJson(tree, locate)),
     unknown: gaps,
   }));
-  return `${escapeJson(JSON.stringify({ clusters }, undefined, 2))}\n`;
+  return `${escapeJson(JSON.stringify({ version: 1, clusters }, undefined, 2))}\n`;
 }

@@ -4,19 +4,20 @@ import { counts, type Harm } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
-import type { ControlPlaneUpgrade, Part, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
+import type { ControlPlaneUpgrade, PoolBatch, PoolSettings, SerialHarms, Wave, Waves } from '../../model/maintenance.js';
 import type { Masked } from '../../model/masked.js';
 import type { DisplayOptions } from '../reporter.js';
 import { escape } from '../../model/escape.js';
 import { joinSections, type Line, line } from '../text/paint.js';
 import { firstClauses } from '../text/phrases.js';
 import { describeHarm, describeHarms, howToTolerateBriefly } from './harms.js';
-import { clusterRemarks, markdownParagraphs, markdownTable, paragraphLines } from './layout.js';
+import { clusterRemarks, paragraphLines } from './layout.js';
 import { avoidedRemarks, obstacleRemarks } from './preparation.js';
 import { precautionRemarks, repeatRemarks, waysOn, workRemarks } from './wave-remarks.js';
 import { type Table, tableLines } from '../text/table.js';
 import { isUsable } from '../../engine/decision/order.js';
 import { headlineOf, headlineParagraphs } from '../text/headline.js';
+import { readableVerdict, readableWavesText } from '../opening/of-waves.js';
 
 /** How much of each list is printed. */
 interface Room {
@@ -124,19 +125,19 @@ function windowRemarks({ window, parts }: Waves, { rows }: Room): string[] {
 /** A fix for a host is the same whatever the order. Most other fixes are about the steps of a plan, which `waves` writes itself. */
 function findingText({ severity, rule, message, remediation }: Finding): string {
   const fix = rule.startsWith('node/') && severity !== 'info' && remediation ? `. Fix: ${remediation.replaceAll(/\s+/g, ' ').trim()}` : '';
-  return `${severity}[${rule}]: ${message.replace(/^(work\d*)-[\w-]+/, '$1')}${fix}`;
+  return `${severity}[${rule}]: ${message}${fix}`;
 }
 
 /** The harms and doubts of a plan that passes have remarks of their own, except for the doubts about its steps. */
-function lintRemarks(parts: readonly Part[], { clauses }: Room): string[] {
-  const findings = parts.flatMap(({ findings: own, passes }) =>
+function lintRemarks(answer: Waves, { clauses }: Room): string[] {
+  const findings = answer.parts.flatMap(({ findings: own, passes }) =>
     own.filter(
       ({ rule, impacts, harms, doubt, severity }) =>
         !(impacts ?? harms ?? doubt) || /^input\/(?:plan|reference|version-data)$/.test(rule) || (!passes && severity === 'error'),
     ),
   );
   // Each wave has a step for the same command.
-  const texts = [...new Set(findings.map(findingText))];
+  const texts = [...new Set(findings.map(findingText).map(readableWavesText(answer)))];
   return [...texts.slice(0, clauses), ...(texts.length > clauses ? [`... and ${plural(texts.length - clauses, 'more finding')}.`] : [])];
 }
 
@@ -164,7 +165,7 @@ function orderRemarks(answer: Waves, room: Room): string[] {
           )}.`,
         ]
       : []),
-    ...lintRemarks(parts, room),
+    ...lintRemarks(answer, room),
   ];
 }
 
@@ -188,14 +189,14 @@ const doubtRemarks = ({ doubts }: Waves, room: Room): string[] =>
   doubts.length > 0 ? [`Unknown: ${describeHarms(doubts, room.clauses)}.`] : [];
 
 function verdictOf(answer: Waves): string[] {
-  const { parts, window, verdict } = answer;
+  const { parts, window } = answer;
   const details = [
     parts.some(({ takes }) => takes > (window ?? Infinity)) && 'A single wave takes longer than the window',
     (parts.some(({ isIncomplete }) => isIncomplete) || answer.commands.some(({ isVouched }) => isVouched)) &&
       'Your work was not simulated, and its duration is a guess',
     parts.length > 0 && isUsable(answer) && !answer.isEmitted && 'Print this order with --emit plan, shell or ansible',
   ].filter((detail) => detail !== false);
-  return headlineParagraphs(headlineOf(verdict, details));
+  return headlineParagraphs(headlineOf(readableVerdict(answer), details));
 }
 
 /** The workloads without a readiness probe have a note for the whole cluster. */
@@ -225,11 +226,15 @@ export function wavesLines(answer: Masked<Waves>, { columns, verbose }: Pick<Dis
   ]);
 }
 
-export function wavesMarkdown(answer: Masked<Waves>): string {
-  const { table } = tableOf(answer, { ...WHOLE, clauses: 5 });
-  const texts = markdownParagraphs([`Waves for ${answer.cluster}`, ...sectionsOf(answer, { ...WHOLE, clauses: 10 }).flat()]);
-  const ways = waysOn(answer).flatMap(({ text, paste }) =>
-    [...markdownParagraphs([text]), paste.map((one) => `    ${escape(one)}`).join('\n') || []].flat(),
-  );
-  return `${[`## ${texts[0]}`, ...(table.rows.length > 0 ? [markdownTable(table)] : []), ...texts.slice(1), ...ways].join('\n\n')}\n`;
+/** What follows the opening of a page. */
+export function wavesDetails(answer: Waves): { readonly table: Table; readonly paragraphs: readonly string[] } {
+  const room = { ...WHOLE, clauses: 10 };
+  const rest = { ...answer, notChecked: [], uncheckedBoots: [] };
+  const paragraphs = [
+    ...orderRemarks(rest, room),
+    ...answer.pools.flatMap((pool) => poolRemarks(pool, room)),
+    ...requestRemarks(answer, room),
+    ...clusterRemarks(rest, room.clauses),
+  ];
+  return { table: tableOf(answer, { ...WHOLE, clauses: 5 }).table, paragraphs };
 }

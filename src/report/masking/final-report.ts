@@ -5,6 +5,8 @@ import type { Masked } from '../../model/masked.js';
 import type { Report } from '../../model/report.js';
 import { maskReport } from './secrets.js';
 import { reportSources, type MaskedSources } from './sources.js';
+import { withAges } from '../../input/load/input-ages.js';
+import { stepNamesOf } from '../findings/step-names.js';
 
 export type FinalReport = ReportUnderPolicy<MaskedSources>;
 
@@ -17,5 +19,10 @@ export const unmaskedReport = (checked: Checked, project: Project): FinalReport 
 /** The report that may be shown: with the policy applied, and without credentials. */
 export function finalReport(checked: Checked, project: Project): MaskedReport {
   const result = unmaskedReport(checked, project);
-  return { ...result, report: maskReport(result.report, result.sources.mask) };
+  const timelines = result.report.timelines.map((timeline, index) => {
+    const stepNames = stepNamesOf(checked.simulated[index]!.plan, result.sources);
+    const inputs = withAges(timeline.clusterFiles ?? [], project.inputs.parsed, project.options.today);
+    return { ...timeline, inputs, ...(stepNames.length > 0 && { stepNames }) };
+  });
+  return { ...result, report: maskReport({ ...result.report, timelines }, result.sources.mask) };
 }

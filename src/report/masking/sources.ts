@@ -11,10 +11,13 @@ import { withIncludes } from '../../input/runbooks/open.js';
 import { baseName } from '../../source/paths.js';
 import type { Finding } from '../../model/finding.js';
 import { escape } from '../../model/escape.js';
+import { withoutEmbeddedFiles } from './embedded-files.js';
 
 export interface MaskedSources extends Sources {
   /** Masks the credentials of the run in any result. */
   readonly mask: Masker;
+  /** A line with its embedded files, to which an acceptance is bound. Never print it. */
+  readonly wholeLine?: Sources['line'];
 }
 
 /** The sources as reporters see them: places become lines and columns, and lines have no credentials. `pairs` are the plans that were read. */
@@ -32,17 +35,25 @@ export function reportSources(
   // The plan of `--run` has a folder only to get its cluster's configuration. Its text is the same for every cluster.
   const isCommands = (file: string): boolean => baseName(file) === COMMANDS_FILE;
   const commands = [...files.keys()].find(isCommands);
+  function wholeLine(name: string, n: number): string | undefined {
+    const file = name === COMMANDS_FILE ? (commands ?? name) : name;
+    const known = files.get(file);
+    // A custom rule, which holds no credentials.
+    if (!known) return sources.has(file) ? lineOf(sources.get(file)!, n) : undefined;
+    const shown = cached(lines, file, () => redactedLines(known));
+    return mask(shown(n));
+  }
+  const quotable = new Map<string, string | undefined>();
   return {
     mask,
     locate: (place) => (isCommands(place.file) ? { ...locate(place), file: COMMANDS_FILE } : locate(place)),
-    line(name, n) {
-      const file = name === COMMANDS_FILE ? (commands ?? name) : name;
-      const known = files.get(file);
-      // A custom rule, which holds no credentials.
-      if (!known) return sources.has(file) ? lineOf(sources.get(file)!, n) : undefined;
-      const shown = cached(lines, file, () => redactedLines(known));
-      return mask(shown(n));
-    },
+    wholeLine,
+    line: (file, n) =>
+      cached(quotable, `${n} ${file}`, () => {
+        const text = wholeLine(file, n);
+        const { syntax, runbook } = files.get(file) ?? {};
+        return text && !runbook && (syntax === 'json' || syntax === 'yaml') ? withoutEmbeddedFiles(text) : text;
+      }),
   };
 }
 

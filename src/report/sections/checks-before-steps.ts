@@ -7,6 +7,7 @@ import { shorten } from '../text/escape.js';
 import { commandLines, titled } from '../text/frame.js';
 import type { Line } from '../text/paint.js';
 import { proxyRulesCommand } from '../../kubernetes/procedure/proxy-rules.js';
+import { stepName } from '../findings/readable-names.js';
 
 interface Check {
   /** The 1-based number of the step before which to run it. */
@@ -26,7 +27,7 @@ export function gates(timeline: Timeline, columns: number, charted: boolean): Li
     .sort((a, b) => a.before - b.before)
     .slice(0, MAX_CHECKS)
     .flatMap(({ before, say, commands }) => [
-      ...titled(`BEFORE STEP ${before}${nameOf(timeline.steps[before - 1])}`, say, columns),
+      ...titled(`BEFORE STEP ${before}${nameOf(timeline.steps[before - 1], timeline)}`, say, columns),
       ...commands.flatMap((command) => commandLines(command, 4, columns)),
     ]);
 }
@@ -91,8 +92,8 @@ function first({ impacts }: Timeline, kind: ImpactKind): Impact | undefined {
   return impacts.filter((impact) => impact.kind === kind && !impact.covered).sort((a, b) => a.from - b.from)[0];
 }
 
-function nameOf(step: TimelineStep | undefined): string {
-  return step === undefined ? '' : ` (${shorten(escape(step.id), 24, '...')})`;
+function nameOf(step: TimelineStep | undefined, timeline: Timeline): string {
+  return step === undefined ? '' : ` (${shorten(escape(stepName(step.id, timeline)), 40, '...')})`;
 }
 
 /**

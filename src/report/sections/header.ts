@@ -50,12 +50,15 @@ export function header(
   ];
 }
 
-/** The plan, its cluster, their size and duration, and the files of the cluster. */
+/** The plan, its cluster, their size and the duration. */
+export const planSentence = (timeline: Timeline): string =>
+  `Plan ${timeline.plan} on ${timeline.cluster}: ${counted(timeline)}, ${plural(timeline.nodes, 'node')}, ${length(timeline)}`;
+
+/** That sentence, and the files of the cluster. */
 export function planTitle(timeline: Timeline, columns: number, maxFiles: number = FILES): Line[] {
-  const { plan, cluster, nodes, clusterFiles = [] } = timeline;
-  const title = `Plan ${plan} on ${cluster}: ${counted(timeline)}, ${plural(nodes, 'node')}, ${length(timeline)}`;
+  const { clusterFiles = [] } = timeline;
   const files = clusterFiles.length > 0 ? hanging('Cluster from ', firstOf(clusterFiles, maxFiles), columns, 2) : [];
-  return [...wrap(title, columns).map((text) => line(text, 'bold')), ...files];
+  return [...wrap(planSentence(timeline), columns).map((text) => line(text, 'bold')), ...files];
 }
 
 /** How each row of the plan was understood. */

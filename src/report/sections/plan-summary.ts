@@ -4,14 +4,15 @@ import { groupBy } from '../../model/collections.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import { firstOf, list, plural } from '../../model/list.js';
+import { stepName } from '../findings/readable-names.js';
 
 /** How many ids of equivalent steps are listed. The rest are counted. */
 const NAMED = 4;
 
 /** How each step was interpreted, in plan order, with equivalent steps grouped. */
-export function planSummary({ steps }: Timeline): { readonly ids: string; readonly means: string }[] {
-  return [...groupBy(rows(steps), describeStepEffect)].map(([means, own]) => {
-    const ids = own.map(({ step }) => step.id);
+export function planSummary(timeline: Timeline): { readonly ids: string; readonly means: string }[] {
+  return [...groupBy(rows(timeline.steps), describeStepEffect)].map(([means, own]) => {
+    const ids = own.map(({ step }) => (timeline.stepNames ? stepName(step.id, timeline) : step.id));
     return { ids: ids.length <= NAMED ? list(ids) : firstOf(ids, NAMED - 1), means };
   });
 }
@@ -93,7 +94,11 @@ export function describeAction(step: ActionStep, nodeCount: number): string {
       return `${workload ?? 'an unspecified workload'} ${action === 'scale' ? `gets ${replicas === undefined ? 'an unknown number of replicas' : plural(replicas, 'replica')}` : 'is rolled out'}`;
     case 'configure':
       return Object.entries(set ?? {})
-        .map(([path, value]) => `${path} becomes ${typeof value === 'string' ? value : JSON.stringify(value)}`)
+        .map(([path, value]) =>
+          JSON.stringify(value)?.includes('\\n')
+            ? `${path} is replaced`
+            : `${path} becomes ${typeof value === 'string' ? value : JSON.stringify(value)}`,
+        )
         .join(', ');
     case 'lb-member':
       return `${member === undefined ? `${loadBalancer ?? 'the load balancer'}'s member there` : `member ${member} of ${loadBalancer ?? 'the load balancer'}`} ${MEMBER[operation ?? ''] ?? 'is changed (operation is not given)'}`;

@@ -118,11 +118,12 @@ export function podLines(stepPods: StepPods, columns: number, most: number): Lin
 }
 
 /** The pods of a plan's only drain, with a title. */
-export function singleDrain({ steps, pods = [] }: Timeline): { readonly title: string; readonly pods: StepPods } | undefined {
+export function singleDrain(timeline: Timeline): { readonly title: string; readonly pods: StepPods } | undefined {
+  const { steps, pods = [] } = timeline;
   const [drain, ...others] = steps.filter(({ action }) => action === 'drain');
   const own = others.length === 0 ? pods.find(({ step }) => step === drain?.id) : undefined;
   if (!drain || !own?.pods.length) return undefined;
-  const nodes = drain.nodes.length === drain.nodeCount ? firstOf(drain.nodes, MAX_NAMED) : stepName(drain.id);
+  const nodes = drain.nodes.length === drain.nodeCount ? firstOf(drain.nodes, MAX_NAMED) : stepName(drain.id, timeline);
   return { title: `Drain of ${nodes}, in the likely scenario: ${podSummary(own)}`, pods: own };
 }
 

@@ -95,7 +95,7 @@ function timingOf(impacts: readonly Impact[], timeline: Timeline, { place }: Evi
   const sentences = [
     restsOnAssumption(mostCertain(impacts).told) ? 'Possible: it rests on an assumed fact' : certaintyOf(first, scope.exhaustive),
     rangeOf(impacts),
-    step && `Triggered by ${firstOf([step, ...again].map(stepReference), MAX_TRIGGERS)}`,
+    step && `Triggered by ${firstOf([step, ...again].map((id) => stepName(id, timeline)).map(stepReference), MAX_TRIGGERS)}`,
     start && `Starts at ${start} clock time`,
     overrun(lastEnd(mostCertain(impacts).told), window?.duration),
   ];
@@ -103,7 +103,7 @@ function timingOf(impacts: readonly Impact[], timeline: Timeline, { place }: Evi
 }
 
 /** A name such as `reboot` does not read as a step without the noun. */
-const stepReference = (id: string): string => (/^[a-z]+$/i.test(id) ? `step ${id}` : stepName(id));
+const stepReference = (name: string): string => (/^[a-z]+$/i.test(name) ? `step ${name}` : name);
 
 const distinctSteps = memoize((steps: Timeline['steps']) => [...new Set(steps.map(({ step }) => step))]);
 

@@ -1,7 +1,7 @@
 import { approximateDuration } from '../../model/duration.js';
 import { backgroundUses, isBackground } from '../../model/impacts/audience.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
-import { type Finding, PUBLISHED_CHANGE, VERSION_DATA } from '../../model/finding.js';
+import { type Finding, PUBLISHED_CHANGE, VERSION_DATA, missingFactNames } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import { impactsOf, withCount } from '../findings/description.js';
@@ -103,6 +103,6 @@ function howToComplete(findings: readonly Finding[]): string {
   const facts = findings.flatMap(({ missing }) => missing ?? []);
   const advice = collectAdvice(facts);
   if (advice !== undefined) return `. ${advice}`;
-  const names = [...new Set(facts.map(({ name, fact }) => name ?? fact))];
+  const names = missingFactNames(findings);
   return names.length === 0 ? '.' : ` (${firstOf(names, MAX_LISTED)}).`;
 }

@@ -91,7 +91,7 @@ export const headlineParagraphs = ({ words, more, details = [] }: Headline): str
 export const headlineText = (headline: Headline): string => headlineParagraphs(headline).join(' ');
 
 /** The text after the headline, as a paragraph of its own. */
-export const belowHeadline = ({ more, details = [] }: Headline): string => [more, ...details].join(' ').replace(/^[:,.] /, '');
+export const belowHeadline = ({ more, details = [] }: Headline): string => [more, ...details].join(' ').replace(/^[:,.](?: |$)/, '');
 
 export function verdictJson(verdict: Verdict): Record<string, unknown> {
   const { code, grounds } = verdict;

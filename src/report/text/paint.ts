@@ -1,7 +1,7 @@
 import { escape, inert } from '../../model/escape.js';
 
 /** The role of a piece of text. Colour only repeats what the words convey. */
-export type Style = 'error' | 'warning' | 'info' | 'dim' | 'bold' | 'chosen';
+export type Style = 'error' | 'warning' | 'info' | 'good' | 'dim' | 'bold' | 'chosen';
 
 export interface Piece {
   readonly text: string;
@@ -13,7 +13,7 @@ export type Line = readonly Piece[];
 /** Whether to use colour, and for which background. `true` means that the background is unknown. */
 export type Colour = boolean | 'light' | 'dark';
 
-const COMMON = { error: '1;31', dim: '2', bold: '1', chosen: '7' } as const;
+const COMMON = { error: '1;31', good: '1;32', dim: '2', bold: '1', chosen: '7' } as const;
 
 /**
  * In default terminal palettes, only red and magenta are readable on both light and dark backgrounds: yellow and cyan fade on white, and

@@ -66,7 +66,7 @@ function neededTopics(state: State): Topic[] {
   const [screen, { maintenance }] = [screenOf(state), state];
   const { saving } = maintenance;
   const topics: Topic[] = [];
-  if (screen.name === 'waves' || saving === 'all') topics.push({ asks: 'waves' });
+  if (screen.name === 'waves' || (screen.name === 'export' && screen.ofWaves) || saving === 'all') topics.push({ asks: 'waves' });
   if (saving) topics.push({ asks: 'files', onlySettings: saving === 'settings' });
   if (screen.name === 'drain') topics.push({ asks: 'drain', nodes: screen.nodes });
   if (screen.name === 'workload') {
@@ -86,6 +86,7 @@ function neededTopics(state: State): Topic[] {
 export function awaitsAnswer(state: State, key: string): boolean {
   const screen = screenOf(state);
   if (state.prompt) return false;
+  if (screen.name === 'export') return screen.ofWaves === true && key === 'enter' && !answerTo(state, 'waves');
   if (screen.name === 'workload') return [' ', 'enter', 't'].includes(key) && !answerTo(state, 'offers', screen.workload);
   if (screen.name !== 'workloads') return false;
   return key === 'R' ? !answerTo(state, 'recommendations') : ['t', 'T', 'n'].includes(key) && !answerTo(state, 'nodes');

@@ -8,6 +8,7 @@ import { searchWords } from '../list.js';
 import type { State } from '../state.js';
 import { selectedCluster } from './answers.js';
 import type { TableScreen } from './state.js';
+import type { Style } from '../../report/text/paint.js';
 
 export interface ListedRow extends Row {
   readonly key: string;
@@ -33,6 +34,10 @@ export interface Listing {
   readonly empty: string;
   /** The conclusion, and what limits it, as sentences. */
   readonly verdict?: string | undefined;
+  /** The totals, which stand below the table. */
+  readonly summary?: string;
+  /** The colour of the verdict. */
+  readonly style?: Style | undefined;
   readonly remarks: readonly string[];
 }
 

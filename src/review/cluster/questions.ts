@@ -2,6 +2,7 @@
 import type { ClusterAnswer, Drainable, Waves } from '../../model/maintenance.js';
 import type { Choice, NodeRow, Obstacle, ObstacleOffers, Recommendation } from '../../model/staging.js';
 import type { Change } from '../../advice/repair/change.js';
+import type { Masked } from '../../model/masked.js';
 
 export type Topic =
   | { readonly asks: 'nodes' }
@@ -29,7 +30,7 @@ export interface Answers {
   readonly offers: { readonly harms: readonly ObstacleOffers[] };
   readonly recommendations: { readonly recommendations: readonly Recommendation[] };
   /** `refusal` says why there is no script, as a clause. */
-  readonly waves: Waves & { readonly obstacles: readonly Obstacle[]; readonly refusal: string | undefined };
+  readonly waves: Masked<Waves> & { readonly obstacles: readonly Obstacle[]; readonly refusal: string | undefined };
   readonly files: { readonly summary: readonly string[]; readonly changes: readonly Change[] };
 }
 

@@ -55,7 +55,8 @@ function pressOnRow(state: State, screen: TableScreen, selected: ListedRow, key:
   return stay(withScreen(state, { ...screen, marked: others.length < marked.length ? others : [...marked, selected.key] }));
 }
 
-export const closingSentences = ({ remarks, verdict }: Listing): string[] => [...remarks, ...(verdict === undefined ? [] : [verdict])];
+export const closingSentences = ({ remarks, summary, verdict }: Listing): string[] =>
+  [...remarks, summary, verdict].filter((text) => text !== undefined);
 
 export function press(given: State, shown: TableScreen, key: string): Next | undefined {
   const { listing, rows, row, top } = locate(given, shown);
@@ -151,7 +152,7 @@ export function view(state: State, screen: TableScreen): Line[] {
     const mark = `${one === rows[row] ? '>' : ' '}${screen.marked.includes(one.key) ? '*' : ' '}`;
     return chosen(exactly([{ text: mark }, ...table.rows[index]![0]!], width, ellipsis), one === rows[row]);
   });
-  const { verdict = '', remarks } = listing;
+  const { summary, remarks } = listing;
   const details = rows[row] && pane > 0 ? titleRows(describeRow(rows[row], screen.query), width, pane - 1, ellipsis) : [];
   return [
     [{ text: '  ' }, ...table.head[0]!],
@@ -161,6 +162,6 @@ export function view(state: State, screen: TableScreen): Line[] {
       details.map((text) => line(text)),
       pane - 1,
     ),
-    [...line(verdict, 'bold'), ...line(remarks.length > 0 ? ` i: ${plural(remarks.length, 'remark')}` : '', 'dim')],
+    [...line(summary ? `${summary} ` : '', 'bold'), ...line(remarks.length > 0 ? `i: ${plural(remarks.length, 'remark')}` : '', 'dim')],
   ];
 }

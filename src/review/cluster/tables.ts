@@ -12,17 +12,18 @@ import { clusterRemarks } from '../../report/maintenance/layout.js';
 import { avoidedRemarks } from '../../report/maintenance/preparation.js';
 import { precautionRemarks, workRemarks } from '../../report/maintenance/wave-remarks.js';
 import { describePool } from '../../report/maintenance/waves.js';
-import type { Piece } from '../../report/text/paint.js';
+import type { Piece, Style } from '../../report/text/paint.js';
 import { firstClauses } from '../../report/text/phrases.js';
 import { styled } from '../../report/text/table.js';
 import type { State } from '../state.js';
 import { answerTo, harmsOfWaves, nodeRows, unlessFailed } from './answers.js';
 import type { ListedRow, Listing } from './listing.js';
 import type { Answers, Failure } from './questions.js';
-import { createShortener } from './short-names.js';
+import { createShortener, withoutName } from './short-names.js';
 import { describeChoice } from './staging.js';
 import type { Maintenance, TableName, TableScreen } from './state.js';
 import { headlineOf } from '../../report/text/headline.js';
+import { readableVerdict } from '../../report/opening/of-waves.js';
 
 const ALL = Number.POSITIVE_INFINITY;
 const NEVER = Number.MAX_SAFE_INTEGER;
@@ -30,6 +31,8 @@ const MAX_NAMED = 5;
 
 const RESULT = { head: 'RESULT', least: Math.max(...RESULTS.map(({ length }) => length)) };
 const DETAIL = { head: 'DETAIL', overflow: 'cut' } as const;
+
+const styleOf = (result: Result): Style | undefined => (result === 'safe' ? 'good' : RESULT_STYLES[result]);
 
 const resultCell = (result: Result): Piece => styled(result, RESULT_STYLES[result]);
 
@@ -92,6 +95,7 @@ function nodesTable(state: State): Listing {
     verdict:
       unlessFailed(answer) &&
       (state.maintenance.staged.length > 0 || all.some(({ isPrepared }) => isPrepared) ? staged : drainableVerdict(all)),
+    style: styleOf(worstResult(all)),
     remarks: nodeRemarks(unlessFailed(answer)),
   };
 }
@@ -115,19 +119,11 @@ const workloadRows = memoize((maintenance: Maintenance): readonly ListedRow[] =>
       .filter(({ obstacle }) => obstacle?.workload === workload)
       .map((offer) => `staged: ${describeChoice(offer)}`);
     const [nodes, result] = [[...new Set(own.flatMap((one) => one.nodes))].sort(compareNames), worstResult(harms)];
-    const clauses = [...harms.map(({ message }) => message), ...choices];
+    const clauses = [...harms.map(({ message }) => withoutName(message, workload)), ...choices];
     const word = harms.length > 0 ? result : 'settled';
     return {
       key: workload,
-      cells: [
-        workload,
-        styled(word, RESULT_STYLES[result]),
-        `${nodes.length}`,
-        remedy ?? '',
-        firstClauses(clauses, 1)
-          .replace(`all pods of ${workload} `, 'all its pods ')
-          .replace(`${workload} `, (name, at) => (at === 0 ? '' : name.replace(workload, 'it'))),
-      ],
+      cells: [workload, styled(word, RESULT_STYLES[result]), `${nodes.length}`, remedy ?? '', firstClauses(clauses, 1)],
       numbers: { 1: rankOf({ result }), 2: nodes.length },
       text: [`${workload}: ${word}, ${nodes.length > 0 ? `on ${firstOf(nodes, MAX_NAMED)}` : 'in the waves'}`, ...clauses, ...advice].join(
         '; ',
@@ -171,6 +167,7 @@ function workloadsTable(state: State, { ofNodes }: TableScreen): Listing {
     rows,
     empty: whyEmpty(answer, 'Simulating the drain of each node ...', 'No workload stands in the way of a drain.'),
     verdict: unlessFailed(answer) && `${open} of ${rows.length} still in the way.${unseen}`,
+    style: styleOf(worstResult(rows.flatMap((row) => row.open ?? []).map(({ harm }) => harm))),
     remarks: nodeRemarks(unlessFailed(answer)),
   };
 }
@@ -212,11 +209,14 @@ function waveRows(state: State, { waves, leftOut, pools }: Answers['waves']): Li
   ];
 }
 
-function wavesVerdict({ refusal, takes, work, obstacles, leftOut, verdict }: Answers['waves']): string {
-  const { words } = headlineOf(verdict);
-  if (refusal !== undefined) return `${words}: no script, because ${refusal}.`;
+function wavesVerdict(waves: Answers['waves']): Pick<Listing, 'verdict' | 'style' | 'summary'> {
+  const { refusal, takes, work, obstacles, leftOut } = waves;
+  const { words, more, grade } = headlineOf(readableVerdict(waves));
+  const style = grade === 'bold' ? 'good' : grade;
+  if (refusal !== undefined) return { verdict: `${words}: no script, because ${refusal}.`, style };
   const left = leftOut.length > 0 ? `, ${plural(leftOut.length, 'node')} left out` : '';
-  return `${words}: ${plural(obstacles.length, 'open harm')}${left}. ~${approximateDuration(takes)}: ${work.join(', ')}.`;
+  const summary = `${plural(obstacles.length, 'open harm')}${left}. ~${approximateDuration(takes)}: ${work.join(', ')}.`;
+  return { verdict: `${words}${more}`, style, summary };
 }
 
 const waveRemarks = (waves: Answers['waves']): string[] => [
@@ -242,7 +242,7 @@ function wavesTable(state: State): Listing {
     ],
     rows: waves ? waveRows(state, waves) : [],
     empty: whyEmpty(answer, 'Simulating the waves ...', 'No node can be maintained now.'),
-    verdict: waves && wavesVerdict(waves),
+    ...(waves && wavesVerdict(waves)),
     remarks: waves ? waveRemarks(waves) : [],
   };
 }

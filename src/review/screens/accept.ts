@@ -2,7 +2,7 @@ import { isNeverHidden } from '../../engine/policy/rule-settings.js';
 import { list, plural } from '../../model/list.js';
 import { isDate } from '../../model/time-zone.js';
 import { acceptanceChanges, acceptanceOf, describeAlong, lockOf, type Terms } from '../acceptance.js';
-import { isText, shortened } from '../key.js';
+import { isText, shortened, textOfKey } from '../key.js';
 import { type AcceptScreen, FIELDS, type Next, opened, withNotice, shown, type State, stay, withScreen } from '../state.js';
 import { indexOf } from '../subject.js';
 
@@ -53,7 +53,7 @@ export function press(state: State, screen: AcceptScreen, key: string): Next | u
   const put = (next: string): Next => stay(withScreen(state, { ...screen, values: { ...screen.values, [name]: next } }));
   if (key === 'backspace') return put(shortened(text));
   if (key === 'ctrl-u') return put('');
-  return isText(key) ? put(text + key) : stay(state);
+  return put(text + textOfKey(key));
 }
 
 /** The validation error of the form, if any. */

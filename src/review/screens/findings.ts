@@ -17,6 +17,7 @@ export function press(state: State, screen: FindingsScreen, key: string): Next |
     case 'right': {
       const item = items[row];
       if (!item) return stay(state);
+      if (item.missing) return stay(searched(state, screen, item.missing[0]!.rule));
       return opened(choose(state, screen, row), { name: 'finding', finding: shown(state).names[item.index]!, link: 0, top: 0 });
     }
     case '/':

@@ -1,6 +1,6 @@
-import type { Finding } from '../../model/finding.js';
+import { type Finding, missingFactNames } from '../../model/finding.js';
 import { causeChain } from '../../report/findings/cause-chain.js';
-import { readableText, stepName } from '../../report/findings/readable-names.js';
+import { planOf, readableText, stepName } from '../../report/findings/readable-names.js';
 import { messageOf } from '../title.js';
 import { fixesOf } from '../../report/findings/verified-fixes.js';
 import { escape } from '../../model/escape.js';
@@ -12,6 +12,7 @@ import type { Item } from '../list.js';
 import type { State } from '../state.js';
 import type { Subject } from '../subject.js';
 import { outageOf, timelineOf } from './finding.js';
+import { collectAdvice } from '../../report/sections/missing-facts.js';
 
 interface Pane {
   readonly columns: number;
@@ -24,9 +25,14 @@ export function detail(item: Item | undefined, subject: Subject, { size, look }:
   const finding = subject.report.findings[item.index]!;
   const pane: Pane = { columns: Math.min(size.columns, 130), ellipsis: look.unicode ? '…' : '...' };
   const indented = (text: string) => wrap(text, pane.columns - 1).map((row) => ` ${row}`);
+  if (item.missing) {
+    const advice = collectAdvice(item.missing.flatMap(({ missing }) => missing ?? [])) ?? '';
+    const texts = [`Some rules were not checked. ${advice}`, `They need: ${missingFactNames(item.missing).join('; ')}.`];
+    return clip(texts.flatMap(indented), room, pane).map((row) => line(row));
+  }
   const outage = outageOf(subject, finding);
   const causes = outage
-    ? causeChain(outage, timelineOf(subject, finding)).map(({ text }) => readableText(subject.report.timelines)(text))
+    ? causeChain(outage, timelineOf(subject, finding)).map(({ text }) => readableText(planOf(finding, subject.report))(text))
     : [];
   const head = [
     ...clip(indented(messageOf(finding, subject.report)), Math.ceil(room / 3), pane).map((row) => line(row, 'bold')),
@@ -35,8 +41,7 @@ export function detail(item: Item | undefined, subject: Subject, { size, look }:
   const free = room - head.length;
   const about = aboutOf(finding, subject, pane.ellipsis).flatMap((text) => hang(' ', text, pane.columns, 3));
   const fixes = fixRows(finding, subject, pane);
-  const fixRoom =
-    causes.length > 0 ? Math.max(Math.floor(free / 4), Math.min(2 * fixes.length, Math.floor(free / 2))) : free - about.length;
+  const fixRoom = causes.length > 0 ? Math.max(Math.floor(free / 4), Math.min(2 * fixes.length, Math.ceil(free / 2))) : free - about.length;
   const fix = fixes.flatMap((rows) => clip(rows, Math.max(1, Math.floor(fixRoom / fixes.length)), pane));
   const why = whyRows(causes, free - fix.length, pane);
   const context = clip(about, free - fix.length - why.length, pane);
@@ -68,7 +73,8 @@ function whyRows(causes: readonly string[], room: number, pane: Pane): string[] 
 /** The rows of each simulated fix, or else the advice of the rule. */
 function fixRows(finding: Finding, subject: Subject, { columns }: Pane): string[][] {
   const fixes = fixesOf(finding, timelineOf(subject, finding));
-  if (fixes.length > 0) return fixes.map(({ label, text }) => hang(' ', `${label}: ${text}`, columns, 6));
+  if (fixes.length > 0)
+    return fixes.map(({ label, text }) => hang(' ', `${label}: ${readableText(planOf(finding, subject.report))(text)}`, columns, 6));
   const advice = finding.remediation?.trim().replace(/\s+/g, ' ');
   return advice === undefined ? [] : [hang(' Fix: ', advice, columns, 6)];
 }
@@ -80,7 +86,7 @@ function whereOf(finding: Finding, { sources }: Subject): string {
 }
 
 /** Longer step names are cut; the plan tab shows them whole. */
-const STEP = 32;
+const STEP = 72;
 
 function aboutOf(finding: Finding, { report }: Subject, mark: string): string[] {
   const { steps, causeOf, confidence, missing } = finding;
@@ -92,7 +98,7 @@ function aboutOf(finding: Finding, { report }: Subject, mark: string): string[] 
       : [
           `in ${steps
             .slice(0, 4)
-            .map((id) => shorten(escape(stepName(id)), STEP, mark))
+            .map((id) => shorten(escape(stepName(id, planOf(finding, report))), STEP, mark))
             .join(', ')}${steps.length > 4 ? ` and ${plural(steps.length - 4, 'step')} more` : ''}`,
         ]),
     ...(confidence === 'high' ? [] : [`confidence ${confidence}`]),

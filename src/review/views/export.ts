@@ -3,11 +3,12 @@ import { choices } from '../screens/export.js';
 import { bodyRows, type ExportScreen, type State } from '../state.js';
 import { chosen, filled } from './row.js';
 
-export function view(state: State, { row }: ExportScreen): Line[] {
+export function view(state: State, screen: ExportScreen): Line[] {
+  const { row } = screen;
   return filled(
     [
       line(''),
-      ...choices(state).map(
+      ...choices(state, screen).map(
         ({ name, about }, i): Line => chosen([{ text: `${i === row ? '>' : ' '} ${name.padEnd(10)} ${about}` }], i === row),
       ),
       line(''),

@@ -6,12 +6,13 @@ import { isCountedSeparately } from '../../model/finding.js';
 import { detailRows, findingHeight, listedFindings, WIDE } from '../layout.js';
 import { type Item, itemsOf } from '../list.js';
 import { rowOf } from '../screens/findings.js';
-import { bodyRows, type FindingsScreen, shown, type State } from '../state.js';
+import { bodyRows, type FindingsScreen, shown, type State, FINDINGS } from '../state.js';
 import type { Subject } from '../subject.js';
 import { noTimelineReason } from '../no-timeline.js';
 import { detail } from './detail.js';
 import { chosen, ends, exactly, filled, rule } from './row.js';
-import { briefVerdict } from '../../report/sections/verdict.js';
+import { countSteps } from '../../model/coverage.js';
+import { stepCountText } from '../../report/sections/coverage.js';
 
 const RULE = 36;
 /** Cells for the cursor and the severity. */
@@ -33,14 +34,18 @@ export function view(state: State, screen: FindingsScreen): Line[] {
     rows.push(...lines);
   }
   const below = detailRows(state.size) === 0 ? 0 : bodyRows(state.size) - room;
-  const total = subject.report.findings.filter(({ sameCauseAs }) => sameCauseAs === undefined).length;
+  const total = itemsOf(subject, FINDINGS, state.timeline).reduce(
+    (sum, { missing }) => sum + (missing && screen.query ? missing.length : 1),
+    0,
+  );
+  const steps = countSteps(subject.report.timelines.slice(state.timeline, state.timeline + 1), subject.report.suppressed);
   const count = items.length >= total ? plural(items.length, 'finding') : `${items.length} of ${plural(total, 'finding')}`;
   const filters = [
     `by ${screen.order}`,
     ...(screen.least === 'info' ? [] : [screen.least === 'error' ? 'errors only' : 'errors and warnings']),
     ...(screen.query === '' ? [] : [`with "${screen.query}"`]),
   ];
-  const title = `${items.length === 0 ? '' : `${row + 1}/`}${count}, ${filters.join(', ')}; ${briefVerdict(subject.report)}`;
+  const title = `${items.length === 0 ? '' : `${row + 1}/`}${count}, ${filters.join(', ')}; ${stepCountText({ ...steps, names: [] })}`;
   return [
     ...filled(
       items.length === 0
@@ -60,7 +65,7 @@ function empty(subject: Subject, { query, least }: FindingsScreen): string {
   return report.timelines.length > 0 ? 'no findings' : noTimelineReason(subject);
 }
 
-function rowLines({ index, depth }: Item, is: boolean, { report }: Subject, { size, look }: State): Line[] {
+function rowLines({ index, depth, missing }: Item, is: boolean, { report }: Subject, { size, look }: State): Line[] {
   const finding = report.findings[index]!;
   const { severity, rule: name, causeOf } = finding;
   const mark = look.unicode ? '…' : '...';
@@ -70,7 +75,10 @@ function rowLines({ index, depth }: Item, is: boolean, { report }: Subject, { si
   const label = causeOf?.length && !isCountedSeparately(finding, report.findings) ? 'cause' : severity;
   const room = size.columns - GUTTER - lead.length - (wide ? RULE + 1 : 0);
   const right: Line = wide ? [{ text: exactly([{ text: name }], RULE, mark)[0]!.text.padEnd(RULE), style: 'dim' }] : [];
-  return titleRows(messageOf(finding, report), room, findingHeight(size), mark).map((text, row) => {
+  const message = missing
+    ? `missing data: rules need ${plural(missing.length, 'more fact')} (Enter lists them)`
+    : messageOf(finding, report);
+  return titleRows(message, room, findingHeight(size), mark).map((text, row) => {
     const pieces: Line = [
       { text: is && row === 0 ? '> ' : '  ' },
       { text: (row === 0 ? label : '').padEnd(GUTTER - 2), style: severity },

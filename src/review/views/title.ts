@@ -1,5 +1,5 @@
 /** The first line of every screen: the tabs, and the counts of the findings or of the nodes. */
-import { sumOf } from '../../model/collections.js';
+import { sumOf, countBy } from '../../model/collections.js';
 import { RESULTS } from '../../model/decision.js';
 import { RESULT_STYLES } from '../../report/maintenance/drainable.js';
 import { escape } from '../../model/escape.js';
@@ -7,9 +7,13 @@ import { type Line, line } from '../../report/text/paint.js';
 import { plural } from '../../model/list.js';
 import { nodeRows, selectedCluster } from '../cluster/answers.js';
 import { isClusterScreen, isTable } from '../cluster/state.js';
-import { isSnapshotOnly, type Screen, screenOf, shown, type State } from '../state.js';
+import { isSnapshotOnly, type Screen, screenOf, shown, type State, FINDINGS } from '../state.js';
 import { type TabName, TABS, whyHidden } from '../tabs.js';
 import { ends } from './row.js';
+import { isCountedSeparately } from '../../model/finding.js';
+import type { Report } from '../../model/report.js';
+import { acceptedIn } from '../../report/findings/grouping.js';
+import { itemsOf } from '../list.js';
 
 const PARENTS: Partial<Record<Screen['name'], TabName>> = { finding: 'findings', drain: 'nodes', workload: 'workloads' };
 
@@ -50,8 +54,21 @@ function resultCounts(state: State, room: number): Line {
     : line(`${countOf('safe')} of ${selectedCluster(state)?.nodes ?? rows.length} safe`, rows[0] && RESULT_STYLES[rows[0].result]);
 }
 
+/** The counts of the selected plan alone. */
+function countsOfPlan(state: State): Pick<Report['summary'], 'error' | 'warning' | 'suppressed'> {
+  const { report } = shown(state);
+  const timeline = report.timelines[state.timeline];
+  if (!timeline || report.timelines.length === 1) return report.summary;
+  const listed = itemsOf(shown(state), FINDINGS, state.timeline).map(({ index }) => report.findings[index]!);
+  const counts = countBy(
+    listed.filter((finding) => isCountedSeparately(finding, report.findings)),
+    ({ severity }) => severity,
+  );
+  return { error: counts.get('error') ?? 0, warning: counts.get('warning') ?? 0, suppressed: acceptedIn(report, timeline).length };
+}
+
 function findingCounts(state: State): Line {
-  const { error, warning, suppressed } = shown(state).report.summary;
+  const { error, warning, suppressed } = countsOfPlan(state);
   const changes = state.tried
     ? `WITH ${plural(state.tries.length, 'change').toUpperCase()} `
     : state.trial && 'AS WRITTEN, SIMULATING CHANGES ';
@@ -64,11 +81,13 @@ function findingCounts(state: State): Line {
   ];
 }
 
+/** Whether the innermost open tab is about a cluster, as opposed to a plan. */
+export const showsCluster = ({ stack }: State): boolean => isClusterScreen(stack.findLast(tabOf) ?? stack[0]);
+
 export function title(state: State): Line {
   const { columns } = state.size;
   const [tabs, ellipsis] = [tabsOf(state), state.look.unicode ? '…' : '...'];
-  if (isClusterScreen(state.stack.findLast(tabOf) ?? state.stack[0]))
-    return ends(tabs, resultCounts(state, columns - widthOf(tabs)), columns, ellipsis);
+  if (showsCluster(state)) return ends(tabs, resultCounts(state, columns - widthOf(tabs)), columns, ellipsis);
   const { timelines } = shown(state).report;
   const at = timelines[state.timeline];
   const isWide = columns >= 100;

@@ -85,6 +85,18 @@ test('the probe of a sidecar does not show that the server listens', () => {
   assert.equal(messages(served([1, 2], { sidecar: { name: 'logs', image: 'logs:1' } })), []);
 });
 
+test('the probe of the main container counts if the port of a sidecar follows its own in the Service', () => {
+  const sidecar = { name: 'reloader', image: 'reloader:1', ports: [{ containerPort: 8099 }] };
+  const withPortAt = (index) =>
+    served([1, 2], { sidecar }).map((item) =>
+      item.kind === 'Service'
+        ? { ...item, spec: { ...item.spec, ports: item.spec.ports.toSpliced(index, 0, { name: 'reload', port: 8099 }) } }
+        : item,
+    );
+  assert.equal(messages(withPortAt(1)), []);
+  assert.match(messages(withPortAt(0))[0], 'readinessProbe');
+});
+
 test('a budget protects two replicas on one node only if they have a probe', () => {
   assert.is(rowOf(served([1, 1], BUDGET)).result, 'safe');
   const { result, possible } = rowOf(served([1, 1], { ...BUDGET, probe: false }));

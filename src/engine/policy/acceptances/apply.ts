@@ -9,6 +9,7 @@ import { identityText } from '../../../model/wording.js';
 import type { Findings } from '../../decision/decide.js';
 import { OTHER_CONTENT } from '../concern-id.js';
 import { type Acceptance, hasExpired, type AcceptanceReader, isSuppression } from './acceptance.js';
+import { acceptedBy } from '../../../model/decision.js';
 
 export interface AcceptanceTerms {
   readonly today: string;
@@ -104,10 +105,7 @@ const MAX_NAMED = 3;
 /** Marks the accepted targets. A finding without other targets is hidden or becomes a note, and keeps its fingerprint. */
 function acceptTargets(finding: Finding, matches: readonly Match[]): Findings {
   const { severity, ruled = severity, message, concerns = [], subjects = [] } = finding;
-  const added = matches.map(({ target, source: { by, reason = '', place } }) => ({
-    target: target!,
-    acceptance: { by, reason, ...(place && { place }) },
-  }));
+  const added = matches.map((match) => ({ target: match.target!, acceptance: acceptedBy(match.source) }));
   const tolerated = uniqueBy([...(finding.tolerated ?? []), ...added], ({ target }) => target);
   const marked = { ...finding, identity: identityText(finding), tolerated };
   const accepted = new Set(tolerated.map(({ target }) => target));

@@ -1,0 +1,125 @@
+/** The opening of a report of `lint` or `review`. */
+import { harmsAfterPolicy } from '../../engine/decision/decide.js';
+import { isAbout } from '../../engine/decision/doubt-scope.js';
+import { compareReasons, type Reason } from '../../engine/decision/reasons.js';
+import { allConcernsOfPlan, type Concerns, concernsWithoutPlan } from '../../engine/decision/verdict.js';
+import { groupBy } from '../../model/collections.js';
+import { countAndNameSteps } from '../../model/coverage.js';
+import { counts, type Harm } from '../../model/decision.js';
+import { type Finding, missingFactNames, openConcerns } from '../../model/finding.js';
+import { mostCertain } from '../../model/impacts/certainty.js';
+import { firstOf, plural } from '../../model/list.js';
+import { memoize } from '../../model/memoize.js';
+import { COMMANDS_FILE } from '../../model/plan.js';
+import type { Report } from '../../model/report.js';
+import type { Timeline } from '../../model/timeline.js';
+import { CLEAN, VERDICT_CODES } from '../../model/verdict.js';
+import { headlineImpacts } from '../findings/description.js';
+import type { Group } from '../findings/grouping.js';
+import type { Sources } from '../reporter.js';
+import { lapseSentences } from '../sections/acceptances.js';
+import { planSentence } from '../sections/header.js';
+import { trialSentences } from '../sections/trials.js';
+import { overallOf, verdictOf } from '../sections/verdict.js';
+import { acceptedEntries, type Entry, inputEntry, missingFactTexts, type Opening, plainEntries } from './opening.js';
+import { firstClauses } from '../text/phrases.js';
+
+const MAX_PLANS = 3;
+const MAX_EVENTS = 3;
+const MAX_STEPS = 10;
+
+/** The first events that lead to a harm. */
+function causeOf({ kind, target }: Harm, finding: Finding, timeline: Timeline | undefined): string[] {
+  const impacts = headlineImpacts(finding, timeline).filter((one) => one.kind === kind && (one.target ?? target) === target);
+  const events = mostCertain(impacts).told[0]?.cause.map(({ event }) => event) ?? [];
+  return events.length === 0 ? [] : [`Cause: ${firstClauses([...new Set(events)], MAX_EVENTS)}.`];
+}
+
+const byRule = memoize(({ findings }: Report) => groupBy(findings, ({ rule }): string | undefined => rule));
+
+const targetsOf = memoize((finding: Finding) =>
+  memoize(
+    (timeline: Timeline) =>
+      new Set(
+        harmsAfterPolicy(finding, timeline)
+          .filter(counts)
+          .map(({ target }) => target),
+      ),
+  ),
+);
+
+function openEntry(reason: Reason, report: Report, timeline: Timeline | undefined, sources: Sources): Entry {
+  const { code, text, harm } = reason;
+  const reportsHarm = (one: Finding): boolean => isAbout(timeline!, one) && targetsOf(one)(timeline!).has(harm!.target);
+  const finding = reason.finding ?? byRule(report).get(harm?.rule)?.find(reportsHarm);
+  if (!finding) return { text };
+  if (code === 'start-only-if') return { text, note: `Reason: ${finding.message}.` };
+  const { file, line } = sources.locate(finding.evidence[0].place);
+  const concerns = openConcerns(finding).filter(({ target }) => !harm || (target ?? harm.target) === harm.target);
+  const causes = harm ? causeOf(harm, finding, timeline) : [];
+  const origin = causes.length > 0 ? causes : [`Reported by ${finding.rule} at ${file}:${line}.`];
+  return { text, note: [...origin, ...lapseSentences(finding, sources, concerns)].join(' ') };
+}
+
+function uncheckedSteps(timeline: Timeline): string[] {
+  const { names, notReached } = countAndNameSteps([timeline], []);
+  return [
+    ...(names.length > 0 ? [`the effect of ${firstOf(names, MAX_STEPS)}`] : []),
+    ...(notReached > 0 ? [`${plural(notReached, 'step')} that the simulation did not reach`] : []),
+    ...timeline.assumptions.flatMap(({ trusted }) => (trusted ? `the assumption that ${trusted}` : [])),
+    ...(timeline.scope.exhaustive ? [] : ['some combinations of unknown facts, because the scenarios were sampled']),
+  ];
+}
+
+type Lists = Pick<Opening, 'conditions' | 'open' | 'accepted' | 'notChecked'>;
+
+function listsOf({ open, accepted }: Concerns, report: Report, timeline: Timeline | undefined, sources: Sources): Lists {
+  const sorted = open.toSorted((a, b) => VERDICT_CODES.indexOf(a.code) - VERDICT_CODES.indexOf(b.code) || compareReasons(a, b));
+  const entries = (reasons: readonly Reason[]): Entry[] => reasons.map((reason) => openEntry(reason, report, timeline, sources));
+  return {
+    conditions: entries(sorted.filter(({ code }) => code === 'start-only-if')),
+    open: entries(sorted.filter(({ code }) => code !== 'start-only-if' && code !== CLEAN)),
+    accepted: acceptedEntries(accepted),
+    notChecked: plainEntries(timeline ? uncheckedSteps(timeline) : []),
+  };
+}
+
+/** Each distinct entry once. With several plans, it begins with those that have it. */
+function mergedEntries(all: readonly { readonly plan?: string | undefined; readonly entries: readonly Entry[] }[]): Entry[] {
+  const labelled = all.flatMap(({ plan, entries }) => entries.map((entry) => ({ plan, entry })));
+  return [...groupBy(labelled, ({ entry }) => `${entry.text}\0${entry.note}`).values()].map((same) => {
+    const { text, note } = same[0]!.entry;
+    const plans = [...new Set(same.flatMap(({ plan }) => plan ?? []))];
+    return { text: plans.length > 0 ? `${firstOf(plans, MAX_PLANS)}: ${text}` : text, note };
+  });
+}
+
+function inputsOf({ planFile, inputs = [] }: Timeline): Entry[] {
+  return [{ text: `${planFile.endsWith(COMMANDS_FILE) ? 'the commands of --run' : planFile}: the plan` }, ...inputs.map(inputEntry)];
+}
+
+/** The opening for some groups of a report that has readable names. */
+export function openingOfReport(report: Report, groups: readonly Group[], sources: Sources): Opening {
+  const timelines = groups.flatMap(({ timeline }) => timeline ?? []);
+  const only = groups.length === 1 ? groups[0] : undefined;
+  const ofPlans = timelines.map((timeline) => ({
+    plan: only ? undefined : `${timeline.plan} on ${timeline.cluster}`,
+    lists: listsOf(allConcernsOfPlan(report, timeline), report, timeline, sources),
+  }));
+  // `upgradable` has a verdict of its own, which needs no plan.
+  const outside = { ...concernsWithoutPlan(report), ...(report.readiness && { open: [] }) };
+  const all = [...ofPlans, { plan: undefined, lists: listsOf(outside, report, undefined, sources) }];
+  const merged = (key: keyof Lists): Entry[] => mergedEntries(all.map(({ plan, lists }) => ({ plan, entries: lists[key] })));
+  const findings = groups.flatMap(({ unknown, others }) => [...unknown, ...others]);
+  const skipped = findings.filter(({ rule, severity }) => rule === 'input/ignored' && severity === 'info').map(({ message }) => message);
+  return {
+    headline: only ? verdictOf(only, report) : overallOf(groups, report),
+    subject: only?.timeline && planSentence(only.timeline),
+    trials: trialSentences(report),
+    conditions: merged('conditions'),
+    open: merged('open'),
+    accepted: merged('accepted'),
+    inputs: timelines.flatMap(inputsOf),
+    notChecked: [...merged('notChecked'), ...plainEntries([...skipped, ...missingFactTexts(missingFactNames(findings))])],
+  };
+}

@@ -1,0 +1,75 @@
+/** What an approver reads first, in the ticket, in Markdown and in HTML. Untrusted text may stand in every string. */
+import { uniqueBy } from '../../model/collections.js';
+import type { AcceptedBy } from '../../model/decision.js';
+import { plural } from '../../model/list.js';
+import type { ClusterInput } from '../../model/timeline.js';
+import type { AcceptedRisk } from '../../model/verdict.js';
+import type { Headline } from '../text/headline.js';
+import { firstClauses } from '../text/phrases.js';
+
+export interface Entry {
+  readonly text: string;
+  /** The cause of an open risk, or the reason for an accepted one. */
+  readonly note?: string | undefined;
+}
+
+export interface Opening {
+  readonly headline: Headline;
+  /** The plan, its cluster, their size and the duration. */
+  readonly subject: string | undefined;
+  /** Sentences on the unsaved changes of a review. */
+  readonly trials: readonly string[];
+  readonly conditions: readonly Entry[];
+  readonly open: readonly Entry[];
+  readonly accepted: readonly Entry[];
+  readonly inputs: readonly Entry[];
+  readonly notChecked: readonly Entry[];
+}
+
+const TITLES = [
+  ['conditions', 'Start only if'],
+  ['open', 'Open risks'],
+  ['accepted', 'Accepted risks'],
+  ['inputs', 'Inputs'],
+  ['notChecked', 'Not checked'],
+] as const;
+
+/** The lists that have entries, in the order of the page. */
+export const sectionsOf = (opening: Opening): { readonly title: string; readonly entries: readonly Entry[] }[] =>
+  TITLES.filter(([key]) => opening[key].length > 0).map(([key, title]) => ({
+    title,
+    entries: uniqueBy(opening[key], ({ text, note }) => `${text}\0${note}`),
+  }));
+
+export const plainEntries = (texts: readonly string[]): Entry[] => texts.map((text) => ({ text }));
+
+function describeAcceptance({ reason, owner, ticket, until }: AcceptedBy): string {
+  const terms = [owner && `accepted by ${owner}`, ticket && `ticket ${ticket}`, until ? `until ${until}` : 'no expiry'];
+  return `${reason || 'none is given'} (${terms.filter(Boolean).join(', ')})`;
+}
+
+/** One entry for each risk and reason. */
+export function acceptedEntries(risks: readonly AcceptedRisk[]): Entry[] {
+  const distinct = uniqueBy(risks, ({ topic, acceptance }) => `${topic}\0${acceptance?.reason}`);
+  return distinct.map(({ text, acceptance }) => ({
+    text,
+    note: `Reason: ${acceptance ? describeAcceptance(acceptance) : 'the configuration gives its rule the severity info'}`,
+  }));
+}
+
+const DATES = { collected: 'a snapshot of', heartbeat: 'last node heartbeat on', observed: 'oldest dated fact of' } as const;
+
+export function inputEntry({ file, age }: ClusterInput): Entry {
+  if (!age) return { text: `${file}: its age is unknown` };
+  const { basis, day, days } = age;
+  const ago = days === 0 ? 'today' : `${plural(Math.abs(days), 'day')} ${days > 0 ? 'old' : 'in the future'}`;
+  return { text: `${file}: ${DATES[basis]} ${day} (${ago})` };
+}
+
+const MAX_FACTS = 12;
+
+/** The path of a field, such as `controlPlane/apiserver/flags`, as words. */
+const inWords = (fact: string): string => (/^[a-z/]+$/i.test(fact) ? fact.replaceAll(/\/|(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase() : fact);
+
+export const missingFactTexts = (facts: readonly string[]): string[] =>
+  facts.length === 0 ? [] : [`the rules that need this data: ${firstClauses([...new Set(facts.map(inWords))], MAX_FACTS)}`];
