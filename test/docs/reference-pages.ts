@@ -18,6 +18,23 @@ type Definitions = Readonly<Record<string, Definition>>;
 
 const NOTICE = '<!-- Generated from src/input/read/schema/ by `npm run golden`. -->';
 
+/** The types that a snapshot or `import` fills in. People seldom write them, so the pages leave them to `premortem schema`. */
+const SUPPLIED = new Set(
+  `BootPair Budget HealthCheck Job KubeProxy Kubelet MemberSwitches Mount NewPool Pod PodAffinityTerm PoolTemplate Quantity Resources Scheduling
+  Selector Service Taint Toleration TopologySpread VolumeTopology Webhook`.split(/\s+/),
+);
+/** Of the types that a snapshot or the configuration of a load balancer fills in for the most part, the fields that people write. */
+const WRITTEN_FIELDS = {
+  Workload: 'name namespace kind replicas labels pods dependsOn recreated losesData scalable',
+  Dns: 'provider replicas pods nodeLocalCache clientInterval peakQueriesPerSecond queriesPerSecondPerReplica lameduck',
+  Node: `name count roles zone internalIP kubeletVersion kubeProxyVersion labels kubeProxyMode cgroupVersion sysctl dropsUnknownConnections
+    swapAtBoot nextBoot unattendedUpgrades networkMounts kubelet kubeletBackend kubeProxyBackend loadBalancer`,
+  LoadBalancer: `name vendor fronts address port pool adminSocket members mode serviceDownAction onMarkedDown connectionTermination
+    deregistrationTermination tcpReset expireNodestConn mirroring failover takesBack monitor tcp tcp.idleTimeout tcp.keepAliveInterval
+    tcp.keepAlivesRefreshIdle sysctl persistence shares hosts`,
+};
+const GROUPS = ['EachStep', 'ParallelStep', 'SequenceStep'];
+
 const definitionsOf = (kind: keyof typeof SCHEMAS): Definitions => standalone(SCHEMAS[kind])['$defs'] as Definitions;
 const titleOf = (name: string): string => name.replace(/Document$/, '');
 const prose = (text = ''): string => text.replace(/[|*<]/g, '\\$&').replaceAll('\n', ' ');
@@ -30,7 +47,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 function typeOf(field: Definition): string {
   if (field.$ref !== undefined) {
     const title = titleOf(baseName(field.$ref));
-    return `[${title}](#${title.toLowerCase()})`;
+    return SUPPLIED.has(title) ? title : `[${title}](#${title.toLowerCase()})`;
   }
   if (field.const !== undefined) return code(field.const);
   if (field.enum) return field.enum.map(code).join(', ');
@@ -46,29 +63,68 @@ function fieldRows(owner: Definition, all: Definitions, prefix = ''): string[][]
     const path = prefix === '' ? name : `${prefix}.${name}`;
     const label = owner.required?.includes(name) ? `${code(path)} (required)` : code(path);
     const description = field.description ?? all[baseName(field.$ref ?? '')]?.description;
-    return [[label, typeOf(field), prose(description)], ...fieldRows(field, all, path)];
+    return [[label, typeOf(field), prose(description)], ...(name === 'unresolved' ? [] : fieldRows(field, all, path))];
   });
 }
 
-const fieldTable = (rows: readonly string[][]): string => table(['Field', 'Type', 'Description'], rows);
+const fieldList = (rows: readonly string[][]): string =>
+  rows
+    .map(([label, type, text]) => `- ${label.replace(/ \(required\)$|$/, (mark) => ` (${mark && 'required, '}${type})`)}: ${text}`)
+    .join('\n');
 
-function section(name: string, all: Definitions, rows: readonly string[][] = fieldRows(all[name]!, all)): string {
-  const definition = all[name]!;
-  const body = rows.length > 0 ? fieldTable(rows) : `Type: ${typeOf(definition)}`;
-  return [`### ${titleOf(name)}`, prose(definition.description), body].filter(Boolean).join('\n\n');
+const headOf = (name: string, all: Definitions): string[] => [`### ${titleOf(name)}`, prose(all[name]!.description)];
+
+function section(name: string, all: Definitions): string {
+  const written = WRITTEN_FIELDS[titleOf(name)];
+  const rows = fieldRows(all[name]!, all).filter(([label]) => written?.split(/\s+/).includes(label.split('`')[1]) ?? true);
+  const body = rows.length > 0 ? fieldList(rows) : `Type: ${typeOf(all[name]!)}`;
+  return [...headOf(name, all), body, written && 'The schema has the other fields.'].filter(Boolean).join('\n\n');
 }
 
-/** The rows that most actions share are printed once. */
-function actionSections(names: readonly string[], all: Definitions): string[] {
-  const rows = names.map((name) => fieldRows(all[name]!, all));
-  const isCommon = (row: string[]): boolean => rows.flat().filter((other) => other.join() === row.join()).length > names.length / 2;
-  const common = new Map(rows.flatMap((own) => own.filter(isCommon)).map((row) => [row.join(), row]));
+/** The rows that three or more kinds of step share are printed once. The index already has the values of `action`. */
+function stepSections(actions: readonly string[], groups: readonly string[], all: Definitions): string[] {
+  const names = [...actions, ...groups];
+  const general = ([label, type, text]: string[]): string[] => [
+    label,
+    type,
+    text.replace(/^The (?:node|host)(s?) to [^.]*\.$/, 'The node$1 to act on.'),
+  ];
+  const rows = names.map((name) =>
+    fieldRows(all[name]!, all)
+      .filter(([label]) => !label.startsWith('`action`'))
+      .map(general),
+  );
+  const isCommon = (row: string[]): boolean => rows.flat().filter((other) => other.join() === row.join()).length >= 3;
+  const common = [
+    ...new Map(
+      rows
+        .flat()
+        .filter(isCommon)
+        .map((row) => [row.join(), row]),
+    ).values(),
+  ];
+  const universal = common
+    .map(([label]) => label)
+    .filter((label) => actions.every((_, index) => rows[index].some(([own]) => own.startsWith(label))));
   const sections = rows.map((own, index) => {
     const specific = own.filter((row) => !isCommon(row));
-    const shared = own.filter(isCommon).map(([label]) => label);
-    return `${section(names[index]!, all, specific)}\n\nCommon fields: ${shared.join(', ')}.`;
+    const shared = own
+      .filter(isCommon)
+      .map(([label]) => label)
+      .filter((label) => index >= actions.length || !universal.includes(label));
+    const blocks = [
+      ...headOf(names[index]!, all),
+      specific.length > 0 && fieldList(specific),
+      shared.length > 0 && `Common fields: ${shared.join(', ')}.`,
+    ];
+    return blocks.filter(Boolean).join('\n\n');
   });
-  return ['### Common fields', fieldTable([...common.values()]), ...sections];
+  return [
+    '### Common fields',
+    `Every action has \`action\`, and takes ${universal.join(', ')}. Its section names its other fields.`,
+    fieldList(common),
+    ...sections,
+  ];
 }
 
 /** The schema describes each named gate on a line of its own, as `name: condition`. */
@@ -80,9 +136,11 @@ function gateTable(all: Definitions): string {
 
 function page(title: string, kind: string, all: Definitions, middle: readonly string[], covered: readonly string[]): string {
   const spec = `${kind}Spec`;
-  const types = Object.keys(all).filter((name) => name !== spec && !covered.includes(name));
+  const types = Object.keys(all).filter((name) => name !== spec && !covered.includes(name) && !SUPPLIED.has(titleOf(name)));
+  const [schema, supplier] = kind === 'ChangePlan' ? ['plan', '`import`'] : ['inventory', 'a snapshot'];
+  const rest = `A type without a link usually comes from ${supplier}. \`premortem schema ${schema}\` describes it, and so does [your editor](configuration.md#editor-support).`;
   const intro = `A document has \`apiVersion: premortem.dev/v1alpha1\`, \`kind: ${kind}\`, [\`metadata\`](#metadata) and \`spec\`.`;
-  const blocks = [`# ${title}`, NOTICE, intro, '## Spec', section(spec, all), ...middle, '## Types'];
+  const blocks = [`# ${title}`, NOTICE, intro, rest, '## Spec', section(spec, all), ...middle, '## Types'];
   return `${[...blocks, ...types.map((name) => section(name, all))].join('\n\n')}\n`;
 }
 
@@ -91,9 +149,10 @@ export function planReference(): string {
   const all = definitionsOf('plan');
   const actions = [...new Set(Object.values(STEPS))];
   const index = Object.entries(STEPS).map(([action, name]) => `[${code(action)}](#${name.toLowerCase()})`);
-  const middle = ['## Actions', index.join(', '), ...actionSections(actions, all), '## Gates', gateTable(all)];
-  return page('Plan reference', 'ChangePlan', all, middle, actions);
+  const groups = Object.keys(all).filter((name) => GROUPS.includes(titleOf(name)));
+  const middle = ['## Actions', index.join(', '), ...stepSections(actions, groups, all), '## Gates', gateTable(all)];
+  return page('Plan reference', 'ChangePlan', all, middle, [...actions, ...groups]);
 }
 
-/** `docs/reference/inventory-format.md`: every field of an inventory. */
+/** `docs/reference/inventory-format.md`: the fields of an inventory that people write. */
 export const inventoryReference = (): string => page('Inventory reference', 'ClusterInventory', definitionsOf('inventory'), [], []);
