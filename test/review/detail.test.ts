@@ -18,7 +18,7 @@ test('shows the cause chain and the best simulated fix of an outage', () => {
 });
 
 test('keeps the fix and counts the hidden causes in a small terminal', () => {
-  const text = screen({ ...state, size: { columns: 60, rows: 17 } });
+  const text = screen({ ...state, size: { columns: 60, rows: 18 } });
   assert.match(text, /\d more causes: press Enter\n Permanent fix /);
   assert.ok(text.split('\n').every((row) => cells(row) <= 60));
 });

@@ -27,7 +27,8 @@ test('each plan has its own verdict in colour, and a trial or the fix meets a co
     assert.is((await after('G')).match(/missing data/g).length, 1);
     assert.ok((await after('G enter')).match(/info +missing data/g).length > 1);
     assert.match(await after('4'), 'stop kube-apiserver gracefully');
-    for (const keys of ["4 ' '", 'F y']) assert.match((await verdictAfter(keys)).text, /^NO IMPACT|^REVIEW FIRST/, keys);
+    assert.match((await verdictAfter("4 ' '")).text, /^With the changes, (?:NO IMPACT|REVIEW FIRST)/);
+    assert.match((await verdictAfter('F y')).text, /^NO IMPACT|^REVIEW FIRST/);
   }));
 
 test('pasted lines are text in a prompt, and nothing elsewhere', () =>

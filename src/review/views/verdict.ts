@@ -8,7 +8,7 @@ import type { Headline } from '../../report/text/headline.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { isTable, tableScreen } from '../cluster/state.js';
 import { listingOf } from '../cluster/tables.js';
-import { isSnapshotOnly, shown, type State } from '../state.js';
+import { isSnapshotOnly, shown, type State, screenOf } from '../state.js';
 import { showsCluster } from './title.js';
 
 const headlineOfPlan = memoize((original: Report) => {
@@ -27,6 +27,8 @@ function clusterVerdict(state: State): Line {
 
 export function verdictLine(state: State): Line {
   if (showsCluster(state) || isSnapshotOnly(state.subject)) return clusterVerdict(state);
-  const { words, more, grade } = headlineOfPlan(shown(state).report)(state.timeline);
-  return line(`${words}${more}`, grade === 'bold' ? 'good' : grade);
+  const subject = (screenOf(state).name === 'tries' ? state.tried : undefined) ?? shown(state);
+  const lead = subject === state.tried ? 'With the changes, ' : '';
+  const { words, more, grade } = headlineOfPlan(subject.report)(state.timeline);
+  return line(`${lead}${words}${more}`, grade === 'bold' ? 'good' : grade);
 }
