@@ -7,7 +7,6 @@ import { groupsOf } from '../report/findings/grouping.js';
 import { type Line, line, paint } from '../report/text/paint.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import { withoutBatch } from '../report/simulation/hazards.js';
-import { ticket } from '../report/formats/ticket.js';
 import { verdict } from '../report/sections/verdict.js';
 import { plural } from '../model/list.js';
 import { formatOffset } from '../report/text/phrases.js';

@@ -1,5 +1,4 @@
 import { FORMATS, isPageFormat, PAGE_FORMATS } from '../../report/reporters.js';
-import { ticket } from '../../report/formats/ticket.js';
 import { moved } from '../scroll.js';
 import {
   type ExportScreen,
