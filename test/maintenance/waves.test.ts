@@ -146,7 +146,10 @@ test('a refusal names its cause, and the toleration that accepts only that', () 
 
 test('work that is not understood is said so, and nothing that fails lint is emitted', () => {
   const work = ['waves', '--run', 'sudo /opt/frobnicate --all'];
-  assert.match(onCluster(WORKERS, ...work).stdout, /INCOMPLETE: work\S* runs an unrecognized command[^]*\nYour work was not simulated/);
+  assert.match(
+    onCluster(WORKERS, ...work).stdout,
+    /INCOMPLETE: `sudo \/opt\/frobnicate --all` runs an unrecognized command[^]*\nYour work was not simulated/,
+  );
   const { status, stdout, stderr } = onCluster(WORKERS, ...work, '--emit', 'plan', '--fail-on', 'info');
   assert.equal([status, stdout, stderr.includes('DO NOT START')], [1, '', true]);
 });
