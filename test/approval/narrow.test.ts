@@ -22,7 +22,7 @@ const CONFIG_MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: coredns, 
 
 for (const [what, script, more] of [
   ['an applied here-document', `kubectl apply -f - <<EOF\n${CONFIG_MAP}EOF`],
-  ['an applied folder', 'kubectl apply -f dns', { 'dns/map.yaml': CONFIG_MAP.replace('coredns', 'zones') }],
+  ['an applied folder', 'kubectl apply -f dns', { 'dns/map.yaml': CONFIG_MAP }],
   [
     'the base of a kustomization',
     'kubectl apply -k prod',

@@ -11,6 +11,7 @@ import { withWorkContent } from '../runbooks/content/work-content.js';
 import type { OpenEditor } from '../runbooks/objects/request.js';
 import { withEditedObjects } from '../runbooks/objects/resolve.js';
 import { withBatchSizes } from '../runbooks/plan/batch-sizes.js';
+import { appliedManifests } from './applied-files.js';
 import { readFile } from './documents.js';
 import { isInvalid, pairPlans } from './pairing.js';
 import { withUniqueNames } from './unique-names.js';
@@ -94,9 +95,11 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
   });
 
   const upgradePlans = readings.flatMap(({ fragments }) => fragments.flatMap((fragment) => fragment.upgradePlans ?? []));
+  const laterStates = new Set<string>();
   const pairs = valid.map(({ plan: written, inventory, source }): Pair => {
     const upgraded = registered('platformManifests').reduce((expanded, { expand }) => expand(expanded, inventory, upgradePlans), written);
     const edited = source && withEditedObjects({ plan: upgraded, inventory }, source, () => options.openEditor?.(inventory, files));
+    for (const { file } of appliedManifests(given, edited?.applied ?? [], inventory)) laterStates.add(file);
     findings.push(...(edited?.findings ?? []));
     const plan = resolveCommands(withAppliedObjects(edited?.plan ?? upgraded, inventory, files), inventory);
     const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
@@ -104,6 +107,12 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
     findings.push(...(source ? withWorkContent(problems, { plan, inventory }, source) : problems));
     return { plan: expandPlan(plan, inventory), inventory };
   });
+
+  if (laterStates.size > 0)
+    return read(
+      given.filter(({ file }) => !laterStates.has(file)),
+      options,
+    );
 
   const planOf = ({ file, cluster }: RunbookReading): Plan | undefined =>
     pairs.find(({ plan, inventory }) => plan.at.file === file && inventory.name === cluster)?.plan;

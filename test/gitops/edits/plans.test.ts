@@ -87,6 +87,13 @@ test('an edit protects only the steps after it, and a restored state is not repo
   expect(judged(script('kubectl -n shop delete pdb web', DRAIN), STRICT, blocked), /^review-first[^]*manifest\/budget-removed/);
 });
 
+test('a manifest beside the snapshot is not taken for the state before the plan', () => {
+  const files = { ...filesOf([web([1, 2], { maxUnavailable: 0 })]), 'm/a.yaml': HALF };
+  const verdictOf = (...lines) => json({ ...files, ...script(...lines) }, 'lint', 'plan.sh').verdict.code;
+  assert.is(verdictOf(DRAIN, APPLY), 'do-not-start');
+  assert.is(verdictOf(APPLY, DRAIN), 'no-impact-predicted');
+});
+
 test('each execution of a here-document has its own content', () => {
   const limit = `limit() {\nkubectl apply -f - <<EOF\n${STRICT.replace(':0', ':$1')}\nEOF\n}`;
   expect(judged(script(limit, 'limit 0', 'limit 1', DRAIN)), PASSES);

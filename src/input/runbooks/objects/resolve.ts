@@ -7,6 +7,7 @@ import { type Call, callsOf } from '../../../model/effects.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
+import { cached } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Step, type Action, type ActionStep, type Caveat, type Plan, everyStep, actionsOf, type Pair } from '../../../model/plan.js';
 import { omit, pick } from '../../../model/values.js';
@@ -117,15 +118,20 @@ function groupsOf({ steps }: Plan): Map<Step, Step> {
   return new Map(groups.toReversed().flatMap((group) => actionsOf([group]).map((step) => [step, group])));
 }
 
-export function withEditedObjects(
-  { plan, inventory }: Pair,
-  source: PlanSource,
-  openEditor: () => ObjectEditor | undefined,
-): { plan: Plan; findings: Finding[] } {
+interface EditedPlan {
+  readonly plan: Plan;
+  readonly findings: readonly Finding[];
+  /** The files and folders whose objects the plan creates or updates. */
+  readonly applied: readonly string[];
+}
+
+export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource, openEditor: () => ObjectEditor | undefined): EditedPlan {
   const steps = actionsOf(plan.steps);
-  if (!steps.some((step) => appliesManifest(step) || objectCallOf(step))) return { plan, findings: [] };
+  if (!steps.some((step) => appliesManifest(step) || objectCallOf(step))) return { plan, findings: [], applied: [] };
   const editor = openEditor();
-  const requestOf = requestReader(plan, source);
+  const paths: string[] = [];
+  const firstVerbs = new Map<string, string | undefined>();
+  const requestOf = requestReader(plan, source, (path) => paths.push(path));
   const groups = groupsOf(plan);
   const editedIn = new Map<string, Step | undefined>();
   const lastDisruption = steps.findLastIndex(({ action }) => hasTrait(action, 'affectsNodePods') || hasTrait(action, 'evictsPods'));
@@ -150,6 +156,7 @@ export function withEditedObjects(
     const place = placeOf(step, step.action === 'apply' ? 'manifest' : 'command');
     const editing = { place, followsNodeChange: firstNodeChange >= 0 && firstNodeChange < position };
     const request = requestOf(step, (step.nodes ?? batch) !== undefined);
+    for (const path of paths.splice(0)) cached(firstVerbs, path, () => request?.verb);
     if (!request) {
       for (const followed of followedRequests(step, inventory)) editor?.follow(followed, editing);
       return undefined;
@@ -163,6 +170,7 @@ export function withEditedObjects(
   const findings = editor?.findings() ?? [];
   return {
     plan: withGatesOnEdits(edited, inventory),
+    applied: [...firstVerbs].flatMap(([path, verb]) => (verb === 'delete' ? [] : path)),
     findings: findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name })),
   };
 }

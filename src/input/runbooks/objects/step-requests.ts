@@ -30,7 +30,12 @@ export function objectCallOf(step: ActionStep): Call | undefined {
 export const appliesManifest = ({ action, manifest, workload, affects }: ActionStep): boolean =>
   action === 'apply' && manifest !== undefined && (workload ?? affects) === undefined;
 
-export function requestReader(plan: Plan, planSource: PlanSource): (step: ActionStep, isOnNodes: boolean) => EditRequest | undefined {
+/** `onRead` gets each file and each folder of a kustomization that a request comes from. */
+export function requestReader(
+  plan: Plan,
+  planSource: PlanSource,
+  onRead: (path: string) => void,
+): (step: ActionStep, isOnNodes: boolean) => EditRequest | undefined {
   const { parsed, invocations } = planSource;
   const steps = actionsOf(plan.steps);
   const commands = lazy(() =>
@@ -38,13 +43,21 @@ export function requestReader(plan: Plan, planSource: PlanSource): (step: Action
       ? invocations.flatMap(({ shell, hosts }) => (shell && hosts.length === 0 ? unwrapped(shell.command) : []))
       : [...(plan.typed?.values() ?? [])].flatMap(({ text, hasNodes }) => (hasNodes ? [] : simpleCommands(text).map(unwrapped))),
   );
+  const files = parsed.runbook?.files ?? parsed.repository ?? NO_FILES;
+  function noting<T>(read: (path: string) => T): typeof read {
+    return (path) => {
+      const content = read(path);
+      if (content !== undefined) onRead(path);
+      return content;
+    };
+  }
   const local: ManifestSource = {
-    files: parsed.runbook?.files ?? parsed.repository ?? NO_FILES,
+    files: { ...files, read: noting(files.read) },
     folders: isExcerpt(plan) ? [''] : [folderOf(plan.at.file), ''],
     input: undefined,
     written: new Map(),
     commands,
-    renderKustomization: parsed.renderKustomization,
+    renderKustomization: parsed.renderKustomization && noting(parsed.renderKustomization),
   };
 
   /** A command in a loop has a step for each execution, unless the loop was folded. */
