@@ -37,15 +37,12 @@ const scriptOf = (lines) => ['#!/bin/bash', 'set -e', ...lines, ''].join('\n');
 const SCRIPT = scriptOf(WRITTEN.values());
 const run = (text, ...args) => onFiles({ 'run.sh': text, 'c.yaml': INVENTORY }, ...args, 'run.sh', '--inventory', 'c.yaml').stdout;
 
-/** Known failure: this change is offered as a cure, but its command leaves a possible outage if the BIG-IP deletes without a reset. */
-const KNOWN_FAILURE = /^delete the member's connections on \S+ after /;
-
 function expectCured(text, fix) {
   const { findings } = JSON.parse(run(text, 'lint', '-f', 'json'));
   const left = findings.filter(({ rule, severity }) => severity !== 'info' && /^(?:input\/|outage\/dns)/.test(rule));
   assert.equal(
     left.map(({ rule, severity }) => `${severity} ${rule}`),
-    KNOWN_FAILURE.test(fix) ? ['warning outage/dns-resolution'] : [],
+    [],
     fix,
   );
 }
@@ -69,6 +66,7 @@ test('so do the commands of every other change that prevents the outage in the p
   const { behind } = proposalsOf(incident, timeline);
   const fixes = timeline.counterfactuals.filter(({ kind, remains }) => kind === 'step' && !('dns-resolution' in remains));
   assert.ok(fixes.length >= 4);
+  assert.ok(fixes.some(({ change }) => change.startsWith("delete the member's connections")));
   for (const fix of fixes) {
     const { plan, inventory } = behind(fix);
     const site = siteOf(inventory, plan);

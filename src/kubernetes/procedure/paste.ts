@@ -6,7 +6,7 @@ import { shellWord } from '../../model/shell-words.js';
 import { commandsOfGate } from './gates.js';
 import { platformCommands } from './platform.js';
 import { literalWords, terminalLines, wordsFor } from './shell.js';
-import { commandsOfAction } from './steps.js';
+import { commandsOfAction, pause } from './steps.js';
 import { type Task, tasksOf } from './tasks.js';
 
 /** The lines for some tasks. */
@@ -22,15 +22,20 @@ export function linesOf(tasks: readonly Task[], site: Site): string[] {
 /** Carries out a step, without its gates. Empty if it was read from a command, which may do more than the step says. */
 export function stepCommands(step: ActionStep, nodes: readonly string[], site: Site): string[] {
   const isDerived = step.unwritten ?? (step.at.fields?.['action'] === 'command' && step.command === undefined);
-  return isDerived ? [] : newStepCommands(step, nodes, site);
+  return isDerived ? [] : actionCommands(step, nodes, site);
 }
 
-/** Carries out a step that a change inserts. */
+/** Carries out a step that a change inserts, with the wait that the simulation of the change relied on. */
 export function newStepCommands(step: ActionStep, nodes: readonly string[], site: Site): string[] {
+  const wait = tasksOf([], () => pause(step.wait?.likely));
+  return [...actionCommands(step, nodes, site), ...linesOf(wait, site)];
+}
+
+function actionCommands(step: ActionStep, nodes: readonly string[], site: Site): string[] {
   const tasks = tasksOf(nodes, (node) => commandsOfAction(step, site, node));
   // One variable cannot hold the boot IDs of several nodes.
   const isOneByOne = nodes.length > 1 && tasks.some(({ command }) => command.bootId);
-  return isOneByOne ? nodes.flatMap((node) => newStepCommands(step, [node], site)) : linesOf(tasks, site);
+  return isOneByOne ? nodes.flatMap((node) => actionCommands(step, [node], site)) : linesOf(tasks, site);
 }
 
 /** Checks once whether a gate holds. */

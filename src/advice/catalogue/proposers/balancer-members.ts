@@ -1,4 +1,5 @@
 /** Proposes when to disable and enable the members of a load balancer, and to drop their connections. */
+import { CLIENT_KEEPALIVE } from '../../../engine/simulate/engine/timing.js';
 import { balancerTraitsOf } from '../../../kubernetes/balancers/vendors.js';
 import { actionsWith } from '../../../model/actions.js';
 import { describeDuration, exactDuration } from '../../../model/duration.js';
@@ -124,12 +125,14 @@ export const deleteConnections: Proposer = (situation) => {
       action: 'lb-connections',
       loadBalancer: balancer.name,
       ...(member !== undefined && { member }),
-      duration: exactDuration(30_000),
+      // The command may return at once, and an idle client sends its next packet only with a keepalive.
+      duration: exactDuration(0),
+      wait: exactDuration(CLIENT_KEEPALIVE),
     });
   const withDeletion = (step: ActionStep): Step[] =>
     perMember(inventory, step, `forgotten-${step.id}`, (own, member) => [own, deletion(own, member)]);
   return propose(situation, {
-    change: `delete the member's connections on ${balancer.name} after ${formatStepIds(steps.map((step) => step.id))}`,
+    change: `delete the member's connections on ${balancer.name} after ${formatStepIds(steps.map((step) => step.id))}, and wait ${describeDuration(CLIENT_KEEPALIVE)}`,
     now: `delete the member's connections on ${balancer.name}`,
     kind: 'step',
     who: 'network',
