@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { pathToFileURL } from 'node:url';
 import type * as library from '../../../src/library.js';
+import { memoize } from '../../../src/model/memoize.js';
 import { folderWith, root } from '../../cli/premortem.js';
 import { partAt } from '../inside.js';
 import type { Edit } from './edits.js';
-import { INVENTORY } from './styles.js';
+import { INVENTORY, type Style } from './styles.js';
 
 const run = promisify(execFile);
 const SERVERS = 3;
@@ -18,30 +19,77 @@ export const canObserve = (): boolean =>
   spawnSync('unshare', [...ISOLATED, 'sh', '-c', 'haproxy -v && openssl version && ip link && nft list ruleset']).status === 0;
 
 export interface Observation {
-  /** `stops`: a service of the cluster serves no client. `degrades`: it fails some clients. `narrows`: one of its servers answers no client. */
-  readonly effect: 'stops' | 'degrades' | 'narrows' | 'harmless';
+  /**
+   * `stops`: a service of the cluster serves no client. `degrades`: it fails some clients. `narrows`: one of its servers answers no client.
+   * `weakens`: silent servers leave clients hanging longer than before the edit.
+   */
+  readonly effect: 'stops' | 'degrades' | 'narrows' | 'weakens' | 'harmless';
   readonly alert: string | undefined;
 }
 
-async function observeOnce({ style, text }: Pick<Edit, 'style' | 'text'>): Promise<Observation> {
+/** What the clients of one service see of silent servers. `hangs` is in milliseconds. */
+interface Silence {
+  readonly hangs: number;
+  readonly keepsWatches: boolean;
+}
+
+interface Measurement {
+  readonly served: readonly (string | false)[][];
+  readonly silences: readonly Silence[];
+  /** The longest time in which the servers did not run, in milliseconds. */
+  readonly stall: number;
+  readonly alert?: string;
+}
+
+async function measureOnce(style: Style, text: string): Promise<Measurement> {
   const { folder, remove } = folderWith({ 'haproxy.cfg': `${text}\n` });
   try {
     await run('openssl', [...NEW_CERTIFICATE, '-keyout', 'lab.pem', '-out', 'lab.pem'], { cwd: folder });
     const clients = [process.execPath, partAt('balanced-clients.mjs'), 'lab.pem', 'haproxy.cfg', JSON.stringify(style.services)];
     const { stdout } = await run('unshare', [...ISOLATED, ...clients], { cwd: folder });
-    const { served, alert } = JSON.parse(stdout) as { served: (string | false)[][]; alert?: string };
-    if (served.some((results) => !results.some(Boolean))) return { effect: 'stops', alert };
-    if (served.flat().includes(false)) return { effect: 'degrades', alert };
-    return { effect: served.some((results) => new Set(results).size < SERVERS) ? 'narrows' : 'harmless', alert };
+    return JSON.parse(stdout);
   } finally {
     remove();
   }
 }
 
-/** A busy machine can make a health check time out, so a failure must show twice. */
-export async function observe(edit: Pick<Edit, 'style' | 'text'>): Promise<Observation> {
-  const first = await observeOnce(edit);
-  return first.effect === 'harmless' ? first : observeOnce(edit);
+function failureOf({ served }: Measurement): Observation['effect'] | undefined {
+  if (served.some((results) => !results.some(Boolean))) return 'stops';
+  if (served.flat().includes(false)) return 'degrades';
+  return served.some((results) => new Set(results).size < SERVERS) ? 'narrows' : undefined;
+}
+
+/** Less than the shortest generated check interval. */
+const MAX_STALL = 400;
+const ATTEMPTS = 6;
+
+/** A busy machine can make a health check time out. A failure counts only without a stall, and a partial one must show twice. */
+async function measure(style: Style, text: string): Promise<Measurement> {
+  let previous: string | undefined;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const measurement = await measureOnce(style, text);
+    const failure = failureOf(measurement);
+    if (!failure || (measurement.stall < MAX_STALL && (failure === 'stops' || failure === previous))) return measurement;
+    previous = failure;
+  }
+  throw new Error(`the machine is too busy to measure this configuration:\n${text}`);
+}
+
+export const baselineOf = memoize(async (style: Style): Promise<readonly Silence[]> => {
+  const measurement = await measure(style, style.text);
+  if (failureOf(measurement)) throw new Error(`the style "${style.name}" does not work: ${JSON.stringify(measurement)}`);
+  return measurement.silences;
+});
+
+/** The margin covers the phase of the health checks and the interval of the probes. */
+const isWeaker = (now: Silence, old: Silence): boolean => now.hangs > old.hangs * 1.25 + 1000 || (now.keepsWatches && !old.keepsWatches);
+
+export async function observe({ style, text }: Edit): Promise<Observation> {
+  const [baseline, measurement] = await Promise.all([baselineOf(style), measure(style, text)]);
+  const hangsLonger = ({ silences }: Measurement): boolean => silences.some((silence, index) => isWeaker(silence, baseline[index]!));
+  // A check that is in progress when the silence begins waits for `timeout check`, so a longer hang must show twice.
+  const weakens = !failureOf(measurement) && hangsLonger(measurement) && hangsLonger(await measure(style, text));
+  return { effect: failureOf(measurement) ?? (weakens ? 'weakens' : 'harmless'), alert: measurement.alert };
 }
 
 export interface Prediction {

@@ -1,14 +1,13 @@
 /** `npm run oracle:balancer-edits -- FIRST_SEED COUNT` prints each disagreement, and the verdicts for each effect. */
 import { countBy } from '../../../src/model/collections.js';
-import { type Observation, observe, type Prediction, predict } from './compare.js';
+import { baselineOf, type Observation, observe, type Prediction, predict } from './compare.js';
 import { editOf } from './edits.js';
 import { STYLES } from './styles.js';
 
-const AT_ONCE = 8;
+const AT_ONCE = 12;
 const [first = 1, count = 200] = process.argv.slice(2).map(Number);
 
-const unedited = await Promise.all(STYLES.map((style) => observe({ style, text: style.text })));
-if (unedited.some(({ effect }) => effect !== 'harmless')) throw new Error(`a style does not work: ${JSON.stringify(unedited)}`);
+console.log('Silent servers without an edit:', JSON.stringify(await Promise.all(STYLES.map(baselineOf))));
 
 const edits = Array.from({ length: count }, (_, index) => editOf(first + index));
 const results: (Observation & Prediction)[] = [];
@@ -17,7 +16,8 @@ async function compareRemaining(): Promise<void> {
   for (let edit = edits.shift(); edit; edit = edits.shift()) {
     const result = { ...(await observe(edit)), ...(await predict(edit)) };
     results.push(result);
-    if (result.passes !== (result.effect === 'harmless')) console.log(edit.description, JSON.stringify(result));
+    const agrees = result.effect === 'stops' ? result.verdict === 'do-not-start' : result.passes === (result.effect === 'harmless');
+    if (!agrees) console.log(edit.description, JSON.stringify(result));
   }
 }
 
