@@ -16,6 +16,7 @@ import { groupBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
 import { baseName } from '../source/paths.js';
 import { whyUnjudged } from './merge/merge.js';
+import { whyBalancerIsUnjudged } from './balancers/workloads.js';
 import { changedPlace } from './blame.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
@@ -115,6 +116,8 @@ function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, ke
     return { reason, isOfApplication: !now || deliversOnlyApplication(clusters, key, changedExternalFields(old!, now)) };
   }
   if (refusalOf(cluster, 'head', key)) return undefined;
+  const ofBalancer = whyBalancerIsUnjudged(cluster, key);
+  if (ofBalancer !== undefined) return { reason: ofBalancer };
   const reason = whyUnjudged(cluster, key) ?? whyPartIsUnjudged(cluster, key);
   return reason === undefined ? undefined : { reason, isOfApplication: editsOnlyApplication(cluster, key) };
 }

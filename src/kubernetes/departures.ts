@@ -1,6 +1,7 @@
 /** Which load balancers a node can leave before it stops, and how long leaving and returning take. See docs/reference/requests.md. */
-import type { Inventory } from '../model/inventory.js';
+import type { Inventory, LoadBalancer } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
+import { forMember } from './balancers/monitors.js';
 import { balancerTraitsOf } from './balancers/vendors.js';
 import { hasUnusedMember, type NodeBalancer, nodeBalancerOf } from './entrances.js';
 
@@ -26,12 +27,17 @@ const nodesThatMayLeave = memoize(
   (one: NodeBalancer): ReadonlySet<string> => new Set(one.nodes.length > 1 && !hasUnusedMember(one, one.nodes) ? one.nodes : []),
 );
 
+const distinctChecks = memoize(({ balancer }: NodeBalancer): LoadBalancer[] => [
+  ...new Set(balancer.members!.map((member) => forMember(balancer, member))),
+]);
+
 export function departureFrom<T extends NodeBalancer>(candidates: readonly T[], nodes: readonly string[]): Departure<T> {
   const balancers = candidates.filter((one) => nodes.some((node) => nodesThatMayLeave(one).has(node)));
   const traits = balancers.map(({ balancer }) => balancerTraitsOf(balancer));
+  const checks = balancers.flatMap(distinctChecks);
   return {
     balancers,
     afterLeaving: REQUEST_GRACE + Math.max(0, ...traits.map(({ disableDelay }) => disableDelay?.most ?? 0)),
-    afterJoining: Math.max(0, ...traits.map(({ markUp }) => markUp)),
+    afterJoining: Math.max(0, ...checks.map((one) => balancerTraitsOf(one).markUp)),
   };
 }

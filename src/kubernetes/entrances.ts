@@ -74,6 +74,9 @@ export function nodeBalancerOf(inventory: Inventory, balancer: LoadBalancer): No
   return { balancer: { ...balancer, members }, nodes: [...new Set(members.filter(isInUse).map(({ node }) => node!))] };
 }
 
+/** The target of an outage behind a load balancer whose Service is unknown. */
+export const balancerTarget = (name: string): string => `load balancer ${name}`;
+
 function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | undefined {
   const { workloads } = inventory;
   const onNodes = nodeBalancerOf(inventory, balancer);
@@ -91,7 +94,7 @@ function entranceOf(inventory: Inventory, balancer: LoadBalancer): Entrance | un
   const isOfControlPlane =
     !behind && ![...ports].some(isIngressPort) && members.every(({ node }) => isControlPlane(findNode(inventory, node!)!));
   if (balancer.members === undefined ? !isLocal : nodes.size === 0 || isOfControlPlane) return undefined;
-  const target = behind ? qualifiedName(behind) : `load balancer ${balancer.name}`;
+  const target = behind ? qualifiedName(behind) : balancerTarget(balancer.name);
   const unknownMembers = (balancer.members ?? []).filter((member) => isInUse(member) && !findNode(inventory, member.node ?? ''));
   return { ...onNodes, target, unknownMembers, service, localWorkloads };
 }

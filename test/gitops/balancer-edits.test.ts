@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { type ClusterFiles, judgeBalancerEdits } from '../../src/gitops/balancers/edits.js';
 import { read } from '../../src/input/load/read.js';
 import { parseInput } from '../../src/input/read/parse.js';
+import { apiBalancersOf, departureFrom } from '../../src/kubernetes/departures.js';
 import { INVENTORY, STYLES } from '../lab/balancer-edits/styles.js';
 
 const test = suite('gitops: edits of load balancers');
@@ -57,8 +58,27 @@ edits('HAProxy', 'haproxy.cfg', SMALL, [
   ['*:6443', '$&\n tcp-request connection reject', 'api error'],
   ['192.0.2.11', '192.0.2.99', 'api warning'],
   ['client 1h', 'client 30d', 'api error'],
-  ['connect 5s', 'connect 5sec', 'doubt'],
-  ['GET ', '', 'doubt'],
+  ['connect 5s', 'connect 5sec', 'used'],
+  ['connect 5s', 'connect 1m30s', 'doubt'],
+  ['GET ', '', 'api error'],
+  ['GET', 'HEAD', 'api error'],
+  [/GET(.*)200/s, 'HEAD$1403', 'api warning'],
+  ['httpchk GET /readyz', 'mysql-check', 'api error'],
+  ['httpchk', 'htpchk', 'api error'],
+  ['fall 3', 'fall 0', 'api error'],
+  ['inter 2s', '2s', 'api error'],
+  ['rise 2', '$& accept-proxy', 'api error'],
+  ['rise 2', '$& future-option 2', 'doubt'],
+  ['*:6443', '$& backup', 'api error'],
+  ['mode tcp', '$&\n bind :7443', 'api error'],
+  ['mode tcp', '$&\n .if 0\n bind :7443\n .endif', 'doubt'],
+  ['/readyz', '$&\n http-check connect ssl', 'api error'],
+  ['status 200', '$&\n stick on src', 'api error'],
+  ['status 200', '$&\n tcp-check expect string ready', 'used'],
+  ['*:6443', '$&\n option mysql-check', 'used'],
+  ['    option httpchk GET /readyz', ' http-check send meth GET uri /readyz\n option httpchk GET /ready', 'doubt'],
+  ['mode tcp', '$&\n timeout queue 1', 'irrelevant'],
+  ['rise 2', '$& maxconn 500\n timeout queue 1', 'doubt'],
   ['/readyz', '/ready', 'doubt'],
   ['client 1h', 'client 1', 'doubt'],
   ['*:6443', '$& accept-proxy', 'doubt'],
@@ -69,7 +89,7 @@ edits('HAProxy', 'haproxy.cfg', SMALL, [
   ['bind', 'bind :7443\n bind', 'used'],
   ['status 200', '$&\n bind :6443', 'used'],
   ['status 200', '$&\n balance uri', 'used'],
-  ['*:6443', '$&\n default-server disabled', 'doubt'],
+  ['*:6443', '$&\n default-server disabled', 'api error'],
   ['mode tcp', '$&\n option tcplog', 'irrelevant'],
 ]);
 
@@ -82,6 +102,16 @@ edits('shared HAProxy', 'haproxy.cfg', SHARED, [
   [':8080', ':6443', 'doubt'],
   ['mail.example', 'ingress.example', 'doubt'],
   [/(.*inspect-delay.*\n)(.*\n)/, '$2$1', 'doubt'],
+  ['defaults web', 'defaults', BOTH],
+  ['default_backend ingress', '$&\n tcp-request connection reject', 'ingress error'],
+  ['connect 3000', '$&\n http-check expect status 204', 'other'],
+  ['balance roundrobin', 'default_backend blog', BOTH],
+  [':8443 check', ':8443 check-ssl', BOTH],
+  [':8443 check', ':8443\n option httpchk\n http-check connect ssl\n http-check send meth GET uri /', BOTH],
+  [/.*use_backend.*\n/, '$&$&', 'used'],
+  ['maxconn 2000', '$&\n node lb-1', 'irrelevant'],
+  ['bind :8080', '', 'other'],
+  ['balance roundrobin', 'tcp-check send hello\n tcp-check connect', 'doubt'],
   ['/admin', '/root', 'other'],
   ['client 30s', 'client 1', 'other'],
 ]);
@@ -170,6 +200,15 @@ edits('nginx', 'nginx.conf', NGINX, [
   ['10m;', '$& proxy_protocol on;', 'api error'],
   ['10m;', '$& deny 10.0.0.0/8;', 'doubt'],
   ['listen 25;', '$& proxy_timout 1m;', 'doubt'],
+  ['listen 25;', '$& proxy_pass api;', 'api error'],
+  ['stream {', '$& upstream mail { }', 'api error'],
+  ['listen 25;', '$& listen *:25;', 'doubt'],
+  ['listen 25', 'listen 192.0.2.77:25', 'doubt'],
+  ['listen 25;', '$& deny 10.0.0;', 'doubt'],
+  ['2.31', '2.310', 'doubt'],
+  [/$/, '\nupstream mail { server 192.0.2.31:25; }', 'doubt'],
+  [/$/, '\nstream { }', 'doubt'],
+  [/$/, '\nworker_processes 1;', 'doubt'],
   ['10m', '20m', 'used'],
   ['api {', '$& least_conn;', 'irrelevant'],
   [':25', ':26', 'other'],
@@ -186,6 +225,8 @@ edits('keepalived', 'keepalived.conf', vrrp('api', 10) + vrrp('mail', 9) + LVS, 
   ['id 10', 'id 11', 'doubt'],
   ['priority 100', 'priority 90', 'used'],
   ['algo rr', 'algo lc', 'irrelevant'],
+  ['id 9', 'id 10', 'doubt'],
+  ['priority 100', '$&\n retry 3', 'doubt'],
   ['id 9', 'id 8', 'other'],
 ]);
 
@@ -213,6 +254,7 @@ edits(
   [
     ['false', 'true', 'api error'],
     [/(client_ip.*?)false/, '$1true', 'doubt'],
+    ['300', '5m', 'doubt'],
     ['300', '200', 'used'],
   ],
   {
@@ -237,6 +279,15 @@ edits('an inventory', 'inventory.json', INVENTORY.replace('"nodes"', `"loadBalan
   [/6443/g, '8443', 'used'],
   ['["cp-1"]', '["cp-1","cp-2"]', 'used'],
 ]);
+
+test('a server with another rise has its own monitor, and the wait after enabling it is long enough', () => {
+  const [inventory] = sideOf({ 'inventory.json': INVENTORY, 'haproxy.cfg': `${SMALL} rise 5` }).inventories;
+  assert.equal(
+    inventory.loadBalancers[0].members.map(({ monitor }) => typeof monitor === 'object' && monitor.rise),
+    [false, false, 5],
+  );
+  assert.is(departureFrom(apiBalancersOf(inventory), ['cp-3']).afterJoining, 10_000);
+});
 
 test('a deleted configuration and an edit without a snapshot are doubts, and a new configuration is none', () => {
   const cluster = { 'inventory.json': INVENTORY };

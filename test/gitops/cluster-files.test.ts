@@ -5,7 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { root } from '../cli/premortem.js';
 import { INVENTORY, STYLES } from '../lab/balancer-edits/styles.js';
-import { diffOf, IDLE_DRILL } from './pull-request.js';
+import { diffOf, IDLE_DRILL, object } from './pull-request.js';
 
 const test = suite('gitops: edited cluster files');
 
@@ -47,6 +47,31 @@ test('an edit with an unknown effect is named, fails review-first at its line, a
   assert.match(strict.lineAt(strict.findings[0].location), 'stats auth');
   assert.not.match(JSON.stringify(strict.json), 'hunter2');
   assert.equal(diffOf(base, { 'haproxy.cfg': edit['haproxy.cfg'].replace('hunter2', 'hunter3') }, STRICT).findings, strict.findings);
+});
+
+test('a renamed load balancer keeps its outages, and fails only if they grow', () => {
+  const { text } = STYLES[2];
+  const base = { 'inventory.json': INVENTORY, 'haproxy.cfg': text };
+  const renamed = text.replace('listen ingress', 'listen main');
+  assert.is(diffOf(base, { 'haproxy.cfg': renamed }, STRICT).status, 0);
+  assert.is(diffOf(base, { 'haproxy.cfg': `${renamed} fall 9` }, STRICT).status, 1);
+});
+
+test("an edit of the DaemonSet that holds the API's virtual IP is not judged, and neither is its removal", () => {
+  const labels = { app: 'kube-vip' };
+  const kubeVip = (address: string, more = {}) => {
+    const containers = [
+      { name: 'vip', image: 'ghcr.io/kube-vip/kube-vip:v0.8.9', args: ['manager', '--controlplane', `--address=${address}`] },
+    ];
+    const template = { metadata: { labels }, spec: { containers, ...more } };
+    return object('apps/v1', 'DaemonSet', 'kube-vip', { selector: { matchLabels: labels }, template }, 'kube-system');
+  };
+  const base = { 'inventory.json': INVENTORY, 'apps/vip.yaml': kubeVip('192.0.2.10'), ...IDLE_DRILL };
+  for (const edited of [kubeVip('192.0.2.9'), kubeVip('192.0.2.10', { nodeSelector: { role: 'none' } }), undefined]) {
+    const { status, remarks } = diffOf(base, { 'apps/vip.yaml': edited }, STRICT);
+    assert.match(remarks, /Not judged: apps.vip.yaml .*DaemonSet/);
+    assert.is(status, 1);
+  }
 });
 
 test.run();

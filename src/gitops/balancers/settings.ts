@@ -46,6 +46,8 @@ const doubtAbout = ({ name, place }: Setting): Fault => ({ field: name, fails: '
 function faultOfAdded(setting: Setting, { old, isApi }: PathEdit): Fault {
   const { name, account, place } = setting;
   if (typeof account !== 'object' || !('breaks' in account)) return doubtAbout(setting);
+  // The base works, so a reason that applies to it too does not hold for this cluster.
+  if (settingsOf(old.blocks).some((earlier) => earlier.account === account)) return doubtAbout(setting);
   const applies = { any: true, api: isApi, tls: isApi || [old.balancer.port, ...memberPorts(old)].includes(HTTPS) };
   return applies[account.breaks] ? { field: name, fails: 'all', text: account.reason, place } : doubtAbout(setting);
 }

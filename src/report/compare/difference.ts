@@ -7,7 +7,7 @@ import type { Suppression } from '../../model/suppression.js';
 import { plural, firstOf } from '../../model/list.js';
 import { type InventoryChange, inventoryChanges, planChanges } from './input-changes.js';
 import { type Found, pair } from './pairs.js';
-import { isDisambiguatedName, renamedClusters, renamedPlans, renamedWithin, withRenames } from './renames.js';
+import { isDisambiguatedName, renamedClusters, renamedPlans, renamedTargets, renamedWithin, withRenames } from './renames.js';
 import { growth, impactsOf, outweighed, shrinking, sizeOf } from '../../engine/policy/impact-size.js';
 
 /** One side of a comparison. */
@@ -122,7 +122,7 @@ export function differencesOf(before: Side, after: Side): Difference[] {
       renames,
     );
     const unread = unreadOf(x, y, before, after);
-    const changes = classify(pairs, was, after.report, before.declares);
+    const changes = classify(pairs, was, after.report, before.declares, renamedTargets(renames));
     const whole = x && y && unread === undefined;
     const lacks = x && !y && !unread ? after.lacks(x) : undefined;
     return {
@@ -182,6 +182,7 @@ function classify(
   was: Report,
   is: Report,
   wasDeclared: Side['declares'],
+  targets: ReadonlyMap<string, string>,
 ): Pick<Difference, 'fresh' | 'gone' | 'worse' | 'better' | 'accepted' | 'open' | 'same'> {
   const result = {
     fresh: [] as Finding[],
@@ -203,7 +204,7 @@ function classify(
   for (const [one, other] of both) {
     const [before, after] = [one.finding, other.finding];
     const suppressedParts = parts.filter(([, rest]) => rest === other).reduce((sum, [, , { finding }]) => sum + (finding.count ?? 1), 0);
-    const { worse, better } = shiftOf(before, after, was, is, suppressedParts);
+    const { worse, better } = shiftOf(before, after, was, is, suppressedParts, targets);
     const { suppression } = other;
     if (suppression && !one.suppression) result.accepted.push({ before, after, suppression, how: worse, known: false });
     else if (!suppression && isLoweredHere(before, after)) result.accepted.push({ before, after, how: worse, known: false });
@@ -242,16 +243,16 @@ const isOutageVersusInfo = (severe: Finding, mild: Finding): boolean =>
   severe.rule.startsWith('outage/') && originalSeverity(severe) !== 'info' && originalSeverity(mild) === 'info';
 
 /** A finding of the same size is still worse if its unknown work was edited, or if it has a victim that was not reported before. */
-function otherConcerns(before: Finding, after: Finding): string[] {
+function otherConcerns(before: Finding, after: Finding, targets: ReadonlyMap<string, string>): string[] {
   const earlier = (before.concerns ?? []).map(({ bounds }) => bounds);
   if (after.doubt?.content) return howConcernsGrew(earlier, after.concerns ?? []);
-  const reported = new Set(openConcerns(before).map(({ target }) => target));
+  const reported = new Set(openConcerns(before).map(({ target }) => targets.get(target ?? '') ?? target));
   const victims = openConcerns(after).flatMap(({ target }) => (target && !reported.has(target) ? target : []));
   return victims.length > 0 && after.severity !== 'info' ? [`it now harms ${firstOf(victims, 3)}`] : [];
 }
 
 /** How a finding got worse and how it got better. `suppressedParts` counts its locations that are suppressed separately. */
-function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppressedParts: number) {
+function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppressedParts: number, targets: ReadonlyMap<string, string>) {
   const [a, b] = [sizeOf(impactsOf(before, was.timelines)), sizeOf(impactsOf(after, is.timelines))];
   const [were, are] = [originalSeverity(before), originalSeverity(after)];
   const severityDelta =
@@ -264,7 +265,7 @@ function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppr
   const less = a !== undefined && b !== undefined && outweighed(a, b);
   const larger = [...(severityDelta > 0 ? [grade] : []), ...(places > 0 ? [where] : []), ...(less ? [] : grown)];
   return {
-    worse: larger.length > 0 ? larger : otherConcerns(before, after),
+    worse: larger.length > 0 ? larger : otherConcerns(before, after, targets),
     better: [
       ...(severityDelta < 0 ? [grade] : []),
       ...(places < 0 ? [where] : []),

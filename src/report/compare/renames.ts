@@ -1,6 +1,8 @@
+import { balancerTarget } from '../../kubernetes/entrances.js';
 import { append, uniqueBy } from '../../model/collections.js';
-import type { Inventory } from '../../model/inventory.js';
+import type { Inventory, LoadBalancer } from '../../model/inventory.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
+import { OUTSIDE } from '../../model/timeline.js';
 import { stepSignature } from '../../engine/judge/findings/similarity.js';
 import { plain } from './input-changes.js';
 
@@ -79,9 +81,24 @@ function inCommon(before: Plan['steps'], after: Plan['steps']): number {
   return both.length / Math.max(most, 1);
 }
 
+/** Clients know a load balancer by its socket, whatever its pool and its settings are. */
+function asSeenByClients(balancer: LoadBalancer): Pick<LoadBalancer, 'name' | 'address' | 'port'> {
+  const { name, address = '', port } = balancer;
+  return port === undefined ? balancer : { name, address, port };
+}
+
 /** The renamed nodes and balancers of a cluster. */
 export const renamedWithin = (before: Inventory, after: Inventory): ReadonlyMap<string, string> =>
-  new Map([...renamesOf(before.nodes, after.nodes), ...renamesOf(before.loadBalancers, after.loadBalancers)]);
+  new Map([
+    ...renamesOf(before.nodes, after.nodes),
+    ...renamesOf(before.loadBalancers.map(asSeenByClients), after.loadBalancers.map(asSeenByClients)),
+  ]);
+
+const targetOf = (balancer: string): string => balancerTarget(balancer) + OUTSIDE;
+
+/** The new name of each renamed load balancer as the target of an outage. */
+export const renamedTargets = (names: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
+  new Map([...names].map(([old, now]) => [targetOf(old), targetOf(now)]));
 
 /** A deep copy with every renamed string replaced. */
 export function withRenames<T>(value: T, names: ReadonlyMap<string, string>): T {

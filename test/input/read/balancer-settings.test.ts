@@ -58,7 +58,7 @@ for (const [setting, relevant, irrelevant] of [
   ['agent-check', haproxy('agent-check'), haproxy('', 'listen web\n bind :80\n server a 198.51.100.1:9000 agent-check')],
   ['tcp-request reject', haproxy('', 'tcp-request connection reject if { nbsrv lt 2 }'), haproxy('', 'http-request deny')],
   ['bakup', haproxy('bakup'), haproxy('check-ssl verify none')],
-  ['inter', haproxy('inter 2sec'), haproxy('inter 2s')],
+  ['inter', haproxy('inter 1m30s'), haproxy('inter 2sec')],
   ['sever', haproxy('', 'sever a 192.0.2.4:6443'), haproxy('', 'option tcplog')],
   ['option allbackups', haproxy('backup', 'option allbackups'), haproxy('', 'option allbackups')],
   ['proxy_next_upstream_tries', nginx('proxy_next_upstream_tries $n;'), nginx('proxy_next_upstream_tries 1;')],

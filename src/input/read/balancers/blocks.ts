@@ -64,6 +64,9 @@ export interface Device {
 /** What the `blocks.ts` of a balancer exports. It skips the files of other vendors. */
 export type BlockReader = (files: readonly Parsed[]) => Device[];
 
+export const OCTET = String.raw`(?:25[0-5]|2[0-4]\d|1?\d?\d)`;
+export const IPV4 = String.raw`${OCTET}(?:\.${OCTET}){3}`;
+
 export type AccountTable = readonly (readonly [RegExp, Account])[];
 
 export const accountIn = (table: AccountTable, text: string): Account | undefined => table.find(([pattern]) => pattern.test(text))?.[1];

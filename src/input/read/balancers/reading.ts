@@ -22,6 +22,8 @@ export interface PodBalancer {
   readonly vendor: string;
   /** Adds the instance that a pod spec runs, if any. */
   readonly read: (spec: Cursor, draft: Draft) => void;
+  /** Whether a pod spec runs an instance for the API, or has unknown settings that may make it one. */
+  readonly mayFrontApi: (spec: Cursor) => boolean;
   /** The Lease through which a pod spec holds the addresses of Services, if any. */
   readonly addressLease?: (spec: Cursor) => AddressLease | undefined;
   /** The fields of other objects that the balancer reads. */

@@ -1,4 +1,4 @@
-/** What an edit of each field of the ELBv2 API means. */
+/** What an edit of each field of the ELBv2 API means (TargetGroupAttribute, and "Health check settings" in the NLB user guide). */
 import { type ApiObject, textOf } from '../../../input/read/balancers/api-fields.js';
 import {
   accountIn,
@@ -17,9 +17,11 @@ import { groupOfFile } from './reader.js';
 
 const FIELDS: AccountTable = [
   [
-    forms`(?:DNSName|Port|HealthCheck(?:Protocol|Enabled|Path|IntervalSeconds|TimeoutSeconds)|(?:Unh|H)ealthyThresholdCount)=.*
-      Target\.(?:Id|Port)=.*|TargetHealth\.State=(?:healthy|draining)|Matcher\.HttpCode=200(?:-399)?
-      (?:deregistration_delay|target_health_state\.unhealthy|tcp\.idle_timeout|stickiness)\..*`,
+    forms`(?:DNSName|HealthCheckPath|Target\.Id)=.+|HealthCheckProtocol=(?:TCP|HTTPS?)|TargetHealth\.State=(?:healthy|draining)
+      (?:(?:Target\.)?Port|HealthCheck(?:Interval|Timeout)Seconds|(?:Unh|H)ealthyThresholdCount)=[1-9]\d*|Matcher\.HttpCode=200-399
+      (?:HealthCheckEnabled|stickiness\.enabled)=(?:true|false)|stickiness\.type=source_ip
+      (?:deregistration_delay|target_health_state\.unhealthy)\.connection_termination\.enabled=(?:true|false)
+      (?:deregistration_delay\.timeout_|target_health_state\.unhealthy\.draining_interval_|tcp\.idle_timeout\.)seconds=\d{1,6}`,
     'used',
   ],
   [forms`(?:CreatedTime|TargetHealth\.(?:Reason|Description)|deletion_protection\.enabled)=.*`, IRRELEVANT.label],

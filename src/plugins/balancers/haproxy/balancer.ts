@@ -8,7 +8,7 @@ import type { Given } from '../../../input/read/fragment.js';
 import type { Notes } from '../../../input/read/notes.js';
 import { monitorOf, slowest } from './check.js';
 import { deciding, isWhole, type Line, option, type Proxy, settingOf, titled, word } from './config.js';
-import { ON_MARKED_DOWN } from './vendor.js';
+import { CHECK, ON_MARKED_DOWN } from './vendor.js';
 import type { Route } from './routes.js';
 import { endpoint, type Server, serversOf } from './server.js';
 import { asDuration } from './time.js';
@@ -128,9 +128,10 @@ function ofServers(to: Draft, back: Proxy, servers: readonly Server[], notes: No
     return line && word(line, 1);
   };
   const number = (text: string): number | undefined => (/^\d{1,9}$/.test(text) ? Number(text) : undefined);
+  const monitor = checked && monitorOf(to, back, checked, notes);
   return known<Partial<LoadBalancer>>({
-    members: servers.map(memberOf),
-    monitor: checked && monitorOf(to, back, checked, notes),
+    members: servers.map((server) => memberOf(server, monitor)),
+    monitor,
     onMarkedDown: take(to, 'onMarkedDown', whenDown(back, counting, notes)),
     srvtcpka: take(to, 'srvtcpka', option(back, 'srvtcpka', 'tcpka')),
     srvtcpkaIdle: take(to, 'srvtcpkaIdle', asDuration(valueOf('srvtcpka-idle'), notes)),
@@ -174,7 +175,15 @@ function whenDown(back: Proxy, servers: readonly Server[], notes: Notes): Given<
   return { value: ON_MARKED_DOWN, place, basis: 'default' };
 }
 
-function memberOf(server: Server): Member {
+/** The check of a server that needs another number of successes than the slowest one. */
+function ownMonitor({ setting, place }: Server, shared: LoadBalancer['monitor']): Given<Member['monitor']> | undefined {
+  const given = setting('rise');
+  const rise = Number(given?.value ?? CHECK.rise);
+  if (typeof shared !== 'object' || !setting('check') || !Number.isInteger(rise) || rise < 1) return undefined;
+  return rise === (shared.rise ?? CHECK.rise) ? undefined : { value: { ...shared, rise }, place: given?.place ?? place };
+}
+
+function memberOf(server: Server, shared: LoadBalancer['monitor']): Member {
   const to = draft(server.place);
   const disabled = server.setting('disabled');
   const backup = server.setting('backup');
@@ -184,6 +193,7 @@ function memberOf(server: Server): Member {
     address: take(to, 'address', server.host),
     port: take(to, 'port', server.port),
     state: disabled ? take(to, 'state', { value: 'disabled' as const, place: disabled.place }) : 'enabled',
+    monitor: take(to, 'monitor', ownMonitor(server, shared)),
     backup: backup && take(to, 'backup', { value: true, place: backup.place }),
     weight: weight && /^\d{1,3}$/.test(weight.value) ? take(to, 'weight', { value: Number(weight.value), place: weight.place }) : undefined,
   });

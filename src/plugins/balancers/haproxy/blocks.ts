@@ -1,10 +1,19 @@
 /** Each proxy is a block with its effective settings, so that an edit of `defaults` counts only for the proxies that inherit it. */
-import type { Account, Block, BlockReader, Breakage, Setting } from '../../../input/read/balancers/blocks.js';
-import { groupBy } from '../../../model/collections.js';
+import {
+  type Account,
+  accountIn,
+  type AccountTable,
+  type Block,
+  type BlockReader,
+  type Breakage,
+  forms,
+  type Setting,
+} from '../../../input/read/balancers/blocks.js';
+import { groupBy, uniqueBy } from '../../../model/collections.js';
 import type { Statement } from '../../../source/conf/statement.js';
 import { bindsOf } from './balancer.js';
-import { checkOption, checksOverTls } from './check.js';
-import { chain, configurationsOf, type Line, listed, modeOf, type Proxy, type Section, settingOf, titled } from './config.js';
+import { checkOption, checkRules, checksOverTls } from './check.js';
+import { chain, configurationsOf, isWhole, type Line, modeOf, type Proxy, type Section, settingOf, titled } from './config.js';
 import { accountOfLine, accountOfOption, aclsOf, keywordsOf, textOf } from './grammar.js';
 import { loadProblemsOf } from './load-problems.js';
 import { isDisabled, targets } from './routes.js';
@@ -14,6 +23,7 @@ const PLAIN_HTTP: Breakage = { breaks: 'tls', reason: 'is in mode http, which ca
 const DOUBLE_TLS: Breakage = { breaks: 'tls', reason: 'wraps the TLS of its clients in a second TLS session' };
 const REJECTS: Breakage = { breaks: 'any', reason: 'rejects every connection' };
 const DISABLED: Breakage = { breaks: 'any', reason: 'is disabled' };
+const NO_QUEUE: Account = { irrelevant: 'no server has a maxconn, so no client is queued' };
 
 /** The checks of which the inventory has the whole request. It lacks the method, the headers and later requests. */
 const GET = String.raw`option httpchk GET /\S*(?: HTTP/1\.0)?`;
@@ -21,6 +31,20 @@ const SEND = String.raw`http-check send meth GET uri /\S*(?: ver HTTP/1\.0| ver 
 const CONNECT = '(?:;http-check connect(?: ssl)?)?';
 const HTTP_CHECK = `(?:${GET}${CONNECT}|(?:${GET}|option httpchk)${CONNECT};${SEND})(?:;http-check expect [^;]+)*`;
 const MODELLED_CHECK = new RegExp(`^(?:|option (?:tcp-check|ssl-hello-chk)|${HTTP_CHECK})$`);
+
+/** The default method is OPTIONS. The role system:public-info-viewer lets anonymous clients only GET. */
+const OTHER_METHOD = String.raw`option httpchk(?:(?: HEAD| OPTIONS)? /\S*(?: HTTP/1\.0)?)?(?:${CONNECT};http-check send meth (?:HEAD|OPTIONS) uri /\S*)?`;
+const MARKS_DOWN = 'marks healthy API servers down, because its health check';
+const FAILING_CHECKS: AccountTable = [
+  [
+    forms`${OTHER_METHOD}(?:;http-check expect status 2\d\d)?`,
+    { breaks: 'api', reason: `${MARKS_DOWN} is anonymous and does not use GET` },
+  ],
+  [forms`option (?:(?:mysql|redis|ldap)-check|smtpchk)`, { breaks: 'api', reason: `${MARKS_DOWN} uses another protocol` }],
+];
+
+const isCheckedAnonymously = ({ setting, hasPlaceholder }: Server): boolean =>
+  setting('check') !== undefined && !hasPlaceholder && !['port', 'addr', 'crt', 'healthcheck'].some(setting);
 
 const settingOfLine = (line: Line, account: Account = 'unknown'): Setting => ({
   name: keywordsOf(line),
@@ -37,15 +61,19 @@ function checkSettings(proxy: Proxy, servers: readonly Server[]): Setting[] {
   if (!checked[0]) return [];
   const option = checkOption(proxy);
   const isHttp = option?.words[1] === 'httpchk';
-  const lines = option ? [option, ...listed(proxy, isHttp ? 'http-check' : 'tcp-check')] : [];
+  const lines = option ? [option, ...checkRules(proxy)] : [];
   const text = lines.map(textOf).join(';');
   const overTls = checked.filter((server) => checksOverTls(proxy, server));
-  const isInOneSection = chain(proxy).some((section) => lines.every((line) => section.lines.includes(line)));
+  const section = chain(proxy).find((one) => lines.every((line) => one.lines.includes(line)));
+  // The request of an option overwrites that of an earlier send rule.
+  const firstRequest = section?.lines.find((line) => line === option || keywordsOf(line) === 'http-check send');
+  const isAsWritten = section !== undefined && (option?.words[2] === undefined || firstRequest === option);
   // The inventory has one check for all servers, and does not tell a TLS handshake from a TCP connection.
   const sendsHello = option?.words[1] === 'ssl-hello-chk';
   const isHandshakeAnswered = sendsHello ? overTls.length === 0 && checked.every(hasTlsPort) : overTls.every(hasTlsPort);
   const isTlsModelled = isHttp ? overTls.length === 0 || overTls.length === checked.length : isHandshakeAnswered;
-  const account = MODELLED_CHECK.test(text) && isInOneSection && isTlsModelled ? 'used' : 'unknown';
+  const failure = isAsWritten && servers.every(isCheckedAnonymously) ? accountIn(FAILING_CHECKS, text) : undefined;
+  const account = MODELLED_CHECK.test(text) && isAsWritten && isTlsModelled ? 'used' : (failure ?? 'unknown');
   return [{ name: 'the health check', value: `${text} ${shareOf(overTls, checked)}`, place: (option ?? checked[0]).place, account }];
 }
 
@@ -71,15 +99,28 @@ function serverSettings(servers: readonly Server[], endsTls: boolean): Setting[]
   });
 }
 
-function lineSettings({ kind, lines }: Proxy, acls: ReadonlyMap<string | undefined, readonly Line[]>): Setting[] {
-  const firstRule = lines.find((line) => /^tcp-request (?:connection|session|content) /.test(textOf(line)));
+/** The first of these rules that matches ends the evaluation, so a copy of one has no effect. */
+const FINAL_RULE = /^(?:use_backend |tcp-request \w+ (?:accept|reject)\b)/;
+
+function lineSettings(proxy: Proxy, servers: readonly Server[]): Setting[] {
+  const all = chain(proxy)
+    .toReversed()
+    .flatMap((section) => section.lines);
+  const lines = uniqueBy(all, (line) => (FINAL_RULE.test(line.written) ? line.written : line));
+  const byKeywords = groupBy(lines, keywordsOf);
+  const acls = groupBy(byKeywords.get('acl') ?? [], ({ words }) => words[1]);
+  const mayQueue = !isWhole(proxy) || servers.some(({ setting, hasPlaceholder }) => hasPlaceholder || ['maxconn', 'minconn'].some(setting));
   return lines.map((line): Setting => {
     const text = textOf(line);
     if (line.words.includes(undefined)) return settingOfLine(line);
     if (/^(?:(?:default-)?server |bind \S+(?: maxconn [1-9]\d{2,})?$)/.test(text)) return settingOfLine(line, 'used');
-    if (line === firstRule && /^tcp-request \w+ reject$/.test(text)) return settingOfLine(line, REJECTS);
+    if (text.startsWith('timeout queue ') && !mayQueue) return settingOfLine(line, NO_QUEUE);
+    if (line === byKeywords.get(keywordsOf(line))![0] && /^tcp-request \w+ reject$/.test(text)) return settingOfLine(line, REJECTS);
     const conditions = aclsOf(line).flatMap((name) => acls.get(name) ?? []);
-    return { ...settingOfLine(line, accountOfLine(kind, line)), value: [line, ...conditions].map(({ written }) => written).join('\n') };
+    return {
+      ...settingOfLine(line, accountOfLine(proxy.kind, line)),
+      value: [line, ...conditions].map(({ written }) => written).join('\n'),
+    };
   });
 }
 
@@ -92,9 +133,6 @@ function stateSettings(proxy: Proxy, endsTls: boolean): Setting[] {
 }
 
 function proxyBlock(proxy: Proxy, endsTls: boolean): Block {
-  const sections = chain(proxy).toReversed();
-  const aclLines = sections.flatMap(({ lines }) => lines.filter(({ words }) => words[0] === 'acl'));
-  const acls = groupBy(aclLines, ({ words }) => words[1]);
   const servers = serversOf(proxy);
   const hasUnknownSocket = proxy.lines.some(({ words }) => words[0] === 'bind' && words[1] === undefined);
   const sockets = [...bindsOf(proxy).map(({ value }) => endpoint(value)), ...(hasUnknownSocket ? [{}] : [])];
@@ -103,7 +141,7 @@ function proxyBlock(proxy: Proxy, endsTls: boolean): Block {
     place: proxy.place,
     listeners: proxy.kind === 'backend' ? [] : sockets,
     settings: [
-      ...sections.flatMap((section) => lineSettings(section, acls)),
+      ...lineSettings(proxy, servers),
       ...stateSettings(proxy, endsTls),
       ...checkSettings(proxy, servers),
       ...serverSettings(servers, endsTls),

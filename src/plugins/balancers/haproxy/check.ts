@@ -5,13 +5,13 @@ import { identified } from '../../../model/wording.js';
 import { type Draft, known, take } from '../../../input/read/draft.js';
 import type { Given } from '../../../input/read/fragment.js';
 import type { Notes } from '../../../input/read/notes.js';
-import { deciding, isWhole, type Line, listed, type Proxy, titled, word, wordAt } from './config.js';
+import { chain, deciding, isWhole, type Line, type Proxy, settingsOf, titled, word, wordAt } from './config.js';
 import { CHECK } from './vendor.js';
 import { repeatsEndpoint, type Server } from './server.js';
 import { asDuration, duration } from './time.js';
 
 /** The options that select a check type. The last one in a section wins. */
-const KINDS = /^(?:httpchk|tcp-check|ssl-hello-chk|external-check|(?:mysql|ldap|pgsql|redis|spop)-check|smtpchk)$/;
+export const CHECK_TYPES = /^(?:httpchk|tcp-check|ssl-hello-chk|external-check|(?:mysql|ldap|pgsql|redis|spop)-check|smtpchk)$/;
 
 /** The approximate milliseconds to mark an unresponsive server down. Infinite without a check. */
 function detectionTime(server: Server): number {
@@ -94,13 +94,30 @@ interface CheckRequest {
 
 /** The line that selects the type of the check. */
 export const checkOption = (proxy: Proxy): Line | undefined =>
-  deciding(proxy, ([first, second]) => first === 'option' && KINDS.test(second ?? ''));
+  deciding(proxy, ([first, second]) => first === 'option' && CHECK_TYPES.test(second ?? ''));
+
+const RULE_KEYWORDS: Readonly<Record<string, string>> = { httpchk: 'http-check', 'tcp-check': 'tcp-check' };
+
+/**
+ * The rules in force, or those with one action. A section with its own option or rules inherits none, and rules for another type of check
+ * are ignored (`proxy_parse_httpchk_opt` and `proxy_parse_tcpcheck` in src/tcpcheck.c).
+ */
+export function checkRules(proxy: Proxy, action?: string): readonly Line[] {
+  const option = checkOption(proxy);
+  const type = option?.words[1] ?? '';
+  const keywords = option || isWhole(proxy) ? [RULE_KEYWORDS[type]] : Object.values(RULE_KEYWORDS);
+  const isRule = ({ words: [keyword = ''] }: Line): boolean => keywords.includes(keyword);
+  const nearest = chain(proxy)
+    .map(settingsOf)
+    .find((lines) => lines.some((line) => line === option || isRule(line)));
+  return nearest?.filter((line) => isRule(line) && (action === undefined || line.words[1] === action)) ?? [];
+}
 
 /** An explicit `connect` rule uses the options of the server only with `default` (manual 2.6, "http-check connect"). */
 export function checksOverTls(proxy: Proxy, { setting }: Server): boolean {
-  const connects = listed(proxy, 'http-check', 'connect');
+  const connects = checkRules(proxy, 'connect');
   if (connects.some(({ words }) => words.includes('ssl'))) return true;
-  const [first] = listed(proxy, 'http-check');
+  const [first] = checkRules(proxy);
   if (first?.words[1] === 'connect' && !first.words.includes('default')) return false;
   return Boolean(setting('check-ssl') ?? (setting('ssl') && !setting('no-check-ssl') && !setting('port') && !setting('addr')));
 }
@@ -115,12 +132,12 @@ function requestOf(proxy: Proxy, server: Server): CheckRequest {
   if (kind === 'ssl-hello-chk') return { type: { value: 'tcp', place: at } };
   if (kind !== 'tcp-check') return { type: { value: kind === 'external-check' ? 'external' : kind, place: at } };
   // The sent data is not copied, because it may contain a password.
-  return { type: { value: 'tcp', place: at }, ...expected(listed(proxy, 'tcp-check', 'expect').slice(0, 1)) };
+  return { type: { value: 'tcp', place: at }, ...expected(checkRules(proxy, 'expect').slice(0, 1)) };
 }
 
 /** `option httpchk [METHOD] [URI] [VERSION]`, refined by `http-check send` and `expect`. The default is `OPTIONS /` (manual 2.6). */
 function overHttp(proxy: Proxy, server: Server, line: Line): CheckRequest {
-  const sent = listed(proxy, 'http-check', 'send')[0];
+  const sent = checkRules(proxy, 'send')[0];
   const uri = sent?.words.findIndex((one, index) => index > 1 && (one === 'uri' || one === 'uri-lf')) ?? -1;
   const path = sent && uri > 0 ? word(sent, uri + 1) : (word(line, 3) ?? word(line, 2));
   const value = path?.value;
@@ -136,10 +153,10 @@ function overHttp(proxy: Proxy, server: Server, line: Line): CheckRequest {
 
 /** The `http-check expect` rules that apply to the first request. */
 function firstExpectations(proxy: Proxy): readonly Line[] {
-  const rules = listed(proxy, 'http-check');
+  const rules = checkRules(proxy);
   const second = rules.filter(({ words }) => words[1] === 'send')[1];
   const later = new Set(second ? rules.slice(rules.indexOf(second)) : []);
-  return listed(proxy, 'http-check', 'expect').filter((line) => !later.has(line));
+  return checkRules(proxy, 'expect').filter((line) => !later.has(line));
 }
 
 /** The options of an `expect` rule that do not change what it matches. Each takes one value (manual 2.6). */

@@ -155,7 +155,7 @@ export const isWhole = (proxy: Proxy): boolean => chain(proxy).at(-1)!.preset ==
 
 /** Cumulative lines. A section may have thousands, so they are skipped when settings are looked up. */
 const RULES = /^(?:acl|bind|use_backend|use-server|server|server-template|(?:http|tcp)-(?:request|response))$/;
-const settingsOf = memoize(({ lines }: Proxy): readonly Line[] => lines.filter(({ words }) => !RULES.test(words[0] ?? '')));
+export const settingsOf = memoize(({ lines }: Proxy): readonly Line[] => lines.filter(({ words }) => !RULES.test(words[0] ?? '')));
 
 /** The effective line for a setting: the last match in the proxy, or else in its `defaults`. */
 export function deciding(proxy: Proxy, wanted: (words: Line['words']) => boolean): Line | undefined {
@@ -174,15 +174,6 @@ export function modeOf(proxy: Proxy): string | undefined {
   const line = settingOf(proxy, 'mode');
   if (line) return line.words[1];
   return isWhole(proxy) ? 'tcp' : undefined;
-}
-
-/** All lines with this prefix in the nearest section that has any: lists such as `http-check send` replace the inherited ones. */
-export function listed(proxy: Proxy, ...first: readonly string[]): readonly Line[] {
-  for (const one of chain(proxy)) {
-    const found = settingsOf(one).filter(({ words }) => first.every((wanted, index) => words[index] === wanted));
-    if (found.length > 0) return found;
-  }
-  return [];
 }
 
 /** A boolean option, which is off by default. Undefined if it may be set in another file. */

@@ -2,18 +2,23 @@
  * The lines that HAProxy is known to accept, and what an edit of each means (configuration manual 2.6, sections 3, 4.2, 5 and 7).
  * HAProxy does not start with an invalid line in any section, so a line of another form is never taken to be harmless.
  */
-import { type Account, accountIn, type AccountTable, forms, IRRELEVANT, PROXY_HEADER } from '../../../input/read/balancers/blocks.js';
-import { distance } from '../../../source/nearest.js';
+import {
+  type Account,
+  accountIn,
+  type AccountTable,
+  forms,
+  IPV4,
+  IRRELEVANT,
+  OCTET,
+  PROXY_HEADER,
+} from '../../../input/read/balancers/blocks.js';
 import type { Line } from './config.js';
-import { isKnownKeyword } from './remarks.js';
 
-const TIME = String.raw`\d+(?:us|ms|s|m|h|d)?`;
+const TIME = String.raw`\d+(?:(?:us|[smhd])[a-z]*)?`;
 const COUNT = String.raw`[1-9]\d{0,5}`;
 /** The project's own bounds. A smaller limit may refuse clients, and a larger one may exceed the host's file descriptors. */
 const AMPLE = String.raw`(?:[1-9]\d{2,4}|100000)`;
 const NAME = String.raw`[\w.:-]+`;
-const OCTET = String.raw`(?:25[0-5]|2[0-4]\d|1?\d?\d)`;
-export const IPV4 = String.raw`${OCTET}(?:\.${OCTET}){3}`;
 const STATUS = String.raw`[1-5]\d\d`;
 const LEVEL = '(?:emerg|alert|crit|err|warning|notice|info|debug)';
 const LOG_TARGET = String.raw`(?:stdout|stderr|/\S+|(?:localhost|${IPV4})(?::\d{1,4})?)`;
@@ -24,7 +29,7 @@ const TEST = String.raw`(?:${TEXT_TEST}|src(?: ${IPV4}(?:/(?:3[0-2]|[12]?\d))?)+
 const CONDITION = String.raw`(?: (?:if|unless)(?: (?:!|\|\||!?${NAME}|!?\{ ${TEST} \}))+)?`;
 
 const GLOBAL: AccountTable = [
-  [forms`${LOG}|log-tag \S+|log-send-hostname|stats timeout ${TIME}`, IRRELEVANT.logs],
+  [forms`${LOG}|no log|log-tag \S+|log-send-hostname|stats timeout ${TIME}`, IRRELEVANT.logs],
   [forms`description .+|node ${NAME}`, IRRELEVANT.label],
   [forms`daemon|nbthread (?:[1-9]|[1-5]\d|6[0-4])|spread-checks [1-4]?\d`, IRRELEVANT.tuning],
   [forms`maxconn ${AMPLE}`, 'used'],
@@ -40,7 +45,7 @@ const ANY_PROXY: AccountTable = [
     IRRELEVANT.logs,
   ],
   [
-    forms`timeout (?:queue|tarpit|client-fin|server-fin|http-request|http-keep-alive) (?:${COUNT}[smh]|[1-9]\d{3,8}(?:ms)?)
+    forms`timeout (?:queue|tarpit|client-fin|server-fin|http-request|http-keep-alive) (?:${COUNT}(?!ms)[smhd][a-z]*|[1-9]\d{3,8}(?:ms)?)
       backlog ${AMPLE}|option forwardfor|(?:no )?option (?:http-server-close|http-keep-alive|tcp-smart-accept|tcp-smart-connect|splice-auto)`,
     IRRELEVANT.tuning,
   ],
@@ -49,14 +54,15 @@ const ANY_PROXY: AccountTable = [
       timeout (?:client|server|tunnel|connect|check) ${TIME}|balance(?: (?:roundrobin|static-rr|leastconn|source|random|first|uri))?
       option tcpka|(?:no )?option (?:redispatch|clitcpka|srvtcpka)|(?:srv|cli)tcpka-(?:(?:idle|intvl) ${TIME}|cnt ${COUNT})
       option (?:tcp-check|ssl-hello-chk|httpchk(?: \S+){0,2}|httpchk \S+ \S+ HTTP/1\.[01])
+      option (?:(?:mysql|redis|ldap)-check|smtpchk)|tcp-check (?:connect|send \S+|expect string \S+)
       http-check connect(?: ssl)?|http-check send meth [A-Z]+ uri /\S*(?: ver HTTP/1\.[01])?(?: hdr [\w-]+ [^\s%]+)*
       http-check expect (?:! )?(?:status ${STATUS}(?:[,-]${STATUS})*|string \S+)`,
     'used',
   ],
   [
-    forms`maxconn \d{1,2}|stats (?:uri|auth) \S+|monitor-uri /\S*|option (?:(?:mysql|redis|ldap)-check|smtpchk)
+    forms`maxconn \d{1,2}|stats (?:uri|auth) \S+|monitor-uri /\S*
       timeout (?:queue|tarpit|client-fin|server-fin|http-request|http-keep-alive) ${TIME}|source ${IPV4}
-      tcp-check (?:connect|send \S+|expect string \S+)|cookie ${NAME} insert(?: indirect| nocache)*`,
+      cookie ${NAME} insert(?: indirect| nocache)*`,
     'unknown',
   ],
 ];
@@ -78,11 +84,14 @@ const FRONT: AccountTable = [[forms`tcp-request (?:connection|session) (?:accept
 /** Measured with 2.6, which prints a warning and starts. */
 const IGNORED: Account = { irrelevant: 'HAProxy ignores it in this kind of section' };
 
+const FRONTEND_ONLY: AccountTable = [[forms`bind .+|maxconn \d+`, IGNORED]];
+const BACKEND_ONLY: AccountTable = [[forms`source ${IPV4}`, IGNORED]];
+
 const TABLES: Readonly<Record<string, AccountTable>> = {
   global: GLOBAL,
   defaults: ANY_PROXY,
-  backend: [...ANY_PROXY, ...OUTSIDE_DEFAULTS, [forms`bind .+`, IGNORED]],
-  frontend: [...ANY_PROXY, ...OUTSIDE_DEFAULTS, ...FRONT],
+  backend: [...FRONTEND_ONLY, ...ANY_PROXY, ...OUTSIDE_DEFAULTS],
+  frontend: [...BACKEND_ONLY, ...ANY_PROXY, ...OUTSIDE_DEFAULTS, ...FRONT],
   listen: [...ANY_PROXY, ...OUTSIDE_DEFAULTS, ...FRONT],
 };
 
@@ -96,27 +105,6 @@ const SERVER_OPTIONS: AccountTable = [
   [forms`send-proxy(?:-v2)?`, PROXY_HEADER],
   [forms`(?:no-)?ssl|check-send-proxy|maxconn \d{1,2}|port [1-5]?\d{1,4}|addr ${IPV4}|cookie ${NAME}`, 'unknown'],
 ];
-
-const COMMON_KEYWORDS =
-  `acl backend balance bind default-server default_backend defaults frontend http-check http-request listen mode option
-  retries server stick stick-table tcp-check tcp-request timeout use_backend`.split(/\s+/);
-
-const INCOMPLETE = forms`acl|bind|default_backend|use_backend|log|maxconn|mode|option|retries|(?:server|timeout)(?: \S+)?`;
-
-function misspelling(word: string, known: readonly string[]): string | undefined {
-  const meant = known.find((one) => distance(word, one, 1) === 1);
-  return meant && `${word} is a misspelling of ${meant}`;
-}
-
-/** Why HAProxy refuses a line. Undefined if that is not certain. */
-export function refusalOf(kind: string, line: Line): string | undefined {
-  const [keyword = '', second = ''] = line.words;
-  if (!Object.hasOwn(TABLES, kind)) return undefined;
-  if (INCOMPLETE.test(textOf(line))) return `${keywordsOf(line)} lacks an argument`;
-  if (kind === 'global') return COMMON_KEYWORDS.includes(keyword) ? `${keyword} is not allowed in the global section` : undefined;
-  if (keyword === 'mode') return misspelling(second, ['tcp', 'http']);
-  return isKnownKeyword(keyword) ? undefined : misspelling(keyword, COMMON_KEYWORDS);
-}
 
 /** A word with a space stays one word. */
 export const textOf = ({ words }: Pick<Line, 'words'>): string => words.map((word = '$') => word.replaceAll(/\s/g, '_')).join(' ');

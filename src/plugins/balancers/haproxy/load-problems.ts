@@ -1,13 +1,13 @@
 /** Why HAProxy may not start. `npm run oracle:balancer-edits` compares this with a real HAProxy. */
-import type { LoadProblem } from '../../../input/read/balancers/blocks.js';
+import { IPV4, type LoadProblem } from '../../../input/read/balancers/blocks.js';
 import { groupBy } from '../../../model/collections.js';
 import type { Place } from '../../../model/place.js';
-import { checkOption, checksOverTls } from './check.js';
+import { checkOption, checkRules } from './check.js';
 import { chain, type HaproxyFile, isWhole, type Line, modeOf, type Proxy, type Section, titled } from './config.js';
-import { accountOfLine, accountOfOption, aclsOf, IPV4, keywordsOf, refusalOf, textOf } from './grammar.js';
-import { targets } from './routes.js';
+import { accountOfLine, accountOfOption, aclsOf, keywordsOf, textOf } from './grammar.js';
+import { refusalOf } from './refusals.js';
+import { namedBackends } from './routes.js';
 import { endpoint, optionsOf, serversOf } from './server.js';
-import { duration } from './time.js';
 
 const refused = (reason: string, place: Place): LoadProblem => ({ reason, place, isCertain: true });
 const doubted = (reason: string, place: Place, value = ''): LoadProblem => ({ reason, value, place, isCertain: false });
@@ -31,18 +31,15 @@ function ofOptions(line: Line, from: number): LoadProblem[] {
   return unknown.map(({ name, value = '', place }) => unchecked(`the server option ${name}`, place, value));
 }
 
-function ofLine(kind: string, line: Line): LoadProblem[] {
+function ofLine(section: Section, line: Line): LoadProblem[] {
+  const { kind } = section;
   const { words, place, written } = line;
   const [keyword, second = '', third] = words;
   const text = textOf(line);
   const unvalidated = [unchecked(keywordsOf(line), place, `${kind} ${written}`)];
   if (words.includes(undefined)) return unvalidated;
-  const refusal = refusalOf(kind, line);
+  const refusal = refusalOf(section, line);
   if (refusal) return [refused(refusal, place)];
-  const times = [...text.matchAll(/(?:^timeout \S+|^(?:default-)?server .*?\b(?:fast|down)?inter) (\S+)/g)].map(([, time]) => time!);
-  // Version 2.6 starts with `5sec`, so letters after a unit are only a doubt.
-  const isInvalid = (time: string): boolean => duration(time.replace(/(?<=\d)(us|ms|[smhd]).*/, '$1')) === undefined;
-  if (times.some(isInvalid)) return [refused(`${keywordsOf(line)} has an invalid duration`, place)];
   if (/^bind \S+(?: accept-proxy| maxconn \d+)*$/.test(text) && /frontend|listen/.test(kind))
     return second.split(',').flatMap((address) => ofAddress(address, line));
   if (/^server [\w.:-]+ /.test(text) && /backend|listen/.test(kind)) return [...ofAddress(third!, line), ...ofOptions(line, 3)];
@@ -50,9 +47,11 @@ function ofLine(kind: string, line: Line): LoadProblem[] {
   return accountOfLine(kind, line) === undefined ? unvalidated : [];
 }
 
-function ofSection({ kind, own, lines }: Section): LoadProblem[] {
+function ofSection(section: Section): LoadProblem[] {
+  const { kind, own, lines } = section;
+  if (/^(?:frontend|backend|listen)$/.test(textOf(own))) return [refused(`a ${kind} section has no name`, own.place)];
   const header = HEADER.test(textOf(own)) ? [] : [unchecked(`the header of ${kind}`, own.place, own.written)];
-  return [...header, ...lines.flatMap((line) => ofLine(kind, line))];
+  return [...header, ...lines.flatMap((line) => ofLine(section, line))];
 }
 
 const repeated = <T extends { readonly name: string | undefined }>(items: readonly T[]): T[] =>
@@ -60,8 +59,11 @@ const repeated = <T extends { readonly name: string | undefined }>(items: readon
 
 function ofServers(proxy: Proxy, verifiesByDefault: boolean): LoadProblem[] {
   const servers = serversOf(proxy);
+  // This rule gives every server a TLS context, even without a check or with another type of check.
+  const rules = [...checkRules(proxy), ...proxy.lines];
+  const connectsOverTls = rules.some((line) => /^(?:http|tcp)-check connect$/.test(keywordsOf(line)) && line.words.includes('ssl'));
   const unverifiable = servers.filter((server) => {
-    const usesTls = server.setting('ssl') !== undefined || (server.setting('check') !== undefined && checksOverTls(proxy, server));
+    const usesTls = connectsOverTls || ['ssl', 'check-ssl'].some(server.setting);
     const verify = server.setting('verify')?.value;
     return usesTls && !server.setting('ca-file') && (verify === undefined ? verifiesByDefault : verify === 'required');
   });
@@ -76,7 +78,7 @@ function ofServers(proxy: Proxy, verifiesByDefault: boolean): LoadProblem[] {
 }
 
 function ofTargets(proxy: Proxy, backends: ReadonlyMap<string, Proxy>): LoadProblem[] {
-  return targets(proxy).flatMap(({ value, place }) => {
+  return namedBackends(proxy).flatMap(({ value, place }) => {
     const backend = backends.get(value);
     if (!backend) return { reason: `backend ${value} is not defined`, place, isCertain: isWhole(proxy) };
     if (backend === proxy) return refused(`${titled(proxy)} uses itself as a backend`, place);
@@ -100,27 +102,38 @@ function ofConditions(proxy: Proxy): LoadProblem[] {
   });
 }
 
-/** Lines that are valid alone, and depend on other lines of their section. */
-function ofCombinations(proxy: Proxy): LoadProblem[] {
-  const { kind, own, lines, place } = proxy;
-  const count = (keyword: string): number => lines.filter(({ words }) => words[0] === keyword).length;
-  const checkLines = lines.map(keywordsOf).filter((name) => /^(?:http|tcp)-check |^option .*(?:chk|-check)$/.test(name));
-  const rules = checkLines.filter((name) => !name.startsWith('option')).join('');
-  const isPlainCheck = /^(?:(?:http-check connect)?(?:http-check send)?(?:http-check expect)*|(?:tcp-check [a-z]+)*)$/.test(rules);
-  // HAProxy ignores http-check rules under another type of check (measured with 2.6).
-  const areRulesIgnored =
-    !rules.includes('tcp-check') && !checkLines.includes('option httpchk') && checkOption(proxy)?.words[1] !== 'httpchk';
-  const mixesChecks = rules !== '' && !areRulesIgnored && new Set(checkLines.map((name) => name.includes('http'))).size > 1;
-  const faults = {
-    'connects for a check without a send rule': rules.includes('http-check connect') && !rules.includes('http-check send'),
-    'has no bind line': /frontend|listen/.test(kind) && count('bind') === 0,
-    'names an unknown defaults section': own.words.includes('from') && proxy.preset === 'elsewhere',
-    'needs exactly one stick-table': count('stick-table') > 1 || (count('stick') > 0 && count('stick-table') === 0),
-  };
-  return [
-    ...Object.entries(faults).flatMap(([text, applies]) => (applies ? doubted(`${titled(proxy)} ${text}`, place) : [])),
-    ...(isPlainCheck && !mixesChecks ? [] : [unchecked('the order of the check rules', place, checkLines.join())]),
-  ];
+/** After `option httpchk`, the rules must connect, send and expect in turn (`tcpcheck_add_http_rule` in src/tcpcheck.c). */
+function ofHttpCheckRules(proxy: Proxy): LoadProblem[] {
+  const names = proxy.lines.map(keywordsOf).filter((name) => /^http-check |^option .*(?:chk|-check)$/.test(name));
+  if (!names.includes('option httpchk') && checkOption(proxy)?.words[1] !== 'httpchk') return [];
+  const sequence = names.map((name) => name.split(' ')[1]).join(' ');
+  if (/httpchk(?: connect| send| expect)* (?:connect expect|(?:send|expect) send|(?:send|connect) connect)(?: |$)/.test(sequence))
+    return [refused(`the http-check rules of ${titled(proxy)} do not connect, send and expect in turn`, proxy.place)];
+  const rules = names.filter((name) => !name.startsWith('option')).join('');
+  const isPlain = /^(?:(?:http-check connect)?http-check send)?(?:http-check expect)*$/.test(rules);
+  return isPlain ? [] : [unchecked('the order of the check rules', proxy.place, sequence)];
+}
+
+/** A sequence with a connect rule must begin with one (manual, "tcp-check connect"). */
+function ofTcpCheckRules(proxy: Proxy): LoadProblem[] {
+  const names = proxy.lines.map(keywordsOf).filter((name) => /^tcp-check (?:connect|send|expect)/.test(name));
+  return names.indexOf('tcp-check connect') > 0
+    ? [doubted(`the tcp-check rules of ${titled(proxy)} do not begin with connect`, proxy.place)]
+    : [];
+}
+
+function ofStickTable(proxy: Proxy): LoadProblem[] {
+  const tables = proxy.lines.filter(({ words }) => words[0] === 'stick-table');
+  const needsTable = proxy.kind !== 'frontend' && proxy.lines.some(({ words }) => words[0] === 'stick' && !words.includes('table'));
+  if (needsTable && tables.length === 0) return [refused(`${titled(proxy)} has a stick rule without a stick-table`, proxy.place)];
+  return tables.length > 1 ? [doubted(`${titled(proxy)} has several stick-tables`, proxy.place)] : [];
+}
+
+/** Without the file that has the `global` section, the input is only a part of the configuration. */
+function ofParent({ own: { words, place }, preset }: Proxy, hasGlobal: boolean): LoadProblem[] {
+  const name = words.at(-1);
+  if (words.at(-2) !== 'from' || preset !== 'elsewhere') return [];
+  return [{ reason: `the defaults section ${name} is not defined`, place, isCertain: hasGlobal && name !== undefined }];
 }
 
 export function loadProblemsOf(files: readonly HaproxyFile[]): LoadProblem[] {
@@ -139,13 +152,23 @@ export function loadProblemsOf(files: readonly HaproxyFile[]): LoadProblem[] {
     place,
     isCertain: files.length === 1,
   });
-  return [
+  const hasGlobal = others.some(({ kind }) => kind === 'global');
+  const problems = [
     ...[...others, ...proxies].flatMap(ofSection),
     ...[frontends, backends].flatMap(repeated).map(ofRepeatedProxy),
     ...repeated(presets).map(({ name, place }) => doubted(`two defaults sections are named ${name}`, place)),
-    ...frontends.flatMap((proxy) => ofTargets(proxy, byName)),
+    ...[...new Set([...frontends, ...backends])].flatMap((proxy) => ofTargets(proxy, byName)),
     ...backends.flatMap((proxy) => ofServers(proxy, !globals.includes('ssl-server-verify none'))),
-    ...proxies.flatMap((proxy) => [...ofConditions(proxy), ...ofCombinations(proxy)]),
+    ...proxies.flatMap((proxy) => [
+      ...ofConditions(proxy),
+      ...ofHttpCheckRules(proxy),
+      ...ofTcpCheckRules(proxy),
+      ...ofStickTable(proxy),
+      ...ofParent(proxy, hasGlobal),
+    ]),
     ...strictLines.slice(0, 1).map(({ place }) => doubted('zero-warning makes an error of any warning', place, wholeText)),
   ];
+  // A faulty line may be in a branch that is not taken.
+  const hasBranches = [...others, ...proxies].some(({ lines }) => lines.some(({ words }) => words[0] === '.if'));
+  return hasBranches ? problems.map((problem) => ({ ...problem, isCertain: false })) : problems;
 }

@@ -63,8 +63,12 @@ const hasServers = (proxy: Proxy): boolean => proxy.lines.some(({ words }) => wo
 
 /** The backends that a frontend may use, the default one first, each once. */
 export function targets(proxy: Proxy): Given<string>[] {
-  if (proxy.kind !== 'frontend' && proxy.kind !== 'listen') return [];
-  const line = settingOf(proxy, 'default_backend');
+  return proxy.kind === 'frontend' || proxy.kind === 'listen' ? namedBackends(proxy) : [];
+}
+
+/** A backend inherits no `default_backend` and ignores its own, but HAProxy still resolves the name (measured with 2.6). */
+export function namedBackends(proxy: Proxy): Given<string>[] {
+  const line = settingOf(proxy.kind === 'backend' ? { ...proxy, preset: 'documented' } : proxy, 'default_backend');
   const ruled = proxy.lines.filter(({ words }) => words[0] === 'use_backend');
   const found = [...(line ? [line] : []), ...ruled].flatMap((one) => word(one, 1) ?? []);
   return found.filter(({ value }, index) => !value.includes('%[') && found.findIndex((other) => other.value === value) === index);

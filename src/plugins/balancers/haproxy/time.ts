@@ -9,9 +9,10 @@ const LONGEST = 2 ** 31 - 1;
 
 /**
  * Converts an HAProxy time to an inventory duration. The default unit is milliseconds (manual 2.6, "Time format"). Undefined if invalid.
+ * HAProxy ignores letters after the unit, with a warning, so `5sec` is 5s (`parse_time_err` of 2.6 and 3.5).
  */
 export function duration(text: string): string | undefined {
-  const [, amount, unit = 'ms'] = /^(\d+)(us|ms|s|m|h|d)?$/.exec(text) ?? [];
+  const [, amount, unit = 'ms'] = /^(\d+)(?:(us|ms|s|m|h|d)[a-z]*)?$/.exec(text) ?? [];
   if (amount === undefined) return undefined;
   const ms = Math.round(Number(amount) * UNITS[unit]!);
   return ms > LONGEST ? undefined : formatDuration(ms);

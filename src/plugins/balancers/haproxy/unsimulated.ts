@@ -2,7 +2,8 @@ import { uniqueBy } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import type { Given } from '../../../input/read/fragment.js';
 import { anyOf, EFFECT, type Unsimulated } from '../../../input/read/balancers/unsimulated.js';
-import { chain, type Line, listed, option, type Proxy, settingOf, word, wordAt } from './config.js';
+import { CHECK_TYPES, checkOption, checkRules } from './check.js';
+import { chain, type Line, option, type Proxy, settingOf, word, wordAt } from './config.js';
 import { isKnownKeyword, blockingAction } from './remarks.js';
 import type { Route } from './routes.js';
 import { isServerKeyword, repeatsEndpoint, type Server } from './server.js';
@@ -79,7 +80,7 @@ function ofLine(line: Line): Unsimulated | undefined {
   const found = (setting: string, effect: string, index = 0) => ({ setting, effect, place: wordAt(line, index) });
   if (keyword === undefined) return found('a template line', EFFECT.unreadable);
   if (/^\.(?:if|elif|else)$/.test(keyword)) return found(keyword, 'the lines of all branches are read');
-  if (keyword === 'option' && !HANDLED_OPTIONS.test(second) && !IRRELEVANT_OPTIONS.test(second))
+  if (keyword === 'option' && ![HANDLED_OPTIONS, IRRELEVANT_OPTIONS, CHECK_TYPES].some((known) => known.test(second)))
     return found(`option ${second}`, EFFECT.unknown, 1);
   if (keyword === 'use-server') return found(keyword, EFFECT.routes);
   if (keyword === 'rate-limit') return found(keyword, 'it delays clients that reconnect together');
@@ -100,6 +101,9 @@ function ofBackend(back: Proxy, servers: readonly Server[]): Unsimulated[] {
     const given = option(back, name);
     if (given?.value) found.push({ setting: `option ${name}`, effect, place: given.place });
   };
+  const check = checkOption(back);
+  if (check && !HANDLED_OPTIONS.test(check.words[1]!))
+    found.push({ setting: `option ${check.words[1]}`, effect: EFFECT.unknown, place: wordAt(check, 1) });
   addOption('persist', EFFECT.usesDownMember);
   addOption('external-check', EFFECT.health);
   if (servers.filter((server) => server.setting('backup')).length > 1) addOption('allbackups', 'only the first backup server is used');
@@ -108,7 +112,7 @@ function ofBackend(back: Proxy, servers: readonly Server[]): Unsimulated[] {
     found.push({ setting: 'balance first', effect: 'all clients can be on one member', place: balance.place });
   const mode = settingOf(back, 'mode');
   if (mode?.words[1] === 'http') found.push({ setting: 'mode http', effect: 'it is treated as mode tcp', place: wordAt(mode, 1) });
-  for (const { words, place } of [...listed(back, 'tcp-check', 'connect'), ...listed(back, 'http-check', 'connect')]) {
+  for (const { words, place } of checkRules(back, 'connect')) {
     const port = words.includes('port') ? words[words.indexOf('port') + 1] : undefined;
     const otherPort = port !== undefined && servers.some((server) => server.port?.value !== Number(port));
     if (otherPort || words.includes('addr')) found.push({ setting: `${words[0]} connect`, effect: EFFECT.otherTarget, place });
@@ -132,7 +136,7 @@ function effectOf(server: Server, name: string, checked: Server | undefined): st
   if (INTERVALS.includes(name) && duration(value) === undefined) return EFFECT.unreadable;
   if (/^(?:rise|fall)$/.test(name) && !/^[1-9]\d*$/.test(value)) return EFFECT.unreadable;
   if (name === 'on-marked-down' && value !== 'shutdown-sessions') return EFFECT.unreadable;
-  // The slowest server stands for inter and fall, but not for the time to recover.
-  if (/^(?:rise|fastinter|downinter)$/.test(name) && checked?.setting(name)?.value !== value) return EFFECT.differs;
+  // The slowest server stands for inter and fall, but not for the other intervals.
+  if (/^(?:fastinter|downinter)$/.test(name) && checked?.setting(name)?.value !== value) return EFFECT.differs;
   return SERVER_SETTINGS[name];
 }

@@ -50,6 +50,12 @@ export const pods: PodBalancer = {
     const balancer = kubeVipOf(spec, remarks);
     if (balancer) loadBalancers.push(balancer);
   },
+  mayFrontApi(spec) {
+    const container = containerOf(spec);
+    if (!container) return false;
+    const { settings, unknown } = settingsOf(container);
+    return settings.cp_enable ? isOn(settings.cp_enable) : unknown.length > 0;
+  },
   addressLease(spec) {
     const container = containerOf(spec);
     return container && serviceLeaseOf(container, defaultTimers(versionOf(container)).renew);

@@ -5,6 +5,7 @@ import {
   type Block,
   type BlockReader,
   forms,
+  IPV4,
   IRRELEVANT,
   type LoadProblem,
   type PlacedStatement,
@@ -13,12 +14,13 @@ import {
   statementsOf,
   withNested,
 } from '../../../input/read/balancers/blocks.js';
+import type { HostAndPort } from '../../../input/read/endpoint.js';
 import { groupBy } from '../../../model/collections.js';
 import { listening } from './balancer.js';
 
-const TIME = String.raw`\d+(?:ms|s|m|h|d)?`;
+const TIME = String.raw`\d{1,9}(?:ms|s|m|h|d)?`;
 const PORT = String.raw`(?:[1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3})`;
-const ADDRESS = String.raw`(?:\d+(?:\.\d+){3}|\[[\da-f:]+\]):${PORT}`;
+const ADDRESS = String.raw`(?:${IPV4}|\[[\da-f:]+\]):${PORT}`;
 const PROXY = '(?:stream|server): ';
 
 const DIRECTIVES: AccountTable = [
@@ -35,10 +37,12 @@ const DIRECTIVES: AccountTable = [
     forms`${PROXY}access_log off|(?:stream|server)?: error_log (?:stderr|/var/log/nginx/[\w.-]+)(?: (?:info|notice|warn|error|crit))?`,
     IRRELEVANT.logs,
   ],
-  [forms`: worker_processes (?:auto|[1-9]\d?)|events: worker_connections [1-9]\d{3,5}|${PROXY}tcp_nodelay (?:on|off)`, IRRELEVANT.tuning],
+  // Together they limit the connections, of which each client needs two.
+  [forms`: worker_processes (?:auto|[1-9]\d?)|events: worker_connections [1-9]\d{2,5}`, 'unknown'],
+  [forms`${PROXY}tcp_nodelay (?:on|off)`, IRRELEVANT.tuning],
   [forms`server: proxy_protocol on`, PROXY_HEADER],
   [
-    forms`${PROXY}(?:(?:allow|deny) (?:all|[\d./]+)|(?:proxy_protocol|proxy_ssl|ssl_preread) (?:on|off))|(?:stream)?: map \S+ \S+|map: .*`,
+    forms`${PROXY}(?:(?:allow|deny) (?:all|${IPV4}(?:/(?:3[0-2]|[12]?\d))?)|(?:proxy_protocol|proxy_ssl|ssl_preread) (?:on|off))|(?:stream)?: map \S+ \S+|map: .*`,
     'unknown',
   ],
 ];
@@ -69,16 +73,48 @@ function blockOf(statement: PlacedStatement): Block {
   return { ...block, title: `server ${sockets.join(' ')}`, listeners, uses: argumentsOf(body, 'proxy_pass').map((name) => `map ${name}`) };
 }
 
+const laterOnes = (all: readonly PlacedStatement[], keyOf: (one: PlacedStatement) => string): PlacedStatement[] =>
+  [...groupBy(all, (one) => `${one.place.file} ${keyOf(one)}`).values()].flatMap((same) => same.slice(1));
+
+const socketOf = ({ text }: PlacedStatement): HostAndPort => listening(text.split(' ')[1] ?? '');
+
+const asProblems = (faults: Readonly<Record<string, readonly PlacedStatement[]>>, isCertain: boolean): LoadProblem[] =>
+  Object.entries(faults).flatMap(([fault, found]) =>
+    found.map(({ keyword, text, place }) => ({ reason: `${keyword} ${fault}`, value: text, place, isCertain })),
+  );
+
+const ONCE = forms`events|stream|worker_(?:processes|connections)|tcp_nodelay|ssl_preread
+  proxy_(?:pass|protocol|ssl|socket_keepalive|(?:connect_)?timeout|next_upstream\w*)`;
+
+/** What `nginx -t` of 1.22 refuses, whatever other files hold. */
+function refusalsOf(topLevel: readonly PlacedStatement[]): LoadProblem[] {
+  const all = topLevel.filter((one) => !isForeign(one)).flatMap(withNested);
+  const bodies = all.filter(({ keyword }) => /^(?:stream|server|events)$/.test(keyword)).map(({ body }) => body);
+  const repeats = bodies.flatMap((body) => laterOnes(body, ({ keyword }) => keyword));
+  const faults = {
+    'is repeated': repeats.filter(({ keyword }) => ONCE.test(keyword)),
+    'has no server': all.filter(({ keyword, context, body }) => keyword === 'upstream' && context === 'stream' && body.length === 0),
+  };
+  return asProblems(faults, true);
+}
+
+/** These are doubts, because the output of `nginx -T` has the included files at its top level. */
+function topLevelProblems(topLevel: readonly PlacedStatement[]): LoadProblem[] {
+  const streams = topLevel.filter(({ keyword, body }) => keyword === 'stream' && argumentsOf(body, 'include').length === 0);
+  const isBesideStream = ({ place }: PlacedStatement): boolean => streams.some((stream) => stream.place.file === place.file);
+  const faults = {
+    'is repeated': laterOnes(topLevel, ({ keyword }) => keyword).filter(({ keyword }) => ONCE.test(keyword)),
+    'is outside the stream block': topLevel.filter((one) => /^(?:server|upstream|map)$/.test(one.keyword) && isBesideStream(one)),
+  };
+  return asProblems(faults, false);
+}
+
 /** nginx does not start with an invalid directive in any block. */
 function problemsOf(statements: readonly PlacedStatement[]): LoadProblem[] {
   const all = statements.flatMap(withNested);
   const upstreams = argumentsOf(statements, 'upstream');
-  const repeats = (siblings: readonly PlacedStatement[]): PlacedStatement[] => {
-    const single = siblings.filter(({ keyword }) => /^(?:proxy_|worker_|tcp_nodelay|upstream|listen)/.test(keyword));
-    const keyOf = ({ keyword, text, place }: PlacedStatement): string =>
-      place.file + (/^(?:upstream|listen)$/.test(keyword) ? text : keyword);
-    return [...groupBy(single, keyOf).values()].flatMap((same) => same.slice(1));
-  };
+  const listeners = all.filter(({ keyword, text }) => keyword === 'listen' && !text.includes(' udp'));
+  const definitions = statements.filter(({ keyword }) => keyword === 'upstream');
   const lacks = (block: string, name: string): PlacedStatement[] =>
     statements.filter(({ keyword, body }) => keyword === block && argumentsOf(body, name).length === 0);
   const hasUnusableBackup = ({ body }: PlacedStatement): boolean => {
@@ -88,17 +124,17 @@ function problemsOf(statements: readonly PlacedStatement[]): LoadProblem[] {
   const faults = {
     'cannot be validated': all.filter(({ context, text }) => accountIn(DIRECTIVES, `${context}: ${text}`) === undefined),
     'names no upstream': all.filter(({ text }) => /^proxy_pass [\w.-]+$/.test(text) && !upstreams.includes(text.split(' ')[1]!)),
-    'is repeated': [statements, ...statements.map(({ body }) => body)].flatMap(repeats),
+    'is repeated': [...laterOnes(definitions, ({ text }) => text), ...laterOnes(listeners, (one) => JSON.stringify(socketOf(one)))],
+    'names an address that its host may not have': listeners.filter((one) => ![undefined, '127.0.0.1'].includes(socketOf(one).host)),
     'is incomplete': [...lacks('upstream', 'server'), ...lacks('server', 'listen'), ...lacks('server', 'proxy_pass')],
     'cannot have these backup servers': statements.filter(hasUnusableBackup),
   };
-  return Object.entries(faults).flatMap(([fault, found]) =>
-    found.map(({ keyword, text, place }) => ({ reason: `${keyword} ${fault}`, value: text, place, isCertain: false })),
-  );
+  return asProblems(faults, false);
 }
 
 export const blocks: BlockReader = (files) => {
   const topLevel = files.filter(({ syntax }) => syntax === 'nginx').flatMap(statementsOf);
   const statements = topLevel.flatMap((one) => (one.keyword === 'stream' ? one.body : one));
-  return [{ blocks: statements.map(blockOf), problems: problemsOf(statements.filter((one) => !isForeign(one))) }];
+  const problems = [...refusalsOf(topLevel), ...topLevelProblems(topLevel), ...problemsOf(statements.filter((one) => !isForeign(one)))];
+  return [{ blocks: statements.map(blockOf), problems }];
 };
