@@ -61,18 +61,19 @@ function failureOf({ served }: Measurement): Observation['effect'] | undefined {
 
 /** Less than the shortest generated check interval. */
 const MAX_STALL = 400;
-const ATTEMPTS = 6;
 
-/** A busy machine can make a health check time out. A failure counts only without a stall, and a partial one must show twice. */
+/** A busy machine can make a health check time out. A partial failure must show twice, and any failure three times if the servers stall. */
 async function measure(style: Style, text: string): Promise<Measurement> {
-  let previous: string | undefined;
-  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+  const failures: string[] = [];
+  for (;;) {
     const measurement = await measureOnce(style, text);
     const failure = failureOf(measurement);
-    if (!failure || (measurement.stall < MAX_STALL && (failure === 'stops' || failure === previous))) return measurement;
-    previous = failure;
+    if (!failure) return measurement;
+    failures.push(failure);
+    const usual = failure === 'stops' ? 1 : 2;
+    const needed = measurement.stall < MAX_STALL ? usual : 3;
+    if (failures.filter((one) => one === failure).length >= needed) return measurement;
   }
-  throw new Error(`the machine is too busy to measure this configuration:\n${text}`);
 }
 
 export const baselineOf = memoize(async (style: Style): Promise<readonly Silence[]> => {

@@ -1,12 +1,13 @@
 // Usage, in new network and PID namespaces: balanced-clients.mjs PEM CONFIGURATION SERVICES
 // Starts TLS servers and HAProxy, and prints what the clients of each service see, before and after the servers go silent.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, get } from 'node:https';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext } from 'node:tls';
+import { promisify } from 'node:util';
 
 const [pemFile, configuration, services] = process.argv.slice(2);
 const pem = readFileSync(pemFile);
@@ -86,7 +87,9 @@ async function hangingTime(service) {
 /** All servers go silent together, so that the one with the weakest check decides. */
 async function silenceServers(all) {
   const watches = await Promise.all(all.map((service) => Promise.all(CLIENTS.slice(0, 3).map((client) => openWatch(service, client)))));
-  run('nft', 'table ip silence { chain in { type filter hook input priority 0; ip daddr 192.0.2.11-192.0.2.23 drop; }; }');
+  const drop = 'table ip silence { chain in { type filter hook input priority 0; ip daddr 192.0.2.11-192.0.2.23 drop; }; }';
+  // A blocking call would leave health checks connected and unanswered.
+  await promisify(execFile)('nft', [drop]);
   const times = await Promise.all(all.map(hangingTime));
   await sleep(PROBE);
   return times.map((hangs, index) => ({ hangs, keepsWatches: watches[index].some(({ destroyed }) => !destroyed) }));

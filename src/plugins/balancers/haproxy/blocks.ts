@@ -99,8 +99,8 @@ function serverSettings(servers: readonly Server[], endsTls: boolean): Setting[]
   });
 }
 
-/** The first of these rules that matches ends the evaluation, so a copy of one has no effect. */
-const FINAL_RULE = /^(?:use_backend |tcp-request \w+ (?:accept|reject)\b)/;
+/** The first of these lines that applies decides, so a copy of one has no effect. */
+const FINAL_RULE = /^(?:use_backend |tcp-request inspect-delay |tcp-request \w+ (?:accept|reject)\b)/;
 
 function lineSettings(proxy: Proxy, servers: readonly Server[]): Setting[] {
   const all = chain(proxy)

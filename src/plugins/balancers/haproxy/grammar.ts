@@ -84,7 +84,7 @@ const FRONT: AccountTable = [[forms`tcp-request (?:connection|session) (?:accept
 /** Measured with 2.6, which prints a warning and starts. */
 const IGNORED: Account = { irrelevant: 'HAProxy ignores it in this kind of section' };
 
-const FRONTEND_ONLY: AccountTable = [[forms`bind .+|maxconn \d+`, IGNORED]];
+const FRONTEND_ONLY: AccountTable = [[forms`maxconn \d+`, IGNORED]];
 const BACKEND_ONLY: AccountTable = [[forms`source ${IPV4}`, IGNORED]];
 
 const TABLES: Readonly<Record<string, AccountTable>> = {

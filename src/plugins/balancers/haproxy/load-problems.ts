@@ -2,6 +2,7 @@
 import { IPV4, type LoadProblem } from '../../../input/read/balancers/blocks.js';
 import { groupBy } from '../../../model/collections.js';
 import type { Place } from '../../../model/place.js';
+import { bindsOf } from './balancer.js';
 import { checkOption, checkRules } from './check.js';
 import { chain, type HaproxyFile, isWhole, type Line, modeOf, type Proxy, type Section, titled } from './config.js';
 import { accountOfLine, accountOfOption, aclsOf, keywordsOf, textOf } from './grammar.js';
@@ -40,7 +41,7 @@ function ofLine(section: Section, line: Line): LoadProblem[] {
   if (words.includes(undefined)) return unvalidated;
   const refusal = refusalOf(section, line);
   if (refusal) return [refused(refusal, place)];
-  if (/^bind \S+(?: accept-proxy| maxconn \d+)*$/.test(text) && /frontend|listen/.test(kind))
+  if (/^bind \S+(?: accept-proxy| maxconn \d+)*$/.test(text) && /frontend|backend|listen/.test(kind))
     return second.split(',').flatMap((address) => ofAddress(address, line));
   if (/^server [\w.:-]+ /.test(text) && /backend|listen/.test(kind)) return [...ofAddress(third!, line), ...ofOptions(line, 3)];
   if (keyword === 'default-server' && /defaults|backend|listen/.test(kind)) return ofOptions(line, 1);
@@ -136,6 +137,15 @@ function ofParent({ own: { words, place }, preset }: Proxy, hasGlobal: boolean):
   return [{ reason: `the defaults section ${name} is not defined`, place, isCertain: hasGlobal && name !== undefined }];
 }
 
+/** HAProxy warns that it ignores a `bind` of a backend, but still opens the socket (measured with 2.6). */
+function ofBackendSockets(proxies: readonly Proxy[]): LoadProblem[] {
+  const sockets = proxies.flatMap((proxy) => bindsOf(proxy).map(({ value, place }) => ({ proxy, place, port: endpoint(value).port })));
+  const shared = [...groupBy(sockets, ({ port }) => port).values()].filter(({ length }) => length > 1).flat();
+  return shared
+    .filter(({ proxy }) => proxy.kind === 'backend')
+    .map(({ proxy, port, place }) => doubted(`${titled(proxy)} binds port ${port} of another listener`, place));
+}
+
 export function loadProblemsOf(files: readonly HaproxyFile[]): LoadProblem[] {
   const proxies = files.flatMap((file) => file.proxies);
   const others = files.flatMap((file) => file.otherSections);
@@ -166,6 +176,7 @@ export function loadProblemsOf(files: readonly HaproxyFile[]): LoadProblem[] {
       ...ofStickTable(proxy),
       ...ofParent(proxy, hasGlobal),
     ]),
+    ...ofBackendSockets(proxies),
     ...strictLines.slice(0, 1).map(({ place }) => doubted('zero-warning makes an error of any warning', place, wholeText)),
   ];
   // A faulty line may be in a branch that is not taken.

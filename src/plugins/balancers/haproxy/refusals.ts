@@ -79,7 +79,7 @@ function ofProxyLine(kind: string, line: Line): string | undefined {
   if (keyword === 'server' && third === 'check') return 'a server lacks its name or its address';
   if (keyword === 'server') return ofServerOptions(line, 3);
   if (keyword === 'default-server') return ofServerOptions(line, 1);
-  if (keyword === 'bind' && kind !== 'backend' && SERVER_ONLY.includes(third)) return `${third} is an option of a server, and not of bind`;
+  if (keyword === 'bind' && SERVER_ONLY.includes(third)) return `${third} is an option of a server, and not of bind`;
   return NEXT_WORDS.map(([prefix, known]) => misspelling(prefix.exec(text)?.[1], known)).find(Boolean);
 }
 
