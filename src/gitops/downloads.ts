@@ -74,5 +74,9 @@ export function neededDownloads(change: RepositoryChange): string[] {
   const [before, after] = [remoteInputs(base.deployments), remoteInputs(head.deployments)];
   const changed = [...before.keys(), ...after.keys()].filter((id) => !isEqual(before.get(id), after.get(id)));
   const concerned = concernedDeployers(change).map((one) => deploymentId({ ...head.deployments.locationOf(one), owner: one.id }));
-  return [...changed, ...concerned];
+  // A build that stops at a remote file has not read the files after it.
+  const stopped = head.deployments.gaps.filter((gap) => gap.error !== undefined && after.has(deploymentId(gap)));
+  const hasUnread =
+    stopped.length > 0 && [...change.changedFiles].some((file) => !head.deployments.used.has(file) && !head.ownFiles.has(file));
+  return [...changed, ...concerned, ...(hasUnread ? stopped.map(deploymentId) : [])];
 }

@@ -2,7 +2,7 @@
 import { groupBy } from '../model/collections.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { changedValues } from './desired/values.js';
-import { isEqual, omit, recordAt } from '../model/values.js';
+import { isEqual, type Json, omit, recordAt } from '../model/values.js';
 import { isApplication, sourcesOf } from './render/argo.js';
 import { fieldsOf } from './fields.js';
 
@@ -31,10 +31,19 @@ function describe(path: string, before: unknown, after: unknown): string {
   return `spec.${path} from ${shown('before')} to ${shown('after')}`;
 }
 
+/** A further source of an Application is rendered, or named as not rendered, as that of a new Application is. */
+function withoutAddedSources(before: DesiredObject, after: DesiredObject): DesiredObject {
+  if (!isApplication(after) || sourcesOf(after).length <= sourcesOf(before).length) return after;
+  const identify = ({ chart, path, ref }: Json): string => JSON.stringify([chart, path, ref]);
+  const known = sourcesOf(before).map(identify);
+  const sources = sourcesOf(after).filter((source) => known.includes(identify(source)));
+  return { ...after, value: { ...after.value, spec: { ...recordAt(after.value, 'spec'), sources } } };
+}
+
 /** The changed paths below `spec` whose effect the repository does not show. */
 export function changedExternalFields(before: DesiredObject, after: DesiredObject): string[] {
   const old = externalFields(before);
-  const now = externalFields(after);
+  const now = externalFields(withoutAddedSources(before, after));
   return [...new Set([...old.keys(), ...now.keys()])].filter((path) => !isEqual(old.get(path), now.get(path)));
 }
 
@@ -43,7 +52,7 @@ export function externalChange(before: DesiredObject | undefined, after: Desired
   if (!before) return undefined;
   const subject = `${kindOf(before)} ${namespaceOf(before)}/${nameOf(before)}`;
   if (!after) return isFluxSource(before) ? `${subject} is deleted, so whatever is deployed from it is no longer updated` : undefined;
-  const [old, now] = [externalFields(before), externalFields(after)];
+  const [old, now] = [externalFields(before), externalFields(withoutAddedSources(before, after))];
   const changes = changedExternalFields(before, after).map((path) => describe(path, old.get(path), now.get(path)));
   return changes.length === 0 ? undefined : `${subject} changes ${changes.join(' and ')}, whose effect the repository does not show`;
 }

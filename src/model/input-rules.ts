@@ -46,7 +46,7 @@ export const INPUT_RULES: readonly Description[] = [
     'info',
     'doubt',
     'A change to a repository was not judged',
-    'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and reports them as findings with failOn: review-first or failOnDoubt.',
+    'A changed file or object could not be rendered, or no rule assesses its effect. diff lists such changes in its remarks, and with failOn: review-first or failOnDoubt it reports those that concern more than an application.',
     'Make the change renderable, for example with --allow-remote. Otherwise review it yourself, and accept the doubt with a reason.',
   ),
   rule(

@@ -55,6 +55,16 @@ const ofApplications = (value: string): Files => ({
   'alerts.yaml': object('monitoring.coreos.com/v1', 'PrometheusRule', 'coredns', { groups: [{ name: value }] }, 'kube-system'),
   'own-gateway.yaml': gateway('own', value, 'Same'),
   'infra/bucket.tf': `resource "aws_s3_bucket" "logs" {\n  bucket = "${value}"\n}\n`,
+  'login.yaml': object('gateway.envoyproxy.io/v1alpha1', 'SecurityPolicy', 'login', { targetRefs: [{ kind: 'HTTPRoute', name: value }] }),
+  'spread.yaml': deployment(
+    2,
+    {
+      affinity: {
+        podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: { topologyKey: value } }] },
+      },
+    },
+    'spread',
+  ),
   'teams.yaml': `owner: ${value}\n`,
 });
 
@@ -75,6 +85,16 @@ const ofCluster = (value: string): Files => ({
   'infra/eks.tf': `resource "aws_eks_cluster" "prod" {\n  version = "${value}"\n  role_arn = aws_iam_role.main.arn\n}\n`,
   'infra/role.tf': `resource "aws_iam_role" "main" {\n  name = "${value}"\n}\n`,
   'infra/prod.tfvars': `release = "${value}"\n`,
+  'limits.yaml': object('gateway.envoyproxy.io/v1alpha1', 'SecurityPolicy', 'limits', { targetRefs: [{ kind: 'Gateway', name: value }] }),
+  'port.yaml': object(
+    'v1',
+    'Service',
+    'edge',
+    { selector: { app: 'edge' }, ports: [{ port: value.charCodeAt(0), targetPort: 80 }] },
+    'edge',
+  ),
+  'runbooks/cloud.sh': `aws ec2 terminate-instances --instance-ids $(kubectl get ${value})\n`,
+  'runbooks/unknown.sh': `ssh ${value} ./flash\n`,
   'runbooks/all.sh': `ssh ${value} sudo reboot\n`,
   'runbooks/page.md': `\`\`\`sh\nkubectl drain ${value}\n\`\`\`\n`,
 });
@@ -97,7 +117,7 @@ test('an edit of a part on which the cluster relies is a doubt', () => {
 test('additions that nothing uses pass, and so do prose and other scripts', () => {
   const changes = {
     'a.yaml': [settings('notes', 'a'), role('reader', 'pods')],
-    'list.sh': '# no reboot\nls\n',
+    'list.sh': '# no reboot\nls ~/.ssh\naws ec2 describe-instances\n',
     'README.md': 'Never reboot.\n',
   };
   assert.equal(filesOf({}, changes), { status: 0, doubted: [], listed: ['a.yaml', 'a.yaml'] });
@@ -113,6 +133,15 @@ test('a deleted claim, a deleted controller, a new maintenance tool and a bump w
     'upgrade.yaml': plan('v1.30.5+k3s1'),
   };
   assert.equal([...new Set(filesOf(base, changes).doubted)], Object.keys(changes));
+});
+
+test('a further source of an Application is judged by its objects, unless another source changes its revision', () => {
+  const from = (targetRevision: string, ...paths: string[]) => ({
+    'app.yaml': application(undefined, { sources: paths.map((path) => ({ repoURL: 'https://example.com/own', path, targetRevision })) }),
+  });
+  const base = { ...from('HEAD', 'a'), 'a/a.yaml': settings('a', 'a'), 'b/b.yaml': settings('b', 'b') };
+  assert.equal(filesOf(base, from('HEAD', 'a', 'b')).doubted, []);
+  assert.equal(filesOf(base, from('v2', 'a', 'b')).doubted, ['app.yaml']);
 });
 
 const collected = (day: string) =>

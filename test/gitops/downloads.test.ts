@@ -5,7 +5,8 @@ import * as assert from 'uvu/assert';
 import { requiresPrograms } from '../requires.js';
 import { CHART, release } from './chart.js';
 import { bumpWithFault, deployedFrom, remoteDiff, serveVersions, SOURCES } from './faulty-servers.js';
-import { object } from './pull-request.js';
+import { application, fluxKustomization } from './prepared.js';
+import { deployment, object, texts } from './pull-request.js';
 
 const test = suite('gitops: downloads');
 const withTools = requiresPrograms(test, 'helm', 'kustomize', 'tar');
@@ -46,6 +47,35 @@ withServer('an unchanged release is downloaded if its values name what the chang
   assert.match(
     (await remoteDiff(base, { 'settings.yaml': undefined })).output,
     /error ConfigMap shop\/settings is deleted, but Deployment/,
+  );
+});
+
+withServer('a bump of Kubernetes downloads only the charts of its own cluster', async ({ host, requests }) => {
+  const plan = (version) => ({
+    'clusters/east/upgrade.yaml': object('upgrade.cattle.io/v1', 'Plan', 'all', { upgrade: { image: 'rancher/k3s-upgrade' }, version }),
+  });
+  const east = texts(deployedFrom('http', host, '1.0.0'), 'clusters/east/');
+  const west = texts(deployedFrom('http', host, '2.0.0'), 'clusters/west/');
+  await remoteDiff({ ...east, ...west, ...plan('v1.30.4+k3s1') }, plan('v1.30.5+k3s1'));
+  assert.match(JSON.stringify(requests), '1.0.0');
+  assert.not.match(JSON.stringify(requests), '2.0.0');
+});
+
+withServer('a remote file is downloaded for a change of a manifest that is listed after it', async ({ host }) => {
+  const configMapGenerator = [{ name: 'page', files: [`page=http://${host}/1.0.0.yaml`] }];
+  const base = {
+    'clusters/prod/web.yaml': fluxKustomization('web'),
+    'apps/web/kustomization.yaml': { configMapGenerator, resources: ['web.yaml'] },
+    'apps/web/web.yaml': deployment(2),
+  };
+  assert.match((await remoteDiff(base, { 'apps/web/web.yaml': deployment(3) })).output, 'replicas 2 to 3');
+});
+
+withServer('the name of a chart is not added to an OCI address that ends with it', async ({ host }) => {
+  const app = application({ repoURL: `oci://${host}/charts/web`, chart: 'web', targetRevision: '9.0.0' });
+  assert.match(
+    (await remoteDiff({ 'web.yaml': deployment(2) }, { 'app.yaml': app })).output,
+    `chart web 9.0.0 of oci://${host}/charts could not`,
   );
 });
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, readFileSync } from 'node:fs';
+import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { suite } from 'uvu';
@@ -37,6 +37,7 @@ function run(shell: string, script: string, variables: Record<string, unknown>, 
   const env = { ...Object.fromEntries(defaults), PATH: `${folder}/.bin:${process.env['PATH']}`, ...more };
   return {
     ...spawnSync(shell, ['-e', '-c', script], { cwd: folder, env, encoding: 'utf8' }),
+    folder,
     read: (file: string) => readFileSync(join(folder, file), 'utf8'),
   };
 }
@@ -55,7 +56,7 @@ test('the inputs of the GitLab template follow the rules of GitLab', () => {
 });
 
 withShell('the GitLab job simulates a change of manifests', () => {
-  const { status, stdout, stderr, read } = run('sh', job.script.join('\n'), job.variables, spec.inputs, {
+  const { status, stdout, stderr, read, folder } = run('sh', job.script.join('\n'), job.variables, spec.inputs, {
     CI_MERGE_REQUEST_DIFF_BASE_SHA: 'HEAD',
   });
   assert.is(status, 1, stdout + stderr);
@@ -63,6 +64,7 @@ withShell('the GitLab job simulates a change of manifests', () => {
   assert.equal(read('premortem.md').match(/<!-- premortem.*/g), ['<!-- premortem diff -->']);
   for (const file of ['premortem.xml', 'premortem.html']) assert.match(read(file), BLOCKS);
   assert.match(read('gl-code-quality-report.json'), BLOCKS);
+  assert.match(readdirSync(join(folder, '.premortem-cache'), { recursive: true }).join(), /^\d+,\d+\/builds$/);
 });
 
 withShell('the GitLab job reports a missing premortem package, and never fetches one from a registry', () => {

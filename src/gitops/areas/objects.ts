@@ -38,6 +38,8 @@ const areaMatching = (patterns: AreaPatterns, text: string): Area | undefined =>
 /** The area that a changed field touches, in an object that has none itself. */
 export function areaOfField(object: DesiredObject, path: readonly string[]): Area | undefined {
   if (path[0] !== 'spec' && path[0] !== 'metadata') return undefined;
+  // A preference keeps no pod from being scheduled.
+  if (path.includes('preferredDuringSchedulingIgnoredDuringExecution')) return undefined;
   const kind = kindOf(object);
   if (kind === 'CustomResourceDefinition') return path[1] === 'conversion' ? 'admission' : undefined;
   const isExposure = path[0] === 'spec' ? path[1] !== 'ports' : path[1] === 'annotations' && areaNamedIn(path[2] ?? '') !== undefined;
@@ -73,6 +75,12 @@ const routeKinds = lazy(() => [...fromAddons(({ routes }) => routes), ...fromPla
 const isRoute = (kind: string, group: string): boolean =>
   (/^Ingress$|Route$/.test(kind) && !isCustomGroup(group)) || routeKinds().some((route) => route.kind === kind && route.group === group);
 
+/** A policy of the Gateway API affects only its targets. */
+function isPolicyOfRoutes({ value }: DesiredObject): boolean {
+  const targets = ['targetRef', 'targetRefs', 'targetSelectors'].flatMap((key) => valueAt(value.spec, key) ?? []);
+  return targets.length > 0 && targets.every((target) => textAt(target, 'kind')?.endsWith('Route'));
+}
+
 /** A Gateway that admits only the routes of its own namespace is as much a part of an application as an Ingress. */
 const isPrivateGateway = (object: DesiredObject): boolean =>
   isKind(object, 'gateway.networking.k8s.io', 'Gateway') &&
@@ -86,7 +94,7 @@ function areaOfKind(object: DesiredObject): Area | 'application' | undefined {
     const defined = textAt(object.value, 'spec.group') ?? '';
     return isCustomGroup(defined) ? areaOfGroup(defined) : 'control-plane';
   }
-  if (isRoute(kind, group)) return 'application';
+  if (isRoute(kind, group) || isPolicyOfRoutes(object)) return 'application';
   if (isPrivateGateway(object)) return undefined;
   const area = areaOfGroup(group) ?? areaMatching(KINDS, kind);
   // An unknown resource outside all namespaces may configure anything.

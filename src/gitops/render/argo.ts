@@ -39,7 +39,9 @@ function renderSource(context: RenderContext, application: DesiredObject, source
   const { place } = application;
   const [name, declared, url = ''] = ['chart', 'path', 'repoURL'].map((key) => textAt(source, key));
   if (name !== undefined) {
-    const chart = { name, repository: url.includes('://') ? url : `oci://${url}`, version: textAt(source, 'targetRevision') };
+    // With the scheme, the URL names the image itself.
+    const parent = url.startsWith('oci://') && posix.basename(url) === name ? posix.dirname(url) : url;
+    const chart = { name, repository: url.includes('://') ? parent : `oci://${url}`, version: textAt(source, 'targetRevision') };
     return renderRelease(context, releaseOf(context, application, source, chart));
   }
   if (declared === undefined && !source.plugin) return [];

@@ -43,5 +43,8 @@ export function snapshotBasisRemarks(change: RepositoryChange, after: Pick<Analy
   const names = [...new Set(edited.map(({ inventory }) => inventory.name))];
   const editsMore = [...change.changedFiles].some((file) => !observed.has(file));
   const ofEdits = `This change also edits the snapshot of ${firstOf(names, NAMED)}, and was judged against the edited one.`;
-  return [...(names.length > 0 && editsMore ? [ofEdits] : []), ...ageRemarks(used, collectionDays(after), today)];
+  const days = collectionDays(after);
+  const hasAge = (inventory: Inventory): boolean =>
+    inventory.files.some((file) => days.has(file)) || redeployed.some((one) => one.inventory.name === inventory.name && one.objects.length > 0);
+  return [...(names.length > 0 && editsMore ? [ofEdits] : []), ...ageRemarks(used.filter(hasAge), days, today)];
 }
