@@ -21,7 +21,7 @@ const names = readdirSync(join(root, 'examples'))
   .filter((name) => existsSync(join(root, 'examples', name, 'observed.yaml')))
   .sort();
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
-const model = readFileSync(join(root, 'docs/reference/results.md'), 'utf8');
+const model = readFileSync(join(root, 'docs/development/lab.md'), 'utf8');
 
 function replay(name: string): Report {
   const parsed = ['inventory.yaml', 'plan.yaml'].map((file) =>
@@ -47,7 +47,7 @@ test('there are at least eight incidents, and the docs give the right counts of 
     sum.reached += reached;
     sum.facts += facts.length;
     const row = model.split('\n').find((line) => line.startsWith(`| [${name}](../../examples/${name}) |`));
-    assert.ok(row, `docs/reference/results.md has no row for ${name}`);
+    assert.ok(row, `docs/development/lab.md has no row for ${name}`);
     assert.match(row, new RegExp(`\\| ${reached} of ${facts.length} \\|$`), `${name}: ${reached} of ${facts.length}`);
     assert.ok(existsSync(join(root, 'examples', name, 'README.md')), name);
   }
