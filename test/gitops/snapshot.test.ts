@@ -17,6 +17,8 @@ import {
   snapshotWithDnsOn,
 } from './pull-request.js';
 
+const UNDATED = 'The verdict rests on the snapshot of cluster (age unknown).';
+
 const test = suite('gitops: manifests over a snapshot');
 const cluster = { 'cluster.json': snapshot(), 'premortem.yaml': 'drills: [patch-in-batches]' };
 const manifests = { 'apps/web.yaml': deployment(2), 'apps/pdb.yaml': budget({ minAvailable: 1 }) };
@@ -111,7 +113,7 @@ test('harmless manifest changes cause no finding', () => {
     { 'apps/agent.yaml': { ...deployment(undefined, {}, 'agent'), kind: 'DaemonSet' } },
   ]) {
     const { status, findings, remarks } = diffOf({ ...('apps/dns.yaml' in change ? cluster : quickCluster), ...manifests }, change);
-    assert.equal([status, findings, remarks], [0, [], ''], JSON.stringify(change));
+    assert.equal([status, findings, remarks.replace(UNDATED, '')], [0, [], ''], JSON.stringify(change));
   }
 });
 
@@ -142,7 +144,7 @@ test('Helm values that pin CoreDNS to the control plane cause a DNS outage, with
     const result = diffOf(base, { 'apps/hr.yaml': release(pinned) });
     assert.is(result.status, 1);
     assert.match(result.lineOf('outage/dns-resolution'), /^apps\/hr\.yaml/);
-    assert.is(result.remarks, '');
+    assert.is(result.remarks.replace(UNDATED, ''), '');
   }
 });
 

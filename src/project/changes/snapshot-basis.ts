@@ -45,6 +45,7 @@ export function snapshotBasisRemarks(change: RepositoryChange, after: Pick<Analy
   const ofEdits = `This change also edits the snapshot of ${firstOf(names, NAMED)}, and was judged against the edited one.`;
   const days = collectionDays(after);
   const hasAge = (inventory: Inventory): boolean =>
-    inventory.files.some((file) => days.has(file)) || redeployed.some((one) => one.inventory.name === inventory.name && one.objects.length > 0);
+    inventory.files.some((file) => days.has(file)) ||
+    redeployed.some((one) => one.inventory.name === inventory.name && one.objects.length > 0);
   return [...(names.length > 0 && editsMore ? [ofEdits] : []), ...ageRemarks(used.filter(hasAge), days, today)];
 }

@@ -28,7 +28,7 @@ import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
 import { digestOfProgram, findProgram, isScript, searchPath } from './programs.js';
-import { openSharedBuilds } from './shared-builds.js';
+import { openSharedBuilds, type SharedBuilds } from './shared-builds.js';
 import { openRenderCache } from './render-cache.js';
 import type { RenderOptions } from '../../model/options.js';
 import { isOfRemoteBase, retrying } from './retry.js';
@@ -56,7 +56,7 @@ export class InstalledTools implements Tools {
   /** The runs that have been started, as functions that wait for their objects. */
   private readonly running = new Map<string, () => readonly Json[]>();
   private readonly cache = lazy(() => openRenderCache('renders'));
-  private readonly sharedCache = lazy(openSharedBuilds);
+  private sharedCache: SharedBuilds | undefined;
   /** The local builds of kustomize that the shared cache lacks. A chart may be private, or generate keys. */
   private readonly unshared = new Map<string, StagedFiles>();
   private runner: ProcessRunner | undefined;
@@ -87,7 +87,7 @@ export class InstalledTools implements Tools {
     // A remote base is no part of the digest. The files of a downloaded chart are.
     const mayDownload = files.has(READS_REMOTE);
     const cache = mayDownload ? undefined : this.cache();
-    const sharedCache = mayDownload || args[0] === 'template' ? undefined : this.sharedCache();
+    const sharedCache = mayDownload || args[0] === 'template' ? undefined : (this.sharedCache ??= openSharedBuilds());
     const shared = sharedCache?.read(digest, files);
     if (sharedCache && !shared) this.unshared.set(digest, new Map(files));
     const kept = shared ?? cache?.read(digest);
@@ -113,7 +113,7 @@ export class InstalledTools implements Tools {
   shareBuilds(): void {
     for (const [digest, files] of this.unshared) {
       const objects = this.results.get(digest);
-      if (objects && !(objects instanceof RenderError)) this.sharedCache()?.write(digest, files, objects);
+      if (objects && !(objects instanceof RenderError)) this.sharedCache?.write(digest, files, objects);
     }
   }
 
