@@ -17,7 +17,7 @@ import {
   snapshotWithDnsOn,
 } from './pull-request.js';
 
-const UNDATED = 'The verdict rests on the snapshot of cluster (age unknown).';
+const UNDATED = /^The verdict rests on the snapshot of \w+ \(age unknown\)\.\n?/;
 
 const test = suite('gitops: manifests over a snapshot');
 const cluster = { 'cluster.json': snapshot(), 'premortem.yaml': 'drills: [patch-in-batches]' };
@@ -113,7 +113,8 @@ test('harmless manifest changes cause no finding', () => {
     { 'apps/agent.yaml': { ...deployment(undefined, {}, 'agent'), kind: 'DaemonSet' } },
   ]) {
     const { status, findings, remarks } = diffOf({ ...('apps/dns.yaml' in change ? cluster : quickCluster), ...manifests }, change);
-    assert.equal([status, findings, remarks.replace(UNDATED, '')], [0, [], ''], JSON.stringify(change));
+    const unjudged = 'apps/dns.yaml' in change ? 'Not judged: apps/dns.yaml (Deployment: what it does to the cluster).' : '';
+    assert.equal([status, findings, remarks.replace(UNDATED, '')], [0, [], unjudged], JSON.stringify(change));
   }
 });
 
