@@ -2,15 +2,12 @@ import { hash } from 'node:crypto';
 import { cached } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../input/read/desired-object.js';
-import { isApplicationSet } from './render/application-set.js';
-import { isApplication } from './render/argo.js';
+import { isApplication, isFluxKustomization, isDeployer } from './deployer-kinds.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
 import { emptyRecords, type Gap, type RenderContext, type Rendering, type StagedBuild, startOf } from './render/context.js';
 import type { DeployedObject, Deployer } from './delivery.js';
 import { fieldsOf } from './fields.js';
-import { isFluxKustomization, withoutVariableNames } from './render/flux.js';
-import { isHelmRelease } from './render/helm-release.js';
-import { isHelmChart } from './render/helm-controller.js';
+import { withoutVariableNames } from './render/flux.js';
 import { deliveryOf, policyOf } from './policies.js';
 import { isSameOn, type Lookup, ProviderIndex, type Staged } from './postponed.js';
 import { renderUnit } from './render/render-unit.js';
@@ -48,9 +45,6 @@ type Capabilities = (target: string) => Pick<RenderContext, 'kubernetesVersion' 
 interface Postponed extends Task {
   readonly sources: BuildSources;
 }
-
-export const isDeployer = (object: DesiredObject): boolean =>
-  isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isHelmChart(object);
 
 /** Renders units and follows the Flux and Argo CD objects in them, as their controllers would. */
 export class Deployments {

@@ -1,9 +1,9 @@
 /** Names the changes to Flux and Argo CD objects whose effect the repository does not show, such as another source revision. */
+import { sourcesOf, isApplication } from './deployer-kinds.js';
 import { groupBy } from '../model/collections.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { changedValues } from './desired/values.js';
 import { isEqual, type Json, omit, recordAt } from '../model/values.js';
-import { isApplication, sourcesOf } from './render/argo.js';
 import { fieldsOf } from './fields.js';
 
 export const isFluxSource = (object: DesiredObject): boolean => apiGroupOf(object) === 'source.toolkit.fluxcd.io';

@@ -5,8 +5,9 @@ import { lazyRegex } from '../model/regex.js';
 import { fromPlatforms } from '../kubernetes/platforms/names.js';
 import { type DesiredObject, isKind, isWorkload, keyOf, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { isEqual, textAt } from '../model/values.js';
+import { isDeployer } from './deployer-kinds.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
-import { type Deployments, isDeployer } from './deploy.js';
+import type { Deployments } from './deploy.js';
 import { type Relation, relationsOf } from './object-relations.js';
 import { SHARED } from './repository.js';
 

@@ -3,12 +3,13 @@ import type { Place } from '../model/place.js';
 import { valueAt } from '../model/values.js';
 import type { DeployedObject } from './delivery.js';
 import type { DesiredObject } from '../input/read/desired-object.js';
-import { isApplicationSet, renderApplicationSet } from './render/application-set.js';
-import { isApplication, renderApplication } from './render/argo.js';
+import { isApplicationSet, isApplication, isHelmChart, isHelmRelease } from './deployer-kinds.js';
+import { renderApplicationSet } from './render/application-set.js';
+import { renderApplication } from './render/argo.js';
 import type { Gap, RenderContext } from './render/context.js';
 import { renderFluxKustomization } from './render/flux.js';
-import { isHelmChart, renderHelmChart } from './render/helm-controller.js';
-import { isHelmRelease, renderHelmRelease } from './render/helm-release.js';
+import { renderHelmChart } from './render/helm-controller.js';
+import { renderHelmRelease } from './render/helm-release.js';
 import { LocalFailure, NotDownloaded, NoTimeLeft, RenderError, type Tools, Unchecked } from './render/tools.js';
 
 export interface Location {

@@ -10,6 +10,7 @@ import { isEqual, textAt, valueAt, type Json, recordOf, isRecord } from '../mode
 import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object.js';
 import { significantContent } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
+import { isDeployer } from './deployer-kinds.js';
 import { storedChanges } from './merge/sides.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy } from '../model/collections.js';
@@ -20,7 +21,7 @@ import { whyBalancerIsUnjudged } from './balancers/workloads.js';
 import { changedPlace } from './blame.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
-import { isDeployer, type OwnedGap } from './deploy.js';
+import type { OwnedGap } from './deploy.js';
 import { changedExternalFields, externalChange, isFluxSource } from './external-changes.js';
 import { deploysInfrastructure } from './areas/cluster.js';
 import { deliversOnlyApplication, editsOnlyApplication, whyPartIsUnjudged } from './areas/edits.js';

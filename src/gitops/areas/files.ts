@@ -3,7 +3,7 @@ import { objectsIn } from '../../input/read/desired-object.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { lazyRegexWith } from '../../model/regex.js';
 import { registered } from '../../model/registry.js';
-import { isDeployer } from '../deploy.js';
+import { isDeployer } from '../deployer-kinds.js';
 import { isFluxSource } from '../external-changes.js';
 import type { Tree } from '../tree.js';
 import { areaNamedIn } from './names.js';

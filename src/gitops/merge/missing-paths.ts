@@ -1,4 +1,5 @@
 /** Kustomizations and Applications whose source is known to be this repository, and whose path the head does not have. */
+import { sourcesOf, isApplication } from '../deployer-kinds.js';
 import type { Finding } from '../../model/finding.js';
 import { textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
@@ -6,7 +7,6 @@ import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { OwnedGap } from '../deploy.js';
 import { type DesiredObject, namespaceOf } from '../../input/read/desired-object.js';
-import { isApplication, sourcesOf } from '../render/argo.js';
 import { shortName } from './sides.js';
 
 const isMissingPath = ({ reason }: OwnedGap): boolean => reason === 'its source path is not in this repository';

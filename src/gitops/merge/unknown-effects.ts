@@ -4,8 +4,9 @@ import type { UnknownEffect } from '../../model/merge.js';
 import { isEqual, textAt } from '../../model/values.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { ClusterChange } from '../clusters.js';
-import { isDeployer, type OwnedGap } from '../deploy.js';
+import type { OwnedGap } from '../deploy.js';
 import { type DesiredObject, kindOf, nameOf } from '../../input/read/desired-object.js';
+import { isDeployer } from '../deployer-kinds.js';
 import { externalChange, isFluxSource } from '../external-changes.js';
 import { shortName, storedChanges } from './sides.js';
 

@@ -1,5 +1,6 @@
 /** Argo CD ApplicationSets (argoproj/argo-cd `docs/operator-manual/applicationset`). */
-import { type DesiredObject, generatedPlace, isKind } from '../../input/read/desired-object.js';
+import { sourcesOf } from '../deployer-kinds.js';
+import { type DesiredObject, generatedPlace } from '../../input/read/desired-object.js';
 import { mapStrings, mergeValues } from '../desired/values.js';
 import { fieldOf, isRecord, type Json, listAt, omit, pick, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
@@ -9,9 +10,6 @@ import { EVERY_CLUSTER, EXCEPTIONS, existsOnlyElsewhere, LISTED_AS } from './gen
 import { expand } from './generators/expand.js';
 import { generateParameters, hasClusters, type GeneratorScope } from './generators/generate.js';
 import { fill, NotExpanded } from './generators/parameters.js';
-import { sourcesOf } from './argo.js';
-
-export const isApplicationSet = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'ApplicationSet');
 
 interface Filled {
   readonly parameters: Json;

@@ -1,9 +1,10 @@
 /** Argo CD Applications. */
+import { sourcesOf } from '../deployer-kinds.js';
 import { posix } from 'node:path';
-import { type DesiredObject, isKind, nameOf, withDefaultNamespace } from '../../input/read/desired-object.js';
+import { type DesiredObject, nameOf, withDefaultNamespace } from '../../input/read/desired-object.js';
 import { matchesGlob } from '../../source/glob.js';
 import { mergeValues } from '../desired/values.js';
-import { isRecord, type Json, listAt, omit, pick, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
+import { type Json, listAt, omit, pick, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { releaseOf } from './argo-helm.js';
 import { type RenderContext, skip } from './context.js';
 import { fieldsOf } from '../fields.js';
@@ -13,19 +14,10 @@ import { componentsAt, renderResources } from './kustomize.js';
 import { RenderError, unlessRefused } from './tools.js';
 import { joinPath } from '../tree.js';
 
-export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
-
 /** The cluster that an Application deploys to, unless it is the one that Argo CD runs in. */
 export function destinationOf({ value }: DesiredObject): string | undefined {
   const destination = textAt(value, 'spec.destination.name') ?? textAt(value, 'spec.destination.server')?.replace(/^https?:\/\/|\/$/g, '');
   return destination === 'in-cluster' || destination?.startsWith('kubernetes.default') ? undefined : destination;
-}
-
-export function sourcesOf({ value }: DesiredObject): Json[] {
-  const sources = listAt(value, 'spec.sources');
-  return (sources.length > 0 ? sources : [valueAt(value, 'spec.sourceHydrator.drySource') ?? valueAt(value, 'spec.source')]).filter(
-    isRecord,
-  );
 }
 
 export function renderApplication(context: RenderContext, application: DesiredObject): DesiredObject[] {

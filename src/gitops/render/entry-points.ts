@@ -1,16 +1,15 @@
 /** The units that Flux or Argo CD is bootstrapped from: they deploy other paths, and nothing else deploys them. */
+import { sourcesOf, isApplicationSet } from '../deployer-kinds.js';
 import { posix } from 'node:path';
 import { groupBy } from '../../model/collections.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
 import type { DesiredObject } from '../../input/read/desired-object.js';
 import { isBelow, joinPath, type Tree } from '../tree.js';
-import { sourcesOf } from './argo.js';
 import { emptyRecords } from './context.js';
 import { renderUnit } from './render-unit.js';
 import { type Tools, unlessFailing } from './tools.js';
 import { deployersIn, deploysOwnFolder, deploysPaths, referencesOf, type Unit } from './units.js';
-import { isApplicationSet } from './application-set.js';
 import { textsIn } from '../desired/values.js';
 
 interface Candidate {

@@ -1,6 +1,7 @@
 /** Flux Kustomizations. */
 import { posix } from 'node:path';
-import { apiGroupOf, type DesiredObject, isKind, keyOf, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { isFluxKustomization } from '../deployer-kinds.js';
 import { mapStrings, mergeValues, scalarOf } from '../desired/values.js';
 import { hasContent, isEqual, type Json, listAt, pick, recordAt, textAt, valueAt } from '../../model/values.js';
 import { variableOverrides } from '../overrides/flux-variables.js';
@@ -10,8 +11,6 @@ import { componentsAt, renderResources, resourcesAt } from './kustomize.js';
 import { readableData } from './readable-data.js';
 import { sourceIgnore } from './source-ignore.js';
 import { isBelow, joinPath } from '../tree.js';
-
-export const isFluxKustomization = (object: DesiredObject): boolean => isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization');
 
 /** The object of the same cluster that a reference means. Its files count as inputs of the deployment. */
 export function resolveObject(

@@ -1,12 +1,10 @@
 /** The HelmCharts of k3s and RKE2 (k3s-io/helm-controller `pkg/apis/helm.cattle.io/v1/types.go`). */
 import { posix } from 'node:path';
-import { type DesiredObject, isKind, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { type DesiredObject, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { recordAt, textAt } from '../../model/values.js';
 import type { RenderContext } from './context.js';
 import { renderRelease } from './helm.js';
 import { parseValues } from './helm-values.js';
-
-export const isHelmChart = (object: DesiredObject): boolean => isKind(object, 'helm.cattle.io', 'HelmChart');
 
 export function renderHelmChart(context: RenderContext, object: DesiredObject): DesiredObject[] {
   const spec = recordAt(object.value, 'spec');

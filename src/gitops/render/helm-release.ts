@@ -1,7 +1,7 @@
 /** Flux HelmReleases (fluxcd/helm-controller `docs/spec/v2/helmreleases.md`). */
 import { hash } from 'node:crypto';
 import { posix } from 'node:path';
-import { type DesiredObject, isKind, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { type DesiredObject, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { mergeValues, setValue } from '../desired/values.js';
 import { type Json, listAt, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { secretScalars } from '../diff/secrecy.js';
@@ -13,8 +13,6 @@ import { joinPath } from '../tree.js';
 import { postRenderersOf } from './post-renderers.js';
 import { readableData } from './readable-data.js';
 import { LocalFailure } from './tools.js';
-
-export const isHelmRelease = (object: DesiredObject): boolean => isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease');
 
 /** The default name, `[TargetNamespace-]Name`, may exceed Helm's limit of 53 characters (helm-controller, `ShortenName`). */
 const shortened = (name: string): string => (name.length > 53 ? `${name.slice(0, 40)}-${hash('sha256', name).slice(0, 12)}` : name);

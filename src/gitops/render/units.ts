@@ -1,13 +1,11 @@
 import { posix } from 'node:path';
 import { isDocument } from '../../source/file-names.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
+import { isApplicationSet, isApplication, isFluxKustomization } from '../deployer-kinds.js';
 import { KNOWN_CHARTS } from '../desired/known-charts.js';
 import { type DesiredObject, nameOf } from '../../input/read/desired-object.js';
 import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import { isApplicationSet } from './application-set.js';
-import { isApplication } from './argo.js';
-import { isFluxKustomization } from './flux.js';
 import { plainObjects } from './kustomize.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 

@@ -1,8 +1,8 @@
 /** What an AppProject denies to one Application. */
+import { sourcesOf } from '../../deployer-kinds.js';
 import { isEqual, type Json, textAt, valueAt } from '../../../model/values.js';
 import type { DeployedObject } from '../../delivery.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf } from '../../../input/read/desired-object.js';
-import { sourcesOf } from '../../render/argo.js';
 import { isNamespacedKind } from '../surroundings.js';
 import { permitsDestination, permitsKind, permitsSource } from './project-limits.js';
 

@@ -100,7 +100,11 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
     const pods = effect.replicas === undefined ? selectWorkloads(effect.query, inventory).references : [];
     return [pods.length > 0 ? { action: 'gate', gate: 'pods-ready', pods } : { action: 'gate', gate: { command: text } }];
   }
-  const set = inventory && !inventory.objects?.size && policySettings(effects, inventory);
+  // With objects in the input, a patch stays a command, and is judged as an edit of its object.
+  const lacksObjects = !inventory?.objects?.size;
+  if (lacksObjects && effect?.kind === 'workloads' && effect.action === 'scale' && effect.query.references.length === 1)
+    return [{ action: 'scale', replicas: effect.replicas, workload: effect.query.references[0] }];
+  const set = inventory && lacksObjects && policySettings(effects, inventory);
   if (set) return [{ action: 'configure', set, duration: '1s' }];
   const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
   // An operator who types a command sees the machine go down and come back.

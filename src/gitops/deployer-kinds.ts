@@ -1,0 +1,23 @@
+/** The objects that deploy others. Judging an edit needs them, and must not load the renderers. */
+import { type DesiredObject, isKind } from '../input/read/desired-object.js';
+import { type Json, listAt, valueAt, isRecord } from '../model/values.js';
+
+export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
+
+export const isApplicationSet = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'ApplicationSet');
+
+export const isFluxKustomization = (object: DesiredObject): boolean => isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization');
+
+export const isHelmRelease = (object: DesiredObject): boolean => isKind(object, 'helm.toolkit.fluxcd.io', 'HelmRelease');
+
+export const isHelmChart = (object: DesiredObject): boolean => isKind(object, 'helm.cattle.io', 'HelmChart');
+
+export const isDeployer = (object: DesiredObject): boolean =>
+  isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isHelmChart(object);
+
+export function sourcesOf({ value }: DesiredObject): Json[] {
+  const sources = listAt(value, 'spec.sources');
+  return (sources.length > 0 ? sources : [valueAt(value, 'spec.sourceHydrator.drySource') ?? valueAt(value, 'spec.source')]).filter(
+    isRecord,
+  );
+}
