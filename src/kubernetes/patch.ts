@@ -24,7 +24,7 @@ const MERGE_KEYS: Readonly<Record<string, string>> = {
 /** The field that identifies an item of the list at a path such as `Service.spec.ports`. Undefined for a list that is replaced whole. */
 export function mergeKeyAt(path: string): string | undefined {
   if (path === 'Service.spec.ports') return 'port';
-  if (/ontainers\.ports$/.test(path)) return 'containerPort';
+  if (/\.(?:initC|c)ontainers\.ports$/.test(path)) return 'containerPort';
   return lookUp(MERGE_KEYS, path.slice(path.lastIndexOf('.') + 1));
 }
 

@@ -4,7 +4,7 @@ declare class PrivateMark {
 }
 
 /** A masked result is plain data, and no instance of a class. */
-interface MaskMark extends PrivateMark {}
+export interface MaskMark extends PrivateMark {}
 
 /** A result whose credentials are masked. Masking returns this type, and printing requires it. The mark exists only for the compiler. */
 export type Masked<T> = T & MaskMark;

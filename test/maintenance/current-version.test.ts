@@ -51,7 +51,9 @@ test('the rules find the same with an assumed version as with a stated one', () 
 });
 
 test('every format names the source, and only a kubelet counts as unknown', () => {
-  for (const format of FORMATS) assert.match(upgradable(dump(...NODES), '-f', format).stdout, /oldest\s+control-plane\s+kubelet/, format);
+  // Only a plan has a ticket.
+  for (const format of FORMATS.filter((name) => name !== 'ticket'))
+    assert.match(upgradable(dump(...NODES), '-f', format).stdout, 'oldest control-plane kubelet', format);
   assert.match(upgradable(dump(...NODES)).stdout, /^unknown +the input does not state the API server's version: v1\.33\.2/m);
   assert.match(upgradable(dump(...NODES, API_SERVER)).stdout, /^note +the input does not state the API server's version: v1\.34\.1/m);
 });

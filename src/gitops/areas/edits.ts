@@ -57,7 +57,7 @@ export function editsOnlyApplication(cluster: ClusterChange, key: string): boole
 }
 
 const portsOf = ({ value }: DesiredObject): string[] =>
-  listAt(value, 'spec.ports').map((port) => `${valueAt(port, 'port')}/${textAt(port, 'protocol') ?? 'TCP'}`);
+  listAt(value, 'spec.ports').map((port) => `${String(valueAt(port, 'port'))}/${textAt(port, 'protocol') ?? 'TCP'}`);
 
 /** What remains unknown when a part is started, stopped or deleted. For an application, the rollout is all that is judged. */
 export function whyPartIsUnjudged(cluster: ClusterChange, key: string): string | undefined {

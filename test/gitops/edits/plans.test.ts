@@ -45,7 +45,10 @@ const changePlan = (step) => {
 function judged(files, manifest?, apps = [web()]) {
   const all = { ...filesOf(apps), ...files, ...(manifest && { 'm/a.yaml': manifest }) };
   const { verdict, findings } = json(all, 'lint', Object.keys(files)[0], 'cluster.json');
-  return [verdict.code, ...findings.filter(({ rule }) => rule !== 'input/unknown').map(({ severity, rule, message }) => `${severity} ${rule}: ${message}`)].join('\n');
+  return [
+    verdict.code,
+    ...findings.filter(({ rule }) => rule !== 'input/unknown').map(({ severity, rule, message }) => `${severity} ${rule}: ${message}`),
+  ].join('\n');
 }
 const expect = (text, pattern) => assert.match(text, pattern, text);
 const PASSES = /^no-impact-predicted/;
@@ -164,7 +167,12 @@ test('what breaks a Service or is rejected is an error at its step', () => {
 });
 
 test('a Corefile in an applied folder is judged', () => {
-  const corefile = (text) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns', namespace: 'kube-system' }, data: { Corefile: text } });
+  const corefile = (text) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'coredns', namespace: 'kube-system' },
+    data: { Corefile: text },
+  });
   const old = '.:53 {\n  kubernetes cluster.local\n  forward . /etc/resolv.conf\n  cache 30\n}\n';
   const after = (text) => judged(script('kubectl apply -f m'), JSON.stringify(corefile(text)), [web(), [corefile(old)]]);
   expect(after(old.replace('30', '60')), PASSES);
@@ -173,8 +181,20 @@ test('a Corefile in an applied folder is judged', () => {
 
 test('a new webhook without a known backend, a Job and a deleted Service are doubts', () => {
   const webhook = (name) => {
-    const webhooks = [{ name: 'a.example.com', sideEffects: 'None', admissionReviewVersions: ['v1'], clientConfig: { service: { ...metadata, name, port: 80 } } }];
-    return JSON.stringify({ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration', metadata: { name: 'a' }, webhooks });
+    const webhooks = [
+      {
+        name: 'a.example.com',
+        sideEffects: 'None',
+        admissionReviewVersions: ['v1'],
+        clientConfig: { service: { ...metadata, name, port: 80 } },
+      },
+    ];
+    return JSON.stringify({
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
+      metadata: { name: 'a' },
+      webhooks,
+    });
   };
   expect(judged(script(APPLY), webhook('web')), PASSES);
   expect(judged(script(APPLY), webhook('missing')), DOUBT);

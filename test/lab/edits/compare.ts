@@ -12,7 +12,7 @@ const RULES = {
 };
 
 const harmsAmong = (findings) => findings.filter(({ severity, rule }) => severity !== 'info' && !rule.startsWith('input/'));
-const namesOf = (findings) => [...new Set(harmsAmong(findings).map(({ severity, rule }) => `${severity} ${rule}`))].sort();
+const namesOf = (findings) => [...new Set<string>(harmsAmong(findings).map(({ severity, rule }) => `${severity} ${rule}`))].sort();
 const ofManifests = (findings) => namesOf(findings.filter(({ rule }) => rule.startsWith('manifest/')));
 
 export function filesOfEdit({ edit, items, node }) {

@@ -14,7 +14,10 @@ import { list } from '../../../model/list.js';
  */
 export const apply: ActionHandler = {
   begin(world, step, batch, execution) {
-    if (step.edit) return void applyClusterEdit(world, step.edit);
+    if (step.edit) {
+      applyClusterEdit(world, step.edit);
+      return undefined;
+    }
     const isScaled = step.workload !== undefined && step.replicas !== undefined;
     if (isScaled) scale.begin(world, step, batch, execution);
     const listed = new Set([step.workload ?? [], step.affects?.workloads ?? []].flat());

@@ -143,7 +143,10 @@ export const rollout: ActionHandler = {
     }
     const { size, surges } = roundOf(world.before, facts, replicas);
     const turns = Math.ceil(pods.length / size);
-    if (step.followsEdit) return void rollOutEdit(world, step, pods, { size, surges });
+    if (step.followsEdit) {
+      rollOutEdit(world, step, pods, { size, surges });
+      return undefined;
+    }
     const ready = surges ? undefined : readyWithin(world, step, facts, turns);
     if (facts.kind === 'StatefulSet' && step.duration === undefined) {
       // In reverse ordinal order, each after the previous is Ready (kubernetes `pkg/controller/statefulset/stateful_set_control.go`,
