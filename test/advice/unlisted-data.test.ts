@@ -63,15 +63,20 @@ function withPorts(containers) {
   return drainable(filesOf([items]), 'worker-1');
 }
 
-test('only a known program makes a port a scraped one, or that of a sidecar', () => {
+test('only a known program makes a port a scraped one, or the first port that of a sidecar', () => {
   const on7979 = (image) => ({ name: 'http', image, ports: [{ containerPort: 7979 }] });
   assert.equal(
     ['external-dns:v1', 'shop:1'].map((image) => withPorts([on7979(image)]).result),
     ['safe', 'downtime'],
   );
   assert.equal(
-    ['configmap-reload:v1', 'shop:1'].map((image) => withPorts([MAIN, on7979(image)]).harms[0].atLeast === true),
+    ['configmap-reload:v1', 'shop:1'].map((image) => withPorts([on7979(image), MAIN]).harms[0].atLeast === true),
     [false, true],
+  );
+  // The probe of the main container counts if its port comes first.
+  assert.equal(
+    ['configmap-reload:v1', 'shop:1'].map((image) => withPorts([MAIN, on7979(image)]).harms[0].atLeast === true),
+    [false, false],
   );
 });
 

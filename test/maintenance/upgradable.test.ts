@@ -117,8 +117,13 @@ test('a minor of which only pre-releases are covered is unknown, and no topic is
   assert.equal([status, stdout.includes('UNKNOWN, THE VERSION DATA OF THE TARGET IS INCOMPLETE')], [1, true]);
 });
 
-test('every format of lint has the verdict or the finding, and none mentions a plan', () => {
-  for (const format of FORMATS) {
+test('only a plan has a ticket', () => {
+  const { status, stderr } = upgradable(cluster('v1.33.2'), '-f', 'ticket');
+  assert.equal([status, stderr.includes('--format cannot be "ticket"')], [2, true]);
+});
+
+test('every other format of lint has the verdict or the finding, and none mentions a plan', () => {
+  for (const format of FORMATS.filter((name) => name !== 'ticket')) {
     const { status, stdout } = upgradable(cluster('v1.33.2', { kubelet: 'v1.30.9' }), '-f', format);
     assert.equal(
       [format, status, stdout.includes('minor versions behind'), /NO VERDICT|plan steps/.test(stdout)],

@@ -167,7 +167,7 @@ test('lint and fix recommend the same fix and workaround for the incident ticket
     const printed = premortem([command, 'examples/master-reboot-ticket']).stdout.replace(/\s+/g, ' ');
     assert.match(printed, /Permanent fix[^:]*: (?:- )?set Action On Service Down to Reject on apiserver-vip/, command);
     assert.match(printed, 'tmsh modify ltm pool apiserver service-down-action reset', command);
-    assert.match(printed, /Workaround for this window[^:]*: (?:- )?move CoreDNS to workers before reboot-master-3/, command);
+    assert.match(printed, /Workaround for this window[^:]*: (?:- )?move CoreDNS to workers before `master-3重启`/, command);
   }
 });
 
