@@ -23,7 +23,7 @@ export const isScript = (file: string): boolean => shortTextOf(file).startsWith(
 
 const digests = new Map<string, string>();
 
-/** The same for each installation of a program, since a CI job installs its tools anew. */
+/** The same for each installation of a program, because each CI job reinstalls its tools. */
 export function digestOfProgram(file: string): string {
   const { size, ctimeMs } = statSync(file);
   const state = JSON.stringify([file, size, ctimeMs]);
