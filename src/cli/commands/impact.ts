@@ -1,5 +1,5 @@
 import '../../plugins/registry/all.js';
-import { readInputs } from '../../check.js';
+import { read } from '../../input/load/read.js';
 import { findImpacts } from '../../maintenance/impact.js';
 import type { Masked } from '../../model/masked.js';
 import { loadConfiguration } from '../../project/config/settings.js';
@@ -22,17 +22,17 @@ export async function run([object = '', ...paths]: readonly string[], values: Va
   const config = loadConfiguration(values.config);
   const progress = terminalProgress(values.quiet === true);
   const { parsed, problems } = discoverInputs(clusterPaths(paths, values, config), undefined, config, progress);
-  const read = readInputs(asFacts(parsed), {});
+  const inputs = read(asFacts(parsed), {});
   progress.end();
 
-  const sources = reportSources(parsed, read.sources, config.parsed(), []);
+  const sources = reportSources(parsed, inputs.sources, config.parsed(), []);
   const unreadable = [...problems, ...config.problems()];
-  printInputProblems([...unreadable, ...read.findings], sources, values.quiet ? 'error' : 'warning');
-  if (read.invalid || unreadable.length > 0) return 2;
+  printInputProblems([...unreadable, ...inputs.findings], sources, values.quiet ? 'error' : 'warning');
+  if (inputs.invalid || unreadable.length > 0) return 2;
 
-  const impacts = findImpacts(read.inventories, object, sources.mask);
+  const impacts = findImpacts(inputs.inventories, object, sources.mask);
   refuseOverwriting(values.output, inputPaths(parsed, config));
-  writeOutput(formatImpacts(impacts, sources, read.inventories.length, values), values.output);
+  writeOutput(formatImpacts(impacts, sources, inputs.inventories.length, values), values.output);
   return 0;
 }
 
