@@ -1,5 +1,6 @@
 /** The one shell parser. It produces syntax trees and words; nothing is ever executed. */
 import { type Command, forEachChild, parse, type Statement, type SyntaxNode, type Word, type WordPart } from 'unbash';
+import { memoizeRecent } from '../model/memoize.js';
 import type { Comment, Span, SyntaxProblem } from './source.js';
 
 export type * as Syntax from 'unbash';
@@ -69,6 +70,9 @@ export function parseShell(text: string): ShellScript {
   }
 }
 
+/** Several readers ask for the words of the same command. They do not keep its syntax tree, so they can share it. */
+const parseRecent = memoizeRecent(parseShell);
+
 /** The comments of a script. A `#` in a word or a here-document is none. */
 export function shellComments(text: string, { statements }: ShellScript = parseShell(text)): Comment[] {
   const isText = new Uint8Array(text.length);
@@ -94,7 +98,7 @@ export const isOutputFile = (operator: string, target: string): boolean =>
   operator.includes('>') && !/^\/dev\/(?:null|stdout|stderr|tty)$/.test(target) && !(operator === '>&' && /^[\d-]+$/.test(target));
 
 /** Every program call in a text, substitutions included. Control flow is ignored, and every expansion is an unknown value. */
-export function simpleCommands(text: string, { statements }: ShellScript = parseShell(text)): (SimpleCommand & { readonly span: Span })[] {
+export function simpleCommands(text: string, { statements }: ShellScript = parseRecent(text)): (SimpleCommand & { readonly span: Span })[] {
   const commands: Command[] = [];
   for (const statement of statements) visitShell(statement, (node) => void (node.type === 'Command' && node.name && commands.push(node)));
   return commands.map(({ name, args, prefix, redirects, pos, end }) => ({

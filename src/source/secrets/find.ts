@@ -15,13 +15,15 @@ export interface Found {
 
 export const TEXT: Dialect = { syntax: 'text' };
 
-/** Takes time in proportion to the length of the text, whatever it contains. */
-export function findSecrets(text: string, dialect: Dialect): Found {
+/** Takes time in proportion to the length of the text, whatever it contains. Pass several dialects if that of the text is unknown. */
+export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
   const spans: Span[] = [];
   const variables: string[] = [];
-  const finders = [namedValues(text, dialect), sentenceValues(text), optionValues(text), promptAnswers(text), shapedValues(text)];
-  if (dialect.syntax === 'text' && text.includes('\n')) finders.push(columnValues(text));
-  if (dialect.syntax === 'text') finders.push(randomWords(text));
+  const isText = dialects.some(({ syntax }) => syntax === 'text');
+  const named = dialects.map((dialect) => namedValues(text, dialect));
+  const finders = [...named, sentenceValues(text), optionValues(text), promptAnswers(text), shapedValues(text)];
+  if (isText && text.includes('\n')) finders.push(columnValues(text));
+  if (isText) finders.push(randomWords(text));
   for (const finder of finders)
     for (const { start, end } of finder) {
       const value = text.slice(start, end);

@@ -60,7 +60,7 @@ export function* optionValues(text: string): Generator<Span> {
       const value = valueAt(text, match.index + match[0].length - match[1]!.length + key.index + key[0].length);
       if (value?.isQuoted) yield value;
     }
-  for (const prefix of prefixPatterns())
+  for (const prefix of prefixPatterns().filter((pattern) => text.search(pattern) >= 0))
     for (const match of text.matchAll(prefix)) {
       const value = valueAt(text, match.index + match[0].length);
       if (value && (value.isQuoted || text[value.start] !== '-')) yield value;

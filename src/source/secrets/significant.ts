@@ -21,13 +21,13 @@ function withoutManifestSecrets(text: string): string {
 }
 
 /** The tasks of a playbook share most of their arguments and templates. */
-const MAX_CACHED = 5000;
+const MAX_CACHED = 50_000;
 
 /** A text without comment lines, blank lines and the credentials that it shows. Even the length of a credential is gone. */
 export const significantText = memoizeRecent((text): string => {
   const lines = text.split(/\r?\n/).filter((line) => !COMMENT_OR_BLANK.test(line));
   const code = withoutManifestSecrets(lines.join('\n'));
-  const spans = [...findSecrets(code, TEXT).spans, ...findSecrets(code, { syntax: 'data' }).spans];
+  const { spans } = findSecrets(code, TEXT, { syntax: 'data' });
   return maskSpans(code, spans).replaceAll(/\*{2,}/g, '**');
 }, MAX_CACHED);
 

@@ -1,7 +1,8 @@
 /** Tracks the disruptive tasks that tags or variables skip on every host, and says which `--var` would run them. */
+import { memoizePerKey } from '../../../model/memoize.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { distributionNames, fromPlatforms } from '../../../kubernetes/platforms/names.js';
-import type { FileSpan } from '../runbook.js';
+import type { FileSpan, RepositoryFiles } from '../runbook.js';
 import { joinPath } from './documents.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
@@ -51,6 +52,17 @@ function changesNode({ module, args }: Task): boolean {
   return (isCommand && changesNodePattern().test(text)) || (nodeUnitPattern().test(text) && /\b(?:restart|stop)/.test(text));
 }
 
+const searchTaskFile = memoizePerKey(
+  (files: RepositoryFiles, file: string): { length: number; isDisruptive: boolean; includes: string[] } => {
+    const lines = (files.read(file) ?? '').split('\n').filter((line) => line.length < 1000 && !/^[ -]*(?:#|name:|msg:)/.test(line));
+    return {
+      length: lines.length,
+      isDisruptive: lines.some((line) => DISRUPTIVE_LINE.test(line) || changesNodePattern().test(line)),
+      includes: lines.flatMap((line) => /(?:_tasks|file|include): *['"]?([\w./-]+\.ya?ml)/.exec(line)?.[1] ?? []),
+    };
+  },
+);
+
 /** The files of an include that does not run are only searched, because they need not be valid. */
 function includesDisruption(task: Task, scope: TaskScope, target: Target): boolean {
   const { files } = scope.batch.run.context;
@@ -62,11 +74,10 @@ function includesDisruption(task: Task, scope: TaskScope, target: Target): boole
       : ['yml', 'yaml'].map((extension) => `${role}/tasks/${textOf(args['tasks_from'] ?? 'main').replace(/\.ya?ml$/, '')}.${extension}`),
   );
   for (const file of pending) {
-    const lines = (files.read(file) ?? '').split('\n').filter((line) => line.length < 1000 && !/^[ -]*(?:#|name:|msg:)/.test(line));
-    scope.batch.run.context.spend(task.at, lines.length / 20);
-    if (lines.some((line) => DISRUPTIVE_LINE.test(line) || changesNodePattern().test(line))) return true;
-    for (const name of lines.flatMap((line) => /(?:_tasks|file|include): *['"]?([\w./-]+\.ya?ml)/.exec(line)?.[1] ?? []))
-      if (pending.size < MAX_FILES) pending.add(joinPath(dirName(file), name));
+    const { length, isDisruptive, includes } = searchTaskFile(files, file);
+    scope.batch.run.context.spend(task.at, length / 20);
+    if (isDisruptive) return true;
+    for (const name of includes) if (pending.size < MAX_FILES) pending.add(joinPath(dirName(file), name));
   }
   return false;
 }

@@ -1,4 +1,5 @@
 /** The syntax of a task: its module, arguments and keywords. */
+import { memoizePerKey } from '../../../model/memoize.js';
 import { type FileSpan, RunbookError } from '../runbook.js';
 import { child, type Located, spanOf } from './documents.js';
 import { type Environment, render } from './jinja/evaluate.js';
@@ -46,7 +47,7 @@ function directiveOf(node: Located, module: FileSpan): string | undefined {
   })?.text;
 }
 
-export function parseTask(node: Located): Task {
+function readTask(node: Located): Task {
   const fields = mappingOf(node.value);
   const [key, other] = Object.keys(fields).filter((name) => !KEYWORDS.has(name) && !name.startsWith('with_'));
   if (key === undefined) throw new RunbookError(spanOf(node), 'expected a task with a module');
@@ -64,6 +65,17 @@ export function parseTask(node: Located): Task {
     module: module.includes('pkg_mgr') ? 'package' : shortName(module),
     fields: { ...fields, ...delegation, args: { ...mappingOf(fields['args']), ...named } },
   };
+}
+
+const taskIn = memoizePerKey(
+  (_source: Located['source'], node: Located): Task => readTask(node),
+  ({ pointer }) => pointer,
+);
+
+/** Each batch reads the same tasks. Each gets a copy, because failures and jobs tell the runs of a task apart by identity. */
+export function parseTask(node: Located): Task {
+  const task = taskIn(node.source, node);
+  return { ...task, at: { ...task.at } };
 }
 
 /** Rendered arguments. A free-form argument has the name `_raw`. */

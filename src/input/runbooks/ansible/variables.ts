@@ -1,12 +1,12 @@
 /** Resolves variables in the precedence order of ansible-core's vars/manager.py. */
-import { memoizePerKey } from '../../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { isList, lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
 import { unknownValue } from '../../../source/shell.js';
 import { resolveHost } from '../hosts.js';
 import type { FileSpan } from '../runbook.js';
 import { markVariable } from '../secrets.js';
-import { joinPath, merge } from './documents.js';
+import { cached, joinPath, merge } from './documents.js';
 import { factOf } from './facts.js';
 import { asInput, asList, attributeOf, withAttributes } from './inputs.js';
 import { isLocalhost, matchHosts } from './inventory.js';
@@ -52,27 +52,35 @@ export function inventoryLayers({ inventory, documents }: Project, folder: strin
   ];
 }
 
-/** All tasks of a role see the same roles, so their defaults and variables are merged once. */
-const roleLayers = memoizePerKey(
-  ({ roleVariables }: Batch['run'], roles: readonly string[]): Record<'defaults' | 'variables', Mapping> => {
+/** Finds the layer that decides the value of a variable. */
+type LayerSearch = (name: string) => Mapping | undefined;
+
+const lastDefining = (layers: readonly Mapping[], name: string): Mapping | undefined =>
+  layers.findLast((layer) => Object.hasOwn(layer, name));
+const searchIn = memoize((layers: readonly Mapping[]): LayerSearch => cached((name) => lastDefining(layers, name)));
+
+const searchesOfRoles = memoizePerKey(
+  ({ roleVariables }: Batch['run'], roles: readonly string[]): Record<'defaults' | 'variables', LayerSearch> => {
     const all = roles.map(roleVariables);
-    return { defaults: merge(all.map((role) => role.defaults)), variables: merge(all.map((role) => role.variables)) };
+    return { defaults: searchIn(all.map((role) => role.defaults)), variables: searchIn(all.map((role) => role.variables)) };
   },
   (roles) => roles.join('\n'),
 );
 
-/** The layers that facts override, in rising precedence. */
-function lowerLayers({ batch, roles, variables }: TaskScope, host: string): Mapping[] {
-  const visible = roleLayers(batch.run, [...batch.publicRoles, ...roles]);
-  return [
-    visible.defaults,
-    ...hostLayers(batch, host),
-    ...batch.variables,
-    ...(batch.variableFiles.get(host) ?? []),
-    visible.variables,
-    ...variables,
-    ...batch.run.host(host).included,
-  ];
+/** All tasks of a role share their list of roles, which belongs to one batch. The public roles of a batch only grow. */
+const visibleRoles = memoizePerKey(
+  (roles: readonly string[], { run, publicRoles }: Batch) => searchesOfRoles(run, [...publicRoles, ...roles]),
+  ({ publicRoles }) => publicRoles.size,
+);
+
+/** Searches the layers that facts override, as they are at this moment. */
+function lowerLayers({ batch, roles, variables }: TaskScope, host: string): LayerSearch {
+  const ofRoles = visibleRoles(roles, batch);
+  const ofTasks = [...variables, ...batch.run.host(host).included];
+  const ofPlay = [...batch.variables, ...(batch.variableFiles.get(host) ?? [])];
+  const inInventory = searchIn(hostLayers(batch, host));
+  return (name) =>
+    lastDefining(ofTasks, name) ?? ofRoles.variables(name) ?? lastDefining(ofPlay, name) ?? inInventory(name) ?? ofRoles.defaults(name);
 }
 
 function hostLayers(batch: Batch, host: string): readonly Mapping[] {
@@ -161,7 +169,7 @@ export function environmentOf(scope: TaskScope, { host, loopVariables }: Target,
   const { batch } = scope;
   const { run } = batch;
   const values = new Map(Object.entries(loopVariables));
-  let layers: Mapping[] | undefined;
+  let searchLower: LayerSearch | undefined;
   const variablesOf = (other: string): unknown => {
     if (depth >= MAX_HOSTVARS_DEPTH) return unknownValue('hostvars');
     const outsidePlay = emptyScope({ ...batch, variables: [], variableFiles: new Map(), publicRoles: new Set() });
@@ -173,9 +181,8 @@ export function environmentOf(scope: TaskScope, { host, loopVariables }: Target,
     if (name === 'ansible_facts') return new OpenMapping(name, (key) => environment.variable(`ansible_${key}`));
     const special = specialVariable(name, scope, host);
     if (special !== undefined) return special;
-    const defines = (layer: Mapping): boolean => Object.hasOwn(layer, name);
-    const lower = (): Mapping | undefined => (layers ??= lowerLayers(scope, host)).findLast(defines);
-    const override = [...scope.parameters, run.extraVariables].findLast(defines);
+    const lower = (): Mapping | undefined => (searchLower ??= lowerLayers(scope, host))(name);
+    const override = lastDefining([...scope.parameters, run.extraVariables], name);
     if (override?.[name] instanceof OpenMapping) {
       const written = lower()?.[name];
       if (isMapping(written)) return withAttributes(render(written, environment), override[name]);

@@ -1,6 +1,6 @@
 /** The files of the repository that a command names, and those that these name in turn. */
 import { uniqueBy } from '../../../model/collections.js';
-import { memoizePerKey } from '../../../model/memoize.js';
+import { cached, memoizePerKey } from '../../../model/memoize.js';
 import { lookUp } from '../../../model/values.js';
 import { resolve, folderOf, baseName, matchesPath } from '../../../source/paths.js';
 import { significantContent } from '../../../source/secrets/significant.js';
@@ -22,9 +22,12 @@ const OWN_FILES = /^premortem[.-]|\.answers\.yaml$|\.(?:log|tfstate)$/;
 /** A symbolic link can make a folder endless. The project's own limit. */
 const MAX_DEPTH = 8;
 
-export interface FileSearch {
+interface PlanFiles {
   readonly files: RepositoryFiles;
   readonly planFile: string;
+}
+
+export interface FileSearch extends PlanFiles {
   /** The plan and the snapshot of its cluster. */
   readonly inputs: ReadonlySet<string>;
 }
@@ -36,7 +39,7 @@ function filesBelow(folder: string, files: RepositoryFiles, depth = 0): string[]
 
 const contentOf = (file: string, files: RepositoryFiles): string | undefined => files.read(file) ?? files.digest?.(file);
 
-function filesAt(path: string, { files, planFile }: FileSearch): string[] {
+function filesAt(path: string, { files, planFile }: PlanFiles): string[] {
   const folder = folderOf(path);
   if (baseName(path).includes('*')) {
     const siblings = files.list(folder || '.').map((name) => resolve(folder, name));
@@ -67,7 +70,7 @@ const entryNamesIn = memoizePerKey(
 );
 
 /** A path on a host may be a copy of a local file, so its name alone is looked up too. */
-function filesNamed(path: string, folders: readonly string[], search: FileSearch): string[] {
+function filesNamed(path: string, folders: readonly string[], search: PlanFiles): string[] {
   const spellings = path.startsWith('/') ? [path, `.${path}`] : [path];
   const isSameName = (file: string): boolean => contentOf(file, search.files) !== undefined;
   const entriesOf = (folder: string): ReadonlySet<string> => entryNamesIn(search.files, folder);
@@ -83,13 +86,23 @@ function filesNamed(path: string, folders: readonly string[], search: FileSearch
   return holders.map((folder) => resolve(folder, name)).filter(isSameName);
 }
 
+/** Looks up paths in some folders. The tasks of a role share their folders and templates. */
+const searchIn = memoizePerKey(
+  (files: RepositoryFiles, planFile: string, folders: readonly string[]) => {
+    const byPath = new Map<string, string[]>();
+    return (path: string): string[] => cached(byPath, path, () => filesNamed(path, folders, { files, planFile }));
+  },
+  (planFile, folders) => [planFile, ...folders].join('\n'),
+);
+
 /** The significant content of each file. */
 export function usedFiles(texts: readonly string[], folders: readonly string[], search: FileSearch): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   const pending = [{ text: texts.join('\n'), homes: folders, isFile: false }];
-  for (const { text, homes, isFile } of pending)
+  for (const { text, homes, isFile } of pending) {
+    const find = searchIn(search.files, search.planFile, [...new Set(homes)]);
     for (const { path, option } of uniqueBy(pathsIn(text, isFile), (one) => one.path))
-      for (const file of filesNamed(path, [...new Set(homes)], search)) {
+      for (const file of find(path)) {
         if (found.has(file) || search.inputs.has(file) || OWN_FILES.test(baseName(file))) continue;
         const written = search.files.read(file);
         // A digest in one word would be masked as a credential.
@@ -98,5 +111,6 @@ export function usedFiles(texts: readonly string[], folders: readonly string[], 
         found.set(file, content);
         pending.push({ text: content, homes: [folderOf(file), ...folders], isFile: true });
       }
+  }
   return found;
 }
