@@ -1,7 +1,7 @@
 /** Records each task with all that decides what it does. */
 import type { Call } from './modules/call.js';
 import { cached } from './documents.js';
-import { lazy, memoizeRecent } from '../../../model/memoize.js';
+import { lazy, memoizePerKey, memoizeRecent } from '../../../model/memoize.js';
 import { isSecretVariable } from '../../../source/secrets/names.js';
 import { keywordOf } from './iterations.js';
 import { wordSet, textOf, type Mapping, isYes, isMapping } from './jinja/values.js';
@@ -22,9 +22,10 @@ const namesIn = memoizeRecent((template): string[] => {
   return [...names].filter((name) => !INVENTORY_VARIABLES.has(name) && !isSecretVariable(name));
 });
 
+const variableLine = memoizePerKey(({ environment }: Call, name: string): string => `${name}: ${textOf(environment.variable(name))}`);
+
 /** A template with an unknown condition cannot be rendered, but the values that it uses are still known. */
-const variablesIn = (template: string, { environment }: Call): string[] =>
-  namesIn(template).map((name) => `${name}: ${textOf(environment.variable(name))}`);
+const variablesIn = (template: string, call: Call): string[] => namesIn(template).map((name) => variableLine(call, name));
 
 const asLines = (mapping: Mapping): string[] => Object.entries(mapping).map(([key, value]) => `${key}: ${textOf(value)}`);
 
