@@ -2,7 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { requires } from '../requires.js';
 import { application, fluxKustomization, prepared } from './prepared.js';
-import { budget, deployment, hasRenderers, object } from './pull-request.js';
+import { budget, deployment, diffOf, hasRenderers, object } from './pull-request.js';
 
 const test = suite('gitops: what deploys a manifest');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -77,6 +77,29 @@ rendering('a chart whose values file is missing is not installed by itself', () 
     'chart/templates/map.yaml': { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'map' } },
   };
   assert.not.match(prepared(files, { 'chart/own.yaml': { a: 1 } }).actions.join(), 'default/map');
+});
+
+rendering('a values file needs the source that it refers to', () => {
+  const withSource = (source: object) => {
+    const repoURL = 'https://example.com/fleet.git';
+    const sources = [
+      { repoURL, path: 'chart', helm: { valueFiles: ['$values/site/values.yaml'] } },
+      { repoURL, ...source },
+    ];
+    return { 'app.yaml': application({}, { source: undefined, sources }) };
+  };
+  const base = {
+    ...withSource({ ref: 'values' }),
+    'chart/Chart.yaml': { apiVersion: 'v2', name: 'web', version: '1.0.0' },
+    'chart/templates/map.yaml': { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'map' } },
+    'site/values.yaml': { a: 1 },
+  };
+  assert.is(diffOf(base, { 'site/values.yaml': { a: 2 } }).status, 0);
+  for (const source of [{}, { ref: 'other' }, { ref: 'values', chart: 'web' }]) {
+    const { status, findings } = diffOf(base, withSource(source));
+    assert.is(status, 1);
+    assert.match(findings.map(({ message }) => message).join(), 'source with "ref: values"');
+  }
 });
 
 rendering('a path that only a patch of a root names is not a root itself', () => {

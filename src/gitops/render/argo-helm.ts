@@ -7,6 +7,17 @@ import { type Parameter, type Release, type RenderContext, skip } from './contex
 import { parseValues, readValues } from './helm-values.js';
 import { requireFile } from './kustomize-stage.js';
 import { joinPath } from '../tree.js';
+import { RenderError } from './tools.js';
+
+/** `resolveReferencedSources` in argoproj/argo-cd `reposerver/repository/repository.go`. It runs before variables are expanded. */
+function requireReferencedSource({ value }: DesiredObject, file: string): void {
+  const sources = listAt(value, 'spec.sources');
+  if (sources.length === 0 || !file.startsWith('$')) return;
+  const [name] = file.slice(1).split('/');
+  const source = sources.find((one) => textAt(one, 'ref') === name);
+  if (!source) throw new RenderError(`${file} needs a source with "ref: ${name}"`);
+  if (textAt(source, 'chart')) throw new RenderError(`the source with "ref: ${name}" must not have a chart`);
+}
 
 export function releaseOf(context: RenderContext, application: DesiredObject, source: Json, chart: Release['chart']): Release {
   const { tree } = context;
@@ -17,6 +28,7 @@ export function releaseOf(context: RenderContext, application: DesiredObject, so
     text.replace(/\$\{?ARGOCD_APP_(\w+)\}?/g, (whole, name: string) => textAt(environment, name) ?? whole);
   let hasUnknownValues = false;
   const locate = (written: string): string[] => {
+    requireReferencedSource(application, written);
     const name = expand(written);
     const inChart = typeof chart === 'string' ? joinPath(chart, name) : undefined;
     const file = /^[$/]/.test(name) ? tree.fromRoot(name.replace(/^[^/]*\//, '')) : inChart;
