@@ -2,11 +2,12 @@
 import { resolve } from 'node:path';
 import { sumOf } from '../../src/model/collections.js';
 import { diffCommands } from './checks.js';
+import { kubesprayCommand } from './kubespray.js';
 import { largeCommands, measure } from './production.js';
 
 const LIMIT = 1.1;
-/** These should have become faster. */
-const TARGETS = { 'drainable NODE with advice': 0.75, 'lint of one node': 0.75, waves: 0.75 };
+/** This should have become faster than in version 0.7.0. */
+const TARGETS = { 'lint of Kubespray': 0.6 };
 
 const example = (name: string) => resolve('examples', name);
 const exampleCommands = () => ({
@@ -37,6 +38,7 @@ function measurePairs(builds: string[], args: readonly string[], folder: string,
 /** Runs the commands whose name matches `pattern`. */
 export function againstEarlier(cli: string, earlier: string, folder: string, pattern = '', rounds = 7): void {
   const commands = { ...exampleCommands(), ...diffCommands(folder), ...largeCommands(folder, 500) };
+  if (process.env.KUBESPRAY) commands['lint of Kubespray'] = kubesprayCommand(process.env.KUBESPRAY, folder);
   for (const [name, args] of Object.entries(commands)) {
     if (!new RegExp(pattern).test(name)) continue;
     const pairs = measurePairs([cli, earlier], args, folder, rounds);
