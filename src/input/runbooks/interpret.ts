@@ -12,6 +12,7 @@ import { parseYaml } from '../../source/yaml/parse.js';
 import { withBalancerSteps } from './balancer-steps.js';
 import { parseCommand } from './commands/parse.js';
 import type { Parsed } from '../read/fragment.js';
+import { withConditionDoubt } from './conditional-steps.js';
 import { createContext, LIMITS, unlessRefused } from './context.js';
 import { withIds } from './documents.js';
 import { leavesOf, onlyWaits } from './groups.js';
@@ -125,7 +126,12 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     }));
     const lines = lineStatuses(steps, context, (span) => locationOf(sourceOf(span.file), span).line);
     const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
-    return { steps: named, problems: [...problems], reading, invocations: context.invocations };
+    return {
+      steps: named,
+      problems: problems.map((problem) => withConditionDoubt(problem, leaves)),
+      reading,
+      invocations: context.invocations,
+    };
   } catch (error) {
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;
   }

@@ -63,6 +63,8 @@ export interface RunbookProblem {
   readonly isDoubt?: boolean | undefined;
   /** The doubt is only about work on nodes that these drains have emptied. Its worst case may settle it. */
   readonly drains?: readonly FileSpan[];
+  /** The steps that run only if the assumed condition holds. */
+  readonly branch?: readonly FileSpan[];
   /** The runbook exits here, before its last steps. */
   readonly endsRunbook?: boolean;
   /** The tasks for which it stands, if it merges several. */

@@ -203,4 +203,33 @@ test('a new webhook without a known backend, a Job and a deleted Service are dou
   expect(judged(script('kubectl delete -f m/a.yaml'), JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata })), DOUBT);
 });
 
+const strict = () => [web([1, 2], { maxUnavailable: 0 })];
+
+test('a preparation under an unknown condition protects only the steps of its own branch', () => {
+  const scale = (replicas) => `kubectl -n shop scale deploy/web --replicas=${replicas}`;
+  const verdictOf = (...lines) => judged(script(...lines), HALF, strict());
+  const RELIED_ON = /^incomplete[^]*later steps may rely/;
+  for (const line of [APPLY, 'kubectl -n shop delete pdb web', `kubectl -n shop patch pdb web -p '{"spec":{"maxUnavailable":1}}'`]) {
+    expect(verdictOf(`if [ -f /run/x ]; then ${line}; fi`, DRAIN), RELIED_ON);
+    expect(verdictOf(`[ -f /run/x ] || ${line}`, DRAIN), RELIED_ON);
+  }
+  const needsThree = [web([1, 2], { minAvailable: 2 })];
+  expect(judged(script(`if [ -f /run/x ]; then ${scale(3)}; else ${scale(2)}; fi`, WAIT, DRAIN), HALF, needsThree), RELIED_ON);
+  expect(verdictOf(`if [ -f /run/x ]; then ${APPLY}; else exit 1; fi`, DRAIN), PASSES);
+  expect(verdictOf(`if [ -f /run/x ]; then ${APPLY}; else ${APPLY}; fi`, DRAIN), PASSES);
+  expect(judged(script(DRAIN, `if [ -f /run/x ]; then ${APPLY}; fi`), HALF), PASSES);
+
+  const task = playbook('{ src: m/a.yaml }\n    when: relax | bool');
+  expect(judged(task, HALF, strict()), RELIED_ON);
+  const all = task['plan.yaml'].replaceAll(/command: .*/g, '$&\n    when: relax | bool');
+  expect(judged({ ...task, 'plan.yaml': all }, HALF, strict()), PASSES);
+});
+
+test('a second copy of a budget that the plan does not apply never protects a drain', () => {
+  const codeWith = (apps, manifest) =>
+    json({ ...filesOf(apps), ...script(DRAIN), 'a.yaml': manifest }, 'lint', 'plan.sh', 'a.yaml', 'cluster.json').verdict.code;
+  assert.is(codeWith(strict(), HALF), 'incomplete');
+  assert.is(codeWith([web()], budget({ maxUnavailable: 1 })), 'no-impact-predicted');
+});
+
 test.run();

@@ -1,6 +1,7 @@
-import { append, groupBy, uniqueBy } from '../../../model/collections.js';
+import { append, groupBy } from '../../../model/collections.js';
 import { cached } from '../../../model/memoize.js';
 import { definedFields, isEqual, pick } from '../../../model/values.js';
+import { distinctBudgets } from './distinct-budgets.js';
 import { withNamespaceLabels } from './namespaces.js';
 import { findByLabels, matchesLabelSelector } from '../../../kubernetes/selector.js';
 import { hasNoScale, isRelative } from '../../../kubernetes/disruption-budget.js';
@@ -206,9 +207,7 @@ function ofPods(pods: readonly ListedPod[]): Workload {
 
 /** Each workload with the budget whose selector matches its pods in its own namespace. */
 function withBudgets(workloads: readonly Workload[], podsOf: PodsOf, cluster: Cluster): Workload[] {
-  const dumpedFirst = listed(cluster, 'budgets').toSorted((a, b) => Number(a.declared ?? false) - Number(b.declared ?? false));
-  const distinct = uniqueBy(dumpedFirst, ({ namespace, name }) => `${namespace}/${name}`);
-  const all = [...groupBy(distinct, ({ namespace }) => namespace).values()].flat();
+  const all = [...groupBy(distinctBudgets(cluster), ({ namespace }) => namespace).values()].flat();
   if (all.length === 0) return [...workloads];
   const finished = finishedOfJobs(cluster);
   const used = new Set<ListedBudget>();

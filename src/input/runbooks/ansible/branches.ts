@@ -87,13 +87,18 @@ function lesserBranches(tasks: readonly AssumedTask[]): Set<AssumedTask> {
 
 const drains = (task: AssumedTask): boolean => stepsOf([task]).some(({ document }) => document['action'] === 'drain');
 
+/** The steps whose conditions imply those of a task. */
+function stepsOnlyWith(task: AssumedTask, ofHost: readonly AssumedTask[]): RunbookStep[] {
+  const follows = ({ claims }: AssumedTask): boolean => task.claims.every((claim) => claims.some((own) => implies(own, claim)));
+  return stepsOf(ofHost.filter(follows));
+}
+
 /** Whether a task drains under an unknown condition, while its host also stops where that condition does not hold. */
 function mayStopUndrained(drain: AssumedTask, ofHost: readonly AssumedTask[], tasks: readonly TaskSteps[]): boolean {
   if (!drains(drain)) return false;
   const excludes = ({ claims }: AssumedTask): boolean => claims.some((own) => drain.claims.some((claim) => contradict(own, claim)));
   if (ofHost.some((other) => excludes(other) && drains(other))) return false;
-  const follows = ({ claims }: AssumedTask): boolean => drain.claims.every((claim) => claims.some((own) => implies(own, claim)));
-  const guarded = new Set(stepsOf(ofHost.filter(follows)));
+  const guarded = new Set(stepsOnlyWith(drain, ofHost));
   const all = leavesOf(tasks.flatMap(({ byHost }) => byHost.get(drain.host) ?? []));
   return all.some((step) => stopsHost(step) && !guarded.has(step));
 }
@@ -105,10 +110,11 @@ export function chooseBranches({ run, tasks, assumed }: Batch): readonly TaskSte
   for (const task of assumed.filter(({ fresh }) => fresh.length > 0)) {
     const outcome = skipped.has(task) ? 'is skipped in favor of another branch' : 'runs';
     const message = `assuming that this task ${outcome}, because its condition is unknown: ${task.fresh.join(' and ')}`;
+    const ofHost = byHost.get(task.host)!;
     if (task.choices.length > 0) report(run, 'warning', task.at, message, adviceToSet(task.choices));
-    else if (!skipped.has(task) && mayStopUndrained(task, byHost.get(task.host) ?? [], tasks))
+    else if (!skipped.has(task) && mayStopUndrained(task, ofHost, tasks))
       report(run, 'info', task.at, message, { advice: DECIDE, isDoubt: true });
-    else report(run, 'info', task.at, message, DECIDE);
+    else report(run, 'info', task.at, message, { advice: DECIDE, branch: stepsOnlyWith(task, ofHost).map(({ at }) => at) });
   }
   if (skipped.size === 0) return tasks;
   const omitted = new Set([...skipped].flatMap(({ steps }) => steps));

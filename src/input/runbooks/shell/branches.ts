@@ -1,5 +1,7 @@
 /** Conditions. If one is known only at run time, every branch is tried and the most disruptive one is taken. */
+import { pick } from '../../../model/values.js';
 import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
+import { mayPrepare } from '../conditional-steps.js';
 import { leavesOf, onlyWaits } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
@@ -106,6 +108,17 @@ function selectsOtherNodes({ variables, session }: State, other: State): boolean
   );
 }
 
+const keyOf = ({ document }: RunbookStep): string =>
+  JSON.stringify([document['action'], document['nodes'], document['command'], document['component'], document['workload']]);
+
+/** The places of the steps that the taken branch has, and that another branch lacks although the script goes on after it. */
+function exclusiveSteps(taken: State, others: readonly State[]): FileSpan[] {
+  const effectOf = (step: RunbookStep): string => JSON.stringify([keyOf(step), pick(step.document, ['replicas', 'member', 'operation'])]);
+  const continuing = others.filter(({ jump }) => !jump || jump.kind === 'return');
+  const effects = continuing.map((other) => new Set(allSteps(other).map(effectOf)));
+  return allSteps(taken).flatMap((step) => (effects.every((known) => known.has(effectOf(step))) ? [] : step.at));
+}
+
 function reportChoice(
   state: State,
   taken: State,
@@ -114,8 +127,6 @@ function reportChoice(
   isChain: boolean,
   values: readonly (string | undefined)[],
 ): void {
-  const keyOf = ({ document }: RunbookStep): string =>
-    JSON.stringify([document['action'], document['nodes'], document['command'], document['component'], document['workload']]);
   const simulated = new Set(allSteps(taken).map(keyOf));
   const inputs = unknownInputs(state, state.guard);
   const options = varOptions(inputs);
@@ -137,7 +148,10 @@ function reportChoice(
   // The script may go on to stop a node that only the simulated branch has drained.
   const isDoubt = drains(taken) && !allSteps(taken).some(stopsHost) && others.some((other) => !other.jump && !drains(other));
   const message = 'this condition is known only at run time: the more disruptive branch is simulated';
-  if (isDoubt || others.some(isDifferent)) report(state, 'info', message, isDoubt ? { advice, isDoubt } : advice, at);
+  const branch = exclusiveSteps(taken, others);
+  const prepares = branch.length > 0 && allSteps(taken).some(mayPrepare);
+  if (isDoubt || prepares || others.some(isDifferent))
+    report(state, 'info', message, isDoubt ? { advice, isDoubt } : { advice, branch }, at);
 }
 
 const changesWhatFollows = (taken: State, other: State): boolean =>
