@@ -1,5 +1,5 @@
-import { Box, Text, useInput } from 'ink';
-import { memo, useState, useSyncExternalStore } from 'react';
+import { Box, Text, useStdin } from 'ink';
+import { memo, useEffect, useSyncExternalStore } from 'react';
 import { type Colour, type Line, paint } from '../report/text/paint.js';
 import { createKeyReader } from './key.js';
 import type { Session } from './session.js';
@@ -29,12 +29,46 @@ export const Rows = ({
   </Box>
 );
 
+/** How long an ESC waits for the rest of a control sequence, in milliseconds. */
+const ESCAPE_TIMEOUT = 50;
+
+/** Runs a function after some milliseconds, and returns the function that cancels it. */
+export type Schedule = (run: () => void, delay: number) => () => void;
+
+function useKeys(session: Session, schedule: Schedule): void {
+  const { stdin, setRawMode } = useStdin();
+  useEffect(() => {
+    const reader = createKeyReader();
+    let cancelFlush: (() => void) | undefined;
+    const pressAll = (keys: readonly string[]): void => {
+      for (const key of keys) session.press(key);
+    };
+    const onData = (input: string): void => {
+      cancelFlush?.();
+      pressAll(reader.read(input));
+      cancelFlush = schedule(() => pressAll(reader.flush()), ESCAPE_TIMEOUT);
+    };
+    setRawMode(true);
+    stdin.on('data', onData);
+    return () => {
+      cancelFlush?.();
+      stdin.off('data', onData);
+      setRawMode(false);
+    };
+  }, [session, schedule, stdin, setRawMode]);
+}
+
 /** Renders the session's state and passes keys to it. */
-export function App({ session, subscribe }: { readonly session: Session; readonly subscribe: (listener: () => void) => () => void }) {
+export function App({
+  session,
+  schedule,
+  subscribe,
+}: {
+  readonly session: Session;
+  readonly schedule: Schedule;
+  readonly subscribe: (listener: () => void) => () => void;
+}) {
   const state = useSyncExternalStore(subscribe, session.state);
-  const [keysOf] = useState(createKeyReader);
-  useInput((input, key) => {
-    for (const one of keysOf(input, key)) session.press(one);
-  });
+  useKeys(session, schedule);
   return <Rows lines={view(state)} columns={state.size.columns} colour={state.look.colour} />;
 }

@@ -1,38 +1,4 @@
-/** A key event from ink. */
-export interface Pressed {
-  readonly upArrow: boolean;
-  readonly downArrow: boolean;
-  readonly leftArrow: boolean;
-  readonly rightArrow: boolean;
-  readonly pageDown: boolean;
-  readonly pageUp: boolean;
-  readonly home: boolean;
-  readonly end: boolean;
-  readonly return: boolean;
-  readonly escape: boolean;
-  readonly ctrl: boolean;
-  readonly shift: boolean;
-  readonly tab: boolean;
-  readonly backspace: boolean;
-  readonly delete: boolean;
-  readonly meta: boolean;
-}
-
-const NAMES = [
-  ['upArrow', 'up'],
-  ['downArrow', 'down'],
-  ['leftArrow', 'left'],
-  ['rightArrow', 'right'],
-  ['pageDown', 'pagedown'],
-  ['pageUp', 'pageup'],
-  ['home', 'home'],
-  ['end', 'end'],
-  ['return', 'enter'],
-  ['escape', 'esc'],
-  ['backspace', 'backspace'],
-  // Most terminals send DEL for the backspace key, which ink calls delete.
-  ['delete', 'backspace'],
-] as const;
+/** Turns terminal input into keys. ink's `useInput` drops the leading ESC, so it cannot tell a control sequence from a typed `[`. */
 
 const CONTROLS: Readonly<Record<string, string>> = {
   '\r': 'enter',
@@ -43,42 +9,90 @@ const CONTROLS: Readonly<Record<string, string>> = {
   '\b': 'backspace',
 };
 
-/** Control sequences that ink does not parse, such as focus and paste markers, without their leading ESC. */
-const REPORT = /^\[[\d;?<=>]*[A-Za-z~]$/;
+/** The special keys of xterm, rxvt and the Linux console, by the final letter of their sequence or else by its first number. */
+const SPECIAL_KEYS: Readonly<Record<string, string>> = {
+  A: 'up',
+  B: 'down',
+  C: 'right',
+  D: 'left',
+  F: 'end',
+  H: 'home',
+  Z: 'shift-tab',
+  1: 'home',
+  // The cursor of a text field is always at its end, so Delete acts as Backspace.
+  3: 'backspace',
+  4: 'end',
+  5: 'pageup',
+  6: 'pagedown',
+  7: 'home',
+  8: 'end',
+};
 
-/**
- * The keys of one event by name: `up`, `enter`, `ctrl-c`, or the character itself. Buffered input is split into
- * single keys. An ESC directly before a character is Esc followed by that character.
- */
-export function keysOf(input: string, key: Pressed): string[] {
-  if (key.tab) return [key.shift ? 'shift-tab' : 'tab'];
-  const named = NAMES.find(([flag]) => key[flag]);
-  if (named) return [named[1]];
-  if (key.ctrl) return input === '' ? [] : [`ctrl-${input}`];
-  if (REPORT.test(input)) return [];
-  return [...(key.meta ? ['esc'] : []), ...Array.from(input).flatMap(keyOf)];
+/** One control sequence (CSI or SS3), or one character. */
+const TOKEN = /\x1b\[\[?[0-?]*[$@-~]|\x1bO[@-~]|./gsu;
+/** The start of a control sequence at the end of the input. */
+const UNFINISHED = /\x1b(?:\[[0-?]*|O)?$/;
+const FINAL_LETTER = /^\x1b[[O][\d;]*([A-Za-z])$/;
+const FIRST_NUMBER = /^\x1b\[+(\d+)[\d;]*[~^$]$/;
+
+/** The markers of xterm's bracketed paste mode. */
+const PASTE_START = '\x1b[200~';
+const PASTE_END = '\x1b[201~';
+const PASTE = 'paste:';
+const CTRL_C = '\x03';
+
+export interface KeyReader {
+  /** The keys by name: `up`, `enter`, `ctrl-c`, or the character itself. A whole paste is one key. */
+  readonly read: (input: string) => string[];
+  /** The keys that were held back because they could start a control sequence. Call it when no more input follows. */
+  readonly flush: () => string[];
 }
 
-/** The markers of xterm's bracketed paste mode, without their leading ESC. */
-const PASTE_START = '[200~';
-const PASTE_END = '[201~';
-const PASTE = 'paste:';
-
-/** Like `keysOf`, but a whole paste becomes one key, in which line breaks and tabs are spaces. */
-export function createKeyReader(): typeof keysOf {
+export function createKeyReader(): KeyReader {
+  let unfinished = '';
   let pasted: string[] | undefined;
-  return (input, key) => {
-    if (input === PASTE_START) pasted ??= [];
-    const keys = keysOf(input, key);
-    // Ctrl-C is the way out if the end of a paste never arrives.
-    if (key.ctrl && input === 'c') pasted = undefined;
-    if (!pasted) return keys;
-    pasted.push(keys.map((one) => (isText(one) ? one : '\n')).join(''));
-    if (input !== PASTE_END) return [];
-    const lines = pasted.join('').split('\n').filter(Boolean);
+
+  function take(token: string): string | [] {
+    if (token === PASTE_START) pasted ??= [];
+    if (!pasted) return isText(token) ? keyOf(token) : specialKeyOf(token);
+    pasted.push(token);
+    if (token !== PASTE_END) return [];
+    const text = asOneLine(pasted);
     pasted = undefined;
-    return [PASTE + lines.join(' ')];
-  };
+    return PASTE + text;
+  }
+
+  function read(input: string): string[] {
+    // Ctrl-C is the way out if the end of a paste never arrives.
+    if (input === CTRL_C) pasted = undefined;
+    const text = unfinished + input;
+    const finished = text.replace(UNFINISHED, '');
+    unfinished = text.slice(finished.length);
+    return (finished.match(TOKEN) ?? []).flatMap(take);
+  }
+
+  function flush(): string[] {
+    // A sequence with a parameter was not typed, so its end is still to come.
+    if (pasted || /\d/.test(unfinished)) return [];
+    const typed = Array.from(unfinished);
+    unfinished = '';
+    return typed.flatMap(keyOf);
+  }
+
+  return { read, flush };
+}
+
+/** Other sequences, such as function keys and focus reports, are no keys. */
+function specialKeyOf(sequence: string): string | [] {
+  const [, code = ''] = FINAL_LETTER.exec(sequence) ?? FIRST_NUMBER.exec(sequence) ?? [];
+  return SPECIAL_KEYS[code] ?? [];
+}
+
+/** Drops control sequences, and turns line breaks and tabs into spaces. */
+function asOneLine(tokens: readonly string[]): string {
+  const text = tokens.filter(isText).join('');
+  const lines = text.split(/\p{Cc}/u);
+  return lines.filter(Boolean).join(' ');
 }
 
 export const isPaste = (key: string): boolean => key.startsWith(PASTE);

@@ -1,7 +1,7 @@
 import { render } from 'ink';
 import type { DisplayOptions } from '../report/reporter.js';
 import type { Colour, Line } from '../report/text/paint.js';
-import { App, Rows } from './app.js';
+import { App, Rows, type Schedule } from './app.js';
 import type { ReviewHost } from './host.js';
 import { openSession, type Session } from './session.js';
 import { begin } from './state.js';
@@ -16,13 +16,14 @@ export interface Terminal {
   readonly suspend: () => void;
   /** Subscribes to size changes, and returns the function that unsubscribes. */
   readonly resizes: (changed: () => void) => () => void;
+  readonly schedule: Schedule;
 }
 
 /** Shows the review until the user quits. `watch` subscribes to saved files, and returns the function that unsubscribes. */
 export async function mount(
   host: ReviewHost,
   first: Subject,
-  { stdin, stdout, look, suspend, resizes }: Terminal,
+  { stdin, stdout, look, suspend, resizes, schedule }: Terminal,
   watch: (saved: () => void) => () => void,
 ): Promise<void> {
   const size = () => ({ columns: Math.max(20, stdout.columns ?? 80), rows: Math.max(6, stdout.rows ?? 24) });
@@ -57,7 +58,7 @@ export async function mount(
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  const app = render(<App session={session} subscribe={subscribe} />, {
+  const app = render(<App session={session} schedule={schedule} subscribe={subscribe} />, {
     stdin,
     stdout,
     exitOnCtrlC: false,

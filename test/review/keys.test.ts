@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { listedFindings } from '../../src/review/layout.js';
-import { isText, keysOf, type Pressed, shortened } from '../../src/review/key.js';
+import { createKeyReader, isText, shortened } from '../../src/review/key.js';
 import { compared } from '../../src/review/compare.js';
 import { EVERYWHERE, KEYS } from '../../src/review/keys.js';
 import { itemsOf } from '../../src/review/list.js';
@@ -18,41 +18,48 @@ import { changed, many, subjectOf, written } from './subject.js';
 const keys = suite('keys');
 const property = propertyTests(keys);
 
-const NONE: Pressed = {
-  upArrow: false,
-  downArrow: false,
-  leftArrow: false,
-  rightArrow: false,
-  pageDown: false,
-  pageUp: false,
-  home: false,
-  end: false,
-  return: false,
-  escape: false,
-  ctrl: false,
-  shift: false,
-  tab: false,
-  backspace: false,
-  delete: false,
-  meta: false,
-};
+function keysOf(...chunks: string[]): string[] {
+  const { read, flush } = createKeyReader();
+  return [...chunks.flatMap(read), ...flush()];
+}
 const start = begin(written, SMALL, DISPLAY);
 const after = (state: State, ...all: string[]): State => all.reduce((now, key) => press(now, key).state, state);
 const name = (state: State) => screenOf(state).name;
 
 keys('translates input events to key names, and text to one key per character', () => {
-  assert.equal(keysOf('', { ...NONE, upArrow: true }), ['up']);
-  assert.equal(keysOf('c', { ...NONE, ctrl: true }), ['ctrl-c']);
-  assert.equal(keysOf('jj名', NONE), ['j', 'j', '名']);
-  assert.equal(keysOf('a\r', NONE), ['a', 'enter']);
-  assert.equal(keysOf('\x00\x1f', NONE), []);
-  assert.equal(keysOf('', { ...NONE, tab: true, shift: true }), ['shift-tab']);
-  assert.equal(keysOf('j\x1a', NONE), ['j', 'ctrl-z'], 'a key with Ctrl that arrives with others counts');
-  assert.equal(keysOf('\x04\x03\b', NONE), ['ctrl-d', 'ctrl-c', 'backspace']);
-  assert.equal(keysOf('q', { ...NONE, meta: true }), ['esc', 'q'], 'Esc and the key right after it');
-  assert.equal(keysOf('[I', NONE), [], 'what the terminal says by itself is no key');
+  assert.equal(keysOf('\x1b[A'), ['up']);
+  assert.equal(keysOf('\x03'), ['ctrl-c']);
+  assert.equal(keysOf('jj名'), ['j', 'j', '名']);
+  assert.equal(keysOf('a\r'), ['a', 'enter']);
+  assert.equal(keysOf('\x00\x1f'), []);
+  assert.equal(keysOf('\x1b[Z'), ['shift-tab']);
+  assert.equal(keysOf('j\x1a'), ['j', 'ctrl-z'], 'a key with Ctrl that arrives with others counts');
+  assert.equal(keysOf('\x04\x03\b'), ['ctrl-d', 'ctrl-c', 'backspace']);
+  assert.equal(keysOf('\x1bq'), ['esc', 'q'], 'Esc and the key right after it');
+  assert.equal(keysOf('\x1b[I'), [], 'what the terminal says by itself is no key');
   assert.ok(isText('名') && isText(' ') && !isText('enter'));
   assert.is(shortened('ae\u0301'), 'a');
+});
+
+keys('typed text that resembles a control sequence is text', () => {
+  for (const text of ['[a', '[I', '[A', '[1;2x', '[200~', '[201~', 'OA']) assert.equal(keysOf(text, 'q'), [...text.split(''), 'q']);
+  assert.equal(keysOf('\x1b'), ['esc']);
+  assert.equal(keysOf('\x1b['), ['esc', '[']);
+  assert.equal(keysOf('\x1b[200~', '[201~', '\rq', '\x1b[201~'), ['paste:[201~ q']);
+});
+
+keys('input gives the same keys wherever it is split', () => {
+  const input = '[x\x1bOB\x1b[1;5C\x1b[6~\x1b[15~\x1b[200~[a\r\nq\ty\r\x1b[201~\x1b\x1b[H\x7f';
+  const expected = ['[', 'x', 'down', 'right', 'pagedown', 'paste:[a q y', 'esc', 'home', 'backspace'];
+  for (let at = 0; at < input.length; at++) assert.equal(keysOf(input.slice(0, at), input.slice(at)), expected, `at ${at}`);
+  assert.equal(keysOf(...input.split('')), expected);
+});
+
+keys('a paste outlasts a pause in its markers, and only a typed Ctrl-C interrupts it', () => {
+  const { read, flush } = createKeyReader();
+  const slowly = ['\x1b[20', '0~q\x03y\x1b', '[201~'].flatMap((chunk) => [...read(chunk), ...flush()]);
+  assert.equal(slowly, ['paste:q y']);
+  assert.equal(keysOf('\x1b[200~q', '\x03'), ['ctrl-c']);
 });
 
 keys('the cursor stays within the list, which scrolls no more than needed', () => {

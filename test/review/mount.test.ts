@@ -27,6 +27,10 @@ function terminal() {
     stdout: stdout as unknown as NodeJS.WriteStream,
     look: DISPLAY,
     suspend: () => suspended++,
+    schedule: (run, delay) => {
+      const timer = setTimeout(run, delay);
+      return () => clearTimeout(timer);
+    },
     resizes: (listener) => {
       resized = listener;
       return () => undefined;
@@ -64,6 +68,12 @@ mounted('renders full frames, reacts to keys, resizing and saved files, and exit
   await seen(/Export concise[^]*printed/);
   stdin.write('1');
   await seen(/\[1 Findings\]/);
+  stdin.write('/');
+  await seen(/^(?![^]*x export)/);
+  stdin.write('[z');
+  await seen(/\[z/);
+  stdin.write('\x1b');
+  await seen(/x export/);
   saved();
   await seen(/^(?![^]*DNS lookups fail)[^]*reloaded/);
   stdout.columns = 120;

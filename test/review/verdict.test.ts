@@ -33,13 +33,13 @@ test('each plan has its own verdict in colour, and a trial or the fix meets a co
 
 test('pasted lines are text in a prompt, and nothing elsewhere', () =>
   reviewOf({ 'inventory.yaml': FILES['inventory.yaml'], 'b.yaml': FILES['b.yaml'] }, async ({ start }) => {
-    const read = createKeyReader();
-    const keys = [read('[200~', {}), read('CHG-7\rq', {}), read('', { return: true }), read('y\r', {}), read('[201~', {})].flat();
+    const { read } = createKeyReader();
+    const keys = ['\x1b[200~', 'CHG-7\rq', '\r', 'y\r', '\x1b[201~'].flatMap(read);
     assert.is(keys.length, 1);
     assert.is(press(press(start, '/').state, keys[0]).state.prompt.text, 'CHG-7 q y');
     const { state, effects } = press(start, keys[0]);
     assert.equal([state.stack, effects], [start.stack, []]);
-    assert.equal(read('q', {}), ['q']);
+    assert.equal(read('q'), ['q']);
   }));
 
 test('a detail leaves out the name of its own workload', () => {

@@ -86,10 +86,15 @@ async function runFullScreen(host: Host, paths: readonly string[], look: Display
     const unstopped = setTimeout(resume, 50);
   };
   try {
-    await mount(host, first, { stdin, stdout: screen.stdout, look, suspend, resizes }, (saved) =>
+    await mount(host, first, { stdin, stdout: screen.stdout, look, suspend, resizes, schedule }, (saved) =>
       watchFiles(host.texts, paths.length > 0 ? paths : ['.'], saved),
     );
   } finally {
     leave();
   }
+}
+
+function schedule(run: () => void, delay: number): () => void {
+  const timer = setTimeout(run, delay);
+  return () => clearTimeout(timer);
 }
