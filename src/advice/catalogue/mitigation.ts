@@ -132,14 +132,19 @@ export const HOST_STOPPING_ACTIONS = actionsWith('stopsHost');
 const PROCESSES = actionsWith('restartsProcess');
 const CAN_LEAVE_DEAD_CONNECTIONS: ReadonlySet<Action> = new Set<Action>([...HOST_STOPPING_ACTIONS, ...PROCESSES, 'failover']);
 
-export function stepsCausingStaleWatches({ impacts, steps }: MitigationContext): ActionStep[] {
+/** The nodes of an execution. Those of a command are the ones that it declares to stop. */
+export const affectedNodes = ({ step, nodes }: TimelineStep): readonly string[] =>
+  step.affects?.nodes?.length ? step.affects.nodes : nodes;
+
+export function stepsCausingStaleWatches(
+  { impacts, steps }: MitigationContext,
+  actions: ReadonlySet<Action> = CAN_LEAVE_DEAD_CONNECTIONS,
+): ActionStep[] {
   const blamed = new Set<string>();
   for (const { kind, target, cause } of impacts)
     if ((kind === 'service-routing-stale' && target === undefined) || kind === 'node-not-ready')
       for (const { place } of cause.slice(0, 1)) for (const outer of enclosingPlaces(place)) blamed.add(outer);
-  return stepsAt(steps, CAN_LEAVE_DEAD_CONNECTIONS, blamed).filter(
-    ({ action, component }) => !PROCESSES.has(action) || isBalancer(component),
-  );
+  return stepsAt(steps, actions, blamed).filter(({ action, component }) => !PROCESSES.has(action) || isBalancer(component));
 }
 
 /** Drops a step that only runs last, because a wait after it prevents nothing. */

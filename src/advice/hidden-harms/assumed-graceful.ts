@@ -35,7 +35,9 @@ const withBothModes = (plan: Plan): Plan =>
 const hostsOf = ({ step, parts, nodes }: TimelineStep): readonly string[] =>
   step.affects?.nodes ?? [...parts.map(({ entry }) => entry), ...nodes];
 
-function roleOf(inventory: Inventory, host: string): 'server' | 'worker' | 'other' {
+type Role = 'server' | 'worker' | 'other';
+
+function roleOf(inventory: Inventory, host: string): Role {
   const node = findNode(inventory, host);
   if (!node) return 'other';
   return isControlPlane(node) ? 'server' : 'worker';
@@ -72,9 +74,24 @@ function hazardsOf(impacts: readonly Impact[], plan: Plan): Cause[] {
   return uniqueBy(causes, ({ hazard }) => hazard).slice(0, MAX_HAZARDS);
 }
 
-function remediationFor(inventory: Inventory, stopsServers: boolean): string {
-  const details = 'Remove mode: graceful to see the causes and their verified fixes.';
-  return stopsServers && apiServerStop(inventory) ? `premortem fix can add the steps that stop kube-apiserver. ${details}` : details;
+function stepsToAdd(inventory: Inventory, hosts: ReadonlySet<string>, roles: ReadonlySet<Role>): string[] {
+  const steps: string[] = [];
+  if (roles.has('worker')) steps.push('Drain each worker first.');
+  if (roles.has('server') && apiServerStop(inventory)) {
+    if (roles.size > 1) steps.push('Give the control-plane nodes a step or loop of their own.');
+    steps.push('premortem fix can add the steps that stop kube-apiserver.');
+  }
+  for (const { name, hosts: instances = [] } of inventory.loadBalancers) {
+    const stopsOneOfSeveral = instances.length > 1 && instances.some((host) => hosts.has(host));
+    if (stopsOneOfSeveral) steps.push(`Fail over ${name} before its active host stops (action: failover).`);
+  }
+  return steps;
+}
+
+function remediationFor(steps: readonly string[]): string {
+  const lead = steps.length > 0 ? 'Or check' : 'Check';
+  const byHand = `${lead} that each host stops its pods and services before it goes down, and accept this finding.`;
+  return [...steps, byHand, 'Remove mode: graceful to see the causes and their verified fixes.'].join(' ');
 }
 
 /** Lints the plan again without its declared modes. `lint` takes a limit on the scenarios. */
@@ -105,7 +122,8 @@ export function* assumedGracefulStops(
   const triggers = declared.filter((stop) => hidden.some((finding) => isTriggeredBy(finding, [stop])));
   const stops = triggers.length > 0 ? triggers : declared;
   const { step } = stops[0]!;
-  const stoppedRoles = new Set(stops.flatMap(hostsOf).map((host) => roleOf(inventory, host)));
+  const stoppedHosts = new Set(stops.flatMap(hostsOf));
+  const stoppedRoles = new Set([...stoppedHosts].map((host) => roleOf(inventory, host)));
   const stopsServers = stoppedRoles.has('server');
   const onlyConnections = stopsServers && stoppedRoles.size === 1 && hazards.length > 0;
   const condition = onlyConnections
@@ -122,7 +140,7 @@ export function* assumedGracefulStops(
     'taken on trust',
     {
       doubt: { cause: 'condition' },
-      remediation: remediationFor(inventory, onlyConnections),
+      remediation: remediationFor(stepsToAdd(inventory, stoppedHosts, stoppedRoles)),
     },
   );
   const evidence = [finding.evidence[0], ...hazards.map(({ place, label = '' }) => ({ place, label }))] as const;

@@ -20,12 +20,21 @@ function conditionOn({ fact, values, assumedClause, negation }: Pivot, isHarmful
   return [assumedClause ? harmless.map(({ clause }) => clause).join(' or ') : `${fact} is ${either(harmless)}`];
 }
 
+function howToSettle({ fact, collect }: Pivot): string {
+  const request = `To settle the condition, add this fact to the input: ${fact}.`;
+  return collect === undefined ? request : `${request} (To find it: ${collect})`;
+}
+
 /** Adds to a warning about an outage the conditions without which that outage is an error. */
 export function withConditions(finding: Finding, { impacts, pivots }: Timeline): Finding {
   if (finding.severity !== 'warning' || !finding.impacts || !finding.rule.startsWith('outage/')) return finding;
   const outages = new Set(finding.impacts.map((index) => kindAndTarget(impacts[index]!)));
-  const conditions = pivots.flatMap((pivot) => conditionOn(pivot, ({ errors = [] }) => errors.some((key) => outages.has(key))));
-  return conditions.length > 0 ? { ...finding, conditions } : finding;
+  const isHarmful = ({ errors = [] }: Value): boolean => errors.some((key) => outages.has(key));
+  const decisive = pivots.filter((pivot) => conditionOn(pivot, isHarmful).length > 0);
+  if (decisive.length === 0) return finding;
+  const conditions = decisive.flatMap((pivot) => conditionOn(pivot, isHarmful));
+  const advice = [...decisive.map(howToSettle), finding.remediation ?? ''];
+  return { ...finding, conditions, remediation: advice.join(' ').trim() };
 }
 
 /** What would clear all errors of a plan. A sample of the scenarios cannot show that. */

@@ -138,9 +138,11 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, statu
   const isEdited = isAdHoc ? plans.some(({ edits }) => edits.length > 0) : changes.length > 0;
   const result = !isEdited ? unchanged : status === 0 ? 'FIXED' : 'PARTLY FIXED';
   const advice = collectAdvice(findings.flatMap(({ missing }) => missing ?? [])) ?? 'See `premortem lint --verbose`.';
+  const conditions = new Set(plans.flatMap(({ after }) => after.problems).flatMap((finding) => finding.conditions ?? []));
   return [
     ...others.flatMap((finding) => paragraph('Also: ', heading(finding))),
     ...(summary.rules.unknown > 0 ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. ${advice}`] : []),
+    ...[...conditions].flatMap((condition) => paragraph('', `A condition remains: start only if ${condition}. See the advice above.`)),
     `${result}: lint ${status === 0 ? 'passes' : 'fails'} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
   ];
 }

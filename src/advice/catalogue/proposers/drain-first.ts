@@ -5,6 +5,7 @@ import { kindHas } from '../../../model/impacts/kinds.js';
 import { withRecoveryGates } from '../recovery.js';
 import { isDnsDaemonSet } from './move-dns.js';
 import {
+  affectedNodes,
   DRAIN_FLAGS,
   formatStepIds,
   HOST_STOPPING_ACTIONS,
@@ -110,7 +111,7 @@ function hasDns(situation: MitigationContext, step: ActionStep): boolean {
   const hosts = new Set(situation.inventory.dns?.pods?.map(({ node }) => node));
   return (
     !isDnsDaemonSet(situation.inventory) &&
-    situation.steps.some((entry) => entry.step === step && entry.nodes.some((node) => hosts.has(node))) &&
+    situation.steps.some((entry) => entry.step === step && affectedNodes(entry).some((node) => hosts.has(node))) &&
     !wasCleared(situation, step, MOVES, (node) => hosts.has(node))
   );
 }
@@ -141,7 +142,7 @@ function wasCleared(
   const isMoved = (node: string, until: number): boolean =>
     steps.some(({ action, from, nodes }) => actions.has(action) && from <= until && nodes.includes(node));
   return steps.some((entry) => {
-    const nodes = entry.step.id === step.id ? entry.nodes.filter(matters) : [];
+    const nodes = entry.step.id === step.id ? affectedNodes(entry).filter(matters) : [];
     return nodes.length > 0 && nodes.every((node) => isMoved(node, entry.from));
   });
 }
