@@ -97,7 +97,7 @@ rendering('a values file needs the source that it refers to', () => {
   assert.is(diffOf(base, { 'site/values.yaml': { a: 2 } }).status, 0);
   for (const source of [{}, { ref: 'other' }, { ref: 'values', chart: 'web' }]) {
     const { status, findings } = diffOf(base, withSource(source));
-    assert.is(status, 1);
+    assert.is(status, 2);
     assert.match(findings.map(({ message }) => message).join(), 'source with "ref: values"');
   }
 });
