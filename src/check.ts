@@ -33,6 +33,8 @@ import { assumedGracefulStops } from './advice/hidden-harms/assumed-graceful.js'
 export interface Options extends ReadOptions, SimulationOptions {
   /** Keeps the list of the pods of every step, which by default only a plan with a single drain has. False does not follow the pods at all. */
   readonly pods?: boolean;
+  /** With `pods: false`, where an earlier run of the same steps had the pods. Otherwise a rule that asks for them takes one more run. */
+  readonly podLocations?: World['podLocations'];
   /** Does not ask what a declared mode or a blocked drain hides. */
   readonly skipsHiddenHarms?: true;
   /** False skips the second lint of each advised mitigation, so that none is verified. */
@@ -72,6 +74,8 @@ export interface JudgedPair {
   readonly judged: Judgement;
 }
 
+type FollowedPair = JudgedPair & Pick<World, 'podLocations'>;
+
 /** Applies the rules to a timeline. The findings that no rule file describes complement the outage rules, and come only with those. */
 export function judgeTimeline(rules: readonly Rule[], world: World, clock?: () => number): Judgement {
   const judged = judge(rules, world, clock);
@@ -87,9 +91,13 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
-  const result = yield* judgeWithoutGuesses({ plan: options.adapt?.(written, inventory) ?? written, inventory }, rules, options);
+  const { podLocations, ...result } = yield* judgeWithoutGuesses(
+    { plan: options.adapt?.(written, inventory) ?? written, inventory },
+    rules,
+    options,
+  );
   const pair = { plan: result.plan, inventory };
-  const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, result, rules, options);
+  const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, { ...result, podLocations }, rules, options);
   const hasAdvice = options.rechecks !== false && result.timeline.counterfactuals.some(({ helps }) => helps);
   const timeline = hasAdvice ? yield* verifyAdvice(pair, result, rules, options) : result.timeline;
   return { ...withMoreFindings(result, hidden), timeline };
@@ -103,12 +111,17 @@ export const withMoreFindings = <T extends JudgedPair>(result: T, more: readonly
 const asLinted = ({ timeline, judged }: JudgedPair): Linted => ({ timeline, findings: judged.findings });
 
 /** Judges a variation of a plan or cluster by the rules that can count. */
-const judgeVariation = (pair: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> =>
-  withRunOptions(simulateAndJudge(pair, rules.filter(mayCount), { ...options, changes: false, answers: false }), {
+const judgeVariation = (
+  pair: Pair,
+  rules: readonly Rule[],
+  options: Options,
+  podLocations?: World['podLocations'],
+): SimulationTask<JudgedPair> =>
+  withRunOptions(simulateAndJudge(pair, rules.filter(mayCount), { ...options, podLocations, changes: false, answers: false }), {
     purpose: 'verification',
   });
 
-function* judgeWithoutGuesses({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
+function* judgeWithoutGuesses({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<FollowedPair> {
   const result = yield* simulateAndJudge({ plan, inventory }, rules, options);
   const hurried = yield* withoutGuessedPauses(plan, result.judged.findings, function* (changed) {
     const { judged } = yield* judgeVariation({ plan: changed, inventory }, rules.filter(reportsHarms), {
@@ -118,7 +131,7 @@ function* judgeWithoutGuesses({ plan, inventory }: Pair, rules: readonly Rule[],
     });
     return judged.findings;
   });
-  return hurried ? yield* simulateAndJudge({ plan: hurried, inventory }, rules, options) : result;
+  return hurried ? yield* simulateAndJudge({ plan: hurried, inventory }, rules, { ...options, podLocations: undefined }) : result;
 }
 
 function verifyAdvice(pair: Pair, result: JudgedPair, rules: readonly Rule[], options: Options): SimulationTask<Timeline> {
@@ -138,10 +151,12 @@ export const findingsBehindBlock = (inventory: Inventory, result: JudgedPair, ru
   );
 
 /** What the plan as written does not show, because it declares a graceful stop or because a drain is blocked. */
-function* hiddenHarms(pair: Pair, result: JudgedPair, rules: readonly Rule[], options: Options): SimulationTask<Finding[]> {
+function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], options: Options): SimulationTask<Finding[]> {
   if (!rules.some(reportsHarms)) return [];
-  const assumed = yield* assumedGracefulStops(pair, asLinted(result), function* (changed, runs = options.runs) {
-    return asLinted(yield* judgeVariation(changed, rules, { ...options, runs, pods: false }));
+  const assumed = yield* assumedGracefulStops(pair, asLinted(result), function* (changed, isSample, runs = options.runs) {
+    // Following the pods again would simulate all workloads, which a sample is meant to save.
+    const locations = isSample ? result.podLocations : undefined;
+    return asLinted(yield* judgeVariation(changed, rules, { ...options, runs, pods: false }, locations));
   });
   return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules)];
 }
@@ -153,10 +168,10 @@ function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): Sim
     options.pods === false ? undefined : simulateWithPods(inventory, plan, undefined, (steps) => options.pods ?? isSingleDrain(steps));
   const simulated = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
   const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
-  return { timeline, podLocations: watched?.locations };
+  return { timeline, podLocations: watched?.locations ?? options.podLocations };
 }
 
-function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
+function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<FollowedPair> {
   const { pods, today, clock } = options;
   const { timeline, podLocations } = yield* simulateWithCoverage({ plan, inventory }, options);
   const judged = judgeTimeline(rules, { inventory, plan, timeline, podLocations, ...(today !== undefined && { today }) }, clock);
@@ -167,6 +182,7 @@ function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], op
   const ofPlan = [...overruns, ...gapFindings(timeline.steps)].map((finding) => ({ ...finding, ...about }));
   return {
     plan,
+    podLocations,
     timeline: pods ? timeline : withoutLongPodList(timeline),
     judged: { ...judged, findings: [...ofPlan, ...findings] },
   };

@@ -3,6 +3,7 @@ import { findingsBehindBlock, type JudgedPair, judgePair, judgeTimeline, reports
 import { withBlockedWorkloads } from '../engine/decision/blocked-workloads.js';
 import { decide, type Findings } from '../engine/decision/decide.js';
 import type { Rule } from '../engine/judge/rule/rule.js';
+import type { PodLocations } from '../engine/simulate/pods/pod-locations.js';
 import type { Decision, Harm } from '../model/decision.js';
 import { memoize } from '../model/memoize.js';
 import type { Plan } from '../model/plan.js';
@@ -29,6 +30,7 @@ interface Thorough {
   readonly scenarios: 'all';
   /** See `Options.pods`. */
   readonly pods?: boolean;
+  readonly podLocations?: PodLocations | undefined;
   readonly withAdvice?: boolean;
   /** The most scenarios to simulate, for a question that is no verdict. */
   readonly runs?: number | undefined;
@@ -38,7 +40,7 @@ interface Thorough {
 export type Depth = (Quick | Thorough) & { readonly looksBehindBlocks?: true };
 
 /** A quick answer has the run of its likely scenario. */
-export type Answer = JudgedPair & { readonly run?: Run };
+export type Answer = JudgedPair & { readonly run?: Run; readonly podLocations?: PodLocations };
 
 const harmRules = memoize((rules: readonly Rule[]) => rules.filter(reportsHarms));
 
@@ -51,8 +53,16 @@ export function* whatIf(cluster: ClusterWithRules, plan: Plan, depth: Depth): Si
 function* asWritten(cluster: ClusterWithRules, plan: Plan, depth: Depth): SimulationTask<Answer> {
   const { inventory, rules, today, seed } = cluster;
   if (depth.scenarios === 'all') {
-    const { pods, withAdvice = false, after, runs } = depth;
-    const options = { today, seed, runs, changes: withAdvice, skipsHiddenHarms: true as const, ...(pods !== undefined && { pods }) };
+    const { pods, withAdvice = false, after, runs, podLocations } = depth;
+    const options = {
+      today,
+      seed,
+      runs,
+      podLocations,
+      changes: withAdvice,
+      skipsHiddenHarms: true as const,
+      ...(pods !== undefined && { pods }),
+    };
     return yield* after ? judgeAfter(after, { plan, inventory }, rules, options) : judgePair({ plan, inventory }, rules, options);
   }
   const watched = simulateWithPods(inventory, plan, depth.population && { ...depth.population, steps: plan.steps });
@@ -66,7 +76,7 @@ function* asWritten(cluster: ClusterWithRules, plan: Plan, depth: Depth): Simula
     podLocations: watched.locations,
     ...(today !== undefined && { today }),
   });
-  return { plan, timeline, judged, run: watched.run };
+  return { plan, timeline, judged, run: watched.run, podLocations: watched.locations };
 }
 
 export interface Outcome {
@@ -77,7 +87,7 @@ export interface Outcome {
   readonly decide: (from?: number, to?: number) => Decision;
 }
 
-export type QuickOutcome = Outcome & { readonly run: Run };
+export type QuickOutcome = Outcome & { readonly run: Run; readonly podLocations: PodLocations };
 
 /** The answer of `whatIf` under the user's policy, computed on this thread. */
 export function outcomeOf(cluster: ClusterWithPolicy, plan: Plan, depth: Quick): QuickOutcome;
@@ -86,12 +96,12 @@ export function outcomeOf(cluster: ClusterWithPolicy, plan: Plan, depth: Depth):
   return underPolicy(cluster, runToCompletion(whatIf(cluster, plan, depth)));
 }
 
-export function underPolicy(cluster: ClusterWithPolicy, { timeline, judged, run }: Answer): Outcome {
+export function underPolicy(cluster: ClusterWithPolicy, { timeline, judged, run, podLocations }: Answer): Outcome {
   const findings = cluster.applyPolicy(timeline, judged.findings);
   return {
     timeline,
     findings,
-    ...(run && { run }),
+    ...(run && { run, podLocations }),
     decide: (from = 0, to = Number.POSITIVE_INFINITY) => decide(findings, timeline, (time) => time >= from && time < to),
   };
 }

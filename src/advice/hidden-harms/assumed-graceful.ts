@@ -98,20 +98,21 @@ function remediationFor(steps: readonly string[]): string {
 export function* assumedGracefulStops(
   { plan, inventory }: Pair,
   written: Linted,
-  lint: (changed: Pair, runs?: number) => SimulationTask<Linted>,
+  lint: (changed: Pair, isSample: boolean, runs?: number) => SimulationTask<Linted>,
 ): SimulationTask<Finding[]> {
   const declared = written.timeline.steps.filter(({ step }) => isDeclaredGraceful(step));
   if (!declared[0]) return [];
   const roles = new Set(declared.flatMap(hostsOf).map((host) => roleOf(inventory, host)));
   // The unknown facts that matter to an abrupt stop are those of the API path.
   const isOnlyWorkers = !roles.has('server') && !roles.has('other');
-  const lintAbrupt = (): SimulationTask<Linted> => lint({ plan: withBothModes(plan), inventory }, isOnlyWorkers ? 1 : undefined);
+  const lintAbrupt = (isSample: boolean): SimulationTask<Linted> =>
+    lint({ plan: withBothModes(plan), inventory }, isSample, isOnlyWorkers ? 1 : undefined);
   // Screening treats an undeclared mode in the same way: all workloads are simulated only if the mode harms the sample.
   if (isOnlyWorkers && written.timeline.scope.screened !== undefined) {
-    const sample = yield* withRunOptions(lintAbrupt(), { subset: 'timing' });
+    const sample = yield* withRunOptions(lintAbrupt(true), { subset: 'timing' });
     if (findingsOfAbruptStop(written, sample, declared).length === 0) return [];
   }
-  const abrupt = yield* lintAbrupt();
+  const abrupt = yield* lintAbrupt(false);
   const hidden = findingsOfAbruptStop(written, abrupt, declared);
   const outages = hidden.filter(({ impacts }) => impacts);
   const worst = outages.find(({ severity }) => severity === 'error') ?? outages[0] ?? hidden[0];

@@ -49,7 +49,7 @@ export function* lintPlan(
   const known = simulated?.generated.parsed.source.text === text ? simulated : undefined;
   const generated = known?.generated ?? loadPlan(inventory, text);
   const pair = { plan: generated.plan, inventory };
-  const depth = { scenarios: 'all', pods: false, runs: subset ? RUNS_WITH_SUBSET : undefined } as const;
+  const depth = { scenarios: 'all', pods: false, podLocations: known?.podLocations, runs: subset ? RUNS_WITH_SUBSET : undefined } as const;
   const linting = whatIf({ inventory, rules: context.ruleset.rules, today, seed }, pair.plan, depth);
   const judged = yield* subset ? withRunOptions(linting, { subset }) : known ? withLikelyRun(linting, pair, known.run) : linting;
   const { report } = reportOf(context, { files: withPlan(cluster, generated, generated.problems()), pairs: [pair], judged: [judged] });

@@ -1,5 +1,6 @@
 /** The order for maintaining nodes: which are left out, the waves of the workers, and then the control plane. */
 import { tolerateOptions } from '../../advice/tolerations.js';
+import type { PodLocations } from '../../engine/simulate/pods/pod-locations.js';
 import { isCordoned } from '../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { sumOf } from '../../model/collections.js';
 import { counts, type Harm } from '../../model/decision.js';
@@ -113,6 +114,7 @@ function costsOf(assessor: ClusterWithPolicy, nodes: readonly string[], { byNode
 export interface SimulatedPlan {
   readonly generated: GeneratedPlan;
   readonly run: Run;
+  readonly podLocations: PodLocations;
 }
 
 export type SimulatedOrder = Order & { readonly simulated?: SimulatedPlan };
@@ -146,7 +148,7 @@ export function findOrder(assessor: ClusterWithPolicy, request: OrderRequest): (
   const layout: WaveLayout = [...ofWorkers, ...servers];
   const exposed = findWorkloadsAtRisk(inventory, layout);
   return (work) => {
-    const { starts, decide, run, generated } =
+    const { starts, decide, run, podLocations, generated } =
       (work === request.work && last) || createWavesSimulator(assessor, work, baseline.nodes, isNew)(layout);
     last = undefined;
     return {
@@ -157,7 +159,7 @@ export function findOrder(assessor: ClusterWithPolicy, request: OrderRequest): (
         ...decide(starts[index], index === layout.length - 1 ? undefined : starts[index + 1]),
         waitsFor: exposed[index]!,
       })),
-      simulated: { generated, run },
+      simulated: { generated, run, podLocations },
       takes: run.end,
       takesOneAtATime,
       limitedBy: ofWorkers.length > 2 ? limitedBy : [],

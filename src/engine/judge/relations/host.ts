@@ -62,7 +62,15 @@ export const host = relation({
     const started = startsAfter(steps, inventory);
     const groups = new Map<
       string,
-      { row: Row<typeof fields>; names: Set<string>; nodes: string[]; count: number; executions: Set<string>; planStep: string }
+      {
+        row: Row<typeof fields>;
+        names: Set<string>;
+        nodes: string[];
+        count: number;
+        executions: Set<string>;
+        planStep: string;
+        busyTests: (() => boolean)[];
+      }
     >();
     const drained = new NodeSet();
     const least = { kubeletVersion: oldestBySkew(inventory)?.onNodes };
@@ -84,15 +92,21 @@ export const host = relation({
         const name = nameOfPart(part);
         const isDrained = allDrained || drained.has(part);
         const wasBusy = busyNodes(inventory)?.hasSome(part);
-        const isBusy = wasBusy === undefined ? undefined : isBusyAt(world, execution, part, isDrained);
+        const isBusy = (): boolean => isBusyAt(world, execution, part, isDrained);
+        // Few rules ask about the pods of a drained host, so these are only followed on demand.
+        const busyKey = wasBusy !== undefined && !isDrained && isBusy();
         const boots = startedLater ? startedLater.hasSome(part) : execution.action === 'reboot';
         // Equal nodes share a row, which keeps large clusters cheap.
-        const key = `${stepKey}\0${isDrained}\0${wasBusy}\0${isBusy}\0${boots}\0${nodeKey(node)}`;
+        const key = `${stepKey}\0${isDrained}\0${wasBusy}\0${busyKey}\0${boots}\0${nodeKey(node)}`;
         let group = groups.get(key);
         if (!group) {
-          const row = rowOf(execution, name, node, isDrained, isBusy, earlier, boots);
-          groups.set(key, (group = { row, names: new Set(), nodes: [], count: 0, executions: new Set(), planStep: execution.step.id }));
+          const row = rowOf(execution, name, node, isDrained, earlier, boots);
+          groups.set(
+            key,
+            (group = { row, names: new Set(), nodes: [], count: 0, executions: new Set(), planStep: execution.step.id, busyTests: [] }),
+          );
         }
+        group.busyTests.push(isBusy);
         group.executions.add(execution.id);
         if (group.names.has(name)) continue;
         group.names.add(name);
@@ -100,11 +114,19 @@ export const host = relation({
         group.nodes.push(...namesOfPart(part));
       }
     }
-    return [...groups.values()].map(({ row, nodes, count, executions, planStep }) => ({
+    return [...groups.values()].map(({ row, nodes, count, executions, planStep, busyTests }) => ({
       ...row,
       least,
       // A row that spans several batches refers to the plan step.
-      values: { ...row.values, count, nodes, ...(executions.size > 1 && { step: planStep }) },
+      values: {
+        ...row.values,
+        count,
+        nodes,
+        ...(executions.size > 1 && { step: planStep }),
+        get busy() {
+          return busyNodes(inventory) && busyTests.some((test) => test());
+        },
+      },
       count,
       steps: [...executions],
     }));
@@ -131,7 +153,6 @@ function rowOf(
   name: string,
   node: Node,
   drained: boolean,
-  busy: boolean | undefined,
   earlier: Record<'ranBefore' | 'effectsBefore', readonly string[]>,
   boots: boolean,
 ): Row<typeof fields> {
@@ -147,7 +168,7 @@ function rowOf(
       nodes: [name],
       controlPlane: isControlPlane(node),
       drained,
-      busy,
+      busy: undefined,
       boots,
       outage: outageOf(execution),
       at: from / 1000,

@@ -4,6 +4,7 @@ import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { actionsWith, hasTrait, modeOf } from '../../../model/actions.js';
 import { applySet } from '../../../model/configure.js';
 import { findNode, isControlPlane, type Inventory } from '../../../model/inventory.js';
+import { memoizePerKey } from '../../../model/memoize.js';
 import { NodeSet } from '../../../model/node-set.js';
 import { placeOf } from '../../../model/place.js';
 import { type Action, type ActionStep, actionsOf, isExcerpt } from '../../../model/plan.js';
@@ -105,6 +106,9 @@ export const step = relation({
         if (later.from > execution.from && leavesCordoned(later)) left.remove(partsOf(later, inventory));
       return left.isEmpty();
     };
+    const singleNodeWorkloadsOnce = memoizePerKey((execution: TimelineStep, strands: boolean) =>
+      singleNodeWorkloads(world, execution, strands),
+    );
     return timeline.steps.map((execution) => {
       const { id, from, to, nodeCount, rounds = 1, step: given } = execution;
       const atOnce = execution.turn ?? Math.ceil(nodeCount / rounds);
@@ -114,9 +118,10 @@ export const step = relation({
       const together = rounds > 1 ? names.slice(0, atOnce) : names;
       const isDrained = parts.length > 0 && drained.hasAll(parts);
       const strands = hasTrait(given.action, 'stopsHost') && !isDrained;
-      const onOneNode = singleNodeWorkloads(world, execution, strands);
-      const alone = onOneNode?.filter(({ isGuess }) => !isGuess);
-      const maybeAlone = onOneNode?.filter(({ isGuess }) => isGuess);
+      // Following the pods is costly, and rules ask about them for few steps.
+      const onOneNode = () => singleNodeWorkloadsOnce(execution, strands);
+      const alone = (isGuess: boolean) => onOneNode()?.filter((one) => one.isGuess === isGuess);
+      const stranded = (all: SingleNodeWorkload[] | undefined) => all && mostFeltFirst(strands ? all : [], inventory);
       return {
         values: {
           id,
@@ -152,10 +157,20 @@ export const step = relation({
           leavesOffline: isExcerpt(plan) || plan.endsEarly ? [] : (execution.leavesOffline ?? []),
           corefileProblems: corefileProblemsOf(given, inventory),
           leavesDown: given.action === 'shutdown' && !given.retires && leaves(execution, STARTS),
-          alone: alone?.map(nameOf),
-          stranded: alone && mostFeltFirst(strands ? alone : [], inventory),
-          maybeStranded: maybeAlone && mostFeltFirst(strands ? maybeAlone : [], inventory),
-          together: onOneNode?.filter((one) => hasSeveralNodes && hasReplicas(one)).map(nameOf),
+          get alone() {
+            return alone(false)?.map(nameOf);
+          },
+          get stranded() {
+            return stranded(alone(false));
+          },
+          get maybeStranded() {
+            return stranded(alone(true));
+          },
+          get together() {
+            return onOneNode()
+              ?.filter((one) => hasSeveralNodes && hasReplicas(one))
+              .map(nameOf);
+          },
           respectsBudgets: given.action === 'drain' && given.flags?.disableEviction !== true,
           drained: isDrained,
           gates: given.gates.map((gate) => (typeof gate === 'string' ? gate : gate.command)),

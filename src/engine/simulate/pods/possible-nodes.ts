@@ -2,7 +2,7 @@
 import { ignoresCordons } from '../../../kubernetes/scheduler/filters/node-unschedulable.js';
 import { matchesSelectorString } from '../../../kubernetes/selector.js';
 import { hasTrait } from '../../../model/actions.js';
-import { append } from '../../../model/collections.js';
+import { append, countLeading } from '../../../model/collections.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
 import { cached } from '../../../model/memoize.js';
 import { namesOfPart, type NodeSet, partNamed } from '../../../model/node-set.js';
@@ -87,9 +87,12 @@ export function createNodeTest(inventory: Inventory, clearances: readonly Cleara
   return (choice, node, position) => {
     const since = undisturbedSince(choice, node, position);
     if (choice.moments.some((moment) => moment.position >= since && accepts(moment, choice, node))) return true;
-    const movesFrom = cached(firstChances, choice, () => firstChance(choice));
-    const isInTime = (one: Clearance): boolean => one.position >= Math.max(since, movesFrom) && one.position < position;
     const candidates = cached(whileSchedulable, node, () => clearances.filter(({ closed }) => !closed.isUnschedulable(node)));
-    return candidates.some((one) => isInTime(one) && removes(one, choice.facts) && accepts(one, choice, node));
+    for (let index = countLeading(candidates, (one) => one.position < position) - 1; index >= 0; index--) {
+      const one = candidates[index]!;
+      if (one.position < since || one.position < cached(firstChances, choice, () => firstChance(choice))) break;
+      if (removes(one, choice.facts) && accepts(one, choice, node)) return true;
+    }
+    return false;
   };
 }
