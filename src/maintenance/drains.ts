@@ -67,7 +67,11 @@ export function outcomeOfDrain(
 ): Outcome {
   const { inventory, rules, today, seed } = cluster;
   function ask(): Answer {
-    const { run: _, ...answer } = runToCompletion(whatIf(cluster, planAfter(inventory, nodes, before), drainDepth(isThorough)));
+    const {
+      run: _run,
+      podLocations: _locations,
+      ...answer
+    } = runToCompletion(whatIf(cluster, planAfter(inventory, nodes, before), drainDepth(isThorough)));
     return answer;
   }
   if (!isThorough && !isSmallCluster(inventory)) return underPolicy(cluster, ask());

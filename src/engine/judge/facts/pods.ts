@@ -4,7 +4,7 @@ import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { namesOfPart, type NodePart, NodeSet } from '../../../model/node-set.js';
 import type { TimelineStep } from '../../../model/timeline.js';
-import type { PodLocations, Stay } from '../../simulate/pods/pod-locations.js';
+import { type PodLocations, type Stay, NO_MOVES } from '../../simulate/pods/pod-locations.js';
 import { simulateWithPods } from '../../simulate/pods/step-pods.js';
 import type { Row, World } from '../relation.js';
 import type { PodGroup } from './pod-groups.js';
@@ -28,8 +28,6 @@ export interface LocatedPod extends Pick<Stay, 'listed' | 'isNew' | 'node' | 'ch
   /** The pod is counted on a node of the step, but the scheduler may have chosen another. */
   readonly isGuess?: boolean;
 }
-
-const NO_MOVES: PodLocations = { podsAt: () => undefined, mayRunOn: (pod, node) => pod.node === node, changed: [], changedOn: () => [] };
 
 const mayMovePods = ({ action }: TimelineStep): boolean => hasTrait(action, 'affectsNodePods') || hasTrait(action, 'targetsWorkload');
 

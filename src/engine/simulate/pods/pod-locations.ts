@@ -31,6 +31,13 @@ export interface PodLocations {
   readonly changedOn: (node: string) => readonly string[];
 }
 
+export const NO_MOVES: PodLocations = {
+  podsAt: () => undefined,
+  mayRunOn: (pod, node) => pod.node === node,
+  changed: [],
+  changedOn: () => [],
+};
+
 /** `steps` are in the order in which they began. The result does not refer to the world of the run. */
 export function indexLocations(
   inventory: Inventory,

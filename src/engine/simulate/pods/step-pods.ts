@@ -31,7 +31,7 @@ import { missingGatesOf } from '../../../kubernetes/readiness-gates.js';
 import { isMaskedByRetries } from '../results/aggregate.js';
 import { countWork } from '../../../model/work-counters.js';
 import { movedDataOf } from '../../../kubernetes/software/moved-data.js';
-import type { PodLocations } from './pod-locations.js';
+import { type PodLocations, NO_MOVES } from './pod-locations.js';
 import { type LocationWatch, watchLocations } from './watch-locations.js';
 
 /** Beyond this many nodes, a list of pods is of no use to a reader. The project's own limit. */
@@ -61,6 +61,11 @@ export interface WatchedRun {
   readonly locations: PodLocations;
 }
 
+/** No later step can meet the pods that such a plan moves. */
+function isOnlyOneDrain({ steps: [step, next] }: Plan): boolean {
+  return next === undefined && step?.kind === 'action' && step.action === 'drain' && step.batch === undefined;
+}
+
 /** Pure and deterministic. Unless the list `isShown`, the pods that need no attention are sorted by name, which saves finding the users of their Services. */
 export function simulateWithPods(
   inventory: Inventory,
@@ -69,19 +74,24 @@ export function simulateWithPods(
   isShown?: (steps: readonly TimelineStep[]) => boolean,
 ): WatchedRun {
   countWork('runs for pods', 1);
-  let watched: { readonly world: World; readonly watch: PodWatch; readonly locations: LocationWatch } | undefined;
+  let watched: { readonly world: World; readonly watch: PodWatch; readonly locations: LocationWatch | undefined } | undefined;
   const run = simulateRun(inventory, plan, LIKELY_SCENARIO, population, false, (world) => {
     const watch = watchPods(world);
-    const locations = watchLocations(world);
+    const locations = isOnlyOneDrain(plan) ? undefined : watchLocations(world);
     watched = { world, watch, locations };
     return (execution) => {
       watch.update(execution);
-      locations.update(execution);
+      locations?.update(execution);
     };
   });
   const isRanked = isShown?.(run.steps) ? () => true : needsAttention;
   const { world, watch, locations } = watched!;
-  return { run, population: world.population, pods: describeSteps(run, world, watch, isRanked), locations: locations.finish() };
+  return {
+    run,
+    population: world.population,
+    pods: describeSteps(run, world, watch, isRanked),
+    locations: locations?.finish() ?? NO_MOVES,
+  };
 }
 
 export const podsOfSteps = (inventory: Inventory, plan: Plan): StepPods[] => simulateWithPods(inventory, plan, undefined, () => true).pods;
