@@ -90,6 +90,20 @@ test('without conditions in the earlier snapshot, their own times decide', () =>
   assert.equal([sinceOld('Ready=False  -5'), sinceOld('Ready=False  5')], ['there-before', 'blocks']);
 });
 
+test('an expired progress deadline blocks, unless the same rollout was already stuck', () => {
+  const web = (items: Item[]) => find(items, 'Deployment', 'web');
+  const progressing: Change = (items) => (web(items).status.conditions = conditions('Progressing=True ReplicaSetUpdated -5'));
+  const expired: Change = (items) => (web(items).status.conditions = conditions('Progressing=False ProgressDeadlineExceeded'));
+  const pending = (items: Item[], name: string) => items.push(unready(webPod(name)));
+  const stuck: Change = (items) => [progressing(items), pending(items, 'web-x')];
+  const outcome = (earlier: Change, change: Change = () => {}) =>
+    compare((items) => [expired(items), change(items)], earlier).differences.find(({ aspect }) => aspect === 'Progressing')?.outcome;
+  const worsen: Change = (items) => pending(items, 'web-y');
+  const respecify: Change = (items) => (web(items).metadata.generation = 9);
+  assert.is(outcome(stuck), 'there-before');
+  assert.equal([outcome(progressing), outcome(stuck, worsen), outcome(stuck, respecify)], ['blocks', 'blocks', 'blocks']);
+});
+
 test('a phase that names a failure blocks', () => {
   const claim = (phase: string) => object('v1 PersistentVolumeClaim', 'shop/data', { status: { phase } });
   assert.equal(outcomes([claim('Bound')], [claim('Lost')]), ['blocks: PersistentVolumeClaim shop/data is in the phase Lost']);

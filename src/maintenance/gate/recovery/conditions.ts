@@ -94,12 +94,14 @@ function excuseOf(
 const wasUpdating = (was: Json, { status }: Json, { time }: ClusterState): boolean =>
   was.status === 'Unknown' && status !== 'Unknown' && time - timeOf(was.lastTransitionTime) < START_ALLOWANCE;
 
-/** `hasOwnCheck`: its readiness is judged elsewhere, so only its other conditions count. */
-function statusDifferences(object: ListedObject, hasOwnCheck: boolean, comparison: Comparison): Difference[] {
+/** `readiness` is what another check has said about the object. If there is any, only its other conditions count. */
+function statusDifferences(object: ListedObject, readiness: readonly Difference[] | undefined, comparison: Comparison): Difference[] {
   const { before } = comparison;
   const earlier = before.find(object);
   const former = new Map(earlier && conditionsOf(earlier).map((condition) => [condition.type, condition]));
   const current = conditionsOf(object);
+  const hasSameSpec = earlier !== undefined && earlier.metadata.generation === object.metadata.generation;
+  const wasAlreadyStuck = hasSameSpec && readiness?.every(({ outcome }) => outcome === 'there-before');
   // The absence of a condition means Unknown.
   const vanished = ['Ready', 'Available'].filter(
     (type) => former.get(type)?.status === 'True' && !current.some((one) => one.type === type || isUnhealthy(one)),
@@ -117,7 +119,9 @@ function statusDifferences(object: ListedObject, hasOwnCheck: boolean, compariso
       const change = `, which was ${was ? stringOf(was.status) : 'absent'}; whether that is healthy is unknown`;
       return { ...difference(excuseOf(object, condition, earlier, comparison) ?? 'blocks', change), mayBeHealthy: true };
     }
-    if (hasOwnCheck && meaningOf(type) === 'good') return [];
+    if (readiness && meaningOf(type) === 'good') return [];
+    // The deadline of a rollout that was already stuck expires without a new fault.
+    if (type === 'Progressing' && wasAlreadyStuck) return difference('there-before');
     // Where the earlier snapshot lacks the condition, its own time shows whether it is new.
     const isOld = was
       ? isUnhealthy(was) && !wasUpdating(was, condition, before)
@@ -147,10 +151,10 @@ function generationDifferences(object: ListedObject, { before, now }: Comparison
   return [differenceOf('condition', object, `generation ${String(object.status.observedGeneration)}`, predicate, outcome)];
 }
 
-/** `judged` are the objects about which another check has said something. Nodes and pods have checks of their own. */
-export const conditionDifferences = (comparison: Comparison, judged: ReadonlySet<string>): Difference[] =>
+/** `judged` has the results of other checks by object. Nodes and pods have checks of their own. */
+export const conditionDifferences = (comparison: Comparison, judged: ReadonlyMap<string, readonly Difference[]>): Difference[] =>
   comparison.now.all.flatMap((object) =>
     object.kind === 'Pod' || object.kind === 'Node'
       ? []
-      : [...statusDifferences(object, judged.has(object.id), comparison), ...generationDifferences(object, comparison)],
+      : [...statusDifferences(object, judged.get(object.id), comparison), ...generationDifferences(object, comparison)],
   );

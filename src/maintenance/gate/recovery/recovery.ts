@@ -1,5 +1,6 @@
 import { healthReports } from '../../../kubernetes/addons/health.js';
 import { amountOf } from '../../../kubernetes/quantity.js';
+import { groupBy } from '../../../model/collections.js';
 import { qualifiedKind } from '../../../model/resource.js';
 import { recordAt, recordOf } from '../../../model/values.js';
 import type { ListedObject } from '../state.js';
@@ -78,7 +79,8 @@ const CHECKS: readonly ((comparison: Comparison) => Difference[])[] = [
 /** What the checks say about two states. */
 export function checkedDifferences(comparison: Comparison): Difference[] {
   const specific = CHECKS.flatMap((check) => check(comparison));
-  const judged = new Set(specific.filter(({ check }) => check === 'workload' || check === 'addon').map(({ object }) => object));
+  const ofReadiness = specific.filter(({ check }) => check === 'workload' || check === 'addon');
+  const judged = groupBy(ofReadiness, ({ object }) => object);
   const faults = [...specific, ...conditionDifferences(comparison, judged)];
   const explained = new Set(
     faults.filter((one) => blocks(one) && one.check !== 'node').flatMap(({ object, related = [] }) => [object, ...related]),
