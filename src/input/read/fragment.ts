@@ -109,7 +109,7 @@ export interface ApiEndpoint extends Located {
 
 /** A budget as the API lists it, before its selector is joined to workloads. */
 export interface ListedBudget extends Located {
-  /** It comes from a manifest, so a dumped budget of the same name takes precedence. */
+  /** It comes from a manifest, so it replaces a dumped budget of the same name. */
   readonly declared?: true;
   readonly name: string;
   readonly namespace: string;

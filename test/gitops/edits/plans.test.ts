@@ -226,10 +226,17 @@ test('a preparation under an unknown condition protects only the steps of its ow
 });
 
 test('a second copy of a budget that the plan does not apply never protects a drain', () => {
-  const codeWith = (apps, manifest) =>
-    json({ ...filesOf(apps), ...script(DRAIN), 'a.yaml': manifest }, 'lint', 'plan.sh', 'a.yaml', 'cluster.json').verdict.code;
-  assert.is(codeWith(strict(), HALF), 'incomplete');
-  assert.is(codeWith([web()], budget({ maxUnavailable: 1 })), 'no-impact-predicted');
+  const verdictWith = (apps, manifest, file) => {
+    const files = filesOf(apps);
+    const dump = JSON.parse(files['cluster.json']);
+    for (const item of dump.items) if (item.kind === 'PodDisruptionBudget') item.metadata.uid = item.metadata.name;
+    return json({ ...files, ...script(DRAIN), 'cluster.json': JSON.stringify(dump), [file]: manifest }, 'lint', 'plan.sh', ...[file, 'cluster.json'].sort()).verdict.code;
+  };
+  for (const file of ['a.yaml', 'z.yaml']) {
+    assert.is(verdictWith(strict(), HALF, file), 'incomplete');
+    assert.is(verdictWith([web()], STRICT, file), 'do-not-start');
+    assert.is(verdictWith([web()], budget({ maxUnavailable: 1 }), file), 'no-impact-predicted');
+  }
 });
 
 test.run();

@@ -19,12 +19,12 @@ function reportDifference(used: ListedBudget, other: ListedBudget, { remarks }: 
   contradiction({ kind: 'PodDisruptionBudget', name: qualifiedName(used) }, field, stated(used), stated(other), remarks);
 }
 
-/** One budget for each name. A dump takes precedence over a manifest, but nothing decides between two dumps or two manifests. */
+/** One budget for each name. A manifest replaces a dump. It may not have been applied yet, so a difference is still a doubt. */
 export function distinctBudgets(cluster: Cluster): ListedBudget[] {
   const dumpedFirst = listed(cluster, 'budgets').toSorted((a, b) => Number(a.declared ?? false) - Number(b.declared ?? false));
   return [...groupBy(dumpedFirst, qualifiedName).values()].map((copies) => {
-    const used = copies[0]!;
-    for (const other of copies.slice(1)) if (other.declared === used.declared) reportDifference(used, other, cluster);
+    const used = copies.at(-1)!;
+    for (const other of copies.slice(0, -1)) reportDifference(used, other, cluster);
     return used;
   });
 }
