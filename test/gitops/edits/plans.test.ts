@@ -225,6 +225,31 @@ test('a preparation under an unknown condition protects only the steps of its ow
   expect(judged({ ...task, 'plan.yaml': all }, HALF, strict()), PASSES);
 });
 
+const UNKNOWN = 'if [ -f /run/x ]; then';
+const REBOOT = 'ssh worker-1 sudo reboot || true; sleep 300; kubectl wait --for=condition=Ready node/worker-1 --timeout=20m';
+const PAIRS = [
+  [APPLY, DRAIN, strict],
+  [drainCommand('worker-1'), `${REBOOT}; kubectl uncordon worker-1`, () => [web()]],
+];
+for (const form of [
+  `f() { ${UNKNOWN} return 0; fi; STEPS; }; f`,
+  `f() { ${UNKNOWN} STEPS; else return 0; fi; }; f`,
+  `for a in 1; do ${UNKNOWN} break; fi; STEPS; done`,
+  `for a in 1; do for b in 1; do ${UNKNOWN} continue 2; fi; done; STEPS; done`,
+  `( ${UNKNOWN} exit 0; fi; STEPS )`,
+])
+  test(`a jump may skip a preparation only together with its disruption: ${form}`, () => {
+    for (const [preparation, disruption, apps] of PAIRS) {
+      expect(judged(script(form.replace('STEPS', preparation), disruption), HALF, apps()), /^incomplete[^]*later steps may rely/);
+      expect(judged(script(form.replace('STEPS', `${preparation}; ${disruption}`)), HALF, apps()), PASSES);
+    }
+  });
+
+test('a jump after the preparation, or one that ends the script, is no doubt', () => {
+  for (const body of [`${APPLY}; ${UNKNOWN} return 0; fi`, `${UNKNOWN} return 1; fi; ${APPLY}`, `${UNKNOWN} exit 0; fi; ${APPLY}`])
+    expect(judged(script(`f() { ${body}; }; f`, DRAIN), HALF, strict()), PASSES);
+});
+
 test('a second copy of a budget that the plan does not apply never protects a drain', () => {
   const verdictWith = (apps, manifest, file) => {
     const files = filesOf(apps);

@@ -1,13 +1,14 @@
 /** Conditions. If one is known only at run time, every branch is tried and the most disruptive one is taken. */
 import { pick } from '../../../model/values.js';
 import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
-import { mayPrepare } from '../conditional-steps.js';
+import { mayPrepare, isDrain } from '../conditional-steps.js';
 import { leavesOf, onlyWaits } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { splitWords } from '../text/evaluation.js';
 import { checkedStatus, placeOf } from './checks.js';
 import { expandText } from './expand.js';
+import { notePossibleJump } from './possible-jumps.js';
 import {
   type Executable,
   fork,
@@ -111,12 +112,11 @@ function selectsOtherNodes({ variables, session }: State, other: State): boolean
 const keyOf = ({ document }: RunbookStep): string =>
   JSON.stringify([document['action'], document['nodes'], document['command'], document['component'], document['workload']]);
 
-/** The places of the steps that the taken branch has, and that another branch lacks although the script goes on after it. */
-function exclusiveSteps(taken: State, others: readonly State[]): FileSpan[] {
+/** The steps that the taken branch has, and that one of the others lacks. */
+function exclusiveSteps(taken: State, others: readonly State[]): RunbookStep[] {
   const effectOf = (step: RunbookStep): string => JSON.stringify([keyOf(step), pick(step.document, ['replicas', 'member', 'operation'])]);
-  const continuing = others.filter(({ jump }) => !jump || jump.kind === 'return');
-  const effects = continuing.map((other) => new Set(allSteps(other).map(effectOf)));
-  return allSteps(taken).flatMap((step) => (effects.every((known) => known.has(effectOf(step))) ? [] : step.at));
+  const effects = others.map((other) => new Set(allSteps(other).map(effectOf)));
+  return allSteps(taken).filter((step) => effects.some((known) => !known.has(effectOf(step))));
 }
 
 function reportChoice(
@@ -139,16 +139,18 @@ function reportChoice(
       if (isDisruptive(step) && !simulated.has(keyOf(step)))
         report(state, 'warning', 'this command may run, but another branch of its condition is simulated', own, step.at);
   }
+  for (const other of others) if (other.jump) notePossibleJump(state, other, { at, advice, skipped: exclusiveSteps(taken, [other]) });
   // In `./prepare.sh && reboot`, the unrecognized command is reported, and its success goes without saying.
   const last = state.steps.at(-1);
   if (isChain && last?.document['action'] === 'run' && last.at.start >= at.start && last.at.end <= at.end) return;
   const isDifferent = (other: State): boolean =>
     allSteps(other).length !== allSteps(taken).length || other.jump?.kind === 'continue' || selectsOtherNodes(taken, other);
-  const drains = (branch: State): boolean => allSteps(branch).some(({ document }) => document['action'] === 'drain');
+  const drains = (branch: State): boolean => allSteps(branch).some(isDrain);
   // The script may go on to stop a node that only the simulated branch has drained.
   const isDoubt = drains(taken) && !allSteps(taken).some(stopsHost) && others.some((other) => !other.jump && !drains(other));
   const message = 'this condition is known only at run time: the more disruptive branch is simulated';
-  const branch = exclusiveSteps(taken, others);
+  const continuing = others.filter(({ jump }) => !jump);
+  const branch = exclusiveSteps(taken, continuing).map((step) => step.at);
   const prepares = branch.length > 0 && allSteps(taken).some(mayPrepare);
   if (isDoubt || prepares || others.some(isDifferent))
     report(state, 'info', message, isDoubt ? { advice, isDoubt } : { advice, branch }, at);

@@ -11,6 +11,7 @@ import { afterWriting } from './effects.js';
 import { expandText } from './expand.js';
 import { runLoop } from './loops.js';
 import { enterPart } from './pasted-lines.js';
+import { followPossibleJumps } from './possible-jumps.js';
 import { capture, inSubshell, runStatements, startJob } from './processes.js';
 import {
   type Executable,
@@ -45,8 +46,10 @@ export function execute(state: State, node: Executable): Status {
   const reported = state.problems.length;
   const { length } = state.steps;
   const { frame, failure, script, processDepth } = state;
-  state.frame = { node, script, processDepth, parent: frame };
+  const own = { node, script, processDepth, parent: frame };
+  state.frame = own;
   state.status = run(state, node);
+  followPossibleJumps(state, own, length);
   state.frame = frame;
   if (state.jump?.cause) state.status ||= 1;
   if (node.type === 'Command' && state.isTested && state.steps.length === length && probesStoppedHost(state, observed))

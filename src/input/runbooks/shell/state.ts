@@ -225,7 +225,9 @@ export const statusOf = (holds: boolean | undefined): Status => (holds === undef
 export const succeeded = (status: Status): boolean | undefined => (status === undefined ? undefined : status === 0);
 
 /** Advice that asks for variables lists them. */
-export type Advice = string | Pick<RunbookProblem, 'advice' | 'missingVariables' | 'isDoubt' | 'drains' | 'members' | 'branch'>;
+export type Advice =
+  | string
+  | Pick<RunbookProblem, 'advice' | 'missingVariables' | 'isDoubt' | 'drains' | 'members' | 'branch' | 'maySkipDrain'>;
 
 export function report(state: State, severity: Severity, message: string, advice: Advice, at = state.at): void {
   state.problems.push({ at, severity, message: showUnknown(message), ...(typeof advice === 'string' ? { advice } : advice) });

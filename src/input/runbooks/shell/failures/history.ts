@@ -1,5 +1,5 @@
 /** The commands that a script has run on its way to a state, and the failure that a replay injects among them. */
-import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
+import type { Consequence, FailureSite, RunbookStep, FileSpan } from '../../runbook.js';
 import type { Executable, Script, State } from '../state.js';
 
 /** A node of the syntax tree that is being executed. */
@@ -8,6 +8,16 @@ export interface Frame {
   readonly script: Script;
   readonly processDepth: number;
   readonly parent: Frame | undefined;
+  /** The jumps that may skip the rest of this node. */
+  possibleJumps?: readonly PossibleJump[];
+}
+
+/** The jump of a branch that is not simulated. `at` is its condition. */
+export interface PossibleJump {
+  readonly at: FileSpan;
+  readonly advice: string;
+  readonly target: Frame;
+  readonly skipped: RunbookStep[];
 }
 
 /** One command that has added steps. */
