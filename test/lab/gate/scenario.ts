@@ -1,7 +1,8 @@
 /** One run: build a cluster and collect it, then maintain a node under churn, and another with a fault. The gate's answer is judged after each. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { root } from '../../cli/premortem.js';
@@ -295,7 +296,8 @@ async function runScenario(options: Options): Promise<Partial<Record<Round, Resu
   const lines = Object.values(results).flatMap(({ verdict, details }) => [verdict, ...details]);
   writeFileSync(join(folder, 'actions.log'), [...(lab?.actions ?? []), ...lines, ''].join('\n'));
   const isRight = Object.values(results).every(({ verdict }) => verdict === 'right');
-  rmSync(isRight && !options.keep ? folder : join(folder, '.home'), { recursive: true });
+  // The kubectl of a gate that was stopped may still be writing its cache.
+  await rm(isRight && !options.keep ? folder : join(folder, '.home'), { recursive: true, maxRetries: 10 });
   return results;
 }
 
