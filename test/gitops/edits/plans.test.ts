@@ -230,7 +230,7 @@ const REBOOT = 'ssh worker-1 sudo reboot || true; sleep 300; kubectl wait --for=
 const PAIRS = [
   [APPLY, DRAIN, strict],
   [drainCommand('worker-1'), `${REBOOT}; kubectl uncordon worker-1`, () => [web()]],
-];
+] as const;
 for (const form of [
   `f() { ${UNKNOWN} return 0; fi; STEPS; }; f`,
   `f() { ${UNKNOWN} STEPS; else return 0; fi; }; f`,
@@ -255,7 +255,12 @@ test('a second copy of a budget that the plan does not apply never protects a dr
     const files = filesOf(apps);
     const dump = JSON.parse(files['cluster.json']);
     for (const item of dump.items) if (item.kind === 'PodDisruptionBudget') item.metadata.uid = item.metadata.name;
-    return json({ ...files, ...script(DRAIN), 'cluster.json': JSON.stringify(dump), [file]: manifest }, 'lint', 'plan.sh', ...[file, 'cluster.json'].sort()).verdict.code;
+    return json(
+      { ...files, ...script(DRAIN), 'cluster.json': JSON.stringify(dump), [file]: manifest },
+      'lint',
+      'plan.sh',
+      ...[file, 'cluster.json'].sort(),
+    ).verdict.code;
   };
   for (const file of ['a.yaml', 'z.yaml']) {
     assert.is(verdictWith(strict(), HALF, file), 'incomplete');
