@@ -251,7 +251,7 @@ test('a jump after the preparation, or one that ends the script, is no doubt', (
 });
 
 test('a second copy of a budget that the plan does not apply never protects a drain', () => {
-  const verdictWith = (apps, manifest, file) => {
+  const verdictWith = (apps, manifest, file: string) => {
     const files = filesOf(apps);
     const dump = JSON.parse(files['cluster.json']);
     for (const item of dump.items) if (item.kind === 'PodDisruptionBudget') item.metadata.uid = item.metadata.name;
