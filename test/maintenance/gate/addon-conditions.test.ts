@@ -9,7 +9,7 @@ import { resourceOf } from './compare.js';
 import { checking, DELETED, host, item } from './states.js';
 
 const test = suite('gate: the conditions of add-ons and platforms');
-const check = checking((comparison) => conditionDifferences(comparison, new Set()));
+const check = checking((comparison) => conditionDifferences(comparison, new Map()));
 const READY = { type: 'Ready', status: 'True' };
 const condition = (type: string, status?: string, reason?: string) => ({ type, status, reason, lastTransitionTime: at(5) });
 

@@ -89,7 +89,7 @@ test('the conditions that report the progress of a maintenance are no fault', ()
     item('upgrade.cattle.io/v1', 'Plan', 'up/agents', { 'status.conditions': [{ type: 'Complete', status, reason }] }),
   ];
   const outcome = (reason) =>
-    checking((states) => conditionDifferences(states, new Set()))(plan('True', 'Complete'), plan('False', reason)).outcome;
+    checking((states) => conditionDifferences(states, new Map()))(plan('True', 'Complete'), plan('False', reason)).outcome;
   assert.equal(['SyncJob', 'JobFailed'].map(outcome), ['', 'blocks']);
 });
 

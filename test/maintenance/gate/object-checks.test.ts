@@ -37,7 +37,7 @@ const having = (...texts: string[]) => ({
   'status.conditions': texts.map((text) => text.split('=')).map(([type, status, reason]) => ({ type, status, reason })),
 });
 const since = (minutes: number) => ({ 'status.conditions[0].lastTransitionTime': at(minutes) });
-const conditions = checking((comparison) => conditionDifferences(comparison, new Set()));
+const conditions = checking((comparison) => conditionDifferences(comparison, new Map()));
 const [READY, UNREADY] = [having('Ready=True'), having('Ready=False')];
 
 test('a negation reverses the meaning of a condition, and an activity at the end of its name decides', () => {
