@@ -23,11 +23,16 @@ export const isScript = (file: string): boolean => shortTextOf(file).startsWith(
 
 const digests = new Map<string, string>();
 
-/** The same for each installation of a program, because each CI job reinstalls its tools. */
-export function digestOfProgram(file: string): string {
+/** Changes whenever a program is installed again. */
+export function installationOf(file: string): string {
   const { size, ctimeMs } = statSync(file);
-  const state = JSON.stringify([file, size, ctimeMs]);
-  return cached(digests, state, () => unlessThrows(() => hash('sha256', readFileSync(file))) ?? state);
+  return JSON.stringify([file, size, ctimeMs]);
+}
+
+/** The same for each installation of a program. Reads the whole file. */
+export function digestOfProgram(file: string): string {
+  const installation = installationOf(file);
+  return cached(digests, installation, () => unlessThrows(() => hash('sha256', readFileSync(file))) ?? installation);
 }
 
 /** A shim of mise is a link to mise, and one of asdf is a script that calls `asdf exec` (https://asdf-vm.com/manage/versions.html). */

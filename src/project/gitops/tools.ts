@@ -27,7 +27,7 @@ import { CommandError } from '../../model/command-error.js';
 import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { VERSION } from '../version.js';
 import { type Ended, openProcessRunner, type ProcessRunner } from './process-runner.js';
-import { digestOfProgram, findProgram, isScript, searchPath } from './programs.js';
+import { digestOfProgram, findProgram, installationOf, isScript, searchPath } from './programs.js';
 import { openSharedBuilds, type SharedBuilds } from './shared-builds.js';
 import { openRenderCache } from './render-cache.js';
 import type { RenderOptions } from '../../model/options.js';
@@ -80,14 +80,18 @@ export class InstalledTools implements Tools {
 
   /** Returns the digest of all input. */
   readonly start = (program: string, args: readonly string[], files: StagedFiles): string => {
-    const hash = createHash('sha256').update(JSON.stringify([VERSION, this.identify(program), args]));
+    // A remote base is no part of the digest. The files of a downloaded chart are.
+    const mayDownload = files.has(READS_REMOTE);
+    const sharedCache = mayDownload || args[0] === 'template' ? undefined : (this.sharedCache ??= openSharedBuilds());
+    // Each CI job installs its tools again, so a shared build is bound to the content of its program.
+    const identity = sharedCache ? digestOfProgram(program) : installationOf(program);
+    // A wrapper stays the same when the program behind it is replaced.
+    const wrappedVersion = isScript(program) ? this.versionOf(program).stdout : '';
+    const hash = createHash('sha256').update(JSON.stringify([VERSION, identity, wrappedVersion, args]));
     for (const [name, content] of files) hash.update(`\0${name}\0${content.length}\0`).update(content);
     const digest = hash.digest('hex');
     if (this.results.has(digest) || this.running.has(digest)) return digest;
-    // A remote base is no part of the digest. The files of a downloaded chart are.
-    const mayDownload = files.has(READS_REMOTE);
     const cache = mayDownload ? undefined : this.cache();
-    const sharedCache = mayDownload || args[0] === 'template' ? undefined : (this.sharedCache ??= openSharedBuilds());
     const shared = sharedCache?.read(digest, files);
     if (sharedCache && !shared) this.unshared.set(digest, new Map(files));
     const kept = shared ?? cache?.read(digest);
@@ -115,11 +119,6 @@ export class InstalledTools implements Tools {
       const objects = this.results.get(digest);
       if (objects && !(objects instanceof RenderError)) this.sharedCache?.write(digest, files, objects);
     }
-  }
-
-  /** A wrapper stays the same when the program behind it is replaced. */
-  private identify(program: string): string {
-    return digestOfProgram(program) + (isScript(program) ? this.versionOf(program).stdout : '');
   }
 
   private versionOf(program: string): Ended {
