@@ -47,6 +47,12 @@ function removes({ execution: { step }, named }: Clearance, facts: WorkloadFacts
   return taintsOf(step).some(({ taint, on }) => on && taint.effect === 'NoExecute' && noExecuteTolerationTime(facts, taint) === 0);
 }
 
+/** Whether no taint or cordon of the plan keeps a workload off a node. */
+function isOpen({ closed }: Moment, facts: WorkloadFacts, node: string): boolean {
+  if (closed.isTainted(node, facts)) return false;
+  return ignoresCordons(facts) || !closed.isUnschedulable(node);
+}
+
 /** Whether a pod may run on a node when the step at a position begins. */
 export type NodeTest = (choice: Choice, node: string, position: number) => boolean;
 
@@ -59,10 +65,9 @@ export function createNodeTest(inventory: Inventory, clearances: readonly Cleara
   const whileSchedulable = new Map<string, readonly Clearance[]>();
   const firstChances = new Map<Choice, number>();
 
-  function accepts({ closed }: Moment, { facts, fits }: Choice, name: string): boolean {
+  function fitsNode({ fits }: Choice, name: string): boolean {
     const node = findNode(inventory, name);
-    if (!node || !fits(node) || closed.isTainted(name, facts)) return false;
-    return ignoresCordons(facts) || !closed.isUnschedulable(name);
+    return node !== undefined && fits(node);
   }
 
   /** The position from which a pod that arrives on a node is still there at `position`. */
@@ -79,19 +84,24 @@ export function createNodeTest(inventory: Inventory, clearances: readonly Cleara
   /** The position of the first step that may find the pod and move it again. */
   function firstChance(choice: Choice): number {
     const moment = choice.moments[0]!;
-    const mayFind = ({ execution }: Clearance): boolean =>
-      execution.parts.some((part) => namesOfPart(part).some((name) => accepts(moment, choice, name)));
-    return clearances.find((one) => one.position > moment.position && removes(one, choice.facts) && mayFind(one))?.position ?? Infinity;
+    const accepts = (node: string): boolean => fitsNode(choice, node) && isOpen(moment, choice.facts, node);
+    for (let index = countLeading(clearances, (one) => one.position <= moment.position); index < clearances.length; index++) {
+      const clearance = clearances[index]!;
+      if (!removes(clearance, choice.facts)) continue;
+      if (clearance.execution.parts.some((part) => namesOfPart(part).some(accepts))) return clearance.position;
+    }
+    return Infinity;
   }
 
   return (choice, node, position) => {
+    if (!fitsNode(choice, node)) return false;
     const since = undisturbedSince(choice, node, position);
-    if (choice.moments.some((moment) => moment.position >= since && accepts(moment, choice, node))) return true;
+    if (choice.moments.some((moment) => moment.position >= since && isOpen(moment, choice.facts, node))) return true;
     const candidates = cached(whileSchedulable, node, () => clearances.filter(({ closed }) => !closed.isUnschedulable(node)));
     for (let index = countLeading(candidates, (one) => one.position < position) - 1; index >= 0; index--) {
       const one = candidates[index]!;
       if (one.position < since || one.position < cached(firstChances, choice, () => firstChance(choice))) break;
-      if (removes(one, choice.facts) && accepts(one, choice, node)) return true;
+      if (removes(one, choice.facts) && isOpen(one, choice.facts, node)) return true;
     }
     return false;
   };
