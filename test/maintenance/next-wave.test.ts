@@ -218,7 +218,7 @@ test('a control-plane node waits for the stale watches that the previous reboot 
     ],
     soon.stderr + later.stderr,
   );
-  assert.match(soon.text, 'DNS lookups fail');
+  assert.match(soon.text, 'DNS lookups may fail');
 });
 
 test('an upgrade is done by its version, and needs the control plane first', () => {
@@ -298,7 +298,7 @@ test('a loop with a forecast of 0.5.0 gets its control-plane nodes, and is told 
   const files = { ...forecast, 'inventory.yaml': incident.replace('prod-a', 'cluster') };
   const result = next('master-3 --marked --forecast forecast.json', undefined, cluster('v1.18.6', 60), files);
   assert.equal(answerOf(result), [0, 'master-3\n'], result.text);
-  assert.match(result.text, 'Expected: possibly');
+  assert.match(result.text, 'Expected: nodes may be NotReady indefinitely');
 });
 
 test('a written inventory does not override where the pods are now', () => {

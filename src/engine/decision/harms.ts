@@ -70,12 +70,11 @@ export const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].
 
 function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
   const { kind, target, cause, endedBy } = first;
-  const possibly = isPossible ? 'possibly, ' : '';
   const during = isAtLeast ? describeLowerBound(lasts!) : describeLength(lasts, timeline);
   // The first cause of a blocked drain is the drain itself.
   const reason = cause.findLast(({ code }) => code === 'eviction-refused') ?? cause[1] ?? cause[0];
   if (kindHas(kind, 'stopsDrain') && (kind === 'drain-failed' || lasts === null || endedBy !== undefined))
-    return `${possibly}${reason!.event}`;
+    return `${isPossible ? 'possibly, ' : ''}${reason!.event}`;
   const deleted = isPodData(first) ? indexOfPods(timeline).byWorkload.get(target!) : undefined;
   const data = deleted?.find((pod) => pod.loses !== undefined)?.loses;
   if (kind === 'irreversible-loss')
@@ -84,7 +83,8 @@ function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, ti
   const [is, stay] = isPossible ? ['may be', 'may stay'] : ['is', 'stay'];
   if (kind === 'pods-pending') return `${fraction === 1 ? 'all' : 'some'} pods of ${target} ${stay} Pending ${during}`;
   if (kind === 'data-unavailable' || kind === 'dependency-down') return `${target} ${is} unavailable ${during}`;
-  if (kind !== 'service-unreachable') return `${possibly}${KINDS[kind].noun}${target === undefined ? '' : ` (${target})`} ${during}`;
+  const clause = isPossible ? KINDS[kind].possibleNoun : KINDS[kind].noun;
+  if (kind !== 'service-unreachable') return `${clause}${target === undefined ? '' : ` (${target})`} ${during}`;
   if (first.class['needs']) return `${target} ${is} unreachable ${during}: ${cause.at(-1)!.event}`;
   return fraction === 1
     ? `${target} ${is} unreachable ${during}`

@@ -19,6 +19,8 @@ export interface ImpactDefinition {
   readonly traits: readonly ImpactTrait[];
   /** The outage as a clause. */
   readonly noun: string;
+  /** The same clause for an outage that is only possible. */
+  readonly possibleNoun: string;
   /** The outage as a noun phrase, after "a new". */
   readonly outage: string;
   /** The heading of a table column or chart row. */
@@ -42,6 +44,7 @@ const DEFINITIONS = {
   'dns-resolution': {
     traits: ['isUserVisible', 'affectsNodes', 'variesByNode', 'needsReadyPods'],
     noun: 'DNS lookups fail',
+    possibleNoun: 'DNS lookups may fail',
     outage: 'DNS outage',
     head: 'DNS',
     share: 'lookups',
@@ -53,6 +56,7 @@ const DEFINITIONS = {
   'service-routing-stale': {
     traits: ['affectsNodes', 'variesByNode', 'endsOnRestart'],
     noun: 'Service routing is stale',
+    possibleNoun: 'Service routing may be stale',
     outage: 'period of stale Service rules',
     head: 'routing',
     share: 'endpoints',
@@ -66,6 +70,7 @@ const DEFINITIONS = {
   'service-unreachable': {
     traits: ['isUserVisible', 'affectsNodes', 'variesByNode', 'needsReadyPods'],
     noun: 'a Service is unreachable',
+    possibleNoun: 'a Service may be unreachable',
     outage: 'Service outage',
     head: 'Services',
     share: 'connections',
@@ -78,6 +83,7 @@ const DEFINITIONS = {
   'api-unavailable': {
     traits: ['isUserVisible', 'affectsControlPlane'],
     noun: 'the API server is unavailable',
+    possibleNoun: 'the API server may be unavailable',
     outage: 'API outage',
     head: 'API',
     share: 'new connections',
@@ -89,6 +95,7 @@ const DEFINITIONS = {
   'api-overloaded': {
     traits: ['isUserVisible', 'affectsControlPlane'],
     noun: 'API servers are overloaded',
+    possibleNoun: 'API servers may be overloaded',
     outage: 'overload of the API servers',
     head: 'API load',
     share: 'requests',
@@ -101,6 +108,7 @@ const DEFINITIONS = {
   'etcd-no-quorum': {
     traits: ['isUserVisible', 'affectsControlPlane'],
     noun: 'etcd has no quorum',
+    possibleNoun: 'etcd may have no quorum',
     outage: 'loss of etcd quorum',
     head: 'etcd',
     share: 'writes',
@@ -112,6 +120,7 @@ const DEFINITIONS = {
   'node-not-ready': {
     traits: ['isUserVisible', 'affectsNodes', 'endsOnRestart'],
     noun: 'nodes are NotReady',
+    possibleNoun: 'nodes may be NotReady',
     outage: 'period of NotReady nodes',
     head: 'NotReady',
     share: 'nodes',
@@ -124,6 +133,7 @@ const DEFINITIONS = {
   'pod-eviction': {
     traits: ['isUserVisible', 'affectsNodes'],
     noun: 'pods are evicted',
+    possibleNoun: 'pods may be evicted',
     outage: 'eviction of pods',
     head: 'evictions',
     share: 'pods',
@@ -135,6 +145,7 @@ const DEFINITIONS = {
   'workload-below-budget': {
     traits: ['isUserVisible', 'needsReadyPods'],
     noun: 'a workload is below its PodDisruptionBudget',
+    possibleNoun: 'a workload may be below its PodDisruptionBudget',
     outage: 'workload below its budget',
     head: 'PDB',
     share: 'pods',
@@ -147,6 +158,7 @@ const DEFINITIONS = {
   'workload-no-majority': {
     traits: ['isUserVisible', 'needsReadyPods'],
     noun: 'a workload loses quorum',
+    possibleNoun: 'a workload may lose quorum',
     outage: 'workload without quorum',
     head: 'quorum',
     share: 'pods',
@@ -159,6 +171,7 @@ const DEFINITIONS = {
   'drain-blocked': {
     traits: ['isUserVisible', 'stopsDrain'],
     noun: 'a drain is blocked',
+    possibleNoun: 'a drain may be blocked',
     outage: 'blocked drain',
     head: 'drains',
     share: 'pods',
@@ -171,6 +184,7 @@ const DEFINITIONS = {
   'drain-failed': {
     traits: ['isUserVisible', 'stopsDrain'],
     noun: 'a drain fails',
+    possibleNoun: 'a drain may fail',
     outage: 'failed drain',
     head: 'drains',
     share: 'pods',
@@ -182,6 +196,7 @@ const DEFINITIONS = {
   'client-stale': {
     traits: ['affectsNodes', 'endsOnRestart'],
     noun: 'an API client receives no updates',
+    possibleNoun: 'an API client may receive no updates',
     outage: 'stale API client',
     head: 'clients',
     share: 'changes',
@@ -194,6 +209,7 @@ const DEFINITIONS = {
   'pod-network': {
     traits: ['isUserVisible', 'affectsNodes'],
     noun: 'pod traffic between nodes fails',
+    possibleNoun: 'pod traffic between nodes may fail',
     outage: 'outage of the pod network',
     head: 'network',
     share: 'connections',
@@ -205,6 +221,7 @@ const DEFINITIONS = {
   'admission-refused': {
     traits: ['isUserVisible', 'needsReadyPods'],
     noun: 'new pods are rejected',
+    possibleNoun: 'new pods may be rejected',
     outage: 'period of rejected pod creation',
     head: 'new pods',
     share: 'new pods',
@@ -217,6 +234,7 @@ const DEFINITIONS = {
   'pods-pending': {
     traits: ['isUserVisible'],
     noun: 'pods cannot be scheduled',
+    possibleNoun: 'pods may be unschedulable',
     outage: 'period of unschedulable pods',
     head: 'Pending',
     share: 'pods',
@@ -229,6 +247,7 @@ const DEFINITIONS = {
   'dependency-unavailable': {
     traits: ['isUserVisible'],
     noun: 'pods cannot start',
+    possibleNoun: 'pods may be unable to start',
     outage: 'period of blocked pod starts',
     head: 'pod starts',
     share: 'pods',
@@ -241,6 +260,7 @@ const DEFINITIONS = {
   'data-unavailable': {
     traits: ['isUserVisible'],
     noun: 'data is unavailable',
+    possibleNoun: 'data may be unavailable',
     outage: 'unavailable data',
     head: 'data',
     share: 'data',
@@ -253,6 +273,7 @@ const DEFINITIONS = {
   'dependency-down': {
     traits: ['isUserVisible'],
     noun: 'a dependency is down',
+    possibleNoun: 'a dependency may be down',
     outage: 'outage of a dependency',
     head: 'needed',
     share: 'requests',
@@ -265,6 +286,7 @@ const DEFINITIONS = {
   'irreversible-loss': {
     traits: ['isUserVisible'],
     noun: 'something is lost irreversibly',
+    possibleNoun: 'something may be lost irreversibly',
     outage: 'irreversible loss',
     head: 'loss',
     share: 'pods',
@@ -277,6 +299,7 @@ const DEFINITIONS = {
   'client-disconnected': {
     traits: ['isUserVisible'],
     noun: 'a client cannot reach the API',
+    possibleNoun: 'a client may be unable to reach the API',
     outage: 'outage of an API endpoint',
     head: 'endpoint',
     share: 'requests',

@@ -28,11 +28,15 @@ const MAX_PLANS = 3;
 const MAX_EVENTS = 3;
 const MAX_STEPS = 10;
 
-/** The first events that lead to a harm. */
-function causeOf({ kind, target }: Harm, finding: Finding, timeline: Timeline | undefined): string[] {
+/** The first events that lead to a harm, with the line of the earliest. */
+function causeOf({ kind, target }: Harm, finding: Finding, timeline: Timeline | undefined, sources: Sources): string[] {
   const impacts = headlineImpacts(finding, timeline).filter((one) => one.kind === kind && (one.target ?? target) === target);
-  const events = mostCertain(impacts).told[0]?.cause.map(({ event }) => event) ?? [];
-  return events.length === 0 ? [] : [`Cause: ${firstClauses([...new Set(events)], MAX_EVENTS)}.`];
+  const causes = mostCertain(impacts).told[0]?.cause ?? [];
+  // The last event of a loss is the loss itself.
+  const events = (kind === 'irreversible-loss' ? causes.slice(0, -1) : causes).map(({ event }) => event);
+  if (events.length === 0) return [];
+  const { file, line } = sources.locate(causes[0]!.place);
+  return [`Cause: ${firstClauses([...new Set(events)], MAX_EVENTS)}.`, `See ${file}:${line}.`];
 }
 
 const byRule = memoize(({ findings }: Report) => groupBy(findings, ({ rule }): string | undefined => rule));
@@ -56,7 +60,7 @@ function openEntry(reason: Reason, report: Report, timeline: Timeline | undefine
   if (code === 'start-only-if') return { text, note: `Reason: ${finding.message}.` };
   const { file, line } = sources.locate(finding.evidence[0].place);
   const concerns = openConcerns(finding).filter(({ target }) => !harm || (target ?? harm.target) === harm.target);
-  const causes = harm ? causeOf(harm, finding, timeline) : [];
+  const causes = harm ? causeOf(harm, finding, timeline, sources) : [];
   const origin = causes.length > 0 ? causes : [`Reported by ${finding.rule} at ${file}:${line}.`];
   return { text, note: [...origin, ...lapseSentences(finding, sources, concerns)].join(' ') };
 }
