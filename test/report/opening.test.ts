@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { folderWith, premortem } from '../cli/premortem.js';
+import { folderWith, premortem, root } from '../cli/premortem.js';
 
 const test = suite('the opening for an approver');
 
@@ -57,6 +59,49 @@ for (const format of ['ticket', 'markdown', 'html']) {
     assert.not.match(text, /work-\w/, text);
   });
 }
+
+const withWorkload = (workload, script) => ({
+  'inventory.yaml': JSON.stringify({ ...JSON.parse(FILES['inventory.yaml']), spec: { ...SPEC, workloads: [workload], services: [] } }),
+  'patch.sh': `set -e\n${script}\nkubectl uncordon w-1\n`,
+});
+
+test('the cause of a risk gives the line of its step, and does not repeat the risk', () => {
+  const cluster = readFileSync(join(root, 'examples/shop/cluster.yaml'), 'utf8');
+  const files = { 'cluster.yaml': cluster, 'patch.sh': 'set -e\nkubectl drain worker-3 --ignore-daemonsets --delete-emptydir-data\n' };
+  const text = output(['lint', 'patch.sh', 'cluster.yaml', '-f', 'ticket'], files);
+  assert.match(text, /redis-data Cause: redis-cart-\S+ is terminated[^.;]*\. See patch\.sh:2\./, text);
+});
+
+const LONE_POD = withWorkload(single('cart', 'w-1'), 'kubectl drain w-1 --ignore-daemonsets');
+const IGNORED = 'ignores: [{ rule: workload/no-ready-pod, reason: agreed }]';
+const TOLERATED = 'tolerate: [{ workloads: [shop/cart], downtime: any, reason: agreed }]';
+
+for (const [name, row, configuration] of [
+  ['an open', 'warning', 'failOn: error'],
+  ['an ignored', 'accepted', IGNORED],
+  ['a tolerated', 'accepted', TOLERATED],
+]) {
+  test(`the ticket does not tell the operator to expect no impact from a step with ${name} harm that is no outage`, () => {
+    const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', 'ticket'], { ...LONE_POD, 'premortem.yaml': configuration });
+    const [, drain, uncordon] = text.slice(text.indexOf('STEPS')).split(/ \d\. `/);
+    assert.match(drain, `${row}: shop/cart has no Ready pod`, text);
+    assert.not.match(drain, 'no impact', text);
+    assert.match(uncordon, 'expect: no impact', text);
+    assert.match(text, 'NOTIFY - the owners of everything', text);
+  });
+}
+
+test('the ticket of the same drain on an empty node predicts no impact', () => {
+  const files = withWorkload(single('cart', 'w-2'), 'kubectl drain w-1 --ignore-daemonsets');
+  const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', 'ticket'], files);
+  assert.match(text, /no impact on users is predicted STEPS .* 1\. [^$]* expect: no impact/, text);
+  assert.match(text, 'They can differ from those of the plan', text);
+});
+
+test('simulate names a harm that is no outage', () => {
+  const text = output(['simulate', 'patch.sh', 'inventory.yaml'], LONE_POD);
+  assert.match(text, 'no outage predicted, but: shop/cart has no Ready pod', text);
+});
 
 test('review writes the ticket of waves for a cluster without a plan', () => {
   assert.match(output(['review', '--plain', 'inventory.yaml'], FILES, 'ticket\n'), output(['waves', 'inventory.yaml', '-f', 'ticket']));

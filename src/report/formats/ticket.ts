@@ -7,7 +7,7 @@ import { lastEnd, withSimilarCount } from '../findings/description.js';
 import { affectedBy } from '../sections/affected.js';
 import { gates } from '../sections/checks-before-steps.js';
 import { acceptedIn, groupsOf, type Group } from '../findings/grouping.js';
-import { assess } from '../simulation/assessment.js';
+import { assess, type Assessment } from '../simulation/assessment.js';
 import { cardRows } from '../simulation/card-text.js';
 import type { Row } from '../simulation/rows.js';
 import { commandLines, hanging } from '../text/frame.js';
@@ -21,6 +21,10 @@ import { openingOfReport } from '../opening/of-report.js';
 import { openingLines, TICKET_COLUMNS } from '../opening/print.js';
 import { categoryOf } from '../findings/category.js';
 import { readableText, stepName, withReadableNames } from '../findings/readable-names.js';
+
+/** For a runbook, whose steps have commands of their own. */
+const GENERATED_COMMANDS =
+  'premortem has generated the commands after `$`. They can differ from those of the plan, which the verdict is about.';
 
 /** Plain text for a change ticket: the opening, whom to notify, and each step with its gate and rollback. */
 export const ticket: FullReporter = (report, sources, _look, { version }) => ticketText(report, sources, version);
@@ -47,19 +51,22 @@ function planSections(report: Report, group: Group, timeline: Timeline): Line[][
     ...accepted.map(({ finding }) => finding),
   ];
   const advice = group.others.filter((finding) => finding.severity !== 'info' && categoryOf(finding) === 'advice');
+  const assessment = assess(report, timeline);
   const start = timeline.window?.start;
   const item = (text: string): Line[] => hanging('- ', text, TICKET_COLUMNS, 2);
   const { plan, cluster, nodes, steps } = timeline;
+  const isRunbook = steps.some(({ step }) => step.at.pointer.startsWith('/#'));
   const title = `${plan} on ${cluster}: ${plural(nodes, 'node')}, ${plural(steps.length, 'step')}`;
   return [
     [...hanging('CHANGE  ', title, TICKET_COLUMNS, 8), ...when(timeline)],
     report.timelines.length > 1 ? verdict(group, report, TICKET_COLUMNS) : [],
     group.broken.length > 0 ? [line('ALREADY BROKEN'), ...group.broken.flatMap(({ message }) => item(message))] : [],
     advice.length > 0 ? [line('ADVICE'), ...advice.map(withSimilarCount).flatMap(item)] : [],
-    [line('NOTIFY'), ...notify(impacts, outageFindings).flatMap(item), ...owners(impacts).flatMap(item)],
+    [line('NOTIFY'), ...notify(impacts, outageFindings, assessment).flatMap(item), ...owners(impacts).flatMap(item)],
     [
       line('STEPS'),
-      ...stepCards(assess(report, timeline), BEFORE_THE_CHANGE).flatMap((card, i) => {
+      ...(isRunbook ? hanging('', GENERATED_COMMANDS, TICKET_COLUMNS, 0) : []),
+      ...stepCards(assessment, BEFORE_THE_CHANGE).flatMap((card, i) => {
         const { step, from, to } = card;
         const wall = start === undefined ? '' : ` (${clock(timeline.window, from)})`;
         return [
@@ -87,15 +94,18 @@ function when({ window, duration }: Timeline): Line[] {
 }
 
 /** Whom to notify of each impact kind, most severe first. `outageFindings` are the timeline's outage findings. */
-function notify(impacts: Timeline['impacts'], outageFindings: readonly Finding[]): string[] {
+function notify(impacts: Timeline['impacts'], outageFindings: readonly Finding[], assessment: Assessment): string[] {
   const kinds = IMPACT_KINDS.filter((kind) => impacts.some((impact) => impact.kind === kind));
-  if (kinds.length === 0) return ['only the on-call engineer: no impact on users is predicted'];
-  return kinds.flatMap((kind) => {
+  const { hazards, warnings, acceptedHazards } = assessment;
+  const hasOtherHarms = hazards.length + warnings.length + acceptedHazards.length > 0;
+  if (kinds.length === 0 && !hasOtherHarms) return ['only the on-call engineer: no impact on users is predicted'];
+  const ofOutages = kinds.flatMap((kind) => {
     const messages = [...new Set(outageFindings.flatMap(({ rule, message }) => (rule === `outage/${kind}` ? [message] : [])))];
     return (messages.length > 0 ? messages : [unreported(impacts.filter((impact) => impact.kind === kind))]).map(
       (text) => `${KINDS[kind].notify}: ${text}`,
     );
   });
+  return hasOtherHarms ? [...ofOutages, 'the owners of everything that the open and accepted risks name'] : ofOutages;
 }
 
 /** Impacts whose rule is disabled get only a kind and a time, because the rule computes the number of nodes. */

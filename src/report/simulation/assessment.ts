@@ -5,7 +5,7 @@ import { harmRank } from '../../model/impacts/audience.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { memoize } from '../../model/memoize.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-import { type Hazard, hazardsOf } from './hazards.js';
+import { acceptedHazardsOf, type Hazard, hazardsOf, warningsOf } from './hazards.js';
 
 /**
  * What an impact means to the operator. `outage`: it is predicted, and a reason not to start. `risk`: it is only possible. `accepted`: its
@@ -18,7 +18,10 @@ const STANDINGS: readonly Standing[] = ['outage', 'accepted', 'risk', 'minor'];
 /** A timeline with the report's judgement of it, so that what is said during a change agrees with `lint`. */
 export interface Assessment {
   readonly timeline: Timeline;
+  /** The errors, the warnings and the accepted harms that the timeline does not show. */
   readonly hazards: readonly Hazard[];
+  readonly warnings: readonly Hazard[];
+  readonly acceptedHazards: readonly Hazard[];
   readonly coverage: NamedStepCounts;
   readonly standingOf: (impact: Impact) => Standing;
   /** The finding that `lint` reports an impact under: its own, or that of the outage which it leads to. */
@@ -54,6 +57,8 @@ const assessments = memoize(({ findings, suppressed }: Findings) =>
     return {
       timeline,
       hazards: hazardsOf(findings, timeline),
+      warnings: warningsOf(findings, timeline),
+      acceptedHazards: acceptedHazardsOf({ findings, suppressed }, timeline),
       coverage: countAndNameSteps([timeline], suppressed),
       standingOf,
       findingOf: (impact) => reported.get(impact),

@@ -14,20 +14,22 @@ const VERDICTS: Readonly<Record<StepCard['start'], string | undefined>> = {
 
 /** A card's rows, the reasons not to start first. Only a step without any is told to expect "no impact". */
 export function cardRows(card: StepCard): Row[] {
-  const { start, first, outages, fixes, risks, accepted, normal, stop, batch, commands, checks, back, rollbackCommands } = card;
+  const { start, first, warnings, outages, fixes, risks, accepted, normal, stop, batch, commands, checks, back, rollbackCommands } = card;
   const mayRun = start !== 'no' && commands.length + checks.length > 0;
   const running: Row[] = [
     { head: 'run', texts: card.commandsFor === undefined ? [] : [card.commandsFor], commands },
     { head: 'check', texts: [], commands: checks },
   ];
   const verdict = VERDICTS[start];
+  const hasNoImpact = [warnings, risks, accepted, normal].every((texts) => texts.length === 0);
   const rows: Row[] = [
     verdict === undefined
-      ? { head: 'expect', texts: risks.length + accepted.length + normal.length === 0 ? ['no impact'] : [] }
+      ? { head: 'expect', texts: hasNoImpact ? ['no impact'] : [] }
       : { head: 'verdict', texts: [verdict], style: start === 'no' ? 'error' : 'warning' },
     { head: 'error', texts: first },
     { head: 'outage', texts: outages },
     { head: 'fix first', texts: fixes },
+    { head: 'warning', texts: warnings },
     { head: 'risk', texts: risks },
     { head: 'accepted', texts: accepted },
     { head: 'normal', texts: normal },

@@ -1,27 +1,47 @@
+import type { Findings } from '../../engine/decision/decide.js';
+import { meaningOf } from '../../engine/decision/meaning.js';
 import { ALREADY_BROKEN, type Finding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 
-/** An error that a rule reports for a step but that is not a simulated outage, such as a kubelet that cannot start. */
+/** What a rule reports for a step and is not a simulated outage, such as a kubelet that cannot start. */
 export interface Hazard {
   readonly rule: string;
   readonly message: string;
   readonly steps: readonly string[];
 }
 
-/**
- * The errors that the timeline does not show. Without them, their steps would look safe. Causes of outages are excluded. An outage that
- * precedes the plan has no steps.
- */
-export const hazardsOf = (findings: readonly Finding[], { plan, cluster }: Timeline): Hazard[] =>
-  findings.flatMap((finding) => {
-    const { rule, severity, message, steps = [], causeOf = [] } = finding;
-    const isHazard =
-      severity === 'error' &&
-      (steps.length > 0 || rule === ALREADY_BROKEN) &&
-      causeOf.length === 0 &&
-      !/^(input|outage|suppression)\//.test(rule);
-    return isHazard && finding.plan === plan && finding.cluster === cluster ? [{ rule, message, steps }] : [];
+/** The findings of a plan that are neither an outage nor the cause of one. */
+function besideOutages(findings: readonly Finding[], { plan, cluster }: Timeline): Finding[] {
+  return findings.filter((finding) => {
+    const { rule, causeOf = [] } = finding;
+    const isOfPlan = finding.plan === plan && finding.cluster === cluster;
+    return isOfPlan && causeOf.length === 0 && !/^(input|outage|suppression)\//.test(rule);
   });
+}
+
+const asHazard = ({ rule, message, steps = [] }: Finding): Hazard => ({ rule, message, steps });
+
+/** The errors that the timeline does not show. Without them, their steps would look safe. An outage that precedes the plan has no steps. */
+export const hazardsOf = (findings: readonly Finding[], timeline: Timeline): Hazard[] =>
+  besideOutages(findings, timeline)
+    .filter(({ rule, severity, steps = [] }) => severity === 'error' && (steps.length > 0 || rule === ALREADY_BROKEN))
+    .map(asHazard);
+
+const isHarmOfPlan = (finding: Finding): boolean => meaningOf(finding) === 'harm' && finding.rule !== ALREADY_BROKEN;
+
+/** The harms that are warnings and that the timeline does not show, such as a drain that bypasses a PodDisruptionBudget. */
+export const warningsOf = (findings: readonly Finding[], timeline: Timeline): Hazard[] =>
+  besideOutages(findings, timeline)
+    .filter((finding) => finding.severity === 'warning' && isHarmOfPlan(finding))
+    .map(asHazard);
+
+/** The harms that an entry or a toleration accepts, and that the timeline does not show. */
+export function acceptedHazardsOf({ findings, suppressed }: Findings, timeline: Timeline): Hazard[] {
+  const ignored = suppressed.filter(({ finding, suppression }) => !suppression.disabled && finding.severity !== 'info');
+  const tolerated = findings.filter(({ severity, tolerated = [] }) => severity === 'info' && tolerated.length > 0);
+  const accepted = [...ignored.map(({ finding }) => finding), ...tolerated];
+  return besideOutages(accepted, timeline).filter(isHarmOfPlan).map(asHazard);
+}
 
 export const isCausedByStep = ({ steps }: Hazard, id: string): boolean => steps.some((step) => step === id || withoutBatch(step) === id);
 

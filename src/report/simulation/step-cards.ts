@@ -9,7 +9,7 @@ import { fixesOf } from '../findings/verified-fixes.js';
 import { nounOf } from '../text/phrases.js';
 import { withSuccessors } from './active-impacts.js';
 import type { Assessment, Standing } from './assessment.js';
-import { describeHazard, isCausedByStep, withoutBatch } from './hazards.js';
+import { describeHazard, type Hazard, isCausedByStep, withoutBatch } from './hazards.js';
 import { describeSimilar, describeWithCertainty, NAMED_TARGETS, OFFSETS, similarityOf, type Times } from './impact-text.js';
 import { type CardCommands, cardCommands } from './card-commands.js';
 import { blamedFor } from './triggers.js';
@@ -23,6 +23,8 @@ export interface StepCard extends CardCommands {
   readonly start: 'no' | 'if-accepted' | 'unknown' | 'yes';
   /** Errors that the timeline does not show, to be fixed before the step starts. */
   readonly first: readonly string[];
+  /** Harms that the timeline does not show, and that are only warnings. */
+  readonly warnings: readonly string[];
   /** Every impact that retries do not cover, for each target, whether accepted or not. */
   readonly seen: readonly string[];
   /** The predicted outages that are not suppressed. */
@@ -65,7 +67,7 @@ function broughtBy(impact: Impact, steps: readonly TimelineStep[]): ActionStep |
 const MOMENT = 10_000;
 
 function card(batches: readonly TimelineStep[], brings: readonly Impact[], assessment: Assessment, options: CardOptions): StepCard {
-  const { timeline, hazards, standingOf, findingOf } = assessment;
+  const { timeline, hazards, warnings, acceptedHazards, standingOf, findingOf } = assessment;
   const [{ id, step, nodes, rounds = 1 }] = batches as [TimelineStep];
   const having = (standing: Standing): Impact[] => brings.filter((impact) => standingOf(impact) === standing);
   const describe = (impacts: readonly Impact[], extend = (impact: Impact) => impact): string[] =>
@@ -76,7 +78,8 @@ function card(batches: readonly TimelineStep[], brings: readonly Impact[], asses
   const [outages, risks] = [having('outage'), having('risk')];
   const findings = [...new Set(outages.flatMap((impact) => findingOf(impact) ?? []))];
   const fixes = findings.flatMap((finding) => fixesOf(finding, timeline));
-  const first = hazards.filter((hazard) => isCausedByStep(hazard, withoutBatch(id))).map(describeHazard);
+  const ofStep = (all: readonly Hazard[]): string[] => all.filter((one) => isCausedByStep(one, withoutBatch(id))).map(describeHazard);
+  const first = ofStep(hazards);
   const isError = first.length > 0 || findings.some(({ severity }) => severity === 'error');
   const isUnknown = timeline.coverage?.unrecognized.some((place) => isInStep(place, step));
   const stops = hasTrait(step.action, 'stopsHost');
@@ -88,6 +91,7 @@ function card(batches: readonly TimelineStep[], brings: readonly Impact[], asses
     to: Math.max(...batches.map(({ to }) => to)),
     start: isError ? 'no' : outages.length > 0 ? 'if-accepted' : isUnknown ? 'unknown' : 'yes',
     first,
+    warnings: ofStep(warnings),
     seen: [...groupBy(hurting, (impact) => `${similarityOf(impact)}${impact.target}`).values()].map((own) =>
       describeWithCertainty(own, timeline.nodes, options.times),
     ),
@@ -95,7 +99,7 @@ function card(batches: readonly TimelineStep[], brings: readonly Impact[], asses
     outages: describe(outages, (impact) => ({ ...impact, to: withSuccessors(impact, timeline.impacts).to })),
     fixes: [...groupBy(fixes, ({ mitigation }) => mitigation).values()].map(([fix]) => `${fix!.label}: ${fix!.text}`),
     risks: describe(risks),
-    accepted: describe(having('accepted')),
+    accepted: [...describe(having('accepted')), ...ofStep(acceptedHazards)],
     normal: [
       ...(stops ? [rolls ? 'a node is NotReady while its batch runs' : `${named} NotReady while this step runs`] : []),
       ...describe(having('minor')),

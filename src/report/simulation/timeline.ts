@@ -8,7 +8,7 @@ import type { Cause, Impact, Timeline } from '../../model/timeline.js';
 import { chart } from '../chart/chart.js';
 import { unknownsSection } from '../sections/unknowns.js';
 import { hanging, paragraph } from '../text/frame.js';
-import { type Hazard, hazardsOf, describeHazard, withoutBatch } from './hazards.js';
+import { type Hazard, hazardsOf, warningsOf, describeHazard, withoutBatch } from './hazards.js';
 import { header } from '../sections/header.js';
 import { mitigationsSection } from '../sections/mitigations.js';
 import { printJson } from '../formats/json.js';
@@ -48,7 +48,7 @@ export const timelineText: Reporter = ({ timelines, believed, findings, suppress
     alreadyBrokenSection({ broken: brokenBefore(timeline, findings) }, sources, columns),
     steps(timeline, columns),
     ...(timeline.impacts.length === 0
-      ? [[line('no impact predicted')]]
+      ? [withoutOutage(warningsOf(findings, timeline), columns)]
       : outages(timeline.impacts).map((outage, i) => outageLines(outage, i, sources, columns))),
     wrong(
       hazardsOf(findings, timeline).filter(({ rule }) => rule !== ALREADY_BROKEN),
@@ -61,6 +61,11 @@ export const timelineText: Reporter = ({ timelines, believed, findings, suppress
   ]);
   return paint(joinSections(sections), look.colour);
 };
+
+function withoutOutage(warnings: readonly Hazard[], columns: number): Line[] {
+  if (warnings.length === 0) return [line('no impact predicted')];
+  return [line('no outage predicted, but:'), ...warnings.flatMap((warning) => hanging('  ', describeHazard(warning), columns, 2))];
+}
 
 const brokenBefore = (timeline: Timeline, findings: readonly Finding[]): Finding[] =>
   findings.filter(({ rule, plan, cluster }) => rule === ALREADY_BROKEN && plan === timeline.plan && cluster === timeline.cluster);
