@@ -146,7 +146,7 @@ test('a credential is masked in the table and the script, which then refuses to 
 test('the published incident is named, and its script avoids it', () => {
   const inventory = join(root, 'examples/master-reboot/inventory.yaml');
   const { stdout, stderr } = premortem(['waves', 'master-1', 'master-2', 'master-3', inventory, '--emit', 'shell']);
-  assert.match(stderr.replace(/\s+/g, ' '), /Precaution: stop kube-apiserver gracefully .* Without that, .*DNS lookups fail/);
+  assert.match(stderr.replace(/\s+/g, ' '), /Precaution: stop kube-apiserver gracefully .* Without that, .*DNS lookups may fail/);
   const { folder, remove } = folderWith({ 'safe.sh': stdout, 'plain.sh': stdout.replace('(stop-api-server)', '()') });
   const statuses = ['safe.sh', 'plain.sh'].map((name) => premortem(['lint', name, '--inventory', inventory], { cwd: folder }).status);
   remove();
