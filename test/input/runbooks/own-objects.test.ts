@@ -16,6 +16,20 @@ test('the deletion of a probe that the plan has started is no unknown reference'
   assert.ok(rulesOf('kubectl delete pod probe', probe).includes('input/reference'));
 });
 
+test('a smoke test with an idle image costs nothing, unless an option or another image could do more', () => {
+  const rulesWith = (options: string) =>
+    rulesOf(drainCommand('worker-4'), 'kubectl uncordon worker-4', `kubectl run probe ${options}`, 'kubectl delete pod probe');
+  for (const options of ['--image=nginx', '--image registry.k8s.io/pause:3.10 --restart=Never'])
+    assert.equal(rulesWith(options), [], options);
+  for (const options of [
+    '--image=example.com/nginx',
+    '--image=nginx -l app=api',
+    '--image=nginx --privileged',
+    '--image=nginx -- ./migrate',
+  ])
+    assert.equal(rulesWith(options), ['input/plan'], options);
+});
+
 test('a host is retired if its Node is deleted before the shutdown', () => {
   const isLeftDown = (...lines: string[]) =>
     rulesOf(drainCommand('worker-4'), ...lines, 'ssh worker-4 sudo poweroff || true').includes('plan/left-down');

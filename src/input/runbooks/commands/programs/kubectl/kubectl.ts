@@ -28,6 +28,7 @@ import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
 import { editedObjects, queryOf, objectsOf, isWorkloadKind } from './objects.js';
 import { annotationToggles, cronJobToggles } from './pauses.js';
 import { createBudget, patchedPolicy } from './policies.js';
+import { run } from './run.js';
 import { rolloutStatus, wait } from './wait.js';
 import { changeTemplate, rollout, scale, setImage, setTemplate, undo } from './workloads.js';
 import { refuseSelector } from './selectors.js';
@@ -174,6 +175,7 @@ const kubectlReader = lazy(() =>
       wait,
       ...Object.assign({}, ...extensions().map(({ subcommands }) => subcommands)),
       ...aliases(CONFIG_EDITS, editKubeconfig),
+      run,
       cp: copy,
       extract,
       annotate,
