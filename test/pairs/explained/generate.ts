@@ -2,7 +2,7 @@
 import { parseShell } from '../../../src/source/shell.js';
 import { randomIntegers } from '../../property.js';
 import { MUTATED_PAIRS, type Plan, WRITTEN_PAIRS } from '../pairs.js';
-import { ADVICE, CLOSINGS, EXPLANATIONS, OPENINGS, OUTPUTS, ROLLBACKS } from './sentences.js';
+import { ADVICE, CLOSINGS, EXPLANATIONS, OPENINGS, OUTPUTS, ROLLBACK_OF_DRAINED_NODE, ROLLBACKS } from './sentences.js';
 
 /** The careful scripts and their twins. */
 export const SCRIPTS: readonly Plan[] = [
@@ -32,7 +32,9 @@ export function explainedRunbook(script: string, seed: number): string {
     const { headings, before, after } = oneOf(EXPLANATIONS.filter((one) => one.commands.test(commands)));
     return [`## ${index + 1}. ${oneOf(headings)}`, ...maybe(before), fenced(block), ...maybe(OUTPUTS), ...maybe(after)];
   });
-  const rollback = script.includes('kubectl drain') ? [oneOf(ROLLBACKS)] : [];
+  const ignoresFailedDrain = /kubectl drain .*\|\| true/.test(script);
+  const soundRollbacks = ignoresFailedDrain ? ROLLBACKS : [...ROLLBACKS, ROLLBACK_OF_DRAINED_NODE];
+  const rollback = script.includes('kubectl drain') ? [oneOf(soundRollbacks)] : [];
   const closings = rollback.length > 0 && /\breboot\b/.test(script) ? [ADVICE, ...CLOSINGS] : CLOSINGS;
   return `${['# Maintenance', ...maybe(OPENINGS), ...sections, ...rollback, ...maybe(closings)].join('\n\n')}\n`;
 }

@@ -6,7 +6,8 @@ import { parseInput } from '../../../src/input/read/parse.js';
 import { documentsOf } from '../../../src/input/runbooks/documents.js';
 import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { runbook } from '../../input/runbooks/helpers.js';
-import { bareRunbook, explainedRunbook, SCRIPTS } from './generate.js';
+import { lintPlan } from '../judge.js';
+import { asRunbook, bareRunbook, explainedRunbook, SCRIPTS } from './generate.js';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 
@@ -28,6 +29,12 @@ for (const [index, plan] of SCRIPTS.entries())
   test(`${plan.name} is read alike with explanations`, () => {
     const script = plan.files[plan.args[0]];
     assert.equal(readingOf(plan, explainedRunbook(script, SEED + index)), readingOf(plan, bareRunbook(script)));
+  });
+
+for (const name of ['talos-replace-server on talos', 'etcd-upgrade on external-etcd', 'etcd-replace-member on external-etcd'])
+  test(`${name} passes as a runbook, although it reads a file, looks up a member or has a header comment`, () => {
+    const plan = SCRIPTS.find((one) => one.name === name);
+    assert.is(lintPlan(asRunbook(plan, bareRunbook)).status, 0);
   });
 
 test.run();

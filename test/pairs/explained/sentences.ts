@@ -91,5 +91,8 @@ export const ADVICE = '## Good practice\n\n- Reboot nodes outside business hours
 export const ROLLBACKS = [
   '## Rollback\n\nTo give up, return the node to service:\n\n```bash\nkubectl uncordon <node>\n```',
   '## Rollback\n\nIf the node does not return, keep it drained and read its log:\n\n```bash\nssh <node> sudo journalctl -u kubelet -n 200\n```',
-  "## Rollback\n\nPut the earlier settings back on the drained node:\n\n```bash\nssh <node> 'sudo cp /var/backups/sysctl.conf /etc/sysctl.conf'\n```",
 ];
+
+/** Sound only if the plan stops when a drain fails. Otherwise the node may still have its pods. */
+export const ROLLBACK_OF_DRAINED_NODE =
+  "## Rollback\n\nPut the earlier settings back on the drained node:\n\n```bash\nssh <node> 'sudo cp /var/backups/sysctl.conf /etc/sysctl.conf'\n```";

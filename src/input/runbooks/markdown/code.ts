@@ -36,14 +36,15 @@ function commandsBeside(lines: readonly Excerpt[], line: Excerpt): string {
 }
 
 /** The interpreter ignores comments, so their words are examined like other text. A `premortem:` comment replaces its command. */
-function labelComments(session: Session, lines: readonly Excerpt[], label: Labeller): void {
+function labelComments(session: Session, block: Block, lines: readonly Excerpt[], label: Labeller): void {
+  // A script is run as a whole, so its comments ask for no repetition.
+  const isScript = block.lines[0]?.text.startsWith('#!');
   for (const line of lines.filter(({ text }) => !isLeadInComment(text))) {
     const comment = slice(line, Math.max(0, line.text.search(/(?<!\S)#/)));
-    if (isComment(comment)) label(comment, 'text among commands', commandsBeside(lines, line));
-    if (
-      isComment(comment) &&
-      (says(comment.text, 'likewise') || (/^\s*\w+=/.test(line.text) && namedTarget(comment.text, session.inventory)))
-    )
+    if (!isComment(comment)) continue;
+    label(comment, 'text among commands', commandsBeside(lines, line));
+    const namesOtherValue = /^\s*\w+=/.test(line.text) && namedTarget(comment.text, session.inventory) !== undefined;
+    if (namesOtherValue || (!isScript && says(comment.text, 'likewise')))
       report(session, line.at, 'warning', 'the repetition that this line implies is not simulated', 'write "Repeat for NODE", or a loop');
   }
   for (const [index, command] of splitCommands(textOf(lines).includes('premortem:') ? lines : []).entries()) {
@@ -73,7 +74,7 @@ export function readCode(outline: Outline, block: Block, survey: Survey): void {
   if (!isShell) readManifest(outline, block);
   for (const [index, group] of typed.entries()) {
     const excerpt = { text: textOf(group.lines), at: group.lines[0]!.at };
-    labelComments(session, group.lines, label);
+    labelComments(session, block, group.lines, label);
     if (isLeadInComment(excerpt.text)) {
       const details = textOf(typed.slice(index + 1, index + 3).flatMap((next) => next.lines.filter((line) => !isComment(line))));
       readSentence(outline, sentenceOf(excerpt), { ...survey, kind: 'paragraph', isSummary: false, details, end: undefined });

@@ -37,11 +37,10 @@ function isCondition({ frame }: State): boolean {
 
 /** The order of the lines is unknown, so the output counts as partial. */
 export function listMembers(state: State, args: readonly string[]): Output | undefined {
-  const { context, scripts } = state.session;
-  const members = context.inventory?.etcd?.members;
+  const members = state.session.context.inventory?.etcd?.members;
   const { operands, unknown } = parseArguments(args, CONNECTION_FLAGS);
   if (!members || operands.join(' ') !== 'member list' || unknown.length > 0) return undefined;
-  if (scripts.size === 0 || isCondition(state) || !hasInitialMembers(state)) return undefined;
+  if (isCondition(state) || !hasInitialMembers(state)) return undefined;
   const lines = members.map(({ name, address = UNKNOWN_FIELD }) => {
     const url = `${UNKNOWN_FIELD}://${address}:${UNKNOWN_FIELD}`;
     return [MEMBER_ID_PREFIX + name, UNKNOWN_FIELD, name, url, url, UNKNOWN_FIELD].join(', ');

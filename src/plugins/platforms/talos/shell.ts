@@ -20,10 +20,11 @@ function withMachineType(state: State, command: SimpleCommand): SimpleCommand {
 /** Follows `talosctl config node`, and adds the nodes to a command of a script that needs them. */
 export function shell(state: State, command: SimpleCommand): SimpleCommand {
   const [program, ...args] = command.words;
-  if (program !== 'talosctl' || state.session.scripts.size === 0) return command;
+  if (program !== 'talosctl') return command;
   const { operands, has } = parseArguments(args, 'n= nodes= e= endpoints= talosconfig= context= *');
   const [verb = '', subject = '', ...nodes] = operands;
   if (verb === 'apply-config' || verb === 'apply') return withMachineType(state, command);
+  if (state.session.scripts.size === 0) return command;
   if (verb === 'config' && /^nodes?$/.test(subject)) state.written = new Map(state.written).set(CONTEXT, nodes.join());
   if (has('n', 'nodes', 'help') || !/^(?:upgrade|reboot|rollback|shutdown|reset)$/.test(verb)) return command;
   const value = state.written.get(CONTEXT) ?? scalarOf(state, 'TALOS_NODES') ?? unknownValue('TALOS_NODES');
