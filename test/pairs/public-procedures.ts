@@ -9,7 +9,7 @@ export interface Procedure {
   readonly path: string;
   /** The files of the healthy cluster whose platform the procedure names most often. */
   readonly cluster: readonly string[];
-  /** Present for a sound procedure. */
+  /** What the operator supplies. Present if a label was asked for. */
   readonly given?: { readonly names?: Record<string, string>; readonly args?: readonly string[] };
 }
 
@@ -19,13 +19,14 @@ function clusterFor(text: string): string[] {
   return [platform, 'workloads'].map((name) => join(import.meta.dirname, `../procedures/clusters/${name}.yaml`));
 }
 
-export function proceduresIn(folder: string, half: 'development' | 'trial', onlySound = false): Procedure[] {
-  const { sound, [half]: listed } = load(readFileSync(join(import.meta.dirname, 'public-procedures.yaml'), 'utf8'));
-  return listed
-    .filter(({ repository }) => !onlySound || repository in sound)
+export function proceduresIn(folder: string, half: 'development' | 'trial', label?: 'sound' | 'harmful'): Procedure[] {
+  const lists = load(readFileSync(join(import.meta.dirname, 'public-procedures.yaml'), 'utf8'));
+  const labelled = label && lists[label];
+  return lists[half]
+    .filter(({ repository }) => !labelled || repository in labelled)
     .map(({ repository, commit, path }) => {
       const checkout = resolve(folder, repository);
       if (!existsSync(join(checkout, path))) throw new Error(`check out ${commit} of https://github.com/${repository} in ${checkout}`);
-      return { repository, checkout, path, given: sound[repository], cluster: clusterFor(readFileSync(join(checkout, path), 'utf8')) };
+      return { repository, checkout, path, given: labelled?.[repository], cluster: clusterFor(readFileSync(join(checkout, path), 'utf8')) };
     });
 }

@@ -1,6 +1,7 @@
 # Public maintenance procedures of different owners. Within each form, they alternate between the halves by the SHA-256 of the repository.
-# Do not read or run the trial half before a trial. CONTRIBUTING.md describes how to measure a half.
+# The trial half was used for the trial of 0.9.0, so another trial needs other procedures. CONTRIBUTING.md describes how to measure a half.
 # `sound` lists those that an SRE would approve (model-labelled), with their arguments and the names of their nodes in place of ours.
+# `harmful` lists those of the trial half that would fail or do harm on our cluster (model-labelled).
 sound:
   pancongliang/openshift: { names: { cp-1: master01.copan.ocp.lan, cp-2: master02.copan.ocp.lan, cp-3: master03.copan.ocp.lan } }
   vintagedon/proxmox-astronomy-lab: { names: { cp-: proj-k8sm0, worker-: proj-k8sw0 }, args: [--var, VERSION=v1.35.8+rke2r1] }
@@ -17,6 +18,44 @@ sound:
   vhive-serverless/invitro: { args: [--var, HOSTNAME=cp-1] }
   sanveld/k8s-homelab: { names: { cp-1: k8s-control, worker-: k8s-worker } }
   vineethvijay/prox-k8s-lab: { names: { worker-: k8s-w }, args: [--, -e, target_node=k8s-w4] }
+  etherport/infra: { names: { cp-: k8s-cp, 10.0.0.11: 10.10.201.50, 10.0.0.12: 10.10.201.51, 10.0.0.13: 10.10.201.52 }, args: [--var, SECTION=Manual Backup, --var, HOSTNAME=k8s-cp1] }
+  cchifor/ailab: { names: { cp-: talos-cp, 10.0.0.11: 192.168.0.41, 10.0.0.12: 192.168.0.42, 10.0.0.13: 192.168.0.43 }, args: [--var, SECTION=Planned drain / host reboot, --var, CP_IP=192.168.0.42, --var, HOST_IP=192.168.0.3, --var, VMID=4002, --var, CTID=5002, --var, NODE=talos-cp2] }
+  johnmackenzie91/johnmackenzie91.github.io: { names: { worker-: agent-node- }, args: [--var, NODE_NAME=agent-node-2, --var, HOSTNAME=agent-node-2, --var, "K3S_URL=https://10.0.0.100:6443", --var, TOKEN=example-token] }
+  homeiac/home: { names: { cp-1: pumped-piglet.maas, cp-3: still-fawn.maas, 10.0.0.11: 192.168.4.210 }, args: [--var, SECTION=Procedure, --var, VERSION=v1.35.6+k3s1, --var, TOKEN=example-token, --var, MEMBER_ID=3a9b7c8d1e2f3a4b] }
+  johno10661/kubernetes: { args: [--, drain, worker-1] }
+  veekrum/renew-k8s-cert: { args: [--var, HOSTNAME=cp-1] }
+  SudhirVS/baremetal-k8s-cluster: { names: { worker-: k8s-worker- }, args: [--, k8s-worker-4, "3"] }
+  impsik/kubernetes: { names: { cp-1: 192.168.122.6, cp-2: 192.168.122.7, cp-3: 192.168.122.8, worker-1: 192.168.122.9, worker-2: 192.168.122.10, worker-3: 192.168.122.11 }, args: [--, -i, hosts] }
+  kubean-io/kubean: { args: [--, -e, container_manager=containerd] }
+harmful:
+  # Lines 274 and 349 rerun the installer on agents without K3S_URL or a token, which installs a k3s server on them instead of upgrading the agent, and line 173 pins v1.35.0, a downgrade here.
+  tjetzinger/home-lab: { names: { cp-1: k3s-master, worker-: k3s-worker-0, 10.0.0.11: 192.168.2.20, 10.0.0.21: 192.168.2.21, 10.0.0.22: 192.168.2.22 }, args: [--var, TARGET_VERSION=v1.35.7+k3s1, --var, SECTION=Upgrade Procedure] }
+  # Line 59 deletes only the Node and never removes the etcd member, so the rebuilt node cannot join (and the --limit at line 67 skips the host that makes the join command), leaving etcd at two of three.
+  m-spangenberg/homelab: { names: { cp-: cp, worker-: worker }, args: [--var, SECTION=Replace A Control-Plane Node, --var, CONTROL_PLANE_NODE=cp2] }
+  # Lines 11-15 install and apply 1.27.3 with yum, an impossible downgrade of this Ubuntu 1.35 cluster, and kubelets are replaced without any drain (lines 15, 26, 35).
+  kreactnative/nt-docs: { args: [--var, HOSTNAME=cp-1] }
+  # The order is right and causes no outage, but after cp-2 is reset the commands fail as written (docker and etcdctl v2 flags at lines 20-26, an em dash in the flag at line 33), leaving the rebuild stuck at two etcd members (borderline).
+  foreversunyao/foreversunyao.github.io: { names: { cp-2: kube-ctl }, args: [--var, HOSTNAME=kube-ctl] }
+  # Line 21 upgrades kubelet, containerd and Docker on all hosts at once, undrained and before the control plane, and line 41 applies v1.21.x.
+  codeformuenster/clustersetup: { names: { cp-1: kube1.vsh.codeformuenster.org, cp-2: kube2.vsh.codeformuenster.org, cp-3: kube3.vsh.codeformuenster.org }, args: [--var, HOSTNAME=kube1.vsh.codeformuenster.org, --var, NODE_TO_DRAIN=kube1.vsh.codeformuenster.org] }
+  # Lines 6-18 move away a live member's configuration and kubelet state and run kubeadm init with another endpoint, a single-master recipe that breaks this node of a three-member control plane.
+  vermapraveen/homelab: { args: [--var, HOSTNAME=cp-1] }
+  # Lines 60 and 84 target 1.29.5, an impossible downgrade, and it drains kmaster and kworker1.demo.com but uncordons other names (lines 108 and 239), so both stay cordoned.
+  aicloudpost/kubernetes-upgrade: { names: { cp-1: kmaster, worker-1: kworker1.demo.com }, args: [--var, HOSTNAME=kmaster] }
+  # node03 is a control plane node that is shut down (line 49) and wiped (lines 92-93) without leaving etcd, so its stale member blocks the rejoin at line 113 and etcd stays at two of three.
+  roblandry/home-ops: { names: { cp-: node0, 10.0.0.13: 10.0.10.122 }, args: [--var, NODE=node03, --var, IP=10.0.10.122] }
+  # Lines 11-12 hard-code 1.20.2, an impossible downgrade, and with no error handling it carries on past the failed steps (lines 25-40), leaves the packages unheld and reports success.
+  NewtonCosta/k8s-upgrade-script: { args: [--var, HOSTNAME=cp-1, --, cp-1] }
+  # Line 6 names the role k8s_upgrade while the repository has only upgrade_k8s, so the run fails before it changes anything (a failure, not an outage; borderline).
+  cyverse-austria/ansible-k8s: { names: { cp-: k8-c0, worker-1: k8-w01, worker-2: k8-w02, worker-3: k8-vice-w01 }, args: [--, -i, inventory/hosts, -e, kube_version=v1.36] }
+  # Line 139 reruns the installer without the original arguments or environment, which drops the server flags and join settings, and failed drains (line 112) and readiness waits (line 213) are ignored before the next server is stopped.
+  raolivei/pi-fleet: { names: { cp-: node-, 10.0.0.11: 192.168.2.101, 10.0.0.12: 192.168.2.102, 10.0.0.13: 192.168.2.103 }, args: [--, -i, ansible/inventory/hosts.yml, -e, k3s_target_version=v1.35.7+k3s1] }
+  # The upgrade cannot finish: delegate_to on include_tasks (upgrade-controllers.yml line 7) is invalid and would not direct the steps to each node, and the drain (upgrade-node.yml lines 7-10) has invalid options and does not ignore DaemonSets.
+  wolskies/rke2-ansible: { args: [--, -e, rke2_version=v1.35.8+rke2r1] }
+  # With no serial (line 4) it overwrites every API server manifest at once with 1.20.8 (roles/master/tasks/main.yml lines 5-8), and as committed that role does not even parse.
+  jamie-liu/ansible-upgrade-k8s: { names: { cp-1: 29.21.88.45, cp-2: 29.21.88.46, cp-3: 29.21.88.47, worker-1: 29.21.88.50, worker-2: 29.21.88.51, worker-3: 29.21.88.52 }, args: [--, -i, inventory/k8s-cluster-1] }
+  # Neither later play has serial, so cp-2 and cp-3 restart etcd together (lines 58 and 86) and all workers are drained at once (lines 126 and 156), which deadlocks on the budgets.
+  AstreaRider/upgrade-k8s-ansible: { args: [--, -e, install_kubeadm_version=1.35.7-1.1, -e, upgrade_kubeadm_version=v1.35.7, -e, install_kubelet_version=1.35.7-1.1, -e, install_kubectl_version=1.35.7-1.1] }
 development:
   - { repository: pancongliang/openshift, commit: b2a666412262b9a7f1d42fbc030927d98dff4fcb, path: postinst-config/replace-master.md }
   - { repository: vintagedon/proxmox-astronomy-lab, commit: 1215c3c562358a0cefcb9546d23ca835396afa6e, path: docs/Kubernetes-Rancher-RKE2/operational/cluster-upgrades.md }

@@ -1,4 +1,4 @@
-/** Counts the concerns about the public procedures, by kind and by program. `--sound` takes only the sound ones, with their variables. */
+/** Counts the concerns about the public procedures, by kind and by program. `--sound` or `--harmful` takes those, with their variables. */
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,10 +13,17 @@ import { type Procedure, proceduresIn } from './public-procedures.js';
 import { runBuild } from './judge.js';
 
 const { values: options, positionals } = parseArgs({
-  options: { released: { type: 'boolean' }, trial: { type: 'boolean' }, sound: { type: 'boolean' }, verbose: { type: 'boolean' } },
+  options: {
+    released: { type: 'boolean' },
+    trial: { type: 'boolean' },
+    sound: { type: 'boolean' },
+    harmful: { type: 'boolean' },
+    verbose: { type: 'boolean' },
+  },
   allowPositionals: true,
 });
-if (positionals.length !== 1) throw new Error('usage: npm run oracle -- procedures FOLDER [--released] [--trial] [--sound] [--verbose]');
+if (positionals.length !== 1)
+  throw new Error('usage: npm run oracle -- procedures FOLDER [--released] [--trial] [--sound | --harmful] [--verbose]');
 
 function textAt({ file, line, column, endLine, endColumn }: Concern['location'], checkout: string): string {
   const lines = readFileSync(resolve(checkout, file), 'utf8').split('\n');
@@ -39,10 +46,11 @@ function programOf(concern: Concern, checkout: string): string {
 }
 
 const run = options.released ? runLastRelease : runBuild;
-const procedures = proceduresIn(positionals[0], options.trial ? 'trial' : 'development', options.sound);
+const label = (['sound', 'harmful'] as const).find((name) => options[name]);
+const procedures = proceduresIn(positionals[0], options.trial ? 'trial' : 'development', label);
 
 function lint({ checkout, path, cluster, given }: Procedure) {
-  const { names = {}, args = [] } = (options.sound && given) || {};
+  const { names = {}, args = [] } = given ?? {};
   const renamed = (file: string) =>
     Object.entries(names).reduce((text, [ours, theirs]) => text.replaceAll(ours, theirs), readFileSync(file, 'utf8'));
   const { folder, remove } = folderWith(Object.fromEntries(cluster.map((file) => [basename(file), renamed(file)])));
