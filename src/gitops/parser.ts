@@ -3,7 +3,7 @@ import { parseInput } from '../input/read/parse.js';
 
 export type Parser = (input: Input) => Parsed;
 
-/** Parses each version of a file once, for all passes over both sides of a comparison. */
+/** Parses each version of a file once, for all passes of a command, and for both sides of a comparison. */
 export function cachingParser(): Parser {
   const versions = new Map<string, { readonly text: string; readonly parsed: Parsed }[]>();
   return (input) => {

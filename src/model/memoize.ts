@@ -23,6 +23,26 @@ export function memoizePerKey<K extends object, Args extends unknown[], V>(
   };
 }
 
+interface Branch<V> {
+  next?: WeakMap<object, Branch<V>>;
+  result?: { readonly value: V };
+}
+
+/** Caches a function's result by the identities of the items of a list, for as long as all of them live. */
+export function memoizeByItems<Item extends object, V>(compute: (items: readonly Item[]) => V): (items: readonly Item[]) => V {
+  const root: Branch<V> = {};
+  return (items) => {
+    let branch = root;
+    for (const item of items) {
+      const next = (branch.next ??= new WeakMap());
+      if (!next.has(item)) next.set(item, {});
+      branch = next.get(item)!;
+    }
+    branch.result ??= { value: compute(items) };
+    return branch.result.value;
+  };
+}
+
 /** Computes a value on first use and caches it. */
 export function lazy<V extends object | string>(make: () => V): () => V {
   let made: V | undefined;

@@ -1,4 +1,5 @@
 /** Deterministic measures of the work on this thread. Tests compare them with a golden file, and no result depends on them. */
+import { cached } from './memoize.js';
 
 /** Why a scenario is simulated. */
 export type RunPurpose = 'scenarios' | 'pods' | 'mitigations' | 'verification';
@@ -18,5 +19,25 @@ export function countWork(counter: Counter, amount: number): void {
 export function takeWorkCounts(): WorkCounts {
   const taken = counts;
   counts = {};
+  return taken;
+}
+
+/** A text is parsed, its documents are converted into facts, and those are joined into an inventory. */
+type ReadStage = 'parsed' | 'converted' | 'joined';
+
+/** How often each file has passed each stage. */
+export type ReadCounts = Map<string, Record<ReadStage, number>>;
+
+let reads: ReadCounts = new Map();
+
+/** Counts one pass of a file through a stage. */
+export function countRead(file: string, stage: ReadStage): void {
+  cached(reads, file, () => ({ parsed: 0, converted: 0, joined: 0 }))[stage]++;
+}
+
+/** Returns the reads since the previous call. */
+export function takeReadCounts(): ReadCounts {
+  const taken = reads;
+  reads = new Map();
   return taken;
 }

@@ -24,6 +24,7 @@ import { planRules } from '../engine/judge/rule/ruleset.js';
 import { hasAdHocPlans, type RunOptions } from '../model/options.js';
 import { discoverPlans } from './discovery/plans.js';
 import type { DesiredState } from './gitops/desired-state.js';
+import type { Parser } from '../gitops/parser.js';
 import { finalReport } from '../report/masking/final-report.js';
 import type { Project } from '../engine/policy/project-policy.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
@@ -63,6 +64,8 @@ export interface Analysis extends Pick<Checked, 'costs'> {
 export interface AnalysisHooks {
   /** The repository's manifests, which are applied to the snapshots instead of being read as facts. */
   readonly desired?: DesiredState | undefined;
+  /** Shares the parsed files with the other passes of a command. */
+  readonly parse?: Parser;
   /** False skips the simulation of fixes, which is most of the work. */
   readonly mitigations?: boolean;
   /** Called with the files that were read, before anything is simulated. */

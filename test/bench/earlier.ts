@@ -6,8 +6,8 @@ import { kubesprayCommand } from './kubespray.js';
 import { largeCommands, measure } from './production.js';
 
 const LIMIT = 1.1;
-/** This should have become faster than in version 0.7.0. */
-const TARGETS = { 'lint of Kubespray': 0.6 };
+/** This should have become faster than in version 0.8.0. */
+const TARGETS = { 'lint --run': 0.8 };
 
 const example = (name: string) => resolve('examples', name);
 const exampleCommands = () => ({

@@ -63,6 +63,7 @@ export function largeCommands(folder: string, workers: number): Record<string, s
     upgradable: ['upgradable', version, dump],
     waves: ['waves', dump],
     'lint of one node': lint(ONE_NODE),
+    'lint --run': ['lint', dump, '--run', `kubectl drain ${unsafe} --ignore-daemonsets`],
     'lint of 20 batches': lint(planOf([rollingPatch(Math.ceil(workers / 20))])),
     'lint of one at a time': lint(planOf([rollingPatch(1)])),
     'first rows of review': ['review', dump],

@@ -12,6 +12,7 @@ const SLOW_FOLDERS = [
 ];
 
 const SLOW_FILES = new Set([
+  'bench/reads.test.ts',
   'bench/work-counters.test.ts',
   'cli/accounting.test.ts',
   'cli/ad-hoc.test.ts',

@@ -4,6 +4,7 @@ import { isNeverHidden, isLocked } from '../../engine/policy/rule-settings.js';
 import { isAtLeast } from '../../engine/policy/thresholds.js';
 import { baselineText } from '../../report/compare/baseline-text.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
+import { cachingParser, type Parser } from '../../gitops/parser.js';
 import { plural } from '../../model/list.js';
 import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../arguments.js';
@@ -29,13 +30,14 @@ export async function run([action = '', ...paths]: readonly string[], values: Va
       `baseline takes write or prune, not ${quoted(action)}${didYouMean(action, ACTIONS)}`,
       'usage: premortem baseline write|prune [PATH ...]',
     );
-  const { analysis, ofManifests } = await analyzeWithoutBaselines(paths, values, action === 'write');
+  const parse = cachingParser();
+  const { analysis, ofManifests } = await analyzeWithoutBaselines(paths, values, action === 'write', parse);
   printRuleProblems(analysis.ruleProblems);
   // The findings of an unreadable input are unknown, so they could be neither pruned nor recorded.
   if (analysis.isInvalid)
     throw new CommandError('an input could not be read, so the baseline was not changed', 'run premortem lint for details');
 
-  if (action === 'prune') prune(analysis, paths, values);
+  if (action === 'prune') prune(analysis, paths, values, parse);
   else write(analysis, [...named(analysis), ...ofManifests], values);
   return 0;
 }
@@ -47,14 +49,19 @@ interface CurrentFindings {
 }
 
 /** Without `--gitops`, the manifests supply only their own findings, unless there is nothing else that `lint` could check. */
-async function analyzeWithoutBaselines(paths: readonly string[], values: Values, wantsManifests: boolean): Promise<CurrentFindings> {
+async function analyzeWithoutBaselines(
+  paths: readonly string[],
+  values: Values,
+  wantsManifests: boolean,
+  parse: Parser,
+): Promise<CurrentFindings> {
   const options = optionsOf(values);
   const progress = terminalProgress(values.quiet ?? false);
   const analyze = (desired: AnalysisHooks['desired']): Promise<Analysis> =>
-    analyzeProject(paths, options, progress, { desired, appliesBaselines: false, mitigations: false }).finally(progress.end);
-  if (options.gitops) return { analysis: await analyze(prepareLint(paths, options)), ofManifests: [] };
+    analyzeProject(paths, options, progress, { desired, parse, appliesBaselines: false, mitigations: false }).finally(progress.end);
+  if (options.gitops) return { analysis: await analyze(prepareLint(paths, options, undefined, parse)), ofManifests: [] };
 
-  const desired = wantsManifests && !paths.includes('-') ? prepareLint(paths, options) : undefined;
+  const desired = wantsManifests && !paths.includes('-') ? prepareLint(paths, options, undefined, parse) : undefined;
   const rendered = desired?.hasObjects ? await analyze(desired) : undefined;
   const plain = await analyze(undefined);
   if (!rendered || plain.isInvalid) return { analysis: rendered ?? plain, ofManifests: [] };
@@ -84,14 +91,14 @@ function write({ configuration, report }: Analysis, all: readonly Named[], value
   if (refusedRules.size > 0) note(`not accepted, because they cannot be suppressed: ${[...refusedRules].join(', ')}`);
 }
 
-function prune(result: Analysis, paths: readonly string[], values: Values): void {
+function prune(result: Analysis, paths: readonly string[], values: Values, parse: Parser): void {
   const { by, problems } = loadBaselines(result.configuration.all());
   if (problems.length > 0) throw new CommandError('the baseline cannot be read', 'run premortem lint for details');
   if (by.size === 0) throw new CommandError('there is no baseline', 'create one with premortem baseline write');
   const all = named(result);
   for (const [file, baseline] of by) {
     const own = all.filter(({ finding: { evidence } }) => baselinePath(result.configuration.of(evidence[0].place.file)) === file);
-    const isInScope = baselineScope(file, result, paths, optionsOf(values));
+    const isInScope = baselineScope(file, result, paths, optionsOf(values), parse);
     const isChecked: typeof isInScope = (entry) => isInScope(entry) && (values.gitops === true || !isManifestRule(entry.rule));
     const kept = pruned(baseline, own, result.report.timelines, isChecked);
     const apart = baseline.findings.filter((entry) => !isChecked(entry)).length;

@@ -1,4 +1,5 @@
 import '../../plugins/registry/all.js';
+import { cachingParser } from '../../gitops/parser.js';
 import type { FixContext } from '../../maintenance/linter.js';
 import type { Progress } from '../../model/progress.js';
 import { loadConfiguration } from '../../project/config/settings.js';
@@ -41,11 +42,12 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
   const config = loadConfiguration(options.config);
   const named = namedClusterPaths(paths.filter(isPath), options.inventory);
   const clusterPaths = named?.length ? named : configuredInventories(config);
-  const onCluster = (inputs = discoverInputs(clusterPaths ?? [], undefined, config, progress)): Promise<number> =>
+  const parse = cachingParser();
+  const onCluster = (inputs = discoverInputs(clusterPaths ?? [], undefined, config, progress, undefined, { parse })): Promise<number> =>
     runOnCluster(paths, values, inputs, progress);
   if (clusterOptionOf(values)) return onCluster();
 
-  const inputs = discoverPlans(paths, options, config, progress);
+  const inputs = discoverPlans(paths, options, config, progress, { parse });
   if (!isForPlan(values) && isClusterWithoutPlan(inputs)) return onCluster(paths.every(isPath) ? inputs : undefined);
   refuseOverwriting(values.output, inputPaths(inputs.parsed, config));
   const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));

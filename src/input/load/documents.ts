@@ -1,5 +1,6 @@
 /** Classifies the documents of a file, and reads each with its adapter. */
 import { VERSION_KINDS } from '../../generated/versions.js';
+import { memoize } from '../../model/memoize.js';
 import { recordOf, stringOf } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { pendingPlan } from '../runbooks/expand.js';
@@ -7,8 +8,9 @@ import { isDocument } from '../../source/file-names.js';
 import { didYouMean } from '../../source/nearest.js';
 import { KUBECTL_ERROR } from '../../source/terminal.js';
 import { inputAdapters } from './adapters.js';
+import { convertOnce } from '../read/convert-once.js';
 import { problem } from '../read/explain/problem.js';
-import type { Adapter, Parsed, Reading } from '../read/fragment.js';
+import type { Adapter, Fragment, Parsed, Reading } from '../read/fragment.js';
 import { API_VERSION, isNative, isObservation, KINDS } from '../read/native/kind.js';
 import { isVersionTable } from '../read/version-tables.js';
 
@@ -47,19 +49,29 @@ export const looksLikeInput = ({ file, source: { text }, syntax, problems }: Par
   ((isDocument(file) ? MENTIONS_OWN_FORMAT : DECLARES_OWN_FORMAT).test(text) ||
     ((syntax === 'json' || KUBECTL_ERROR.test(text)) && /"kind"\s*:\s*"(?:\w*List|Node|Pod|Deployment|DaemonSet|ConfigMap)"/.test(text)));
 
+function readDocument(document: unknown, index: number, parsed: Parsed): Reading {
+  // kubectl skips the null documents that templates leave between manifests.
+  if ((document === null && hasClusterData(parsed)) || (parsed.factsOnly && isPlan(document)))
+    return { fragments: [], plans: [], problems: [], invalid: false };
+  const convert = (): Reading =>
+    adapterFor(document, parsed)?.read(document, index, parsed) ?? unsupportedDocument(document, index, parsed);
+  // The steps of a plan also depend on the files that its commands name.
+  if (typeof document !== 'object' || document === null || isPlan(document)) return convert();
+  return convertOnce(document, index, parsed, convert);
+}
+
+/** The same overlay and fragment give the same object, so that they are joined once. */
+const underOverlay = memoize((overlay: NonNullable<Parsed['overlay']>) =>
+  memoize((fragment: Fragment): Fragment => ({ ...fragment, overlay })),
+);
+
 /** Reads the cluster data and the plans of one parsed file, before they are merged with those of other files. */
 export function readFile(parsed: Parsed): Reading {
   if (parsed.runbook) return pendingPlan(parsed);
-  const readings = parsed.documents.map((document, index): Reading => {
-    // kubectl skips the null documents that templates leave between manifests.
-    if ((document === null && hasClusterData(parsed)) || (parsed.factsOnly && isPlan(document)))
-      return { fragments: [], plans: [], problems: [], invalid: false };
-    return adapterFor(document, parsed)?.read(document, index, parsed) ?? unsupportedDocument(document, index, parsed);
-  });
+  const readings = parsed.documents.map((document, index) => readDocument(document, index, parsed));
+  const fragments = readings.flatMap((reading) => reading.fragments);
   return {
-    fragments: readings
-      .flatMap(({ fragments }) => fragments)
-      .map((fragment) => (parsed.overlay ? { ...fragment, overlay: parsed.overlay } : fragment)),
+    fragments: parsed.overlay ? fragments.map(underOverlay(parsed.overlay)) : fragments,
     plans: readings.flatMap(({ plans }) => plans),
     problems: [...parsed.problems, ...(parsed.cutOff ? [parsed.cutOff] : []), ...readings.flatMap(({ problems }) => problems)],
     invalid: readings.some(({ invalid }) => invalid),

@@ -39,7 +39,7 @@ function replacementFor(plan: Plan, { commandLine, inventory }: Parsed): readonl
 /** Pairs each plan with the cluster inventories to check it against. `override` replaces the inventory files that the plans name. */
 export function pairPlans(readings: readonly FileReading[], override: readonly string[] | undefined): Pairing {
   const findings = new Set<Finding>();
-  const joined = new Map<string, Inventory[]>();
+  const joined = new Map<string, readonly Inventory[]>();
   const selfContained = new Set(readings.filter(isSelfContained));
   const plans = readings.flatMap((planFile) =>
     planFile.plans.map((plan) => ({
@@ -51,7 +51,7 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   let isIncomplete = false;
 
   /** Joins files into inventories. Plans with the same files share the result. */
-  function join(files: readonly FileReading[]): Inventory[] {
+  function join(files: readonly FileReading[]): readonly Inventory[] {
     const fragments = files.flatMap((file) => file.fragments);
     return cached(joined, fragments.map(({ at }) => `${at.file}${at.pointer}`).join('\n'), () => {
       const result = joinFragments(fragments);

@@ -1,4 +1,5 @@
 import { lazy } from '../../model/memoize.js';
+import { countRead } from '../../model/work-counters.js';
 import { openConfiguration } from './balancers/detect.js';
 import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { isKubectlText, openKubectlText } from '../../source/kubectl-text.js';
@@ -22,6 +23,7 @@ type OpenedInput = Pick<Parsed, 'source' | 'syntax' | 'documents' | 'cutOff'> & 
 
 /** Parses a text in any supported syntax. Syntax errors are returned in `problems`, never thrown. */
 export function parseInput({ file, text }: Input): Parsed {
+  countRead(file, 'parsed');
   const opened = STARTS_WITH_API_VERSION.test(text) ? openDocuments(file, text) : openAnySyntax(file, text);
   return {
     file,

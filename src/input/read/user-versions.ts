@@ -2,7 +2,7 @@
 import type { VersionTable } from '../../generated/versions.js';
 import { type VersionTables, versionTablesOf } from '../../kubernetes/versions/tables.js';
 import type { Inventory } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { cached, memoize, memoizeByItems } from '../../model/memoize.js';
 import type { Parsed } from './fragment.js';
 import { holdsVersionTables, validTablesIn } from './version-tables.js';
 
@@ -14,6 +14,9 @@ export interface UserVersions {
   /** Adds the tables of some files, such as its own or a plan's. Returns the same object if they add none. */
   readonly apply: (inventory: Inventory, files: readonly string[]) => Inventory;
 }
+
+/** The same tables give the same object, so that a dump is converted once for them. */
+const combined = memoizeByItems((versionTables: readonly VersionTable[]) => versionTablesOf({ versionTables }));
 
 /** Without `Parsed.versionFiles`, every table applies to every cluster. Undefined if there are no tables. */
 export function userVersionsOf(files: readonly Parsed[]): UserVersions | undefined {
@@ -27,7 +30,7 @@ export function userVersionsOf(files: readonly Parsed[]): UserVersions | undefin
   const variantsOf = memoize((_: Inventory) => new Map<string, Inventory>());
   return {
     referenced: [...byName.values()].filter(({ file }) => !tablesFor.has(file)),
-    all: versionTablesOf({ versionTables: [...tablesIn.values()].flat() }),
+    all: combined([...tablesIn.values()].flat()),
     apply(inventory, names) {
       const own: readonly VersionTable[] = inventory.versionTables ?? [];
       const added = [...new Set(names.flatMap((name) => tablesFor.get(name) ?? []).map(({ file }) => file))].filter((file) =>

@@ -1,6 +1,7 @@
 /** Reads version tables, both the built-in ones at build time and the user's. */
 import { VERSION_KINDS, type VersionTable } from '../../generated/versions.js';
 import type { Finding } from '../../model/finding.js';
+import { cached, memoize } from '../../model/memoize.js';
 import { recordOf } from '../../model/values.js';
 import { didYouMean } from '../../source/nearest.js';
 import { problem } from './explain/problem.js';
@@ -42,9 +43,13 @@ export const isVersionTable = (document: unknown): boolean => VERSION_KINDS.some
 
 export const holdsVersionTables = ({ documents }: Parsed): boolean => documents.some(isVersionTable);
 
+const knownTables = memoize((_: Parsed['documents']) => new Map<string, readonly VersionTable[]>());
+
 /** The valid tables among the documents of an input. The adapter reports the others. */
 export const validTablesIn = (parsed: Parsed): readonly VersionTable[] =>
-  parsed.documents.flatMap((document, index) => (isVersionTable(document) ? readVersionTable(document, index, parsed).tables : []));
+  cached(knownTables(parsed.documents), parsed.file, () =>
+    parsed.documents.flatMap((document, index) => (isVersionTable(document) ? readVersionTable(document, index, parsed).tables : [])),
+  );
 
 /** Validates the user's tables. They hold no facts of a cluster. */
 export const versionTables: Adapter = {

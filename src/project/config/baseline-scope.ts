@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import type { AcceptedDocument } from '../../generated/documents.js';
+import type { Parser } from '../../gitops/parser.js';
 import { read } from '../../input/load/read.js';
 import { baselinePath } from './baselines.js';
 import { loadConfiguration } from './settings.js';
@@ -19,12 +20,13 @@ export function baselineScope(
   { configuration: config, parsed }: Analysis,
   paths: readonly string[],
   options: RunOptions,
+  parse: Parser,
 ): (entry: AcceptedDocument) => boolean {
   const place = { file, pointer: '' };
   if (coversSuppression({ by: 'baseline', rules: [], place }, paths.map(config.pathOf), new Set(), options)) return () => true;
   const configured = config.all().filter((settings) => baselinePath(settings) === file);
   const folders = new Set([dirname(file), ...configured.map((settings) => (settings.file === undefined ? '.' : dirname(settings.file)))]);
-  const all = discoverInputs([...folders], undefined, loadConfiguration(options.config), NO_PROGRESS);
+  const all = discoverInputs([...folders], undefined, loadConfiguration(options.config), NO_PROGRESS, undefined, { parse });
   if (all.problems.length > 0 || all.parsed.some(({ problems }) => problems.length > 0)) return () => false;
   const files = new Set(parsed.map((one) => canonicalPath(one.file)));
   const { pairs } = read(all.parsed);

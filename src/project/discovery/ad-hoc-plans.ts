@@ -5,7 +5,7 @@ import { CommandError, quoted } from '../../model/command-error.js';
 import type { DesiredState } from '../gitops/desired-state.js';
 import type { Progress } from '../../model/progress.js';
 import { describesCluster, type DiscoveredInputs, isLiveDump } from '../../input/load/discovered-inputs.js';
-import { inventoriesByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
+import { factsByFolder, isDrillFile, loadDrill, uniquePlans } from './drills.js';
 import { canonicalPath, normalizePath } from './files.js';
 import { discoverInputs } from './discover.js';
 import type { Finding } from '../../model/finding.js';
@@ -14,7 +14,8 @@ import { COMMANDS_FILE, COMMANDS_PLAN } from '../../model/plan.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { API_VERSION, isNative } from '../../input/read/native/kind.js';
 import { read } from '../../input/load/read.js';
-import { hasClusterData } from '../../input/load/documents.js';
+import { hasClusterData, readFile } from '../../input/load/documents.js';
+import { clustersOf } from '../../input/read/join/clusters.js';
 import { parseInput } from '../../input/read/parse.js';
 import { glob, isGlob } from './glob.js';
 import type { AdHocPlans } from '../../model/options.js';
@@ -52,10 +53,19 @@ export function withAdHocPlans(discovered: DiscoveredInputs, { run = [], drill =
 
 /** All files are read together, as for a plan beside them, unless several folders have nodes: then each folder is a cluster. */
 function clustersIn(files: readonly Parsed[]): readonly Inventory[] {
-  const byFolder = inventoriesByFolder({ parsed: files, asked: new Set(files.map(({ file }) => file)) });
-  const isFleet = byFolder.filter(({ nodes }) => nodes.length > 0).length > 1 && !isOneCluster(byFolder, files);
-  const inventories = isFleet || byFolder.length < 2 ? byFolder : read(files.filter(hasClusterData)).inventories;
+  const inventories = fleetIn(files) ?? read(files.filter(hasClusterData)).inventories;
   return inventories.filter((inventory) => describesCluster(inventory, files));
+}
+
+/** The inventories of each folder, if the files describe several clusters with nodes. */
+function fleetIn(files: readonly Parsed[]): readonly Inventory[] | undefined {
+  const groups = factsByFolder(files);
+  if (groups.length < 2) return undefined;
+  const clusters = groups.flatMap((group) => clustersOf(group.flatMap((one) => readFile(one).fragments)));
+  const withNodes = clusters.filter(({ fragments }) => fragments.some(({ nodes }) => nodes?.length));
+  if (withNodes.length < 2) return undefined;
+  const inventories = groups.flatMap((group) => read(group).inventories);
+  return isOneCluster(inventories, files) ? undefined : inventories;
 }
 
 /** Whether an inventory in one folder only adds facts to the nodes of the dump in another. */

@@ -48,7 +48,7 @@ export function discoverInputs(
   const namedFacts = paths.length > 0 ? named.groups.map((files) => files.map(({ file }) => file)) : [];
   const selected = inventory?.flatMap((path) => take(path));
   // The paths of a comparison hold manifests, and `--inventory` may select within a named folder.
-  const added = filter ? [] : namedFacts.filter((files) => !files.some((file) => selected?.includes(file)));
+  const added = filter?.skips ? [] : namedFacts.filter((files) => !files.some((file) => selected?.includes(file)));
   const override = selected && [...selected, ...added.flat()];
   if (override === undefined) {
     // `parsed` grows during the loop, because a referenced file may contain plans with further references.

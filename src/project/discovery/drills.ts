@@ -123,9 +123,9 @@ export function uniquePlans(drills: readonly Parsed[]): Parsed[] {
   return uniqueBy(drills, (one) => JSON.stringify([one.source.text, one.inventory]));
 }
 
-/** One inventory for each cluster of each topmost folder that holds facts itself. */
-export function inventoriesByFolder({ parsed, asked }: Pick<DiscoveredInputs, 'parsed' | 'asked'>): readonly Inventory[] {
-  const facts = parsed.filter((one) => asked.has(one.file) && hasClusterData(one));
+/** The files with cluster data, grouped by the topmost folder that holds such files itself. */
+export function factsByFolder(files: readonly Parsed[]): Parsed[][] {
+  const facts = files.filter(hasClusterData).map((one): Parsed => ({ ...one, factsOnly: true }));
   const folders = new Set(facts.map(({ file }) => clusterFolderOf(file)));
   const top = (folder: string): string => {
     let home = folder;
@@ -133,9 +133,12 @@ export function inventoriesByFolder({ parsed, asked }: Pick<DiscoveredInputs, 'p
       if (folders.has(above)) home = above;
     return home;
   };
-  const by = groupBy(facts, ({ file }) => top(clusterFolderOf(file)));
-  return [...by.values()].flatMap((group) => read(group.map((one) => ({ ...one, factsOnly: true as const }))).inventories);
+  return [...groupBy(facts, ({ file }) => top(clusterFolderOf(file))).values()];
 }
+
+/** One inventory for each cluster of each of those folders. */
+export const inventoriesByFolder = ({ parsed, asked }: Pick<DiscoveredInputs, 'parsed' | 'asked'>): readonly Inventory[] =>
+  factsByFolder(parsed.filter(({ file }) => asked.has(file))).flatMap((group) => read(group).inventories);
 
 function builtIn({ value, place }: Settings['drills'][number], inventory: Inventory): Parsed | Finding {
   if (!Object.hasOwn(DRILLS, value)) {

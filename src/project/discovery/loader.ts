@@ -25,12 +25,13 @@ import { readWorkbook, withSheets } from './workbooks.js';
 import { isWorkbookName } from '../../source/sheets.js';
 import { withoutInput } from '../../input/load/discovered-inputs.js';
 
-/** Keeps the manifests of a GitOps repository apart from observed facts. */
+/** How a command reads its files. */
 export interface InputFilter {
-  readonly skips: (file: string) => boolean;
-  /** Cached versions, since a comparison discovers the inputs of each side several times. */
-  readonly parse: typeof parseInput;
-  readonly walk: typeof walk;
+  /** Keeps the manifests of a GitOps repository apart from observed facts. */
+  readonly skips?: (file: string) => boolean;
+  /** Cached versions, for a command that discovers its inputs several times. */
+  readonly parse?: typeof parseInput | undefined;
+  readonly walk?: typeof walk;
   /** The paths hold something else to check, so a folder without plans or facts is no error. */
   readonly mayBeEmpty?: boolean;
 }
@@ -68,7 +69,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
       unread.add(file);
       problems.push(fileProblem(file, cannotRead(file, why), place));
     }
-    const wanted = candidates.filter(({ file, asked }) => (asked && place !== undefined) || !filter?.skips(file));
+    const wanted = candidates.filter(({ file, asked }) => (asked && place !== undefined) || !filter?.skips?.(file));
     const mayBeEmpty = place === undefined ? filter?.mayBeEmpty : wanted.length < candidates.length;
     const taken = wanted.flatMap((candidate) => open(candidate, place, factsOnly)?.file ?? []);
     if (folder && !factsOnly && !place)

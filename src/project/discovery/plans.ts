@@ -17,10 +17,10 @@ export function discoverPlans(
   options: RunOptions,
   config: Configuration,
   progress: Progress,
-  { since, baseSettings, desired }: AnalysisHooks = {},
+  { since, baseSettings, desired, parse }: AnalysisHooks = {},
 ): DiscoveredInputs {
   if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, progress, desired);
-  const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress, baseSettings, desired), options);
+  const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress, baseSettings, desired ?? { parse }), options);
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
   const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, baseSettings);
   if (desired) return { ...plans, parsed: [...plans.parsed, ...desired.extraPlans(plans, config)] };

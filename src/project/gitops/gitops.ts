@@ -120,11 +120,16 @@ function closing<T>(tools: InstalledTools, use: () => T): T {
 }
 
 /** The manifests of the working directory. With `changedSince`, only the hazards in them that are new since then. */
-export function prepareLint(paths: readonly string[], options: LintOptions, progress?: Progress): DesiredState & { readonly views: Views } {
+export function prepareLint(
+  paths: readonly string[],
+  options: LintOptions,
+  progress?: Progress,
+  parse = cachingParser(),
+): DesiredState & { readonly views: Views } {
   if (paths.includes('-')) throw new CommandError('--gitops cannot read standard input', 'save the manifests in a file');
   const here = { ...locateSide('.', true), paths };
   if (options.changedSince === undefined) {
-    const repository = openSide(here, options, cachingParser());
+    const repository = openSide(here, options, parse);
     const tools = new InstalledTools(options, progress);
     const state = compareRepositories(repository, repository, repository.settings, tools, 'all', new Set());
     const views = closing(tools, () => createViews(state, []));

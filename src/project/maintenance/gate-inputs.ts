@@ -7,7 +7,7 @@ import type { Configuration } from '../../engine/policy/settings.js';
 import { configuredInventories } from '../discovery/ad-hoc-plans.js';
 import { type DiscoveredInputs, NO_FACTS, isLiveDump } from '../../input/load/discovered-inputs.js';
 import { discoverInputs } from '../discovery/discover.js';
-import { canonicalPath, normalizePath, readTextFile, STDIN, walk } from '../discovery/files.js';
+import { canonicalPath, normalizePath, readTextFile, STDIN } from '../discovery/files.js';
 import { readLargeDump } from '../discovery/large-dump/read.js';
 import { CommandError, severalClusters } from '../../model/command-error.js';
 import type { Progress } from '../../model/progress.js';
@@ -35,7 +35,7 @@ export function discoverFacts(
   // A container often starts in the root directory.
   if (named.length === 0 && parse(resolve()).base === '') return NO_FACTS;
   const own = new Set(snapshots.map(canonicalPath));
-  const filter = { skips: (file: string) => own.has(canonicalPath(file)), parse: parseInput, walk, mayBeEmpty: true };
+  const filter = { skips: (file: string) => own.has(canonicalPath(file)), mayBeEmpty: true };
   const found = discoverInputs(named, undefined, config, progress, undefined, filter);
   const files = found.parsed.map((one): Parsed => ({ ...one, factsOnly: true }));
   const dumps = files.filter(isLiveDump);

@@ -1,4 +1,6 @@
 import { registered } from '../../../model/registry.js';
+import { memoizeByItems } from '../../../model/memoize.js';
+import { countRead } from '../../../model/work-counters.js';
 import { placeOf } from '../../../model/place.js';
 import { qualifiedKind, qualifiedName, type Resource } from '../../../model/resource.js';
 import type { Finding } from '../../../model/finding.js';
@@ -41,12 +43,18 @@ import { withControlPlaneHosts } from './doubt-scopes.js';
 import { reportUnmatchedMembers } from './unmatched-members.js';
 import { reportBypassedBalancer, reportUnheldAddresses } from './address-holders.js';
 
-/** One inventory for each cluster that the fragments speak of. Never throws. */
-export function joinFragments(fragments: readonly Fragment[]): { readonly inventories: Inventory[]; readonly findings: Finding[] } {
+interface Joined {
+  readonly inventories: readonly Inventory[];
+  readonly findings: readonly Finding[];
+}
+
+/** One inventory for each cluster that the fragments speak of. Callers with the same fragments share the result. Never throws. */
+export const joinFragments = memoizeByItems((fragments: readonly Fragment[]): Joined => {
   if (fragments.length === 0) return { inventories: [], findings: [] };
+  for (const file of new Set(fragments.map(({ at }) => at.file))) countRead(file, 'joined');
   const joined = clustersOf(fragments).map((unit) => joinOne(withOverlay(unit), unit.fragments));
   return { inventories: joined.flatMap(({ inventories }) => inventories), findings: joined.flatMap(({ findings }) => findings) };
-}
+});
 
 function withOverlay(unit: Unit): Unit {
   const overlay = unit.fragments.find((fragment) => fragment.overlay)?.overlay;
@@ -81,10 +89,7 @@ function joinRequestedApis(fragments: readonly Fragment[], at: Inventory['at']):
 }
 
 /** `observed` are the fragments before a repository's manifests were applied. */
-function joinOne(
-  { fragments: given, beliefs: decided }: Unit,
-  observed: readonly Fragment[],
-): { inventories: Inventory[]; findings: Finding[] } {
+function joinOne({ fragments: given, beliefs: decided }: Unit, observed: readonly Fragment[]): Joined {
   const remarks = new Remarks();
   const fragments = registered('balancerReader').reduce<readonly Fragment[]>(
     (all, { combine }) => combine?.(all) ?? all,

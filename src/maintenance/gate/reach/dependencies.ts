@@ -5,15 +5,16 @@ import type { Edge } from '../../../model/edge.js';
 import { groupBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
+import { convertOnce } from '../../../input/read/convert-once.js';
 import { joinFragments } from '../../../input/read/join/join.js';
 import { readDocument } from '../../../input/read/kubectl/kubectl.js';
 import type { ClusterState } from '../state.js';
 
 /** Reading it costs more than the rest of a comparison, so it is done only for a fault that needs it. */
-export const inventoryOf = memoize(
-  ({ file, snapshot }: ClusterState): Inventory | undefined =>
-    joinFragments(readDocument(snapshot, { file, pointer: '/0' }).fragments).inventories[0],
-);
+export const inventoryOf = memoize(({ file, snapshot }: ClusterState): Inventory | undefined => {
+  const { fragments } = convertOnce(snapshot, 0, { file }, () => readDocument(snapshot, { file, pointer: '/0' }));
+  return joinFragments(fragments).inventories[0];
+});
 
 /** The id of an entity as the gate's messages have it. */
 const withoutGroup = (id: string): string => id.replace(/^(\w+)\.\S+/, '$1');
