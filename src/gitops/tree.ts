@@ -50,7 +50,7 @@ export interface Tree {
   bytes(file: string): Uint8Array;
   parsed(file: string): Parsed;
   role(file: string): FileRole;
-  /** Whether its role is known, without parsing it, to be neither `input` nor `other`. */
+  /** Whether its role is known, without parsing it, to be none of `input`, `encrypted` and `other`. */
   onlyDeclaresObjects(file: string): boolean;
   reclassify(file: string, role: FileRole): void;
   kustomizationIn(folder: string): string | undefined;

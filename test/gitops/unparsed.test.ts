@@ -20,6 +20,7 @@ test('the quick check for plain manifests never matches a plan, inventory or dum
     pod: object('v1', 'Pod', 'web', { nodeName: 'w-1' }),
     kubeadm: { apiVersion: 'kubeadm.k8s.io/v1beta3', kind: 'ClusterConfiguration' },
     plan: [web, { kind: 'ChangePlan', spec: {} }],
+    encrypted: { ...web, sops: { mac: 'ENC[AES256_GCM,data:x]' } },
     untyped: { apiVersion: 1, kind: 'Dashboard' },
   });
   for (const [name, text] of Object.entries(inputs)) assert.not(onlyDeclaresObjects(text), name);
@@ -27,7 +28,7 @@ test('the quick check for plain manifests never matches a plan, inventory or dum
   const root = join(import.meta.dirname, '../../examples');
   for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.yaml'))) {
     const text = readFileSync(join(root, file), 'utf8');
-    if (onlyDeclaresObjects(text)) assert.not(['input', 'other'].includes(roleOf(parseInput({ file, text }))), file);
+    if (onlyDeclaresObjects(text)) assert.not(['input', 'encrypted', 'other'].includes(roleOf(parseInput({ file, text }))), file);
   }
 });
 

@@ -70,14 +70,18 @@ function sourceCountOf(object: DesiredObject): number {
 /** In seconds. The default is that of https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination. */
 const graceOf = (object: DesiredObject): number => numberAt(podSpecOf(object), 'terminationGracePeriodSeconds') ?? 30;
 
-/** What an edit takes from a part, in fields of which only other effects are judged. */
-function lossOfPart(cluster: ClusterChange, key: string, old: DesiredObject, now: DesiredObject): string | undefined {
-  const area = areaOf(cluster, key);
-  if (area === undefined) return undefined;
+/** What an edit takes from an object, in fields of which only other effects are judged. */
+function lossOfObject(cluster: ClusterChange, key: string, old: DesiredObject, now: DesiredObject): string | undefined {
   if (kindOf(now) === 'Service' && portsOf(old).some((port) => !portsOf(now).includes(port))) return 'the clients of its former port';
   if (sourceCountOf(now) < sourceCountOf(old)) return 'what its pods do without a former ConfigMap or Secret';
   if (isWorkload(now) && graceOf(now) < graceOf(old)) return 'what its pods cannot finish in a shorter grace period';
-  return lossOfNodes(cluster, key, area);
+  return lossOfNodes(cluster, key);
+}
+
+/** The area is asked for last, because finding it visits every object of the cluster. */
+function lossOfPart(cluster: ClusterChange, key: string, old: DesiredObject, now: DesiredObject): string | undefined {
+  const loss = lossOfObject(cluster, key, old, now);
+  return loss !== undefined && areaOf(cluster, key) ? loss : undefined;
 }
 
 /** What remains unknown when a part is started, reduced, stopped or deleted. For an application, the rollout is all that is judged. */

@@ -5,7 +5,7 @@ import { splitImage } from '../../kubernetes/image-tags.js';
 import { networkPlugins } from '../../kubernetes/network-plugins.js';
 import { fromPlatforms, setupApiGroups } from '../../kubernetes/platforms/names.js';
 import { BUILT_IN_TABLES } from '../../kubernetes/versions/tables.js';
-import { lazy } from '../../model/memoize.js';
+import { lazy, memoizeRecent } from '../../model/memoize.js';
 import { regexWith } from '../../model/regex.js';
 import { registered } from '../../model/registry.js';
 
@@ -51,10 +51,14 @@ const patterns = lazy(() =>
 /** The area of a part that a text names as a whole word. */
 export const areaNamedIn = (text: string): Area | undefined => patterns().find(({ pattern }) => pattern.test(text))?.area;
 
-function tableOfImage(image: string): AddonSupportSpec | undefined {
-  const { repository } = splitImage(image);
-  return tables().find(({ images, otherImages = [] }) => [...images, ...otherImages].some((name) => isRepository(repository, name)));
-}
+/** Both sides of a change ask for each image of a cluster. The limit bounds the memory. */
+const tablesOfRepository = memoizeRecent(
+  (repository) =>
+    tables().filter(({ images, otherImages = [] }) => [...images, ...otherImages].some((name) => isRepository(repository, name))),
+  10_000,
+);
+
+const tableOfImage = (image: string): AddonSupportSpec | undefined => tablesOfRepository(splitImage(image).repository)[0];
 
 export const areaOfImage = (image: string): Area | undefined => tableOfImage(image)?.area ?? areaNamedIn(splitImage(image).repository);
 

@@ -9,7 +9,7 @@ import { valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { LISTED } from '../merge/outcome.js';
 import { sidesOf, storedChanges } from '../merge/sides.js';
-import type { Area } from './names.js';
+import { areaOf } from './cluster.js';
 
 const PLACEMENT = ['nodeSelector', 'affinity', 'tolerations'];
 
@@ -28,7 +28,7 @@ const hostPortsOf = ({ hostPorts = [] }: Workload): string[] =>
   hostPorts.map(({ hostPort, protocol = 'TCP' }) => `${hostPort}/${protocol}`);
 
 /** The loss, as the object of "not judged". Undefined if the workload still serves each node that it served. */
-export function lossOfNodes(cluster: ClusterChange, key: string, area: Area): string | undefined {
+export function lossOfNodes(cluster: ClusterChange, key: string): string | undefined {
   const { before, after } = sidesOf(cluster);
   const [old, now] = [before, after].map(({ inventory }) => inventory && workloadsById(inventory).get(key));
   if (!old || !now) return undefined;
@@ -42,6 +42,6 @@ export function lossOfNodes(cluster: ClusterChange, key: string, area: Area): st
   const remaining = new Set(eligibleNodes(after.inventory!, now));
   const left = [...new Set(served)].filter((node) => !remaining.has(node));
   if (left.length > 0) return `it leaves ${firstOf(left, LISTED)}`;
-  const strandsNodes = isAgent && area === 'network' && startsOnNewNode(old) && !startsOnNewNode(now);
+  const strandsNodes = isAgent && startsOnNewNode(old) && !startsOnNewNode(now) && areaOf(cluster, key) === 'network';
   return strandsNodes ? 'it no longer starts on a node that is not Ready' : undefined;
 }

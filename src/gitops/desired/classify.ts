@@ -55,8 +55,8 @@ const mayHaveObservedField = (text: string): boolean =>
 const TYPED_KEYS = [/^apiVersion: +["']?[a-z][\w./-]*\d/m, /^kind: +["']?[A-Z][a-z]/m];
 
 /**
- * Whether the text shows, without being parsed, that its role is neither `input` nor `other`. False if in doubt. Most files of a large
- * repository need no further look.
+ * Whether the text shows, without being parsed, that its role is none of `input`, `encrypted` and `other`. False if in doubt. Most files of
+ * a large repository need no further look.
  */
 export const onlyDeclaresObjects = (text: string): boolean =>
   TYPED_KEYS[0]!.test(text) &&

@@ -12,7 +12,9 @@ export function showsOnlySecrets(tree: Tree, file: string): boolean {
 
 /** Whether a file is encrypted with its kinds and names, as by git-crypt. */
 export function isUnreadable(tree: Tree, file: string): boolean {
-  if (tree.kind(file) !== 'file' || tree.role(file) !== 'encrypted') return false;
+  if (tree.kind(file) !== 'file') return false;
+  // Only its role needs the file to be parsed.
+  if (tree.onlyDeclaresObjects(file) || tree.role(file) !== 'encrypted') return false;
   const objects = objectsIn(tree.parsed(file));
   return objects.length === 0 || objects.some((object) => kindOf(object).startsWith('ENC['));
 }
