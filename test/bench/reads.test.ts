@@ -119,7 +119,7 @@ test('review of a drill', () =>
   ));
 
 test('every command that reads the files of a cluster has a case', () => {
-  const covered = new Set([...CASES.map(([[name]]) => name), 'review', ...WITHOUT_CLUSTER_FILES]);
+  const covered = new Set<string>([...CASES.map(([[name]]) => name), 'review', ...WITHOUT_CLUSTER_FILES]);
   assert.equal([...covered].sort(), COMMANDS.map(({ name }) => name).sort());
 });
 
