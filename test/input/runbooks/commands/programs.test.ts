@@ -73,6 +73,11 @@ test('harmless commands raise no finding, and similar ones do', () => {
     ['resize2fs /dev/sda1', 'resize2fs /dev/sda1 10G'],
     ['git checkout v2', 'git push'],
     ['kubectl delete pods -A --field-selector status.phase=Failed', 'kubectl delete pods -A --field-selector status.phase!=Failed'],
+    [
+      'kubectl delete pods --field-selector status.phase!=Running,status.phase!=Pending,status.phase!=Unknown',
+      'kubectl delete pods --field-selector status.phase!=Running,status.phase!=Pending',
+    ],
+    ['kubectl patch --local -f pod.yaml --patch-file audit.yaml', 'kubectl patch --local=false -f pod.yaml --patch-file audit.yaml'],
     ['kubectl rook-ceph ceph osd set noout', 'kubectl rook-ceph ceph osd set pause'],
     ['kubectl exec tools -- ceph osd unset noout', 'kubectl exec tools -- rm -rf /var/lib/ceph'],
     ['find /var/log -name a -delete', 'find /var/lib -name a -delete'],

@@ -41,9 +41,17 @@ export const deleteObjects: Subcommand = {
   },
 };
 
+/** The phases other than Succeeded and Failed (`PodPhase` in kubernetes/api `core/v1/types.go`). */
+const UNFINISHED_PHASES = ['Pending', 'Running', 'Unknown'];
+
+function selectsFinishedPods(selector = ''): boolean {
+  const fields = selector.split(',');
+  const excludesOthers = UNFINISHED_PHASES.every((phase) => fields.includes(`status.phase!=${phase}`));
+  return excludesOthers || fields.some((field) => /^status\.phase==?(?:Succeeded|Failed)$/.test(field));
+}
+
 function deletePods(objects: Objects, args: Arguments): Reading {
-  const fields = args.value('field-selector')?.split(',') ?? [];
-  if (fields.some((field) => /^status\.phase==?(?:Succeeded|Failed)$/.test(field))) return INERT;
+  if (selectsFinishedPods(args.value('field-selector'))) return INERT;
   const query = queryOf(objects, args);
   const node = /^spec\.nodeName==?([^,]+)$/.exec(args.value('field-selector') ?? '')?.[1];
   if (!query || (args.has('field-selector') && node === undefined)) return UNKNOWN;

@@ -80,10 +80,11 @@ function patchAsCommand(body: string, args: Arguments): Reading | undefined {
 }
 
 const patch: Subcommand = {
-  modelled: 'p|patch=',
+  modelled: 'p|patch= local',
   irrelevant: 'type=',
   read(args) {
     const { operands, value } = args;
+    if (args.has('local')) return READ_ONLY;
     const body = (value('patch') ?? '').replaceAll(/["\s]/g, '');
     const equivalent = patchAsCommand(body, args) ?? findResult(extensions(), (part) => part.patch?.(body, args));
     if (equivalent) return equivalent;
