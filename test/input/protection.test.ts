@@ -42,6 +42,14 @@ test('a manifest beside a snapshot protects only if a step applies it', () => {
   passes(lint(script('kubectl apply -f pdb.yaml', DRAIN, UNCORDON), ...beside));
 });
 
+test('a drain behind a confirmation is a doubt only if other work may rely on it', () => {
+  const confirmed = (...later) =>
+    lint(script('read -p "Continue? " -r', `if [[ $REPLY = y ]]; then ${DRAIN}; fi`, ...later), [web([1, 2, 3])]);
+  passes(confirmed(UNCORDON));
+  for (const work of ['ssh worker-1 reboot', 'ssh worker-1 apt-get upgrade', `${UNCORDON} || ssh worker-1 /opt/repair.sh`])
+    fails(confirmed(work, UNCORDON), /known only at run time/);
+});
+
 test('an unused manifest does not fail a safe plan', () => {
   const deployment = web([1, 2, 3])[0];
   const manifest = JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: deployment.spec });

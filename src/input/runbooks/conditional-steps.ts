@@ -1,8 +1,10 @@
 /** A step under an unknown condition is assumed to run. That assumption must not protect the steps that run in any case. */
 import { actionsWith } from '../../model/actions.js';
 import type { Call } from '../../model/effects.js';
+import { omit } from '../../model/values.js';
 import { parseCommand } from './commands/parse.js';
 import { isEditingCall } from './objects/kubectl.js';
+import { onlyRestores } from './recovery/record.js';
 import type { FileSpan, RunbookProblem, RunbookStep } from './runbook.js';
 
 type StepTest = (step: RunbookStep) => boolean;
@@ -101,6 +103,10 @@ const isReliedOn = (branch: Branch, maySkipDrain: boolean | undefined): boolean 
   (maySkipDrain === true && precedes(branch, isDrain, stopsHost)) ||
   hasOnlyRestoration(branch);
 
+/** Nothing relies on a drain if the runbook does no other work, not even after a failure. */
+const onlyDrains = (problems: readonly RunbookProblem[], leaves: readonly RunbookStep[]): boolean =>
+  leaves.every((step) => isDrain(step) || onlyRestores(step)) && !problems.some(({ recovery }) => recovery);
+
 const keyOf = ({ file, start }: FileSpan): string => `${file} ${start}`;
 
 /** Makes the note about a condition a doubt if the steps outside its branch may rely on it. `leaves` are all steps in order. */
@@ -108,6 +114,7 @@ export function withConditionDoubts(problems: readonly RunbookProblem[], leaves:
   const conditional = new Set(problems.flatMap(({ branch = [] }) => branch.map(keyOf)));
   const isCertain: StepTest = ({ at }) => !conditional.has(keyOf(at));
   return problems.map(({ branch, condition = '', maySkipDrain, ...problem }) => {
+    if (maySkipDrain && onlyDrains(problems, leaves)) return omit(problem, ['isDoubt']);
     if (!branch?.length || problem.isDoubt) return problem;
     const own = new Set(branch.map(keyOf));
     if (!isReliedOn({ leaves, has: ({ at }) => own.has(keyOf(at)), isCertain, condition }, maySkipDrain)) return problem;

@@ -164,7 +164,7 @@ function reportChoice(
   const branch = exclusiveSteps(taken, continuing).map((step) => step.at);
   const prepares = branch.length > 0 && allSteps(taken).some(mayPrepare);
   if (isDoubt || prepares || others.some(isDifferent))
-    report(state, 'info', message, isDoubt ? { advice, isDoubt } : { advice, branch, condition: state.guard }, at);
+    report(state, 'info', message, isDoubt ? { advice, isDoubt, maySkipDrain: true } : { advice, branch, condition: state.guard }, at);
 }
 
 const changesWhatFollows = (taken: State, other: State): boolean =>
