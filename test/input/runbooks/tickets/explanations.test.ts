@@ -14,6 +14,7 @@ const CASES = {
     [`${STEPS}Firmware updates replace the image and reboot it.`, DONE],
     [`${STEPS}The provider will cordon and drain the old nodes.`, DONE],
     [`${STEPS}Drain reports success although the service is down.`, DONE],
+    [fence('kubectl drain cp-1\n# pods move ahead of the drain\nkubectl uncordon cp-1'), 'drain cp-1; uncordon cp-1'],
     [`${STEPS}- **Drain stuck on a budget.** It is rare.`, DONE],
     [`${STEPS}- The cache on cp-1 survives the reboot.`, DONE],
     [`${STEPS}- Mounts reconnect when pods restart`, DONE],

@@ -5,7 +5,7 @@ import { type Kind, kindsNamed } from '../disruptions.js';
 import { kindsInOtherLanguages } from '../languages.js';
 import { inlineCode } from '../sentences.js';
 import { type Excerpt, slice } from '../session.js';
-import { isCommand, isUnknownDisruption, PROMPT } from '../transcript.js';
+import { isCommand, isComment, isUnknownDisruption, PROMPT } from '../transcript.js';
 import { sourceOf } from '../words/words.js';
 
 export interface Scanned extends Excerpt {
@@ -60,11 +60,12 @@ function unmarkedCommands(line: Excerpt, isCode: boolean): Excerpt[] {
   return commands;
 }
 
-/** Undefined for a line without a command or a disruptive word. In code, any first word may be a program. */
+/** Undefined for a line without a command or a disruptive word. In code, any first word may be a program, except in a comment. */
 export function scanLine(line: Excerpt, isCode: boolean): Scanned | undefined {
   const unmarked = slice(line, MARKERS.exec(line.text)![0].length);
   const whole = slice(unmarked, PROMPT.exec(unmarked.text)?.[0].length ?? 0);
-  const marked = [...(isCode ? [whole] : []), ...inlineCode(line)].filter(({ text }) => isCommand(text) || isUnknownDisruption(text));
+  const mayBeCall = isCode && (!isComment(line) || isCommand(whole.text));
+  const marked = [...(mayBeCall ? [whole] : []), ...inlineCode(line)].filter(({ text }) => isCommand(text) || isUnknownDisruption(text));
   const found = marked.filter(({ text }) => disrupts(text));
   const commands = [...found, ...unmarkedCommands(without(line, found), isCode)];
   const words = without(line, commands).text.replaceAll(NAME, '');
