@@ -38,6 +38,7 @@ const SYNTAX_ERRORS: readonly (readonly [string, string])[] = [
     '$ kubectl get nodes -o yaml\napiVersion: v1\nkind: List\n',
     '1:1 "$ kubectl get nodes -o yaml" this line is neither "key: value" nor a list entry',
   ],
+  ['[workers]\nworker-1\n', '1:1 "[workers]" this is a section of an INI file, not YAML; name an Ansible inventory after "-- -i"'],
   // Indentation.
   ['a:\n\tb: 1\n', '2:1 "\\t" a tab is used for indentation: YAML allows only spaces'],
   ['a:\n  b: 1\n   c: 2\n', '3:4 "c" the indentation of this line does not match the lines above'],

@@ -142,6 +142,8 @@ function lineBefore(text: string, position: number, reason: string): SyntaxProbl
       const colon = line.start + missing[0].length;
       return { message: `a space is missing after "${missing[0].replace(/^(?:- +)*/, '')}"`, span: { start: colon - 1, end: colon } };
     }
+    if (line !== above && /^\[[\w:.-]+\]\s*$/.test(words))
+      return { message: 'this is a section of an INI file, not YAML; name an Ansible inventory after "-- -i"', span: line };
     if (line !== above && !isEntry(text, line) && !words.startsWith('#'))
       return { message: 'this line is neither "key: value" nor a list entry', span: line };
   }
