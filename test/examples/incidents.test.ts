@@ -20,7 +20,6 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const names = readdirSync(join(root, 'examples'))
   .filter((name) => existsSync(join(root, 'examples', name, 'observed.yaml')))
   .sort();
-const readme = readFileSync(join(root, 'README.md'), 'utf8');
 const model = readFileSync(join(root, 'docs/development/lab.md'), 'utf8');
 
 function replay(name: string): Report {
@@ -52,7 +51,7 @@ test('there are at least eight incidents, and the docs give the right counts of 
     assert.ok(existsSync(join(root, 'examples', name, 'README.md')), name);
   }
   const totals = `${sum.reached} of ${sum.facts} observed facts of ${names.length} published incidents`;
-  assert.ok(readme.includes(totals), `README.md must say: ${totals}`);
+  assert.ok(model.includes(totals), `docs/development/lab.md must say: ${totals}`);
 });
 
 for (const name of names) {

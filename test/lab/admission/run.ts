@@ -1,6 +1,15 @@
 /**
  * `npm run lab -- admission FIRST COUNT` starts generated workloads on a real control plane, and then gives their namespaces Pod Security
  * levels, LimitRanges and ResourceQuotas. It runs `collect` and `lint`, and exits with 1 if a refusal is missed or invented.
+ *
+ * It also needs `openssl`.
+ * Each case is a Deployment, StatefulSet, ReplicaSet or Job in its own namespace, with random security contexts, resources and classes. A
+ * fifth of the namespaces have a real mutating webhook.
+ * Once the pod exists, the namespace gets a Pod Security level, LimitRanges and ResourceQuotas, and some templates change without a
+ * rollout. Cases whose template is invalid from the start are skipped.
+ * The lab then runs `collect` with the documented role, and compares `lint` with the server twice:
+ * - A scale-up is compared with a dry run of one more pod.
+ * - A drain is compared with what the real controller does after the pod is deleted.
  */
 import { compareCases, isConditional, isInvented, isMissed } from './compare.js';
 

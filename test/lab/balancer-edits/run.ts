@@ -1,4 +1,9 @@
-/** `npm run oracle -- balancer-edits FIRST_SEED COUNT` prints each disagreement, and the verdicts for each effect. */
+/**
+ * `npm run oracle -- balancer-edits FIRST_SEED COUNT` prints each disagreement, and the verdicts for each effect.
+ *
+ * HAProxy runs in a network namespace of its own. Each client idles for 10 seconds, and then all servers go silent. An edit is harmful too
+ * if the hang grows by a quarter plus one second, or if watches are no longer closed.
+ */
 import { countBy } from '../../../src/model/collections.js';
 import { baselineOf, type Observation, observe, type Prediction, predict } from './compare.js';
 import { editOf } from './edits.js';

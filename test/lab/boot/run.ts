@@ -3,6 +3,15 @@
  * FOLDERS are separated by commas. A guest is built in each one, unless one is there, and the guests share the work.
  * A guest runs the first kubelet. Give it a later patch and a later minor version too.
  * With `--advice`, only the changes that get commands are judged, after those commands have run.
+ *
+ * It needs root, and Debian's `mmdebstrap`, `qemu-system-x86`, `qemu-utils`, `fdisk` and `busybox-static`. A change takes two to four
+ * minutes under emulation. Seeds that give the same commands share one reboot.
+ * The guest is Debian 12 with GRUB, two kernels, containerd and a kubelet, set up by the manual of kubeadm. It has no network and no API
+ * server.
+ * A static Pod on a bridge serves a file from a data disk. Each seed changes the guest in a way that may be harmful, harmless or lasting,
+ * and seed 0 changes nothing.
+ * After the host script has run, the guest boots again. A change is harmful if the boot fails, if the pod does not serve or write its data,
+ * or if the node has lost its name, minor version, network or bridge filter.
  */
 import { resolve } from 'node:path';
 import { groupBy } from '../../../src/model/collections.js';

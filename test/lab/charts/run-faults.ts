@@ -1,4 +1,9 @@
-/** `npm run lab -- downloads` makes each request of a bump fail in each way, once and for good. */
+/**
+ * `npm run lab -- downloads` makes each request of a bump fail in each way, once and for good.
+ *
+ * A chart repository, a registry and the server of a remote base fail at each request in turn, once and for good. Known failure: in two
+ * runs a remote base hangs, and the report names the time limit instead of the server.
+ */
 import { bumpWithFault, FAULTS, SOURCES } from '../../gitops/faulty-servers.js';
 
 const totals = { harmful: 0, passed: 0, misnamed: 0, harmless: 0, failed: 0 };

@@ -1,4 +1,9 @@
-/** `npm run lab -- charts ARCHIVES PAIRS` judges the pairs of a JSON file, with the charts that `helm package` has put into a folder. */
+/**
+ * `npm run lab -- charts ARCHIVES PAIRS` judges the pairs of a JSON file, with the charts that `helm package` has put into a folder.
+ *
+ * It serves them over HTTP and from Debian's `docker-registry`. Package the charts from the tags of their source repositories.
+ * `test/lab/charts/pairs.json` has the pairs of the results.
+ */
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { comparePairs } from './compare.js';

@@ -4,6 +4,11 @@
  *
  * Forty clusters share a control plane, each with its own namespace and nodes. Workloads are scaled down until all pods run. The outcome is
  * read once nothing changes, even after a forced retry of the scheduler.
+ *
+ * Each generated cluster has 3 to 6 nodes and 2 to 4 workloads, with random requests, placement constraints, volumes and
+ * PodDisruptionBudgets.
+ * The lab cordons one or two nodes in turn and evicts their pods. The drain then finishes, is blocked, or leaves pods Pending. The lab
+ * fails if a drain was wrongly predicted to be safe. It does not cover durations, preemption or node failures.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,8 @@
-/** Usage: npm run lab -- edits FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/development/lab.md. */
+/**
+ * Usage: npm run lab -- edits FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/development/lab.md.
+ *
+ * `apply -f` and `patch` must get the same findings, and `diff` the same findings about manifests.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../differential/cluster.js';

@@ -1,6 +1,11 @@
 /**
  * `npm run oracle -- footprints FIRST_SEED COUNT [PROGRAM ...]` compares footprints with what the real programs do.
  * It runs every example, and then generated calls. With VERBOSE=1, it prints each call that fails.
+ *
+ * It needs root and `bubblewrap`, and skips the programs that are not installed.
+ * Each call runs on a throw-away overlay of the root file system, in namespaces where every address leads to the lab's mocks. Every write
+ * and connection must lie inside the footprint, or be listed in `exemptions.ts`.
+ * It prints the rows that rest on documentation alone. They are mostly those for disks, booting, hardware, network managers and clouds.
  */
 import type { Footprint } from '../../../src/model/footprint.js';
 import { violationsOf } from './compare.js';

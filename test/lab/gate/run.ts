@@ -9,6 +9,9 @@
  * app-crashes` or `--kind scheduled-run-fails`, a block is counted as a coincidence.
  * The lab reads the API itself to confirm that the churn ended well and that the fault persisted. If not, or if the machine delayed a
  * heartbeat, the run is repeated. The logs of a wrong result are kept.
+ *
+ * Churn makes four changes a minute. Two cores are enough for `--jobs 4` with `GOGC=400 GOMAXPROCS=1`. With more jobs, the emulated
+ * clusters fall behind, and the gate can block a healthy one.
  */
 import { mkdtempSync, readdirSync, rmdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,9 @@
-/** Compares the generators and templates of ApplicationSets with the tables of Argo CD's own tests. See docs/reference/results.md. */
+/**
+ * Compares the generators and templates of ApplicationSets with the tables of Argo CD's own tests. See docs/reference/results.md.
+ *
+ * It needs `helm`. Five cases are known to differ: in two, `fromYaml` or `fromYamlArray` accepts input that Argo CD refuses, and three rest
+ * on a mock or on an impossible value.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../../src/plugins/registry/all.js';

@@ -1,4 +1,9 @@
-/** Usage: npm run lab -- plans FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again. See docs/development/lab.md. */
+/**
+ * Usage: npm run lab -- plans FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again. See docs/development/lab.md.
+ *
+ * Each script has three nodes, whose pods take 8 seconds to become Ready. Recorded seeds are only linted again. Use an idle machine: if the
+ * controllers lag, healthy scripts look stuck.
+ */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { judgePlan } from './judge.js';

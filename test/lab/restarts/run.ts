@@ -3,6 +3,23 @@
  *
  * With COUNT, each case runs that many times, and the trials are added to FILE. Without it, FILE is only compared, which needs no lab.
  * A case is a way of `cases.ts`, such as `sed`, or a loop, such as `sed/poll`. The logs of the nodes are kept if the cluster fails.
+ *
+ * It also needs Debian's `psmisc`. One round of all cases takes about 40 minutes. The default file is `recorded.json`.
+ * Each API server's `/readyz` and each kubelet's `/healthz` is probed on a new connection, with a pause of 100 ms between probes. There are
+ * two kinds of cases:
+ * - A single command edits, touches or moves the manifest, signals the process, stops its container or sandbox, or restarts the kubelet.
+ * The lab records when the command returns, when the component stops being ready, and when it is ready again. A `curl` poll directly
+ * follows the command, and the process ID shows whether it passed on the old process.
+ * - A loop runs `sed -i`, `pkill` or `crictl stop` on the three control-plane nodes. After each node, it continues at once, polls
+ *   `/readyz`, or sleeps for 30 seconds and then polls.
+ * An outage is a time at which every API server is restarting and not yet ready. Failed probes of a server that keeps listening are printed
+ * but not judged, because a busy machine causes them too.
+ * The lab fails if a loop had an outage and `lint` does not report `outage/api-unavailable` for the same script. It also fails if that
+ * finding is an error and no trial had an outage. Lengths are printed, but not judged.
+ * `ssh`, `systemctl` and `crictl` are stand-ins. That of `crictl` sends the CRI calls for stopping and removing to the real containerd.
+ * That of `ssh` has no handshake, so a poll follows its command sooner than over a network. The kubelet is restarted between trials, so
+ * that no trial inherits the back-off of an earlier one.
+ * A busy machine starts a component late, so each trial records the load average.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,8 @@
-/** `npm run lab -- silence FIRST_SEED COUNT` prints each disagreement, and the totals. */
+/**
+ * `npm run lab -- silence FIRST_SEED COUNT` prints each disagreement, and the totals.
+ *
+ * It asks only whether one of 18 long-lived clients hangs. ssh, systemctl and the virtual IP are stand-ins.
+ */
 import '../../../src/plugins/registry/all.js';
 import { compareSilence } from './silence.js';
 

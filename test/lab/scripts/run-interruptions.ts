@@ -3,6 +3,10 @@
  * changes the cluster, and runs the script again, from an empty state folder and from its own.
  * Before that, it interrupts slow work in 40 runs of the script and 10 of the playbook, whose seeds begin with SEED.
  * With parts, only the runs whose title contains one of them are made.
+ *
+ * It needs root. Each node must be rebooted once, while it is cordoned and empty.
+ * It first interrupts slow work of the script and the playbook with a signal or a dropped connection. No work may overlap itself or be cut
+ * off, and one more run must finish.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../../src/model/collections.js';

@@ -10,6 +10,14 @@
  * also fails if a command fails, or if a request fails before the drain.
  * FOLDER gets workloads.jsonl, with the parameters, prediction and measurement of each workload, and the records of each round. `--again`
  * needs no cluster: it predicts again from the snapshots, or with `--dump` from the dumps, and writes workloads-again.jsonl.
+ *
+ * Run it on an idle machine, because a busy one starts pods late.
+ * The generated workloads vary in their replicas, budgets, probes, start times, shutdown and traffic policies. Each client sends ten
+ * requests a second on new connections, without retries.
+ * The lab fails unless all of these hold:
+ * - A workload that was called safe without a note loses no request.
+ * - Nine in ten predicted outages occur, and nine in ten predicted lengths are right to within 3 seconds or a quarter.
+ * - After the advice has been applied, the workloads that it promised to protect lose no request.
  */
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';

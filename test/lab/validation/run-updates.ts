@@ -1,4 +1,10 @@
-/** `npm run lab -- updates [FILE...]` changes each field of stored objects, and compares `diff` with a server-side dry run. */
+/**
+ * `npm run lab -- updates [FILE...]` changes each field of stored objects, and compares `diff` with a server-side dry run.
+ *
+ * Each pod template is tried as a Job, a suspended Job and a Pod. The server enables four alpha feature gates, whose fields it would
+ * otherwise drop. Your own manifests must use the namespace `plain`. The command fails for its known false errors, which are mostly fields
+ * whose feature gate is off.
+ */
 import { readFileSync } from 'node:fs';
 import { loadAll } from 'js-yaml';
 import { startControlPlane } from '../controllers/control-plane.js';

@@ -1,4 +1,9 @@
-/** `npm run lab -- vrrp FIRST_SEED COUNT [FILE]` prints each disagreement, and the totals. Seeds that FILE has recorded are only compared. */
+/**
+ * `npm run lab -- vrrp FIRST_SEED COUNT [FILE]` prints each disagreement, and the totals. Seeds that FILE has recorded are only compared.
+ *
+ * Two or three hosts have random tracked scripts and preemption. The state is compared once nothing changes any more. It also prints
+ * failovers that take over a second longer than predicted. A reboot only stops and starts both services.
+ */
 import '../../../src/plugins/registry/all.js';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { type Comparison, compare, declaredSettings } from './compare.js';

@@ -3,6 +3,12 @@
  *
  * A cut is a target of `rounds.ts` and a number of seconds, such as `worker-60`. A cut that the folder already has is only judged.
  * Clients run on a node that stays connected and behind HAProxy. A request fails before its first SYN is retransmitted.
+ *
+ * The cuts are those of a worker, of the leading control-plane node and of two control-plane nodes, each for 10 seconds, 1 minute and 6
+ * minutes. That takes 40 minutes.
+ * The lab fails if a NotReady node, an eviction or an outage was not predicted, if it outlasts the predicted worst case by 15 seconds, or
+ * if a certain one does not occur.
+ * Bursts of up to five failed API probes are neither predicted nor counted.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -2,6 +2,9 @@
  * The oracle for commands on a host. See docs/development/lab.md.
  *
  * A change that the folder already has is only judged, so `PREMORTEM=OTHER/dist/cli.cjs` judges another build by the same recordings.
+ *
+ * All commands take 35 minutes. The lab fails if a script passes `review-first` although its command left the node Ready, and lost requests
+ * or kept pods from starting.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

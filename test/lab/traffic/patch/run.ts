@@ -8,6 +8,12 @@
  * node must be rebooted exactly once, after its workloads have left. A run takes up to 25 minutes.
  * The ways of `incident` are `original` and `script`. HAProxy keeps dead connections there, and every kube-proxy starts on the API server
  * that reboots first.
+ *
+ * It also needs kubeadm, CoreDNS, Traefik and socat.
+ * Clients inside and outside the cluster use new connections, keep-alive connections, slow requests and a stream. A stick table binds the
+ * outer clients to their members.
+ * The script fails the lab if a DNS lookup fails, if a well-built workload loses a request on a new connection, or if its forecast did not
+ * name another failure.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
