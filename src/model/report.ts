@@ -41,7 +41,13 @@ export interface Report {
   readonly listsAllConcerns?: true;
   /** An input is unreadable or does not match its schema: exit status 2. */
   readonly invalid: boolean;
+  /** The configurations, baselines, custom rules and other files outside the plans and clusters that cannot be used: also exit status 2. */
+  readonly invalidFiles?: readonly string[];
 }
+
+/** Whether the run has no verdict, and exits with status 2 whatever it found. */
+export const isInvalid = ({ invalid, invalidFiles }: Pick<Report, 'invalid' | 'invalidFiles'>): boolean =>
+  invalid || invalidFiles !== undefined;
 
 /** The findings of a report, followed by the suppressed ones. */
 export const allFindings = ({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): Finding[] => [

@@ -39,7 +39,7 @@ export const VERDICT_CODES = Object.keys(HEADLINES) as readonly VerdictCode[];
 export type Grounds = Readonly<Partial<Record<VerdictCode, readonly string[]>>> & { readonly accepted?: readonly AcceptedRisk[] };
 
 export interface Verdict {
-  /** The worst code that has grounds. */
+  /** The worst code that has grounds, or `no-verdict` if an input is invalid. */
   readonly code: VerdictCode;
   readonly grounds: Grounds;
 }

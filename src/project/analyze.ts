@@ -3,7 +3,7 @@ import { buildReport, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../engine/judge/rule/rule.js';
 import type { Touched } from '../engine/policy/outcome.js';
 import type { Pair } from '../model/plan.js';
-import type { Report } from '../model/report.js';
+import { isInvalid, type Report } from '../model/report.js';
 import type { Read } from '../input/load/read.js';
 import type { MaskedSources } from '../report/masking/sources.js';
 import { attributeToChange } from './changes/attribution.js';
@@ -111,7 +111,7 @@ export async function analyzeProject(
 
   const selection = planRules(ruleset, options.only);
   const checked = buildReport(shardInputs, await judgePairs(shardInputs.pairs, selection, checkOptions, progress), selection.rules);
-  const { report, sources, hasPolicyErrors, baselines, texts } = finalReport(checked, {
+  const { report, sources, baselines, texts } = finalReport(checked, {
     ...project,
     reportsCluster: shard?.reports,
     hasSeveralClusters: read.inventories.length > 1,
@@ -141,7 +141,7 @@ export async function analyzeProject(
     shard: shard && { ...shard.position, ...runSignature(paths, options, { day: checkOptions.today, base: since?.base }, signed) },
     since,
     touched: change?.touched,
-    isInvalid: ruleset.problems.length > 0 || report.invalid || inputs.problems.length > 0 || hasPolicyErrors,
+    isInvalid: isInvalid(report),
   };
 }
 

@@ -9,7 +9,7 @@ import type { Inventory } from '../model/inventory.js';
 import type { Masked } from '../model/masked.js';
 import type { ProjectOptions } from '../model/options.js';
 import type { Plan } from '../model/plan.js';
-import type { Report } from '../model/report.js';
+import { isInvalid, type Report } from '../model/report.js';
 import { suppressionsOf } from '../input/read/suppressions.js';
 import { withIncludes } from '../input/runbooks/open.js';
 import { loadConfiguration } from './config/settings.js';
@@ -78,14 +78,15 @@ export async function simulateProject<Description>(
     tolerations: [],
   };
   const kept = applyPolicy(checked.report, [], policy, { pairs: simulated, isGenerated: false });
-  const report = withFindings(checked.report, kept);
   const unreadable = [...problems, ...config.problems()];
+  const invalidFiles = [...new Set(unreadable.map(({ evidence }) => evidence[0].place.file))];
+  const report = { ...withFindings(checked.report, kept), ...(invalidFiles.length > 0 && { invalidFiles }) };
   return {
     report: maskReport(report, sources.mask),
     sources,
     descriptions: sources.mask(simulated.map((one) => describe(one.plan, one.inventory))),
     errors: maskReport(withOnlyInputErrors(report, unreadable), sources.mask),
-    isInvalid: report.invalid || unreadable.length > 0,
+    isInvalid: isInvalid(report),
   };
 }
 

@@ -24,7 +24,14 @@ const timeline = simulate(inventory, plan);
 const EMPTY = { at: 0, steps: [], ended: false, hosts: [], balancers: [], clients: [] };
 const LIVE = { cards: false, rehearse: false, verbose: false };
 const judged = (of: Timeline, findings: Finding[] = [], accepted: Finding[] = []) =>
-  assess({ findings, suppressed: accepted.map((one) => ({ finding: one, suppression: { by: 'config', rules: [], place: plan.at } })) }, of);
+  assess(
+    {
+      findings,
+      invalid: false,
+      suppressed: accepted.map((one) => ({ finding: one, suppression: { by: 'config', rules: [], place: plan.at } })),
+    },
+    of,
+  );
 const cardsOf = (...args: Parameters<typeof judged>) => stepCards(judged(...args), BEFORE_THE_CHANGE);
 const printed = (live: Partial<Parameters<typeof liveText>[1]>, assessment = judged(timeline), columns = 100) =>
   liveText(
@@ -249,7 +256,7 @@ test('an outage that depends on an assumed fact is shown as conditional, on a ca
 test("a step's card advises against starting if an outage is predicted, unless it is suppressed or only a note", () => {
   const second = (...args: [Finding[], Finding[]?]) => cardsOf(timeline, ...args)[1]!;
   const dns = (severity: Finding['severity']) => [outage(severity, timeline, 'dns-resolution')];
-  const heads = (card: ReturnType<typeof second>) => cardRows(card).map(({ head }) => head);
+  const heads = (card: ReturnType<typeof second>) => cardRows(card, { isInvalid: false }).map(({ head }) => head);
   assert.equal([second(dns('error')).start, second(dns('warning')).start, second([]).start], ['no', 'if-accepted', 'if-accepted']);
   assert.equal(heads(second(dns('error'))).slice(0, 3), ['verdict', 'outage', 'fix first']);
   assert.equal(second(dns('error')).outages, ['DNS lookups fail on ~21 nodes, 1 of 2 lookups, for 27m from T+3m05s']);

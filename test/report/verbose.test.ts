@@ -121,7 +121,7 @@ test('input that could not be read is never called safe', () => {
   assert.match(lastLine(report([], [timeline()], { invalid: true })), 'NO VERDICT: the input is invalid. 0 errors');
   assert.match(
     lastLine(report([dns], [hit], { invalid: true })),
-    'DO NOT START: DNS lookups fail for about 9m. Also, the input is invalid. 1 error',
+    'NO VERDICT: the input is invalid. Also found: DNS lookups fail for about 9m. 1 error',
   );
   assert.match(
     lastLine(report([], [])),

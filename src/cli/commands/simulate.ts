@@ -13,8 +13,11 @@ import { parseSeed } from '../flags/seed.js';
 import { printToStderr } from '../terminal/streams.js';
 import { runbookOptions } from '../flags/runbook-options.js';
 import { simulateProject, type SimulateRequest, type Simulations } from '../../project/simulate.js';
-import { verdictJson } from '../../report/text/headline.js';
-import { verdictOfPlan } from '../../engine/decision/verdict.js';
+import { verdictLines } from '../../report/sections/verdict.js';
+import { paint } from '../../report/text/paint.js';
+import { columnsOf } from '../../report/text/wrap.js';
+import { headlineOf, verdictJson } from '../../report/text/headline.js';
+import { verdictOfPlan, verdictOfReport } from '../../engine/decision/verdict.js';
 
 /** Prints the predicted timelines of the named plans. The exit status is 0 if every plan could be simulated. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
@@ -59,9 +62,10 @@ function jsonOf({ report, sources, descriptions }: Simulations<Live>): string {
   return timelinesJson(report.timelines, sources, conclusions, report.suppressed);
 }
 
-function textOf({ report, sources, descriptions }: Simulations<Live>, values: Values): string {
+function textOf({ report, sources, descriptions, isInvalid }: Simulations<Live>, values: Values): string {
   const display = outputCapabilities(values);
   const parts = report.timelines.map((timeline, index) => liveText(assess(report, timeline), descriptions[index]!, sources, display));
   if (printsTimeline(values)) parts.push(timelineText(report, sources, display));
+  if (isInvalid) parts.push(paint(verdictLines(headlineOf(verdictOfReport(report)), columnsOf(display.columns)), display.colour));
   return parts.filter((part) => part !== '').join('\n');
 }

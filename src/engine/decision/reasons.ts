@@ -45,10 +45,12 @@ export const reasonOfHarm = (code: VerdictCode, harm: Harm): Reason => ({ code, 
 
 export const reasonAboutInput = (code: VerdictCode, text: string): Reason => ({ code, text, tier: 'input' });
 
+export const reasonOfInvalidFile = (file: string): Reason => reasonAboutInput('no-verdict', `${file} is invalid`);
+
 /** For a finding whose harms the simulation does not show. */
 export function reasonOfFinding(code: VerdictCode, finding: Finding): Reason {
   const { rule, message, evidence } = finding;
-  if (code === 'no-verdict') return reasonAboutInput(code, `${evidence[0].place.file} is invalid`);
+  if (code === 'no-verdict') return reasonOfInvalidFile(evidence[0].place.file);
   if (rule === ALREADY_BROKEN) return { code, text: `the cluster is already broken: ${message}`, tier: 'already broken', finding };
   return { code, text: message, tier: rule.startsWith('input/') ? 'input' : 'other harm', finding };
 }

@@ -4,16 +4,16 @@ import { isAboutStep, acceptsStep } from '../../model/coverage.js';
 import { type Harm, isPredicted } from '../../model/decision.js';
 import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
-import type { Report } from '../../model/report.js';
+import { isInvalid, type Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type AcceptedRisk, type Verdict, type Grounds, type VerdictCode, VERDICT_CODES, CLEAN } from '../../model/verdict.js';
 import { acceptedRisks } from './accepted-risks.js';
 import { type Findings, decide, harmsAfterPolicy } from './decide.js';
 import { isAbout, timelinesOf } from './doubt-scope.js';
 import { verdictCodeOf, isUnreadable, assumeHarm } from './meaning.js';
-import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm } from './reasons.js';
+import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm, reasonOfInvalidFile } from './reasons.js';
 
-type Judged = Findings & Pick<Report, 'invalid' | 'timelines' | 'scope'>;
+type Judged = Findings & Pick<Report, 'invalid' | 'invalidFiles' | 'timelines' | 'scope'>;
 
 export interface Concerns {
   readonly open: readonly Reason[];
@@ -22,13 +22,13 @@ export interface Concerns {
 
 /** The worst verdict of a report, with the grounds of all its plans. */
 export const verdictOfReport = (report: Judged): Verdict =>
-  verdictFrom([...report.timelines.map((timeline) => concernsOfPlan(report, timeline)), concernsWithoutPlan(report)]);
+  verdictFrom(report, [...report.timelines.map((timeline) => concernsOfPlan(report, timeline)), concernsWithoutPlan(report)]);
 
 /** The verdict on one plan and cluster. */
-export const verdictOfPlan = (report: Judged, timeline: Timeline): Verdict => verdictFrom([concernsOfPlan(report, timeline)]);
+export const verdictOfPlan = (report: Judged, timeline: Timeline): Verdict => verdictFrom(report, [concernsOfPlan(report, timeline)]);
 
 /** The verdict on the findings that belong to no simulated plan, such as those about manifests. */
-export const verdictWithoutPlan = (report: Judged): Verdict => verdictFrom([concernsWithoutPlan(report)]);
+export const verdictWithoutPlan = (report: Judged): Verdict => verdictFrom(report, [concernsWithoutPlan(report)]);
 
 /** The verdict for some grounds. Further grounds never improve a verdict. */
 export function conclude(...all: readonly Grounds[]): Verdict {
@@ -40,16 +40,18 @@ export function conclude(...all: readonly Grounds[]): Verdict {
   return { code: codes[0] ?? CLEAN, grounds: { ...clauses, ...(accepted.length > 0 && { accepted }) } };
 }
 
-function verdictFrom(all: readonly Concerns[]): Verdict {
+/** A run with invalid input has no verdict whatever it found, because that input could have caused, removed or accepted a harm. */
+function verdictFrom(report: Judged, all: readonly Concerns[]): Verdict {
   const reasons = all.flatMap(({ open }) => open);
-  return conclude(groundsOf(reasons), { accepted: all.flatMap(({ accepted }) => accepted) });
+  const verdict = conclude(groundsOf(reasons), { accepted: all.flatMap(({ accepted }) => accepted) });
+  return isInvalid(report) ? { ...verdict, code: 'no-verdict' } : verdict;
 }
 
 function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
   const own = findingsAbout(report, timeline);
   const byCode = groupBy(own.findings, (finding) => verdictCodeOf(finding, [timeline]));
   const having = (code: VerdictCode): readonly Finding[] => byCode.get(code) ?? [];
-  const errors = having('do-not-start').filter(({ plan }) => plan !== undefined || !report.invalid);
+  const errors = having('do-not-start').filter(({ plan }) => plan !== undefined || !isInvalid(report));
   const conditional = having('start-only-if');
   const harmful = [...having('review-first'), ...conditional.filter(({ doubt }) => !doubt)];
   const hiddenSteps = own.suppressed.filter(({ finding, suppression }) => isAboutStep(finding) && !acceptsStep(suppression));
@@ -113,8 +115,9 @@ function refusals(errors: readonly Finding[], all: readonly Finding[], timeline:
   return [...harms.map((harm) => reasonOfHarm('do-not-start', harm)), ...others.map((error) => reasonOfFinding('do-not-start', error))];
 }
 
-function invalidInput(findings: readonly Finding[], { invalid }: Judged): Reason[] {
-  const files = findings.filter(isUnreadable).map((finding) => reasonOfFinding('no-verdict', finding));
+function invalidInput(findings: readonly Finding[], { invalid, invalidFiles = [] }: Judged): Reason[] {
+  const names = new Set([...findings.filter(isUnreadable).map(({ evidence }) => evidence[0].place.file), ...invalidFiles]);
+  const files = [...names].map(reasonOfInvalidFile);
   return invalid && files.length === 0 ? [reasonAboutInput('no-verdict', 'the input is invalid')] : files;
 }
 

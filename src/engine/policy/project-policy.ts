@@ -161,7 +161,15 @@ export function applyProjectPolicy<Sources extends MaskedLines & { readonly whol
   const unlinked = [...kept.findings.map(({ causeOf: _, ...finding }) => finding), ...refusals];
   const judged = refusals.length > 0 ? { ...kept, findings: orderFindings(unlinked, timelines) } : kept;
   const listsAllConcerns = kept.findings.some((finding) => needsCleanVerdict(finding, timelines, policy.thresholdsAt));
-  const report = { ...withFindings(checked.report, judged), ...(listsAllConcerns && { listsAllConcerns }) };
+  const unusable = [
+    ...[...policyErrors, ...inputs.problems].map(({ evidence }) => evidence[0].place.file),
+    ...ruleset.problems.map(({ location }) => location.file),
+  ];
+  const report = {
+    ...withFindings(checked.report, judged),
+    ...(listsAllConcerns && { listsAllConcerns }),
+    ...(unusable.length > 0 && { invalidFiles: [...new Set(unusable)] }),
+  };
   const texts = [...withIncludes(parsed), ...policyFiles].map(({ source }) => source);
   return { report, sources, hasPolicyErrors: policyErrors.length > 0, baselines: loadedBaselines, texts, policy };
 }

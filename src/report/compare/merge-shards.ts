@@ -43,6 +43,7 @@ export function mergeShards(shares: readonly ShardResult[]): Omit<Report, 'summa
       .flatMap(of)
       .sort(([a], [b]) => a - b)
       .map(([, one]) => one);
+  const invalidFiles = [...new Set(ordered.flatMap(({ report }) => report.invalidFiles ?? []))];
   return {
     version: 1,
     findings: [
@@ -56,6 +57,7 @@ export function mergeShards(shares: readonly ShardResult[]): Omit<Report, 'summa
     timelines: inOrder(({ report, timelines }) => report.timelines.map((one, i) => [timelines[i]!, one] as const)),
     believed: inOrder(({ report, believed }) => report.believed.map((one, i) => [believed[i]!, one] as const)),
     invalid: shares.some(({ report }) => report.invalid),
+    ...(invalidFiles.length > 0 && { invalidFiles }),
     rules: {
       // A shard that simulated nothing has decided no rules.
       decided: Math.min(...(judged.length > 0 ? judged : shares).map(({ report }) => report.summary.rules.decided)),

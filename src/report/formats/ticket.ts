@@ -77,7 +77,7 @@ function planSections(report: Report, group: Group, timeline: Timeline): Line[][
         const wall = start === undefined ? '' : ` (${clock(timeline.window, from)})`;
         return [
           ...hanging(`${i + 1}. `, `${nameOf(step)}, ${formatOffset(from)} to ${formatOffset(to)}${wall}`, TICKET_COLUMNS, 3),
-          ...cardRows(card)
+          ...cardRows(card, assessment)
             .map((row) => (row.head === 'batch' ? { ...row, texts: row.texts.map(readableText(timeline)) } : row))
             .flatMap(rowOf),
         ];

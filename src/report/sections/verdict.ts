@@ -15,14 +15,15 @@ import { pathText, readinessVerdict } from './readiness.js';
 import { scenarioCount } from './scope.js';
 import { memoize } from '../../model/memoize.js';
 
-const linesOf = (headline: Headline, columns: number): Line[] =>
+/** A verdict as the last lines of a text. */
+export const verdictLines = (headline: Headline, columns: number): Line[] =>
   headlineParagraphs(headline)
     .flatMap((text) => wrap(text, columns))
     .map((text) => line(text, headline.grade));
 
 /** The verdict on one plan and cluster. */
 export const verdict = (group: Group, report: Report, columns: number, grouped: readonly Finding[] = []): Line[] =>
-  linesOf(verdictOf(group, report, grouped), columns);
+  verdictLines(verdictOf(group, report, grouped), columns);
 
 /** The verdict of one group as plain text, for formats that have no lines of a width. */
 export function sentence(group: Group, report: Report): string {
@@ -64,7 +65,7 @@ function limitsOf({ timeline, unknown }: Group): string[] {
 
 /** The last line over several plans or clusters. */
 export const overall = (groups: readonly Group[], report: Report, columns: number, grouped: readonly Finding[] = []): Line[] =>
-  linesOf(overallOf(groups, report, grouped), columns);
+  verdictLines(overallOf(groups, report, grouped), columns);
 
 /** The verdict over several plans or clusters, in parts. */
 export function overallOf(groups: readonly Group[], report: Report, grouped: readonly Finding[] = []): Headline {

@@ -4,6 +4,7 @@ import { type Finding, isMoreSevere } from '../../model/finding.js';
 import { harmRank } from '../../model/impacts/audience.js';
 import { KINDS } from '../../model/impacts/kinds.js';
 import { memoize } from '../../model/memoize.js';
+import { isInvalid, type Report } from '../../model/report.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { acceptedHazardsOf, type Hazard, hazardsOf, warningsOf } from './hazards.js';
 
@@ -22,6 +23,8 @@ export interface Assessment {
   readonly hazards: readonly Hazard[];
   readonly warnings: readonly Hazard[];
   readonly acceptedHazards: readonly Hazard[];
+  /** The run has no verdict, and so none of its steps has one. */
+  readonly isInvalid: boolean;
   readonly coverage: NamedStepCounts;
   readonly standingOf: (impact: Impact) => Standing;
   /** The finding that `lint` reports an impact under: its own, or that of the outage which it leads to. */
@@ -30,10 +33,13 @@ export interface Assessment {
   readonly compare: (a: Impact, b: Impact) => number;
 }
 
-export const assess = (report: Findings, timeline: Timeline): Assessment => assessments(report)(timeline);
+type Judged = Findings & Pick<Report, 'invalid' | 'invalidFiles'>;
 
-const assessments = memoize(({ findings, suppressed }: Findings) =>
+export const assess = (report: Judged, timeline: Timeline): Assessment => assessments(report)(timeline);
+
+const assessments = memoize((report: Judged) =>
   memoize((timeline: Timeline): Assessment => {
+    const { findings, suppressed } = report;
     const impactsOf = ({ plan, cluster, impacts = [] }: Finding): Impact[] =>
       plan === timeline.plan && cluster === timeline.cluster ? impacts.flatMap((index) => timeline.impacts[index] ?? []) : [];
     const reported = new Map<Impact, Finding>();
@@ -59,6 +65,7 @@ const assessments = memoize(({ findings, suppressed }: Findings) =>
       hazards: hazardsOf(findings, timeline),
       warnings: warningsOf(findings, timeline),
       acceptedHazards: acceptedHazardsOf({ findings, suppressed }, timeline),
+      isInvalid: isInvalid(report),
       coverage: countAndNameSteps([timeline], suppressed),
       standingOf,
       findingOf: (impact) => reported.get(impact),

@@ -51,7 +51,7 @@ export function liveText(assessment: Assessment, live: Live, sources: Sources, l
   const sections = [
     ...screens,
     ...(cards ? stepCards(assessment, { now: present?.now ?? BEFORE_THE_CHANGE.now, times, verbose }) : []).map((card, i) =>
-      cardLines(card, i, timeline, times, columns),
+      cardLines(card, i, assessment, times, columns),
     ),
     ...(rehearse ? [rehearsalLines(timeline, columns)] : []),
     ...(cards ? [[...rowLines([unknown], columns), ...footer]] : []),

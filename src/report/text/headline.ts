@@ -34,6 +34,7 @@ const GRADES: Readonly<Record<VerdictCode, Headline['grade']>> = {
 /** The grounds of milder verdicts that a reader must not miss, each with the start of its sentence. */
 const FURTHER_GROUNDS: Readonly<Partial<Record<VerdictCode, Partial<Record<VerdictCode, string>>>>> = {
   'do-not-start': { 'no-verdict': 'Also,', incomplete: 'Also INCOMPLETE:' },
+  'no-verdict': { 'do-not-start': 'Also found:' },
   incomplete: { 'start-only-if': 'Also, start only if', 'review-first': 'Also review:' },
   'start-only-if': { 'review-first': 'Also review:' },
 };

@@ -75,7 +75,8 @@ function timelineAt(state: State, timeline: Timeline, step: TimelineStep): Timel
 export function cardScreen(state: State, timeline: Timeline, index: number): TextScreen {
   const { report } = shown(state);
   const columns = columnsOf(state.size.columns);
-  const card = cardsOf(assess(report, timeline))[index]!;
-  const text = withTrials(paint(cardLines(card, index, timeline, OFFSETS, columns), false), report, columns);
+  const assessment = assess(report, timeline);
+  const card = cardsOf(assessment)[index]!;
+  const text = withTrials(paint(cardLines(card, index, assessment, OFFSETS, columns), false), report, columns);
   return { name: 'text', title: `Card of ${card.step}`, text, file: 'card.txt', top: 0 };
 }

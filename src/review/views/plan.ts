@@ -85,9 +85,10 @@ export const cardsOf = memoize((assessment: Assessment) => stepCards(assessment,
 /** What the step does, and as much of its card as fits. */
 function about(report: Report, timeline: Timeline, index: number, { size, look }: State): Line[] {
   const step = planSteps(timeline)[index];
-  const card = cardsOf(assess(report, timeline))[index];
+  const assessment = assess(report, timeline);
+  const card = cardsOf(assessment)[index];
   if (!step || !card) return [rule('', size.columns, look.unicode)];
-  const rows = [{ head: 'does', texts: [describeStepEffect(step)] }, ...cardRows(card)];
+  const rows = [{ head: 'does', texts: [describeStepEffect(step)] }, ...cardRows(card, assessment)];
   const lines = rowLines(rows, Math.min(size.columns, 110), 1);
   const hidden = lines.length + 1 - stepRows(size);
   const title = `${index + 1}/${planSteps(timeline).length} ${card.step}, ${formatOffset(card.from)} to ${formatOffset(card.to)}`;
