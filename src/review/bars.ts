@@ -1,6 +1,6 @@
 import type { Timeline, TimelineStep } from '../model/timeline.js';
 import { groupBy } from '../model/collections.js';
-import { kindHas } from '../model/impacts/kinds.js';
+import { kindHas, KINDS } from '../model/impacts/kinds.js';
 import { memoize } from '../model/memoize.js';
 import { horizon } from '../report/chart/chart.js';
 import { cells, shorten } from '../report/text/escape.js';
@@ -22,7 +22,12 @@ export interface Bars {
 }
 
 /** The widest label of a row, in cells. */
-const LABEL = 26;
+const LABEL = 32;
+/** The narrowest, which has room for the length of the plan and of its window. */
+const MIN_LABEL = 20;
+/** Cells for the selection mark before a label and the gap after it, and for the last time on the axis. */
+const MARGINS = 3;
+const AXIS_END = 4;
 
 /** Scales a timeline to the columns, with the impacts above the steps. The scale reaches at least `until`. */
 export function barsOf(timeline: Timeline, columns: number, unicode: boolean, until = 0): Bars {
@@ -38,45 +43,62 @@ const drawn = memoize((_: Timeline) => new Map<string, Bars>());
 
 function drawBars(timeline: Timeline, columns: number, unicode: boolean, until: number): Bars {
   const mark = unicode ? '…' : '...';
-  const room = Math.min(LABEL, Math.floor(columns / 3));
-  const harm = rowsOf(timeline, unicode).rows.map((row): Bar => ({ kind: 'harm', id: row.id, label: labelIn(row, room, mark), row }));
+  const room = Math.min(LABEL, Math.floor(columns * 0.4));
+  const rows = rowsOf(timeline, unicode).rows.filter(({ segments }) => segments.length > 0);
+  const harm = rows.map((row): Bar => ({ kind: 'harm', id: row.id, label: labelIn(withSubject(row), room, mark), row }));
   const steps = [...groupBy(timeline.steps, ({ step }) => step).values()].map((batches): Bar => {
     const id = withoutBatch(batches[0]!.id);
     return { kind: 'step', id: `step ${id}`, label: shorten(escape(stepLabel(batches)), room, mark), batches };
   });
   const bars = [...harm, ...steps].sort((a, b) => rankOf(a) - rankOf(b));
-  const gutter = bars.reduce((most, one) => Math.max(most, cells(one.label)), 10) + 1;
-  return { gutter, scale: scaleOf(Math.max(horizon(timeline), until), columns - gutter - 2), bars };
+  const gutter = bars.reduce((most, one) => Math.max(most, cells(one.label)), Math.min(room, MIN_LABEL)) + MARGINS;
+  // The scale does not depend on the labels, so that the charts with and without a change can be compared.
+  return { gutter, scale: scaleOf(Math.max(horizon(timeline), until), columns - room - MARGINS - AXIS_END), bars };
 }
 
-/** What users notice comes first, then what they may notice, then the rest, the steps, and unaffected nodes. */
+/** The row of a class of nodes names only those nodes. This adds what fails on them. */
+function withSubject(row: Row): Row {
+  if (!row.isLane) return row;
+  const hasDns = row.segments.some(({ impact }) => impact.kind === 'dns-resolution');
+  const { head } = KINDS[hasDns ? 'dns-resolution' : 'service-routing-stale'];
+  return { ...row, label: `${head}: ${row.label}`, name: `${head}: ${row.name}` };
+}
+
+/** What users notice comes first, then what they may notice, then the rest, and the steps. */
 function rankOf(bar: Bar): number {
   if (bar.kind === 'step') return 3;
   const ranks = bar.row.segments.map(({ impact: { kind, covered, certainty } }) =>
     covered || !kindHas(kind, 'isUserVisible') ? 2 : Number(certainty === 'possible'),
   );
-  return ranks.reduce((a, b) => Math.min(a, b), 4);
+  return ranks.reduce((a, b) => Math.min(a, b));
 }
+
+const stepMark = (unicode: boolean): string => (unicode ? '━' : '=');
+const ENDLESS = '>';
 
 export function cellsOf(bar: Bar, { scale }: Bars, unicode: boolean): string[] {
   const row = Array<string>(scale.cells).fill(' ');
   if (bar.kind === 'step') {
-    for (const { from, to } of bar.batches) row.fill(unicode ? '━' : '=', ...scale.cover(from, to));
+    for (const { from, to } of bar.batches) row.fill(stepMark(unicode), ...scale.cover(from, to));
     return row;
   }
   for (const { from, to, mark } of bar.row.segments.toSorted((a, b) => b.rank - a.rank)) {
     const [first, last] = scale.cover(from, to ?? from);
     row.fill(mark, first, to === null ? scale.cells : last);
-    if (to === null) row[scale.cells - 1] = '>';
+    if (to === null) row[scale.cells - 1] = ENDLESS;
   }
   return row;
 }
 
-/** The marks that these bars use, with their meanings. */
-export function legendOf(bars: readonly Bar[]): readonly (readonly [mark: string, meaning: string])[] {
-  return [
-    ...new Map(bars.flatMap((bar) => (bar.kind === 'harm' ? bar.row.segments.map(({ mark, meaning }) => [mark, meaning] as const) : []))),
-  ];
+/** The marks that are drawn in these rows, each followed by its meaning. */
+export function legendOf(rows: readonly Bar[], bars: Bars, unicode: boolean): string[] {
+  const entries = rows.flatMap((bar) => {
+    if (bar.kind === 'step') return `${stepMark(unicode)} step`;
+    const marks = new Set(cellsOf(bar, bars, unicode));
+    const all = [...bar.row.segments, { mark: ENDLESS, meaning: 'does not end' }];
+    return all.filter(({ mark }) => marks.has(mark)).map(({ mark, meaning }) => `${mark} ${meaning}`);
+  });
+  return [...new Set(entries)];
 }
 
 /** The times at which a step or an impact starts or ends, in order. */

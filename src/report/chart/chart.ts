@@ -98,7 +98,7 @@ function stepKey({ steps }: Timeline, columns: number): Line[] {
 }
 
 /** Packs entries into lines, wrapping only those that are longer than a line. */
-function packed(entries: readonly string[], columns: number): Line[] {
+export function packed(entries: readonly string[], columns: number): Line[] {
   const lines: string[] = [];
   for (const entry of entries.map(escape)) {
     const last = lines.at(-1);

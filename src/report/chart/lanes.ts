@@ -23,6 +23,8 @@ export interface Row {
   readonly label: string;
   /** A shorter label, for narrow charts. */
   readonly name: string;
+  /** The row shows DNS and Service routing on a class of nodes, and its labels name only that class. */
+  readonly isLane?: true;
   readonly segments: readonly Segment[];
 }
 
@@ -77,6 +79,7 @@ function reportedImpacts(impacts: readonly Impact[]): readonly Impact[] {
 function laneRows({ lanes, impacts }: Timeline, marks: Readonly<Record<MarkName, string>>): Row[] {
   return lanes.map((lane) => ({
     id: lane.label,
+    isLane: true,
     label: `${nodeCount(lane)} ${isViaServer(lane.class) ? 'via' : 'of'} ${lane.label}`,
     name: `${isViaServer(lane.class) ? 'via ' : ''}${lane.label}`,
     segments: impacts.filter((impact) => drawnInLane(impact.kind) && touches(impact.class, lane)).map((impact) => segmentOf(impact, marks)),

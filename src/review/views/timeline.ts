@@ -1,6 +1,7 @@
 import { approximateDuration } from '../../model/duration.js';
 import type { Timeline } from '../../model/timeline.js';
-import { pad } from '../../report/text/escape.js';
+import { packed } from '../../report/chart/chart.js';
+import { pad, shorten } from '../../report/text/escape.js';
 import { type Line, line, type Piece, type Style } from '../../report/text/paint.js';
 import { clock, formatOffset } from '../../report/text/phrases.js';
 import { plural } from '../../model/list.js';
@@ -17,6 +18,8 @@ export interface Split {
   readonly bars: readonly Bar[];
   /** Rows for bars. */
   readonly above: number;
+  /** Rows for the legend, wherever the bars are scrolled to. */
+  readonly legend: number;
   readonly state: readonly Line[];
   /** Rows for the state. */
   readonly below: number;
@@ -24,17 +27,22 @@ export interface Split {
 
 /** Rows above the bars: axis labels, ruler and cursor. */
 const HEAD = 3;
-/** The minimum number of rows for the cluster state. */
+/** The minimum number of rows for the cluster state, and for a legend beyond its first line. */
 const STATE = 7;
+const CLOSES = 'W';
 
 export function splitOf(state: State, screen: TimelineScreen, timeline: Timeline): Split {
   const { size, look } = state;
-  const all = barsOf(timeline, size.columns, look.unicode).bars;
-  const wanted = all.length;
-  const room = bodyRows(size) - HEAD - 2;
-  const above = Math.max(3, Math.min(wanted, room - Math.min(room - 3, isTall(size) ? 14 : STATE)));
+  const chart = barsOf(timeline, size.columns, look.unicode);
+  const { bars } = chart;
+  const room = bodyRows(size) - HEAD - 1;
+  const above = Math.max(3, Math.min(bars.length, room - 1 - Math.min(room - 4, isTall(size) ? 14 : STATE)));
+  // Steps come last and share one mark.
+  const lastTop = Math.max(0, Math.min(bars.filter(({ kind }) => kind === 'harm').length, bars.length - above));
+  const heights = Array.from({ length: lastTop + 1 }, (_, top) => legendLines(bars.slice(top, top + above), chart, timeline, state).length);
+  const legend = Math.max(...heights);
   const lines = clusterStateLines(shown(state), state.timeline, screen.at, Math.min(size.columns, 110));
-  return { bars: all, above, state: lines, below: Math.max(1, room - above) };
+  return { bars, above, legend, state: lines, below: Math.max(1, room - above - legend) };
 }
 
 /** The bars with the cursor, the legend, and the cluster state at the cursor. */
@@ -55,12 +63,16 @@ export function view(state: State, screen: TimelineScreen): Line[] {
   const cursor = Math.min(bars.scale.cells - 1, Math.floor(screen.at / bars.scale.cell));
   const below = Math.max(0, Math.min(screen.below, split.state.length - split.below));
   const more = split.state.length - below - split.below;
+  const unseen = [
+    ...(hidden > 0 ? [`j k: ${plural(hidden, 'more row')} in the chart`] : []),
+    ...(more > 0 ? [`J: ${plural(more, 'more line')} below`] : []),
+  ];
   return filled(
     [
       ...headOf(timeline, bars, cursor, screen.at, size.columns),
       ...visible.map((bar, i) => barLine(bar, bars, cursor, top + i === row, look.unicode)),
-      legendLine(visible, hidden, size.columns),
-      rule(more > 0 ? `J: ${more} more lines` : '', size.columns, look.unicode),
+      ...filled(legendLines(visible, bars, timeline, state), split.legend),
+      rule(unseen.join('; '), size.columns, look.unicode),
       ...split.state.slice(below, below + split.below),
     ].map((one) => exactly(one, size.columns, look.unicode ? '…' : '...')),
     bodyRows(size),
@@ -68,7 +80,8 @@ export function view(state: State, screen: TimelineScreen): Line[] {
 }
 
 /** The axis labels, the ruler with the end of the window, and the cursor with its time. */
-export function headOf(timeline: Timeline, { gutter, scale }: Bars, cursor: number, at: number, columns: number): Line[] {
+function headOf(timeline: Timeline, bars: Bars, cursor: number, at: number, columns: number): Line[] {
+  const { gutter, scale } = bars;
   const { window } = timeline;
   const wall = window?.start === undefined ? undefined : clock(window, at);
   const time = ` ${formatOffset(at)}${wall === undefined ? '' : ` = ${wall}`}`;
@@ -78,11 +91,11 @@ export function headOf(timeline: Timeline, { gutter, scale }: Bars, cursor: numb
       : `${approximateDuration(timeline.duration.likely)} of ${approximateDuration(window.duration)}`;
   const left = cursor + 1 + time.length <= columns - gutter ? ' '.repeat(cursor) + 'v' + time : `${time.trim()} v`.padStart(cursor + 1);
   const ruler = scale.ruler.split('');
-  const closes = window?.duration === undefined ? undefined : Math.floor(window.duration / scale.cell);
-  if (closes !== undefined && closes < ruler.length) ruler[closes] = 'W';
+  const closes = closingCell(timeline, bars);
+  if (closes !== undefined) ruler[closes] = CLOSES;
   return [
-    line(pad(length, gutter) + scale.numbers, 'dim'),
-    line(pad(closes !== undefined && closes < ruler.length ? 'W: closes' : '', gutter) + ruler.join(''), 'dim'),
+    line(pad(shorten(`  plan: ${length}`, gutter - 1, '...'), gutter) + scale.numbers, 'dim'),
+    line(' '.repeat(gutter) + ruler.join(''), 'dim'),
     line(' '.repeat(gutter) + left, 'bold'),
   ];
 }
@@ -90,15 +103,13 @@ export function headOf(timeline: Timeline, { gutter, scale }: Bars, cursor: numb
 /** A row of the chart, with the cursor drawn through it. */
 export function barLine(bar: Bar, bars: Bars, cursor: number | undefined, is: boolean, unicode: boolean): Line {
   const row = cellsOf(bar, bars, unicode);
-  const label = chosen([{ text: pad(bar.label, bars.gutter - 1) }], is);
-  const lead: Piece = { text: is ? '>' : ' ' };
+  const label = [...chosen([{ text: pad(`${is ? '>' : ' '} ${bar.label}`, bars.gutter - 1) }], is), { text: ' ' }];
   const style = (cell: string): Style | undefined =>
     bar.kind === 'step' || cell === ' ' ? undefined : /[?·.:-]/.test(cell) ? 'warning' : 'error';
-  if (cursor === undefined) return [...label, lead, ...runs(row, style)];
+  if (cursor === undefined) return [...label, ...runs(row, style)];
   const at = row[cursor]!;
   return [
     ...label,
-    lead,
     ...runs(row.slice(0, cursor), style),
     at === ' ' ? { text: unicode ? '│' : '|', style: 'dim' } : { text: at, style: 'chosen' },
     ...runs(row.slice(cursor + 1), style),
@@ -117,11 +128,15 @@ function runs(cells: readonly string[], styleOf: (cell: string) => Style | undef
   return pieces;
 }
 
-export function legendLine(visible: readonly Bar[], hidden: number, columns: number): Line {
-  const marks = legendOf(visible).map(([mark, meaning]) => `${mark} ${meaning}`);
-  return exactly(
-    [{ text: [...(hidden > 0 ? [`${plural(hidden, 'more row')} (j, k)`] : []), ...marks].join('   '), style: 'dim' }],
-    columns,
-    '...',
-  );
+/** The cell in which the window closes, if the chart reaches that far. */
+function closingCell({ window }: Timeline, { scale }: Bars): number | undefined {
+  const cell = window?.duration === undefined ? undefined : Math.floor(window.duration / scale.cell);
+  return cell !== undefined && cell <= scale.cells ? cell : undefined;
+}
+
+/** Every mark on the screen with its meaning, on as many lines as that takes. */
+function legendLines(visible: readonly Bar[], bars: Bars, timeline: Timeline, { size, look }: State): Line[] {
+  const ofRuler = closingCell(timeline, bars) === undefined ? [] : [`${CLOSES} the window closes`];
+  const lines = packed([...legendOf(visible, bars, look.unicode), ...ofRuler], size.columns);
+  return lines.map((pieces) => pieces.map(({ text }) => ({ text, style: 'dim' })));
 }

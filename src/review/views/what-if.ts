@@ -107,7 +107,9 @@ function barLines(state: State): Line[] {
   const labels = new Map([...left.bars, ...right.bars].map(({ id, label }) => [id, label]));
   const bar = (bars: Bars, id: string): Line => {
     const found = bars.bars.find((one) => one.id === id);
-    return found ? barLine(found, same(bars), undefined, false, look.unicode) : [{ text: pad(labels.get(id)!, gutter), style: 'dim' }];
+    return found
+      ? barLine(found, same(bars), undefined, false, look.unicode)
+      : [{ text: pad(`  ${labels.get(id)!}`, gutter), style: 'dim' }];
   };
   const text = (one: Line) =>
     one
