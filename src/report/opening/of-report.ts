@@ -1,19 +1,17 @@
 /** The opening of a report of `lint` or `review`. */
-import { harmsAfterPolicy } from '../../engine/decision/decide.js';
-import { isAbout } from '../../engine/decision/doubt-scope.js';
-import { compareReasons, type Reason } from '../../engine/decision/reasons.js';
+import type { Reason } from '../../engine/decision/reasons.js';
 import { allConcernsOfPlan, type Concerns, concernsWithoutPlan } from '../../engine/decision/verdict.js';
 import { groupBy } from '../../model/collections.js';
 import { countAndNameSteps } from '../../model/coverage.js';
-import { counts, type Harm } from '../../model/decision.js';
+import type { Harm } from '../../model/decision.js';
 import { type Finding, missingFactNames, openConcerns } from '../../model/finding.js';
 import { mostCertain } from '../../model/impacts/certainty.js';
 import { firstOf, plural } from '../../model/list.js';
-import { memoize } from '../../model/memoize.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
-import { CLEAN, VERDICT_CODES } from '../../model/verdict.js';
+import { CLEAN } from '../../model/verdict.js';
+import { findingOfReason, worstFirst } from '../findings/concerns.js';
 import { headlineImpacts } from '../findings/description.js';
 import type { Group } from '../findings/grouping.js';
 import type { Sources } from '../reporter.js';
@@ -40,18 +38,9 @@ function causeOf({ kind, target }: Harm, finding: Finding, timeline: Timeline | 
   return [`Cause: ${firstClauses([...new Set(events)], MAX_EVENTS)}.`, `See ${file}:${line}.`];
 }
 
-const byRule = memoize(({ findings }: Report) => groupBy(findings, ({ rule }): string | undefined => rule));
-
-const keyOf = ({ target, identity }: Harm): string => `${target} ${identity}`;
-
-const harmKeysOf = memoize((finding: Finding) =>
-  memoize((timeline: Timeline) => new Set(harmsAfterPolicy(finding, timeline).filter(counts).map(keyOf))),
-);
-
 function openEntry(reason: Reason, report: Report, timeline: Timeline | undefined, sources: Sources): Entry {
   const { code, text, harm } = reason;
-  const reportsHarm = (one: Finding): boolean => isAbout(timeline!, one) && harmKeysOf(one)(timeline!).has(keyOf(harm!));
-  const finding = reason.finding ?? byRule(report).get(harm?.rule)?.find(reportsHarm);
+  const finding = findingOfReason(reason, report, timeline);
   if (!finding) return { text };
   if (code === 'start-only-if') return { text, note: `Reason: ${finding.message}.` };
   const { file, line } = sources.locate(finding.evidence[0].place);
@@ -74,7 +63,7 @@ function uncheckedSteps(timeline: Timeline): string[] {
 type Lists = Pick<Opening, 'conditions' | 'open' | 'accepted' | 'notChecked'>;
 
 function listsOf({ open, accepted }: Concerns, report: Report, timeline: Timeline | undefined, sources: Sources): Lists {
-  const sorted = open.toSorted((a, b) => VERDICT_CODES.indexOf(a.code) - VERDICT_CODES.indexOf(b.code) || compareReasons(a, b));
+  const sorted = worstFirst(open);
   const entries = (reasons: readonly Reason[]): Entry[] => reasons.map((reason) => openEntry(reason, report, timeline, sources));
   return {
     conditions: entries(sorted.filter(({ code }) => code === 'start-only-if')),

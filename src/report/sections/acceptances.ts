@@ -62,10 +62,12 @@ export function memberSentences({ doubt }: Finding, sources: Sources): string[] 
   return members.length === 0 ? [] : [`The entry covers only ${list(members)}.`];
 }
 
-/** An entry with a target needs no description. */
-function commentsOn(finding: Finding, sources: Sources): string[] {
+/** An entry with a target needs no description. In brief, neither does one with the command that a heading has described. */
+function commentsOn(finding: Finding, sources: Sources, isBrief: boolean): string[] {
   const { evidence, conditions, isLocked, rule } = finding;
-  const needsDescription = conditions || !canBeAccepted(finding) || openConcerns(finding).some(({ target }) => target === undefined);
+  const isObvious = ({ target, bounds }: Concern): boolean =>
+    target !== undefined || (isBrief && finding.severity !== 'info' && bounds.command !== undefined);
+  const needsDescription = conditions || !canBeAccepted(finding) || !openConcerns(finding).every(isObvious);
   return [
     ...(needsDescription ? [`${positionOf(evidence[0].place, sources)}: ${describeDoubt(finding)}`] : []),
     ...memberSentences(finding, sources),
@@ -93,9 +95,22 @@ function shortened(findings: readonly Finding[]): readonly Finding[] {
 const UNIDENTIFIED =
   'The input does not identify its cluster, so these entries also apply to another cluster in the same folder. A snapshot of premortem collect identifies it.';
 
-/** The lines from `ignores:` on are valid YAML. Guesses have a section of their own, and are listed only if they fail. */
+/** Guesses have a section of their own, and are listed only if they fail. */
+const risksOf = (report: Judged): Finding[] =>
+  report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
+
+/** Stands in for a block that is left out: the entries that no longer apply, and where to find the new ones. */
+export function acceptanceHint(report: Judged, sources: Sources, columns: number): Line[] {
+  const risks = risksOf(report);
+  const lapses = [...new Set(risks.flatMap((finding) => lapseSentences(finding, sources)))].slice(0, MAX_ENTRIES);
+  const hint =
+    countOf(risks.filter(canBeAccepted)) > 0 ? ['To accept a risk, copy its entry from the output of --verbose into premortem.yaml.'] : [];
+  return [...lapses, ...hint].flatMap((text) => paragraph(text, 0, columns));
+}
+
+/** The lines from `ignores:` on are valid YAML. */
 export function acceptanceBlock(report: Judged, sources: Sources, columns: number, isBrief = false): Line[] {
-  const risks = report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
+  const risks = risksOf(report);
   const shown = isBrief && !report.listsAllConcerns ? shortened(risks) : risks;
   if (countOf(shown) === 0) return [];
   const printed = new Set<string>();
@@ -107,7 +122,7 @@ export function acceptanceBlock(report: Judged, sources: Sources, columns: numbe
     if (own.length === 0) return [];
     for (const { entry } of own) printed.add(entry);
     return [
-      ...commentsOn(finding, sources).flatMap(comment),
+      ...commentsOn(finding, sources, isBrief).flatMap(comment),
       ...(canBeAccepted(finding) ? own : []).flatMap(({ concern, entry }) => [
         ...lapseSentences(finding, sources, [concern]).flatMap(comment),
         line(`  ${entry}`),

@@ -36,9 +36,9 @@ export interface Context {
 export interface Renderings {
   /** Message and location. */
   readonly heading: Line[];
-  /** Adds certainty, the main cause and the fixes. */
+  /** Adds the fixes. */
   readonly brief: Line[];
-  /** Adds a source excerpt, the cause chain, and the caveats and commands of the fixes. */
+  /** Adds certainty, a source excerpt, the cause chain, and the caveats and commands of the fixes. */
   readonly full: Line[];
 }
 
@@ -54,19 +54,20 @@ export function renderFinding(entry: ReportEntry, context: Context): Renderings 
   const location = labelled('  --> ', `${at.file}:${at.line}:${at.column}${others}`, columns);
   const timing = timeline && impacts.length > 0 ? paragraph(timingOf(impacts, timeline, trigger), 2, columns) : [];
   const chain = outage ? causeChain(outage, timeline) : [];
-  const mainCause = chain.findLast(({ rule }) => rule !== undefined) ?? chain.at(-1);
+  const heading = beside(title, location, columns);
   const excerpts = placesAlone({ ...finding, evidence: outage ? [trigger] : distinctEvidence(finding) }, sources).spots;
   return {
-    heading: [...title, ...location],
-    brief: [
-      ...title,
-      ...timing,
-      ...location,
-      ...(mainCause ? labelled('  Why: ', mainCause.text, columns) : []),
-      ...fixLines(entry, context, false),
-    ],
+    heading,
+    brief: [...heading, ...fixLines(entry, context, false)],
     full: [...title, ...timing, ...frame(excerpts, sources, look, columns), ...whyLines(chain, context), ...fixLines(entry, context, true)],
   };
+}
+
+/** The location follows the last line of the title if there is room. */
+function beside(title: readonly Line[], location: readonly Line[], columns: number): Line[] {
+  const joined = [...title.at(-1)!, ...location.flat()];
+  const fits = location.length === 1 && cells(joined.map(({ text }) => text).join('')) <= columns;
+  return fits ? [...title.slice(0, -1), joined] : [...title, ...location];
 }
 
 /** Text after a label, with a hanging indent. */

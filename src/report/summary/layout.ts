@@ -6,12 +6,11 @@ import { headlineImpacts } from '../findings/description.js';
 import { paragraph } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { type Context, renderFinding, type Renderings } from './finding.js';
+import type { Leads } from './ranking.js';
 import { groupByRule, isSameOutage } from './similar.js';
 
-/** Lines per plan up to which optional detail is added. */
-const TARGET_LINES = 60;
-/** Lines per plan up to which causes and fixes are added. Only the headings of different rules and input errors can exceed it. */
-const MAX_LINES = 96;
+/** Lines per plan up to which detail is added. The first finding and the headings of the others are printed even beyond it. */
+export const TARGET_LINES = 60;
 const MAX_HEADINGS_PER_RULE = 3;
 const MAX_NAMED = 4;
 
@@ -22,51 +21,83 @@ interface Item {
   readonly finding: Finding;
   /** Absent for a finding that is always grouped. */
   readonly renderings: Renderings | undefined;
+  readonly subjects: readonly string[];
   level: Level;
+}
+
+/** A part of a report that is shortened if there is no room for it. */
+export interface Part {
+  readonly short: Line[];
+  readonly long: Line[];
 }
 
 /** The printed findings of a plan, and those that are only counted below a similar one. */
 export interface Layout {
   readonly sections: Line[][];
   readonly grouped: Finding[];
+  /** The parts that have room for their long form. */
+  readonly whole: ReadonlySet<Part>;
 }
 
-/**
- * Gives every rule a heading, then spends the remaining lines on detail, errors first. `reserved` lines belong to the rest of the report.
- */
-export function layOutFindings(entries: readonly ReportEntry[], context: Context, reserved: number): Layout {
-  const kinds = groupByRule(entries, context.timeline).map((similar) => itemsOf(similar, context));
+/** What shares the lines of a plan with its findings. */
+export interface Surroundings {
+  /** Lines that are always printed. */
+  readonly reserved: number;
+  /** The most important first. */
+  readonly parts: readonly Part[];
+}
+
+/** Explains the first finding in full and gives every other rule a heading. The remaining lines go to detail, errors first. */
+export function layOutFindings(entries: readonly ReportEntry[], leads: Leads, context: Context, { reserved, parts }: Surroundings): Layout {
+  const rank = (similar: readonly ReportEntry[]): number =>
+    [leads.worstHarm, leads.first].findLastIndex((lead) => lead !== undefined && similar.includes(lead));
+  const groups = groupByRule(entries, context.timeline).toSorted((a, b) => rank(b) - rank(a));
+  const kinds = groups.map((similar) => itemsOf(similar, context));
   const leaders = kinds.map((items) => items[0]!);
   const repeats = kinds.flatMap((items) => items.slice(1).filter(({ renderings }) => renderings));
-  const kindOf = new Map(kinds.flatMap((items) => items.map((item) => [item, items] as const)));
-  let used = reserved + heightOf(sectionsOf(kinds, context));
+  const [first] = leaders;
+  if (first) first.level = 'full';
+  const whole = new Set<Part>();
+  const formOf = (part: Part): Line[] => (whole.has(part) ? part.long : part.short);
+  const fits = (): boolean => reserved + heightOf([...sectionsOf(kinds, context), ...parts.map(formOf)]) <= TARGET_LINES;
+  // Detail only adds lines, so a report that is already too long is not measured again.
+  const hasRoom = fits();
 
-  function expand(items: readonly Item[], level: Level, limit: number): void {
-    for (const item of items) {
+  function expand(items: readonly Item[], level: Level): void {
+    for (const item of hasRoom ? items : []) {
       const previous = item.level;
       if (LEVELS.indexOf(previous) >= LEVELS.indexOf(level)) continue;
-      const before = heightOf([linesOf(kindOf.get(item)!, context)]);
       item.level = level;
-      const added = heightOf([linesOf(kindOf.get(item)!, context)]) - before;
-      if (used + added <= limit) used += added;
-      else item.level = previous;
+      if (!fits()) item.level = previous;
     }
   }
 
   const isError = ({ finding }: Item) => finding.severity === 'error';
   const isSpecific = ({ finding }: Item) => categoryOf(finding) !== 'advice';
-  const needsExcerpt = ({ finding }: Item) => isInputError(finding) || finding.impacts !== undefined;
-  expand(leaders.filter(isError), 'brief', MAX_LINES);
-  expand(leaders.filter(isError).filter(needsExcerpt), 'full', MAX_LINES);
-  expand(repeats.filter(isError), 'heading', MAX_LINES);
-  // Warnings matter only once the errors are dealt with.
-  const forWarnings = leaders.some((item) => isError(item) && !isInputError(item.finding)) ? TARGET_LINES : MAX_LINES;
-  expand(leaders.filter(isSpecific), 'brief', forWarnings);
-  expand(leaders, 'brief', forWarnings);
-  expand(repeats.filter(isError), 'brief', MAX_LINES);
-  expand(repeats, 'heading', forWarnings);
-  expand(leaders.filter(isSpecific), 'full', TARGET_LINES);
-  return { sections: sectionsOf(kinds, context), grouped: kinds.flatMap(groupedFindings) };
+  const isHarm = ({ finding }: Item) => categoryOf(finding) === 'impact';
+  expand(leaders.filter(isHarm).slice(0, 1), 'full');
+  expand(repeats.filter(isError), 'heading');
+  for (const part of parts) {
+    whole.add(part);
+    if (!fits()) whole.delete(part);
+  }
+  expand(leaders.filter(isError), 'brief');
+  expand(
+    leaders.filter(({ finding }) => isInputError(finding)),
+    'full',
+  );
+  // The rest matters only once the plan is no longer refused.
+  if (!first || !isError(first) || !isHarm(first)) {
+    expand(leaders.filter(isSpecific), 'brief');
+    expand(leaders, 'brief');
+    expand(repeats, 'heading');
+    expand(leaders.filter(isSpecific), 'full');
+  }
+  return {
+    sections: sectionsOf(kinds, context),
+    grouped: kinds.flatMap((items) => items.filter(isGrouped).map(({ finding }) => finding)),
+    whole,
+  };
 }
 
 /** Lines that sections take, with a blank line after each. */
@@ -77,33 +108,40 @@ function itemsOf(similar: readonly ReportEntry[], context: Context): Item[] {
   const shown: Finding[] = [];
   return similar.map((entry, i) => {
     const { finding } = entry;
+    const subjects = i === 0 ? [] : subjectsOf(finding, context);
     const isRepeat = (other: Finding) => other.message === finding.message || isSameOutage(other, finding, context.timeline);
-    if (shown.length === MAX_HEADINGS_PER_RULE || shown.some(isRepeat)) return { finding, renderings: undefined, level: 'grouped' };
+    if (shown.length === MAX_HEADINGS_PER_RULE || shown.some(isRepeat))
+      return { finding, subjects, renderings: undefined, level: 'grouped' };
     shown.push(finding);
-    return { finding, renderings: renderFinding(entry, context), level: i === 0 ? 'heading' : 'grouped' };
+    return { finding, subjects, renderings: renderFinding(entry, context), level: i === 0 ? 'heading' : 'grouped' };
   });
 }
 
+/** The category of the first finding opens the report. No blank line separates findings that have only a heading. */
 function sectionsOf(kinds: readonly Item[][], context: Context): Line[][] {
-  // A report on prose opens with the risks, unless an input error makes them unreliable.
-  const opensWithRisks = context.timeline?.coverage?.isProse && !kinds.some((items) => isInputError(items[0]!.finding));
-  const categories: readonly Category[] = opensWithRisks ? ['impact', 'advice', 'input'] : ['input', 'impact', 'advice'];
-  return categories.flatMap((category) => {
-    const [first, ...rest] = kinds.filter((items) => categoryOf(items[0]!.finding) === category).map((items) => linesOf(items, context));
-    if (first === undefined) return [];
-    return [context.timeline ? [line(`${CATEGORY_TITLES[category]}:`, 'bold'), ...first] : first, ...rest];
+  const categoryOfKind = (items: readonly Item[]): Category => categoryOf(items[0]!.finding);
+  const isShort = (items: readonly Item[] | undefined): boolean => items?.[0]!.level === 'heading';
+  const categories = new Set<Category>([...kinds.slice(0, 1).map(categoryOfKind), 'impact', 'input', 'advice']);
+  return [...categories].flatMap((category) => {
+    const own = kinds.filter((items) => categoryOfKind(items) === category);
+    const sections: Line[][] = [];
+    for (const [i, items] of own.entries()) {
+      if (isShort(items) && isShort(own[i - 1])) sections.at(-1)!.push(...linesOf(items, context));
+      else sections.push(linesOf(items, context));
+    }
+    if (context.timeline) sections[0]?.unshift(line(`${CATEGORY_TITLES[category]}:`, 'bold'));
+    return sections;
   });
 }
 
-const groupedFindings = (items: readonly Item[]): Finding[] =>
-  items.filter(({ level, renderings }) => level === 'grouped' || !renderings).map(({ finding }) => finding);
+const isGrouped = ({ level, renderings }: Item): boolean => level === 'grouped' || !renderings;
 
 function linesOf(items: readonly Item[], context: Context): Line[] {
   const shown = items.flatMap(({ level, renderings }) => (level === 'grouped' || !renderings ? [] : renderings[level]));
-  const grouped = groupedFindings(items);
+  const grouped = items.filter(isGrouped);
   if (grouped.length === 0) return shown;
-  const subjects = [...new Set(grouped.flatMap((finding) => subjectsOf(finding, context)))];
-  const count = plural(grouped.length, `similar ${grouped[0]!.severity}`);
+  const subjects = [...new Set(grouped.flatMap((item) => item.subjects))];
+  const count = plural(grouped.length, `similar ${grouped[0]!.finding.severity}`);
   return [...shown, ...paragraph(`+${count}: ${firstOf(subjects, MAX_NAMED)}`, 2, context.columns)];
 }
 
