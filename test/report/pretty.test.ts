@@ -156,7 +156,7 @@ test('causes that differ only in the pod share one line, and causes about other 
 
 test('the suggested fix for an outage depends on its cause', () => {
   const alone = { nodes: [{ name: 'cp-1', roles: ['control-plane'] }], dns: { pods: [{ name: 'coredns-a', node: 'cp-1' }] } };
-  const text = unwrapped(lintSpecs(alone, [{ action: 'reboot', node: 'cp-1' }]));
+  const text = unwrapped(lintSpecs(alone, [{ action: 'reboot', node: 'cp-1' }], '--verbose'));
   assert.match(text, 'Fix: With one API server, this downtime is unavoidable.');
   assert.match(text, 'Fix: The cluster has a single node');
   const inventory = { nodes: [{ name: 'w-1' }, { name: 'w-2' }], workloads: [{ name: 'agent', namespace: 'ops', kind: 'DaemonSet' }] };

@@ -81,7 +81,7 @@ export function layOutFindings(entries: readonly ReportEntry[], leads: Leads, co
     whole.add(part);
     if (!fits()) whole.delete(part);
   }
-  expand(leaders.filter(isError), 'brief');
+  expand([...leaders, ...repeats].filter(isError), 'brief');
   expand(
     leaders.filter(({ finding }) => isInputError(finding)),
     'full',
