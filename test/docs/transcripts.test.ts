@@ -16,8 +16,18 @@ for (const page of PAGES.filter((name) => countCommands(textOf(name)) > 0))
     else assert.is(differences.join('\n'), '');
   });
 
+const guides = PAGES.filter((page) => /^docs\/(?:guides\/|tutorial)/.test(page));
+
+test('the tutorial and the guides work one after another in one shell, and each returns to the folder of the examples', () => {
+  const index = textOf('docs/README.md');
+  const positionOf = (page: string) => index.indexOf(`(${page.replace('docs/', '')})`);
+  const pages = guides.toSorted((a, b) => positionOf(a) - positionOf(b));
+  assert.is(pages[0], 'docs/tutorial.md');
+  const texts = pages.map((page) => `${textOf(page)}\n<!-- run: : ${page}; test "$PWD" = "$start" -->\n`);
+  assert.is(replay(`<!-- run: start=$PWD -->\n${texts.join('')}`, entry).differences.join('\n'), '');
+});
+
 test('the tutorial and every guide show at least three commands with their output', () => {
-  const guides = PAGES.filter((page) => /^docs\/(?:guides\/|tutorial)/.test(page));
   assert.ok(guides.length > 7);
   assert.equal(
     guides.filter((page) => countCommands(textOf(page)) < 3),
