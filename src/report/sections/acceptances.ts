@@ -62,11 +62,11 @@ export function memberSentences({ doubt }: Finding, sources: Sources): string[] 
   return members.length === 0 ? [] : [`The entry covers only ${list(members)}.`];
 }
 
-/** An entry with a target needs no description. In brief, neither does one with the command that a heading has described. */
+/** An entry with a target needs no description. In brief, neither does one that shows the command of a warning or an error. */
 function commentsOn(finding: Finding, sources: Sources, isBrief: boolean): string[] {
   const { evidence, conditions, isLocked, rule } = finding;
-  const isObvious = ({ target, bounds }: Concern): boolean =>
-    target !== undefined || (isBrief && finding.severity !== 'info' && bounds.command !== undefined);
+  const isObvious = ({ target, inWords }: Concern): boolean =>
+    target !== undefined || (isBrief && finding.severity !== 'info' && inWords !== undefined);
   const needsDescription = conditions || !canBeAccepted(finding) || !openConcerns(finding).every(isObvious);
   return [
     ...(needsDescription ? [`${positionOf(evidence[0].place, sources)}: ${describeDoubt(finding)}`] : []),
