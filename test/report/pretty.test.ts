@@ -47,10 +47,10 @@ test('the example names its three hazards in at most 60 lines', () => {
   }
 });
 
-test('hundreds of findings fit in 100 lines, and every rule keeps a heading', () => {
+test('hundreds of findings fit in 60 lines, and every rule keeps a heading', () => {
   const many = Array.from({ length: 300 }, (_, i) => finding(`area/rule-${i % 15}`, `node-${i} fails`, [here], { remediation: 'Fix it.' }));
   const text = print(many);
-  assert.ok(lineCount(text) <= 100, text);
+  assert.ok(lineCount(text) <= 60, text);
   for (const { rule } of many) assert.match(text, `error[${rule}]`);
   const shown = headings(text, 'error');
   assert.match(text, `\n${shown} errors (+${300 - shown} similar);`);

@@ -20,9 +20,9 @@ const after = async (keys: string) => screen(await pressed(start, keys, host));
 
 test('the timeline begins with the impacts, and has one row for all batches of a step', async () => {
   const rows = (await after('2')).split('\n').slice(5);
-  assert.match(rows[0], /^\S+ and others *>S/);
+  assert.match(rows[0], /^> .*\S+ and others +S/);
   assert.equal(
-    rows.flatMap((row) => /^\w+ 4 nodes/.exec(row) ?? []),
+    rows.flatMap((row) => /^ {2}(\w+ 4 nodes)/.exec(row)?.[1] ?? []),
     ['drain 4 nodes', 'reboot 4 nodes', 'uncordon 4 nodes'],
   );
 });
