@@ -35,13 +35,13 @@ function isSame(a: unknown, b: unknown, ignored?: ReadonlySet<string>): boolean 
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, index) => isSame(item, b[index], ignored));
-  let fields = 0;
-  for (const key in a) {
-    fields++;
+  const keys = Object.keys(a);
+  if (Array.isArray(b) || keys.length !== Object.keys(b).length) return false;
+  for (const key of keys) {
     if (!Object.hasOwn(b, key)) return false;
     if (ignored?.has(key)) continue;
     const below = ignored === OWN_FIELDS && (key === 'containers' || key === 'initContainers') ? OWN_CONTAINER_FIELDS : undefined;
     if (!isSame((a as Json)[key], (b as Json)[key], below)) return false;
   }
-  return !Array.isArray(b) && fields === Object.keys(b).length;
+  return true;
 }
