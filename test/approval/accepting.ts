@@ -58,7 +58,10 @@ async function acceptInReview(folder: string, prefersComments: boolean) {
 }
 
 const WAYS: Record<string, (files: Files) => Files | Promise<Files>> = {
-  paste: (files) => pasted(files, run(files, 'lint').stdout),
+  paste(files) {
+    const { stdout } = run(files, 'lint');
+    return pasted(files, stdout.includes('copy its entry from the output of --verbose') ? run(files, 'lint', '--verbose').stdout : stdout);
+  },
   json(files) {
     const entries = json(files, 'lint').findings.flatMap(({ accept = [] }) => accept.map((entry) => ({ ...entry, reason: 'reviewed' })));
     return { ...files, 'premortem.yaml': `${files['premortem.yaml']}ignores: ${JSON.stringify(entries)}\n` };

@@ -56,6 +56,7 @@ const SUBJECTS = [
       'input/read/kubectl/allow-lists/nginx-annotations.ts': ['nginx', 'an ingress controller'],
       'plugins/platforms/rke2/bundle-source.ts': ['nginx', 'an ingress controller'],
       'input/read/join/clients.ts': ['haproxy nginx', 'ingress controllers'],
+      'input/runbooks/commands/programs/kubectl/run.ts': ['nginx', 'the image of a smoke test'],
     },
   },
 ];
