@@ -19,6 +19,11 @@ test('etcd refuses to remove a running member that the quorum needs, which block
   assert.match(two.stuck?.why ?? '', 'while cp-1 and cp-2 are down');
 });
 
+test('etcd refuses to remove its last member', () => {
+  const steps = ['cp-1', 'cp-2', 'cp-3'].map((node) => member('remove', node).replace('id: remove', `id: remove-${node}`));
+  assert.is(simulateSteps(steps).stuck?.why, 'etcd refuses to remove member cp-3: it is the last voting member');
+});
+
 test('etcd allows a removal if the removed member is down, or enough members remain', () => {
   assert.is(simulateSteps([off, member('remove', 'cp-1')]).stuck, undefined);
   assert.is(simulateSteps([off, member('remove', 'cp-2')], 5).stuck, undefined);

@@ -66,12 +66,10 @@ function refusal(world: World, etcd: Etcd, step: ActionStep, batch: Batch): Word
   if (step.operation === 'move-leader') return undefined;
   const hosts = targetedEtcdHosts(world, step, batch);
   const needed = step.operation === 'add' ? undefined : hosts.find(etcd.isNeeded);
-  if (needed !== undefined)
-    return identified(
-      `etcd refuses to remove member ${needed} while ${areDown(etcd.out())}: it would lose quorum`,
-      'removal-loses-quorum',
-      [needed, ...etcd.out()].join(' '),
-    );
+  if (needed !== undefined) {
+    const reason = etcd.out().length > 0 ? ` while ${areDown(etcd.out())}: it would lose quorum` : ': it is the last voting member';
+    return identified(`etcd refuses to remove member ${needed}${reason}`, 'removal-loses-quorum', [needed, ...etcd.out()].join(' '));
+  }
   const away = etcd.out().filter((host) => step.operation === 'add' || !hosts.includes(host));
   if (step.operation === 'remove' || away.length === 0 || addRefused(world) !== 'affected') return undefined;
   const { version } = world.inventory().etcd!;
