@@ -25,6 +25,12 @@ const DISRUPTIONS: Readonly<Record<string, NodeApiCall['disruptions']>> = {
   shutdown: ['drain', 'shutdown'],
 };
 
+/** A reset shuts the machine down, unless it has `--reboot` (siderolabs/talos `cmd/talosctl/cmd/talos/reset.go`). */
+function disruptionsOf(verb: string, flags: NodeApiCall['flags']): NodeApiCall['disruptions'] {
+  if (verb !== 'reset') return DISRUPTIONS[verb] ?? [];
+  return flags['reboot'] === 'true' ? DISRUPTIONS['reboot']! : ['shutdown'];
+}
+
 /** A repeated flag adds to these lists (siderolabs/talos `cmd/talosctl/cmd/talos/reset.go`). */
 const LIST_FLAGS: ReadonlySet<string> = new Set(['system-labels-to-wipe']);
 
@@ -45,7 +51,7 @@ const call = (verb: string, modelled = '', irrelevant = ''): Subcommand => ({
         words: [verb, ...operands],
         nodes,
         flags,
-        disruptions: DISRUPTIONS[verb] ?? [],
+        disruptions: disruptionsOf(verb, flags),
         isClusterWide: verb === 'upgrade-k8s' || verb === 'health',
         isCheck: verb === 'health',
         isPlainReboot: verb === 'reboot' && !('drain' in flags) && !('mode' in flags),
