@@ -30,6 +30,13 @@ const mayDisrupt = (line: string): boolean =>
   !/^[\s-]*(?:#|name:)/.test(line) &&
   line.split(/(?<=^[\s-]*[\w.]+):(?:\s|$)/).some((part) => looksDisruptive(part.replace(/^[\s-]+/, '').slice(0, 1000)));
 
+/** The text of a file without the commands that became steps. Those were judged with the values of their variables. */
+export function textBesideSteps(file: string, text: string, steps: readonly RunbookStep[]): string {
+  const characters = text.split('');
+  for (const { at, document } of steps) if (document.action === 'run' && at.file === file) characters.fill(' ', at.start, at.end);
+  return characters.join('');
+}
+
 /** Other arguments or variables may make it act, if its `texts` have a disruptive command or its options select tasks. */
 function isUnderstood(texts: readonly string[], { reader, args, variables }: Runbook, { problems, guesses, commands }: Recorded): boolean {
   if (problems.some(({ severity, isDoubt, branch }) => severity !== 'info' || isDoubt || branch) || guesses.length > 0) return false;

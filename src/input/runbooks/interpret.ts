@@ -22,7 +22,7 @@ import { guessKeys } from './readings/keys.js';
 import { lineStatuses } from './readings/lines.js';
 import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep, type Invocation } from './runbook.js';
 import { simplify } from './simplify.js';
-import { changesNothing, idleProblem, isOwnPurpose } from './idle.js';
+import { changesNothing, idleProblem, isOwnPurpose, textBesideSteps } from './idle.js';
 
 export interface Interpreted {
   readonly steps: readonly RunbookStep[];
@@ -96,8 +96,10 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);
     checkDepth(steps);
     const isComplete = context.problems.length === 0 && leaves.some(isOwnPurpose);
-    if (leaves.every(changesNothing) && !isComplete && !context.problems.some(({ severity }) => severity === 'error'))
-      context.report(idleProblem(at, [text, ...[...included.values()].map((one) => one.source.text)], runbook, context));
+    if (leaves.every(changesNothing) && !isComplete && !context.problems.some(({ severity }) => severity === 'error')) {
+      const texts = [file, ...included.keys()].map((path) => textBesideSteps(path, sourceOf(path).text, leaves));
+      context.report(idleProblem(at, texts, runbook, context));
+    }
     const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
       const trial = createContext({ ...runbook, inventory, variables, answerTo }, TRIAL_OPERATIONS);
       const found = unlessRefused(() => reader.read({ file, text }, trial));

@@ -138,4 +138,10 @@ test('a runbook that changes nothing is an error only if other variables could m
   assert.is(problemsOf('helm repo update; kubectl cordon cp-1'), '');
 });
 
+test('a harmless command is judged with the values of its variables, also if the runbook changes nothing else', () => {
+  const cleanup = 'FINISHED=status.phase=Failed\nkubectl delete pods --field-selector="$FINISHED"';
+  assert.match(problemsOf(cleanup), 'info: no step of this runbook changes this cluster');
+  assert.match(problemsOf(`${cleanup}\nrun() { echo "$@"; }\nrun kubectl drain cp-1`), 'error: no step');
+});
+
 test.run();

@@ -15,7 +15,8 @@ function readingOf({ files, args }, text: string) {
   const [inventory] = read(args.slice(1).map((file) => parseInput({ file, text: files[file] }))).inventories;
   const parsed = runbook('plan.md', text, { files });
   const { steps, problems, reading } = runbookSteps(parsed, parsed.runbook, inventory);
-  const lineAt = (offset: number) => text.slice(offset).split('\n', 1)[0];
+  // A problem of the whole runbook stands at its first line.
+  const lineAt = (offset: number) => (offset === 0 ? 'the runbook' : text.slice(offset).split('\n', 1)[0]);
   return {
     steps: JSON.stringify(documentsOf(steps), (key, value) => (key === 'rollback' ? undefined : value), 1),
     doubts: problems
