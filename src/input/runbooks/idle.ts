@@ -30,8 +30,27 @@ const mayDisrupt = (line: string): boolean =>
   !/^[\s-]*(?:#|name:)/.test(line) &&
   line.split(/(?<=^[\s-]*[\w.]+):(?:\s|$)/).some((part) => looksDisruptive(part.replace(/^[\s-]+/, '').slice(0, 1000)));
 
+/** `${NAME:-VALUE}` in shell, and `NAME | default(VALUE)` in Jinja. */
+const WITH_DEFAULT = /(?<=\$\{)\w+(?=:?[-=])|\b\w+(?=\s*\|\s*d(?:efault)?\()/g;
+
+function takesDefault(text: string, { args, variables }: Runbook): boolean {
+  const isGiven = (name: string): boolean =>
+    variables.has(name) || Number(name) <= args.length || args.some((argument) => argument.includes(`${name}=`));
+  return !(text.match(WITH_DEFAULT) ?? []).every(isGiven);
+}
+
+/** A word that has a variable may have another value, as in `--dry-run=$MODE`. */
+const withoutVariables = (text: string): string => text.replaceAll(/\S+/g, (word) => (word.includes('$') ? '' : word));
+
+/** The texts in which a disruptive command means that the runbook could act. A default does not show that a command is harmless. */
+export function unjudgedTexts(files: ReadonlyMap<string, string>, steps: readonly RunbookStep[], runbook: Runbook): string[] {
+  const texts = [...files.values()];
+  if (texts.some((text) => takesDefault(text, runbook))) return [...texts, ...texts.map(withoutVariables)];
+  return runbook.reader.isProse ? [] : [...files].map(([file, text]) => textBesideSteps(file, text, steps));
+}
+
 /** The text of a file without the commands that became steps. Those were judged with the values of their variables. */
-export function textBesideSteps(file: string, text: string, steps: readonly RunbookStep[]): string {
+function textBesideSteps(file: string, text: string, steps: readonly RunbookStep[]): string {
   const characters = text.split('');
   for (const { at, document } of steps) if (document.action === 'run' && at.file === file) characters.fill(' ', at.start, at.end);
   return characters.join('');
@@ -40,7 +59,7 @@ export function textBesideSteps(file: string, text: string, steps: readonly Runb
 /** Other arguments or variables may make it act, if its `texts` have a disruptive command or its options select tasks. */
 function isUnderstood(texts: readonly string[], { reader, args, variables }: Runbook, { problems, guesses, commands }: Recorded): boolean {
   if (problems.some(({ severity, isDoubt, branch }) => severity !== 'info' || isDoubt || branch) || guesses.length > 0) return false;
-  if (reader.isProse) return commands.size > 0;
+  if (reader.isProse && commands.size === 0) return false;
   if (reader.format === 'ansible' && args.length + variables.size > 0 && texts.some((text) => /\btags:/.test(text))) return false;
   return !texts.some((text) => text.split('\n').some(mayDisrupt));
 }

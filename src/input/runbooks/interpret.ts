@@ -22,7 +22,7 @@ import { guessKeys } from './readings/keys.js';
 import { lineStatuses } from './readings/lines.js';
 import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep, type Invocation } from './runbook.js';
 import { simplify } from './simplify.js';
-import { changesNothing, idleProblem, isOwnPurpose, textBesideSteps } from './idle.js';
+import { changesNothing, idleProblem, isOwnPurpose, unjudgedTexts } from './idle.js';
 
 export interface Interpreted {
   readonly steps: readonly RunbookStep[];
@@ -97,8 +97,8 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     checkDepth(steps);
     const isComplete = context.problems.length === 0 && leaves.some(isOwnPurpose);
     if (leaves.every(changesNothing) && !isComplete && !context.problems.some(({ severity }) => severity === 'error')) {
-      const texts = [file, ...included.keys()].map((path) => textBesideSteps(path, sourceOf(path).text, leaves));
-      context.report(idleProblem(at, texts, runbook, context));
+      const files = new Map([file, ...included.keys()].map((path) => [path, sourceOf(path).text]));
+      context.report(idleProblem(at, unjudgedTexts(files, leaves, runbook), runbook, context));
     }
     const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
       const trial = createContext({ ...runbook, inventory, variables, answerTo }, TRIAL_OPERATIONS);

@@ -144,4 +144,21 @@ test('a harmless command is judged with the values of its variables, also if the
   assert.match(problemsOf(`${cleanup}\nrun() { echo "$@"; }\nrun kubectl drain cp-1`), 'error: no step');
 });
 
+for (const script of [
+  'kubectl delete pods --field-selector=status.phase=${PHASE:-Failed}',
+  'PHASE=${1:-Failed}\nkubectl delete pods --field-selector=status.phase=$PHASE',
+  'kubectl drain cp-1 --dry-run=${MODE:-client}',
+  ': "${MODE:=client}"\nkubectl drain cp-1 --dry-run="$MODE"',
+])
+  test(`a default does not show that a runbook changes nothing: ${script}`, () => assert.match(problemsOf(script), 'error: no step'));
+
+test('the same holds in Markdown, until the variable is given', () => {
+  const text = '```bash\nkubectl delete pods --field-selector=status.phase=${PHASE:-Failed}\n```\n';
+  const severities = (variables) => stepsOf('run.md', text, { variables }).problems.map(({ severity }) => severity);
+  assert.equal([severities({}), severities({ PHASE: 'Failed' })], [['error'], ['info']]);
+});
+
+test('a default that no disruptive command depends on costs nothing', () =>
+  assert.match(problemsOf('kubectl -n "${NAMESPACE:-shop}" get pods'), 'info: no step'));
+
 test.run();
