@@ -15,14 +15,20 @@ export interface Outcome {
 }
 
 /** The date is fixed, so that the age of the version data changes no result. */
-export const STRICT_LINT = ['lint', '--fail-on', 'review-first', '-f', 'json', '--today', '2026-12-28'];
+const TODAY = ['--today', '2026-12-28'];
+export const STRICT_LINT = ['lint', '--fail-on', 'review-first', '-f', 'json', ...TODAY];
+export const STRICT_TEXT_LINT = ['lint', '--fail-on', 'review-first', ...TODAY];
 
-export function outcomeOf({ status, stdout, stderr }: Ended): Outcome {
+export function reportOf({ status, stdout, stderr }: Ended) {
   if (stdout === '') throw new Error(`lint exited with ${status}: ${stderr}`);
+  return JSON.parse(stdout);
+}
+
+export function outcomeOf(ended: Ended): Outcome {
   const counts = ({ severity, meaning, conditions }) =>
     severity === 'error' || (severity === 'warning' && (meaning !== 'advice' || conditions));
-  const { findings, verdict } = JSON.parse(stdout);
-  return { status, verdict: verdict?.code, concerns: findings.filter(counts) };
+  const { findings, verdict } = reportOf(ended);
+  return { status: ended.status, verdict: verdict?.code, concerns: findings.filter(counts) };
 }
 
 /** `input/plan` has many causes, which only its messages tell apart. */

@@ -1,20 +1,29 @@
 /** Lints the plans of a pair, and compares their concerns. */
 import { folderWith, premortem } from '../cli/premortem.js';
+import type { Ended } from '../cli/resident.js';
 import { type Concern, type Outcome, outcomeOf, STRICT_LINT } from './concerns.js';
 import type { Pair, Plan } from './pairs.js';
 
 export type Linter = (plan: Plan) => Outcome;
 
-export const runBuild: typeof premortem = ([command, ...args], options) => premortem([command, '--no-mitigations', ...args], options);
+export type Runner = (args: readonly string[], options: { readonly cwd: string }) => Ended;
 
-export function lintPlan({ files, args }: Plan, run = runBuild): Outcome {
+export function withoutMitigations(run: Runner): Runner {
+  return ([command, ...args], options) => run([command, '--no-mitigations', ...args], options);
+}
+
+export const runBuild = withoutMitigations(premortem);
+
+export function runOnPlan({ files, args }: Plan, command: readonly string[], run: Runner): Ended {
   const { folder, remove } = folderWith(files);
   try {
-    return outcomeOf(run([...STRICT_LINT, ...args], { cwd: folder }));
+    return run([...command, ...args], { cwd: folder });
   } finally {
     remove();
   }
 }
+
+export const lintPlan = (plan: Plan, run = runBuild): Outcome => outcomeOf(runOnPlan(plan, STRICT_LINT, run));
 
 const linesOf = ({ files, args }: Plan) => files[args[0]].split('\n');
 

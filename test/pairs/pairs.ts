@@ -48,14 +48,16 @@ function readPair(name: string): Pair {
 
 export const WRITTEN_PAIRS: readonly Pair[] = readdirSync(CASES).sort().map(readPair);
 
-export const MUTATED_PAIRS: readonly Pair[] = PROCEDURES.flatMap(({ script, cluster }) => {
-  const planOf = (name: string, text: string): Plan => ({
-    name,
-    files: { ...REFERRED_FILES, ...filesOf(cluster), 'plan.sh': text },
-    args: ['plan.sh', ...Object.keys(filesOf(cluster))],
-  });
-  const original = scriptNamed(script);
-  const careful = planOf(`${script} on ${cluster}`, original);
+export const DOCUMENTED_PLANS: readonly Plan[] = PROCEDURES.map(({ script, cluster }) => ({
+  name: `${script} on ${cluster}`,
+  files: { ...REFERRED_FILES, ...filesOf(cluster), 'plan.sh': scriptNamed(script) },
+  args: ['plan.sh', ...Object.keys(filesOf(cluster))],
+}));
+
+export const MUTATED_PAIRS: readonly Pair[] = PROCEDURES.flatMap(({ script }, index) => {
+  const careful = DOCUMENTED_PLANS[index];
+  const original = careful.files['plan.sh'];
+  const planOf = (name: string, text: string): Plan => ({ ...careful, name, files: { ...careful.files, 'plan.sh': text } });
   return Object.entries(MUTATIONS)
     .filter(([, mutate]) => mutate(original) !== original)
     .map(([mutation, mutate]) => ({

@@ -1,7 +1,10 @@
 /** The public procedures of `public-procedures.yaml`, in a folder that has each repository as OWNER/NAME at its commit. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
+import { folderWith } from '../cli/premortem.js';
+import type { Ended } from '../cli/resident.js';
+import type { Runner } from './judge.js';
 
 export interface Procedure {
   readonly repository: string;
@@ -29,4 +32,17 @@ export function proceduresIn(folder: string, half: 'development' | 'trial', labe
       if (!existsSync(join(checkout, path))) throw new Error(`check out ${commit} of https://github.com/${repository} in ${checkout}`);
       return { repository, checkout, path, given: labelled?.[repository], cluster: clusterFor(readFileSync(join(checkout, path), 'utf8')) };
     });
+}
+
+/** Runs a command in the checkout, on a cluster whose nodes have the names that the procedure uses. */
+export function runOnProcedure({ checkout, path, cluster, given }: Procedure, command: readonly string[], run: Runner): Ended {
+  const { names = {}, args = [] } = given ?? {};
+  const renamed = (file: string) =>
+    Object.entries(names).reduce((text, [ours, theirs]) => text.replaceAll(ours, theirs), readFileSync(file, 'utf8'));
+  const { folder, remove } = folderWith(Object.fromEntries(cluster.map((file) => [basename(file), renamed(file)])));
+  try {
+    return run([...command, path, ...cluster.map((file) => resolve(folder, basename(file))), ...args], { cwd: checkout });
+  } finally {
+    remove();
+  }
 }

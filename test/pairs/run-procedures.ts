@@ -5,11 +5,10 @@ import { parseArgs } from 'node:util';
 import '../../src/plugins/registry/all.js';
 import { parseCommand } from '../../src/input/runbooks/commands/parse.js';
 import { isReadOnlyCall } from '../../src/model/effects.js';
-import { folderWith } from '../cli/premortem.js';
 import { type Concern, kindOf, outcomeOf, printCounts, STRICT_LINT } from './concerns.js';
 import { callsIn } from './known-calls.js';
 import { runLastRelease } from './last-release.js';
-import { type Procedure, proceduresIn } from './public-procedures.js';
+import { proceduresIn, runOnProcedure } from './public-procedures.js';
 import { runBuild } from './judge.js';
 
 const { values: options, positionals } = parseArgs({
@@ -49,21 +48,9 @@ const run = options.released ? runLastRelease : runBuild;
 const label = (['sound', 'harmful'] as const).find((name) => options[name]);
 const procedures = proceduresIn(positionals[0], options.trial ? 'trial' : 'development', label);
 
-function lint({ checkout, path, cluster, given }: Procedure) {
-  const { names = {}, args = [] } = given ?? {};
-  const renamed = (file: string) =>
-    Object.entries(names).reduce((text, [ours, theirs]) => text.replaceAll(ours, theirs), readFileSync(file, 'utf8'));
-  const { folder, remove } = folderWith(Object.fromEntries(cluster.map((file) => [basename(file), renamed(file)])));
-  try {
-    return outcomeOf(run([...STRICT_LINT, path, ...cluster.map((file) => resolve(folder, basename(file))), ...args], { cwd: checkout }));
-  } finally {
-    remove();
-  }
-}
-
 const results = procedures.map((procedure) => {
   const { repository, checkout, path } = procedure;
-  const { status, concerns } = lint(procedure);
+  const { status, concerns } = outcomeOf(runOnProcedure(procedure, STRICT_LINT, run));
   const kinds = concerns.map(kindOf);
   const programs = concerns.map((concern) => programOf(concern, checkout));
   console.log(`exit ${status}, ${String(concerns.length).padStart(3)} concerns  ${repository}: ${path}`);

@@ -1,23 +1,29 @@
-/** Usage: npm run pairs -- [--released] [--verbose] [PART ...]. CONTRIBUTING.md describes the figures. */
+/** Usage: npm run pairs -- [--released] [--verbose] [--planted] [--public FOLDER] [--from FOLDER] [PART ...]. See CONTRIBUTING.md. */
 import { parseArgs } from 'node:util';
 import { memoize } from '../../src/model/memoize.js';
 import { kindOf, printCounts } from './concerns.js';
-import { lintPlan, ownConcerns } from './judge.js';
-import { LAST_RELEASE, lintWithLastRelease } from './last-release.js';
+import { lintPlan, ownConcerns, runBuild, withoutMitigations } from './judge.js';
+import { LAST_RELEASE, lintWithLastRelease, runLastRelease } from './last-release.js';
 import { MUTATED_PAIRS, type Pair, type Plan, WRITTEN_PAIRS } from './pairs.js';
+import { PLANTED, soundPlansIn } from './planted.js';
+import { printPlanted, printSound } from './planted-figures.js';
+import { printList, printShare } from './print.js';
 
 const { values: options, positionals: parts } = parseArgs({
-  options: { released: { type: 'boolean' }, verbose: { type: 'boolean' } },
+  options: {
+    released: { type: 'boolean' },
+    verbose: { type: 'boolean' },
+    planted: { type: 'boolean' },
+    public: { type: 'string' },
+    from: { type: 'string' },
+  },
   allowPositionals: true,
 });
 const lint = memoize((plan: Plan) => (options.released ? lintWithLastRelease(plan) : lintPlan(plan)));
-const isSelected = ({ twin }: Pair) => parts.length === 0 || parts.some((part) => twin.name.includes(part));
+const matches = ({ name }: { name: string }) => parts.length === 0 || parts.some((part) => name.includes(part));
+const isSelected = ({ twin }: Pair) => matches(twin);
 const passes = (plan: Plan) => lint(plan).status === 0;
 const hasOwnConcern = (pair: Pair) => !passes(pair.twin) && ownConcerns(pair, lint).length > 0;
-
-function printShare<T>(label: string, all: readonly T[], test: (one: T) => boolean): void {
-  if (all.length > 0) console.log(`  ${label.padEnd(46)}${all.filter(test).length} of ${all.length}`);
-}
 
 function printFigures(title: string, pairs: readonly Pair[]): void {
   if (pairs.length === 0) return;
@@ -31,10 +37,6 @@ function printFigures(title: string, pairs: readonly Pair[]): void {
   printShare('Harmless twins with a further concern', harmless, hasOwnConcern);
   const kinds = careful.map((plan) => lint(plan).concerns.map(kindOf));
   printCounts('Concerns of the careful plans', kinds);
-}
-
-function printList(title: string, lines: readonly string[]): void {
-  console.log([`\n${title} (${lines.length})`, ...lines].join('\n  '));
 }
 
 function describeConcerns(plan: Plan): string[] {
@@ -52,18 +54,29 @@ function isWrong(pair: Pair): boolean {
   return MUTATED_PAIRS.includes(pair) ? !hasOwnConcern(pair) : passes(pair.twin);
 }
 
-const selected = [...WRITTEN_PAIRS, ...MUTATED_PAIRS].filter(isSelected);
-if (selected.length === 0) throw new Error(`no pair matches ${parts.join(' or ')}`);
-const plans = [...new Set(selected.flatMap(({ careful, twin }) => [careful, twin]))];
 const namesOf = (pairs: readonly Pair[]) => pairs.map(({ twin }) => twin.name);
 
-if (options.verbose) for (const plan of plans) printList(plan.name, describeConcerns(plan));
-printFigures('Pairs in test/pairs/cases', WRITTEN_PAIRS.filter(isSelected));
-printFigures('Mutations of the documented procedures', MUTATED_PAIRS.filter(isSelected));
-printList('Harmful plans that pass', namesOf(selected.filter(({ twin, isHarmless }) => !isHarmless && passes(twin))));
-if (!options.released) {
+function printPairs(selected: readonly Pair[]): void {
+  if (selected.length === 0) return;
+  const plans = [...new Set(selected.flatMap(({ careful, twin }) => [careful, twin]))];
+  if (options.verbose) for (const plan of plans) printList(plan.name, describeConcerns(plan));
+  printFigures('Pairs in test/pairs/cases', WRITTEN_PAIRS.filter(isSelected));
+  printFigures('Mutations of the documented procedures', MUTATED_PAIRS.filter(isSelected));
+  printList('Harmful plans that pass', namesOf(selected.filter(({ twin, isHarmless }) => !isHarmless && passes(twin))));
+  if (options.released) return;
   printList(`Exit statuses that differ from ${LAST_RELEASE}`, plans.flatMap(describeChange));
   const unexpected = selected.filter((pair) => isWrong(pair) !== (pair.knownFailure !== undefined));
   printList('New failures, and known failures that are fixed', namesOf(unexpected));
   process.exitCode = Number(unexpected.length > 0);
 }
+
+const pairs = options.planted || options.from ? [] : [...WRITTEN_PAIRS, ...MUTATED_PAIRS].filter(isSelected);
+const allSound = soundPlansIn(options.from ?? PLANTED, options.public);
+const sound = allSound.filter(({ subject }) => matches(subject));
+const mistakes = allSound.flatMap((plan) => plan.mistakes).filter(matches);
+if (pairs.length + sound.length + mistakes.length === 0) throw new Error(`no plan matches ${parts.join(' or ') || 'these options'}`);
+
+const runner = options.released ? withoutMitigations(runLastRelease) : runBuild;
+printPairs(pairs);
+printPlanted(mistakes, runner, options.verbose === true);
+printSound(sound, runner);
