@@ -8,6 +8,7 @@ import { withGuessCaveat } from './engine/judge/findings/guessed-outages.js';
 import { summarize, orderFindings } from './engine/judge/findings/order.js';
 import { openEditor } from './gitops/edits/editor.js';
 import type { Finding } from './model/finding.js';
+import { lazy } from './model/memoize.js';
 import type { Inventory } from './model/inventory.js';
 import type { Pair, Plan } from './model/plan.js';
 import type { Timeline } from './model/timeline.js';
@@ -18,7 +19,13 @@ import { recheckAdvice } from './advice/mitigations/recheck.js';
 import { windowProblems } from './input/load/validate/window.js';
 import { type Read, read, type ReadOptions } from './input/load/read.js';
 import { isSingleDrain, simulateWithPods, withoutLongPodList } from './engine/simulate/pods/step-pods.js';
-import { type SimulationOptions, simulationWork } from './advice/mitigations/simulate.js';
+import { type SimulationOptions, withMitigations } from './advice/mitigations/simulate.js';
+import { type Diagnosis, diagnose, needsOwnFix } from './advice/mistakes/diagnose.js';
+import { withDiagnosis } from './advice/mistakes/findings.js';
+import { EXTREME_SCENARIOS, tellingScenarios } from './advice/mistakes/scenarios.js';
+import type { Exploration } from './engine/simulate/explore/explore.js';
+import { type Simulation, simulatePlan } from './engine/simulate/simulate.js';
+import { checkStepOrder } from './input/load/validate/order.js';
 import { runToCompletion, type SimulationTask, withLikelyRun, withRunOptions } from './engine/simulate/explore/work.js';
 import type { Source } from './source/source.js';
 import { coverageOf } from './input/runbooks/plan/unrecognized.js';
@@ -38,6 +45,8 @@ export interface Options extends ReadOptions, SimulationOptions {
   readonly podLocations?: World['podLocations'];
   /** Does not ask what a declared mode or a blocked drain hides. */
   readonly skipsHiddenHarms?: true;
+  /** Finds the mistakes and the standing risks. `brief` also skips the search for mitigations if a short report would show none. */
+  readonly diagnoses?: boolean | 'brief' | undefined;
   /** False skips the second lint of each advised mitigation, so that none is verified. */
   readonly rechecks?: boolean;
   /** A clock in milliseconds: with one, `costs` says how long each rule took. It changes nothing else. */
@@ -73,9 +82,10 @@ export interface JudgedPair {
   readonly plan: Plan;
   readonly timeline: Timeline;
   readonly judged: Judgement;
+  readonly diagnosis?: Diagnosis;
 }
 
-type FollowedPair = JudgedPair & Pick<World, 'podLocations'>;
+type FollowedPair = JudgedPair & Pick<World, 'podLocations'> & { readonly exploration: Exploration };
 
 /** Applies the rules to a timeline. The findings that no rule file describes complement the outage rules, and come only with those. */
 export function judgeTimeline(rules: readonly Rule[], world: World, clock?: () => number): Judgement {
@@ -92,16 +102,47 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
-  const { podLocations, ...result } = yield* judgeWithoutGuesses(
-    { plan: options.adapt?.(written, inventory) ?? written, inventory },
-    rules,
-    options,
-  );
-  const pair = { plan: result.plan, inventory };
-  const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, { ...result, podLocations }, rules, options);
+  const followed = yield* judgeWithoutGuesses({ plan: options.adapt?.(written, inventory) ?? written, inventory }, rules, options);
+  const { podLocations: _podLocations, exploration, ...plain } = followed;
+  const pair = { plan: plain.plan, inventory };
+  const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, followed, rules, options);
+  const linted = {
+    timeline: plain.timeline,
+    findings: [...plain.judged.findings, ...(options.diagnoses ? checkStepOrder(pair.plan, inventory) : [])],
+  };
+  const diagnosis = options.diagnoses ? yield* diagnosePair(pair, linted, exploration, rules, options) : undefined;
+  const isExplained = options.diagnoses === 'brief' && !linted.findings.some((finding) => needsOwnFix(finding, linted, diagnosis!));
+  const searches = options.changes !== false && !isExplained;
+  const result = {
+    ...plain,
+    timeline: searches ? yield* withMitigations(pair, { timeline: plain.timeline, exploration }) : plain.timeline,
+  };
   const hasAdvice = options.rechecks !== false && result.timeline.counterfactuals.some(({ helps }) => helps);
   const timeline = hasAdvice ? yield* verifyAdvice(pair, result, rules, options) : result.timeline;
-  return { ...withMoreFindings(result, hidden), timeline };
+  return { ...withMoreFindings(result, hidden), timeline, ...(diagnosis && { diagnosis }) };
+}
+
+/** The variations are judged by the rules that report harms, and by those that have found something in the plan. */
+function diagnosePair(
+  pair: Pair,
+  written: Linted,
+  exploration: Exploration,
+  rules: readonly Rule[],
+  options: Options,
+): SimulationTask<Diagnosis> {
+  const { inventory } = pair;
+  const reported = new Set(written.findings.flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule)));
+  const relevant = rules.filter((rule) => reportsHarms(rule) || reported.has(rule.id) || rule.id === 'plan/gate-never-holds');
+  function* lint(plan: Plan, scenarios: Options['scenarios']): SimulationTask<Linted> {
+    const work = simulateAndJudge({ plan, inventory }, relevant, { ...options, scenarios, podLocations: undefined, answers: false });
+    const { timeline, judged } = yield* withRunOptions(work, { purpose: 'mistakes' });
+    return { timeline, findings: [...judged.findings, ...checkStepOrder(plan, inventory)] };
+  }
+  const scenarios = lazy(() => tellingScenarios(exploration, written.timeline.impacts));
+  return diagnose(pair, written, {
+    variation: (plan) => lint(plan, scenarios()),
+    other: (plan) => lint(plan, exploration.screened === undefined ? EXTREME_SCENARIOS : []),
+  });
 }
 
 export const withMoreFindings = <T extends JudgedPair>(result: T, more: readonly Finding[]): T => ({
@@ -118,7 +159,7 @@ const judgeVariation = (
   options: Options,
   podLocations?: World['podLocations'],
 ): SimulationTask<JudgedPair> =>
-  withRunOptions(simulateAndJudge(pair, rules.filter(mayCount), { ...options, podLocations, changes: false, answers: false }), {
+  withRunOptions(simulateAndJudge(pair, rules.filter(mayCount), { ...options, podLocations, answers: false }), {
     purpose: 'verification',
   });
 
@@ -166,18 +207,18 @@ function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], 
 }
 
 /** Simulates all scenarios, and follows the pods in the likely one. */
-function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Pick<World, 'timeline' | 'podLocations'>> {
-  const work = simulationWork(inventory, plan, options);
+function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Simulation & Pick<World, 'podLocations'>> {
+  const work = simulatePlan(inventory, plan, options);
   const watched =
     options.pods === false ? undefined : simulateWithPods(inventory, plan, undefined, (steps) => options.pods ?? isSingleDrain(steps));
-  const simulated = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
+  const { timeline: simulated, exploration } = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
   const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
-  return { timeline, podLocations: watched?.locations ?? options.podLocations };
+  return { timeline, exploration, podLocations: watched?.locations ?? options.podLocations };
 }
 
 function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<FollowedPair> {
   const { pods, today, clock } = options;
-  const { timeline, podLocations } = yield* simulateWithCoverage({ plan, inventory }, options);
+  const { timeline, exploration, podLocations } = yield* simulateWithCoverage({ plan, inventory }, options);
   const judged = judgeTimeline(rules, { inventory, plan, timeline, podLocations, ...(today !== undefined && { today }) }, clock);
   const findings = judged.findings.map((finding) => withConditions(finding, timeline));
   // A plan that is blocked indefinitely has no duration to compare with its window.
@@ -186,6 +227,7 @@ function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], op
   const ofPlan = [...overruns, ...gapFindings(timeline.steps)].map((finding) => ({ ...finding, ...about }));
   return {
     plan,
+    exploration,
     podLocations,
     timeline: pods ? timeline : withoutLongPodList(timeline),
     judged: { ...judged, findings: [...ofPlan, ...findings] },
@@ -205,7 +247,10 @@ export function buildReport(
   const simulatedNothing = judged.every(({ timeline }) => timeline.steps.length === 0);
   const unknown = judged.reduce((most, pair) => Math.max(most, pair.judged.unknown), 0);
   const all = [...withWorstCases(findings, pairs), ...judged.flatMap((pair) => pair.judged.findings)];
-  const scoped = all.map((finding) => asNoteUnlessReached(finding, timelines));
+  let scoped = all.map((finding) => asNoteUnlessReached(finding, timelines));
+  for (const { diagnosis, timeline } of results)
+    if (diagnosis?.attributed.length || diagnosis?.mistakes.length)
+      scoped = withDiagnosis(scoped, diagnosis, { plan: timeline.plan, cluster: timeline.cluster });
   const ordered = orderFindings(scoped, timelines);
   return {
     report: {
@@ -218,7 +263,12 @@ export function buildReport(
       invalid,
     },
     sources: withRuleSources(sources, rules, ordered),
-    simulated: judged.map(({ plan }, i) => ({ plan, inventory: pairs[i]!.inventory, written: pairs[i]!.plan })),
+    simulated: results.map(({ plan, diagnosis }, i) => ({
+      plan,
+      inventory: pairs[i]!.inventory,
+      written: pairs[i]!.plan,
+      repairs: diagnosis?.mistakes ?? [],
+    })),
     costs: totalCosts(judged.flatMap((pair) => pair.judged.costs)),
   };
 }

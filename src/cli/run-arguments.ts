@@ -1,4 +1,5 @@
 /** The arguments of a run, for the commands that its report suggests. */
+import { existsSync } from 'node:fs';
 import type { Finding } from '../model/finding.js';
 import type { Report } from '../model/report.js';
 import { shellWord } from '../model/shell-words.js';
@@ -8,6 +9,10 @@ import { COMMANDS } from './commands.js';
 
 /** The options that only decide how and where a result is printed or written. */
 const OF_OUTPUT = ['format', 'output', 'color', 'quiet', 'verbose', 'stats', 'shard', 'no-mitigations', 'write', 'emit'];
+
+const OF_PLAN = ['run', 'drill', 'var', 'inventory', 'changed-since'];
+/** More files of a cluster would make a command unreadable, so it then has the paths of the run. */
+const MAX_FILES = 6;
 
 /** Those options of the run that a command takes, as shell words. */
 function optionWords(command: string, values: Values, leftOut: readonly string[]): string[] {
@@ -27,11 +32,14 @@ function optionWords(command: string, values: Values, leftOut: readonly string[]
 /** Gives a command, which is a name and its own arguments, the paths and options of the run. `leftOut` are names of options. */
 export const runArguments =
   (paths: readonly string[], values: Values, leftOut: readonly string[] = []) =>
-  (command: string): string => {
+  (command: string, clusterFiles?: readonly string[]): string => {
+    const isOfCluster = clusterFiles !== undefined && clusterFiles.length <= MAX_FILES;
+    const own = isOfCluster ? clusterFiles.filter((file) => existsSync(file)) : paths;
     // The current folder is the default.
-    const files = (paths.join() === '.' ? [] : paths).map((path) => shellWord(/^-./.test(path) ? `./${path}` : path));
-    const args = values.args ? ['--', ...values.args.map(shellWord)] : [];
-    return withoutSecrets([command, ...files, ...optionWords(command, values, leftOut), ...args].join(' '));
+    const files = (own.join() === '.' ? [] : own).map((path) => shellWord(/^-./.test(path) ? `./${path}` : path));
+    const args = values.args && !isOfCluster ? ['--', ...values.args.map(shellWord)] : [];
+    const options = optionWords(command, values, isOfCluster ? [...leftOut, ...OF_PLAN] : leftOut);
+    return withoutSecrets([command, ...files, ...options, ...args].join(' '));
   };
 
 /** The call that settles a question has its own files and variables, and gets the other options of the run. */

@@ -20,6 +20,7 @@ export const EFFECT_TAGS = [
   'restarts-networkd',
   'flushes-firewall',
   'deletes-conntrack-entries',
+  'resets-helm-values',
   'disables-swap-at-boot',
   'stops-automatic-upgrades',
   'pauses-scale-down',
@@ -249,6 +250,12 @@ type WithEffects = Pick<ActionStep, 'effects'>;
 
 export const callsOf = ({ effects }: WithEffects): readonly Call[] => effects?.calls ?? [];
 const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean => callsOf(step).length > 0 && callsOf(step).every(test);
+
+/** Whether nothing is known about a program that a step runs. */
+export const runsUnknownProgram = (step: ActionStep): boolean =>
+  step.action === 'run' &&
+  step.affects === undefined &&
+  callsOf(step).some(({ effect, footprint, description }) => effect.kind === 'unknown' && !footprint && !description);
 
 export function isReadOnlyCall({ effect }: Pick<Call, 'effect'>): boolean {
   if (effect.kind === 'cluster-step' || effect.kind === 'host-step') return effect.document.action === 'gate';

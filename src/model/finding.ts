@@ -1,5 +1,6 @@
 import type { Concern } from './concern.js';
 import type { AcceptedBy, Harm } from './decision.js';
+import type { Attribution, Mistake } from './mistake.js';
 import type { Place } from './place.js';
 import type { GuessSummary } from './reading.js';
 import type { Impact, ImpactKind } from './timeline.js';
@@ -42,8 +43,10 @@ export const SEVERITY_RANK: Readonly<Record<Severity, number>> = { info: 1, warn
 export const isMoreSevere = (one: Severity, other: Severity): boolean => SEVERITY_RANK[one] > SEVERITY_RANK[other];
 
 /** Whether a finding counts by itself, as for the exit status: it repeats no other, and is more severe than all that it causes. */
-export const isCountedSeparately = ({ severity, causeOf = [], sameCauseAs }: Finding, findings: readonly Finding[]): boolean =>
-  sameCauseAs === undefined && causeOf.every((index) => findings[index] === undefined || isMoreSevere(severity, findings[index].severity));
+export const isCountedSeparately = ({ severity, causeOf = [], sameCauseAs, mistake }: Finding, findings: readonly Finding[]): boolean =>
+  sameCauseAs === undefined &&
+  !mistake?.isDerived &&
+  causeOf.every((index) => findings[index] === undefined || isMoreSevere(severity, findings[index].severity));
 
 /** The rule of the faults that precede a plan. */
 export const ALREADY_BROKEN = 'cluster/already-broken';
@@ -108,6 +111,10 @@ export interface Finding {
   readonly fixFirst?: true;
   /** The indices, in the sorted list, of the outages that it causes. Set when the report is built. */
   readonly causeOf?: readonly number[];
+  /** Set if it names a line to change. */
+  readonly mistake?: Mistake;
+  /** The mistakes and standing risks behind its harms. */
+  readonly attributions?: readonly Attribution[];
   /** The index of the finding that stands for it in reports, because one step causes both. Set when the report is built. */
   readonly sameCauseAs?: number;
   /** The messages of the findings that it stands for. */

@@ -10,6 +10,7 @@ import {
 } from './finding.js';
 import type { Description } from './rule-description.js';
 import { MANIFEST_RULES } from './manifest-rules.js';
+import { MISTAKE_RULES } from './mistake-rules.js';
 
 const rule = (id: string, grade: string, meaning: Meaning, what: string, why: string, fix: string): Description => ({
   id,
@@ -26,6 +27,7 @@ const rule = (id: string, grade: string, meaning: Meaning, what: string, why: st
 /** Descriptions of the findings that readers and the policy produce, for `explain` and `rules`. */
 export const INPUT_RULES: readonly Description[] = [
   ...MANIFEST_RULES,
+  ...MISTAKE_RULES,
   rule(
     ALREADY_BROKEN,
     'info',

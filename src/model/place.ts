@@ -52,6 +52,8 @@ export function samePlace(a: Place, b: Place): boolean {
   return a.file === b.file && a.pointer === b.pointer;
 }
 
+export const placeKey = ({ file, pointer }: Place): string => `${file}\n${pointer}`;
+
 /** One token of a JSON Pointer, escaped (RFC 6901, section 3). */
 export function token(key: string | number): string {
   const text = String(key);

@@ -4,6 +4,7 @@ import type { Range } from './duration.js';
 import type { CommandEffects } from './effects.js';
 import type { Inventory } from './inventory.js';
 import { memoize } from './memoize.js';
+import type { Outline } from './outline.js';
 import type { Located, Place } from './place.js';
 import type { Recovery } from './recovery.js';
 import type { NodeTemplate, PoolRollout, RolloutSettings } from './rollout.js';
@@ -313,6 +314,8 @@ export interface Plan extends Located {
   /** Its script exits before its last steps, which an error reports. */
   readonly endsEarly?: true;
   readonly recoveries?: readonly Recovery[];
+  /** Only a runbook has one. */
+  readonly outline?: Outline;
 }
 
 /**

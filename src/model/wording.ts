@@ -47,3 +47,6 @@ export const withSimilar = (first: Worded, others: number): Required<Worded> =>
 
 /** The identity of the reason why a plan is stuck. */
 export const reasonIdentity = ({ why, identity }: { readonly why: string; readonly identity?: string }): string => identity ?? why;
+
+/** A clause without the explanation that follows its colon or stands in its parentheses. */
+export const briefClause = (text: string): string => text.split(': ', 1)[0]!.replaceAll(/ \([^()]*\)/g, '');

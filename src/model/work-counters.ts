@@ -2,7 +2,7 @@
 import { cached } from './memoize.js';
 
 /** Why a scenario is simulated. */
-export type RunPurpose = 'scenarios' | 'pods' | 'mitigations' | 'verification';
+export type RunPurpose = 'scenarios' | 'pods' | 'mistakes' | 'mitigations' | 'verification';
 
 type Counter = `runs for ${RunPurpose}` | 'events' | 'pods set up' | 'rule evaluations';
 

@@ -1,5 +1,5 @@
 import type { Checked } from '../engine/judge/checked.js';
-import { buildReport, readInputs } from '../check.js';
+import { buildReport, type Options, readInputs } from '../check.js';
 import type { Rule, RuleProblem } from '../engine/judge/rule/rule.js';
 import type { Touched } from '../engine/policy/outcome.js';
 import type { Pair } from '../model/plan.js';
@@ -68,6 +68,7 @@ export interface AnalysisHooks {
   readonly parse?: Parser;
   /** False skips the simulation of fixes, which is most of the work. */
   readonly mitigations?: boolean;
+  readonly diagnoses?: Options['diagnoses'];
   /** Called with the files that were read, before anything is simulated. */
   readonly onFilesRead?: (parsed: readonly Parsed[], configuration: Configuration) => void;
   /** False also reports the findings that baselines accept. */
@@ -99,6 +100,7 @@ export async function analyzeProject(
   progress.stage('simulating');
   const checkOptions = {
     changes: hooks.mitigations ?? true,
+    diagnoses: hooks.diagnoses,
     seed: options.seed,
     today: project.options.today,
     inventory: inputs.inventory,
@@ -117,7 +119,8 @@ export async function analyzeProject(
     hasSeveralClusters: read.inventories.length > 1,
   });
 
-  const judgeAgain = (pairs: readonly Pair[]) => judgePairs(pairs, selection, { ...checkOptions, changes: false }, progress);
+  const judgeAgain = (pairs: readonly Pair[]) =>
+    judgePairs(pairs, selection, { ...checkOptions, changes: false, diagnoses: false }, progress);
   const change =
     options.changedSince === undefined
       ? undefined

@@ -36,10 +36,10 @@ export async function lintProject(
   paths: readonly string[],
   options: RunOptions,
   progress: Progress,
-  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations'> = {},
+  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses'> = {},
 ): Promise<LintedProject> {
   const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options, progress) : undefined;
-  const analysis = await analyzeProject(paths, options, progress, { ...hooks, desired });
+  const analysis = await analyzeProject(paths, options, progress, { diagnoses: true, ...hooks, desired });
   const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired });
   const whole = withScope(checked, options, desired?.hasObjects ?? false);
   const settings = {

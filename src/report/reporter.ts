@@ -21,13 +21,13 @@ export interface Sources {
   readonly repairs?: (plan: string, cluster: string, change: string) => readonly Replacement[];
   /** Where to show a finding in a pull request: on a changed line if possible. Defaults to its primary location. */
   readonly spot?: (evidence: Finding['evidence']) => Location;
-  /** A command of premortem, such as `fix`, with the arguments that make it read the same input. */
-  readonly withArguments?: (command: string) => string;
+  /** A command of premortem, such as `fix`, with the arguments that make it read the same input, or else the cluster in these files. */
+  readonly withArguments?: (command: string, clusterFiles?: readonly string[]) => string;
 }
 
 /** A command to suggest, which acts on what was reported. */
-export function suggestedCommand(command: string, { withArguments, mask }: Sources): string {
-  const whole = withArguments?.(command) ?? command;
+export function suggestedCommand(command: string, { withArguments, mask }: Sources, clusterFiles?: readonly string[]): string {
+  const whole = withArguments?.(command, clusterFiles) ?? command;
   return `premortem ${mask?.(whole) ?? whole}`;
 }
 

@@ -20,7 +20,7 @@ import type { ReviewHost } from './host.js';
 import { itemsOf } from './list.js';
 import { spokenTimeline } from './linear.js';
 import { markdownOf } from './markdown.js';
-import { shownDiff } from './shown-diff.js';
+import { shownDiff } from '../report/text/shown-diff.js';
 import { finishPendingWork } from './pending-work.js';
 import { perform } from './perform.js';
 import { savingAnswers } from './guesses.js';

@@ -2,12 +2,12 @@
 export const RULES_BY_KIND = {
   'no-drain': ['plan/no-drain'],
   'failure-ignored': ['drain/failure-ignored'],
-  'drain-flags': ['drain/refused', 'drain/ignores-budgets'],
+  'drain-flags': ['drain/refused', 'drain/ignores-budgets', 'drain/grace-cut-short'],
   'no-wait': ['plan/no-wait'],
   'wrong-wait': ['plan/wrong-wait'],
   'too-many': ['plan/too-many-at-once'],
-  'wrong-order': ['plan/wrong-order'],
-  'not-undone': ['plan/left-cordoned', 'plan/left-offline', 'plan/left-stopped', 'plan/left-down', 'plan/uncordoned-too-late'],
+  'wrong-order': ['plan/wrong-order', 'plan/uncordoned-too-early'],
+  'not-undone': ['plan/not-undone'],
 };
 
 export type Kind = keyof typeof RULES_BY_KIND;

@@ -50,13 +50,24 @@ export function touchesControlPlane({ inventory, steps }: MitigationContext, ste
 export const recoveryGatesOf = (context: MitigationContext, step: ActionStep): Gate[] =>
   touchesControlPlane(context, step) ? ['node-ready', 'etcd-healthy'] : ['node-ready'];
 
+/** A Node is still Ready right after a reboot command returns, so the wait for its new boot ID comes first. */
+export function awaitingReboot(step: ActionStep): ActionStep {
+  if (step.action !== 'reboot' || !(step.async || step.unawaited)) return step;
+  const gates = step.gates.includes('node-rebooted') ? step.gates : ['node-rebooted' as const, ...step.gates];
+  return withGates({ ...step, gates }, ['node-ready']);
+}
+
+/** Puts steps around an action. If the action has batches, that takes a loop. */
+export function inLoopOfItsOwn(step: ActionStep, around: (own: ActionStep) => Step[]): Step[] {
+  const { nodes, batch, ...rest } = step;
+  if (nodes === undefined || batch === undefined) return around(step);
+  return [{ kind: 'each', id: `drained-${step.id}`, at: step.at, gates: [], nodes, batch, steps: around(rest) }];
+}
+
 /** Makes the plan wait until what a step stops is back. */
 export function withRecoveryGates(context: MitigationContext, step: ActionStep): ActionStep {
   if (!(RETURNING.has(step.action) || step.action === 'start') || step.operation === 'stop' || step.unwritten) return step;
-  const gated = withGates(step, recoveryGatesOf(context, step));
-  // A Node is still Ready right after a reboot command returns.
-  const returnsAtOnce = step.action === 'reboot' && (step.async || step.unawaited) && !step.gates.includes('node-rebooted');
-  return returnsAtOnce ? { ...gated, gates: ['node-rebooted', ...gated.gates] } : gated;
+  return withGates(awaitingReboot(step), recoveryGatesOf(context, step));
 }
 
 /** Adds a gate. After a command that returns at once, it could pass before the host goes down, so the recovery is awaited first. */

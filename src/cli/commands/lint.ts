@@ -25,6 +25,7 @@ export async function run(paths: readonly string[], values: Values): Promise<num
   const result = await lintProject(paths, optionsOf(values), progress, {
     // The concise format has no room for mitigations.
     mitigations: !values['no-mitigations'] && targets.some(({ format }) => format !== 'concise'),
+    diagnoses: !values.verbose && targets.every(({ format = 'pretty' }) => format === 'pretty') && !values.shard ? 'brief' : true,
     onFilesRead(parsed, config) {
       for (const { output } of targets) refuseOverwriting(output, inputPaths(parsed, config));
     },

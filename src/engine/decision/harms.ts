@@ -9,6 +9,7 @@ import { headlineLength, longestOutage } from '../../model/impacts/intervals.js'
 import { KINDS, kindHas } from '../../model/impacts/kinds.js';
 import { isBrief, isRisk } from '../../model/impacts/severity.js';
 import { memoize } from '../../model/memoize.js';
+import { isDerived } from '../../model/mistake.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import type { Allowance } from '../../model/toleration.js';
 import { identityText } from '../../model/wording.js';
@@ -182,7 +183,7 @@ export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline
     const noticed = impacts.map((index) => timeline.impacts[index]!).filter(({ covered, from }) => !covered && isWithin(from));
     return [...groupBy(noticed, ({ target }) => target).values()].map((own) => harmOfImpacts(own, severity, timeline));
   }
-  if (severity === 'info' || (severity === 'warning' && /^(?:input|suppression)\//.test(rule))) return [];
+  if (severity === 'info' || isDerived(finding) || (severity === 'warning' && /^(?:input|suppression)\//.test(rule))) return [];
   const from = timeline.steps.find(({ id }) => steps?.includes(id))?.from ?? 0;
   const harm = plainHarm(severity === 'error' ? 'blocked' : 'safe', 'rule', rule, message, from);
   return isWithin(from) ? [{ ...harm, identity: identityOfFinding(finding) }] : [];

@@ -4,6 +4,7 @@ import { counts } from '../../model/decision.js';
 import { type Doubt, isGeneral } from '../../model/doubt.js';
 import { type Finding, type Meaning, UNREADABLE_RULES, VERSION_DATA, isLoweredToNote } from '../../model/finding.js';
 import { INPUT_RULES } from '../../model/input-rules.js';
+import { isDerived } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type VerdictCode, CLEAN } from '../../model/verdict.js';
 import { harmsAfterPolicy } from './decide.js';
@@ -29,6 +30,7 @@ export const isUnreadable = (finding: Finding): boolean => isOwnError(finding) &
 /** The verdict that a finding gives on its own. Only the plans of `timelines` can reach a doubt. */
 export function verdictCodeOf(finding: Finding, timelines: readonly Timeline[]): VerdictCode {
   const { rule, severity, doubt, conditions } = finding;
+  if (isDerived(finding)) return CLEAN;
   if (isUnreadable(finding)) return 'no-verdict';
   if (isOwnError(finding) && !doubt) return 'do-not-start';
   if (conditions) return severity === 'info' ? CLEAN : 'start-only-if';

@@ -43,7 +43,7 @@ export function decideOrder({
   const isRefusedLoss = ({ result }: Harm): boolean => result === 'data loss' && failOn !== 'never';
   const failures = worstFirst([...errors, ...(failOn === 'review-first' ? others : others.filter(isRefusedLoss))]);
   const refused = new Set(parts.flatMap(({ grounds }) => grounds['do-not-start'] ?? []));
-  const refusals = failures.filter((harm) => isRefusedLoss(harm) || refused.has(harm.message));
+  const refusals = failures.filter((harm) => isRefusedLoss(harm) || refused.has(reasonOfHarm('do-not-start', harm).text));
   const reasons = [
     ...refusals.map((harm) => reasonOfHarm('do-not-start', harm)),
     ...distinct.filter(counts).map((harm) => reasonOfHarm(harm.result === 'unknown' ? 'incomplete' : 'review-first', harm)),

@@ -10,6 +10,8 @@ export interface Reason {
   readonly code: VerdictCode;
   readonly text: string;
   readonly tier: (typeof TIERS)[number];
+  /** The clause with the mistake or question behind it, for the first reason of a verdict. */
+  readonly lead?: string;
   readonly harm?: Harm;
   readonly finding?: Finding;
 }
@@ -41,7 +43,14 @@ function tierOf(harm: Harm): Reason['tier'] {
   return isWidelyFelt(audienceRankOf(harm)) && lengthOf(harm) >= LONG_OUTAGE ? 'long and wide outage' : 'outage';
 }
 
-export const reasonOfHarm = (code: VerdictCode, harm: Harm): Reason => ({ code, text: harm.message, tier: tierOf(harm), harm });
+/** The message of a drain that does not finish is its cause, which may be a plain fact of the input. */
+function clauseOf({ kind, result, isPossible, message }: Harm): string {
+  if (result !== 'blocked' || (kind !== 'drain-failed' && kind !== 'drain-blocked')) return message;
+  const [certain, possible] = kind === 'drain-failed' ? ['fails', 'may fail'] : ['is blocked', 'may be blocked'];
+  return `the drain ${isPossible ? possible : certain}: ${message.replace(/^possibly, /, '')}`;
+}
+
+export const reasonOfHarm = (code: VerdictCode, harm: Harm): Reason => ({ code, text: clauseOf(harm), tier: tierOf(harm), harm });
 
 export const reasonAboutInput = (code: VerdictCode, text: string): Reason => ({ code, text, tier: 'input' });
 
@@ -62,8 +71,16 @@ export function compareReasons(a: Reason, b: Reason): number {
   return byAudience || Number(a.harm.isPossible) - Number(b.harm.isPossible) || lengthOf(b.harm) - lengthOf(a.harm);
 }
 
+/** A mistake comes first, unless the cluster is broken or data is certainly lost for another reason. */
+function clausesOf(sorted: readonly Reason[]): string[] {
+  const isUrgent = ({ tier }: Reason): boolean => tier === 'already broken' || tier === 'certain loss';
+  const first = sorted.find((reason) => reason.lead !== undefined || isUrgent(reason));
+  const others = sorted.filter((reason) => reason !== first).map(({ text }) => text);
+  return first ? [first.lead ?? first.text, ...others] : others;
+}
+
 /** The clauses for each verdict, with the worst concern first. */
 export function groundsOf(reasons: readonly Reason[]): Grounds {
   const byCode = groupBy(reasons.toSorted(compareReasons), ({ code }) => code);
-  return Object.fromEntries([...byCode].map(([code, own]) => [code, own.map(({ text }) => text)]));
+  return Object.fromEntries([...byCode].map(([code, own]) => [code, clausesOf(own)]));
 }

@@ -8,6 +8,7 @@ import { isInvalid, type Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type AcceptedRisk, type Verdict, type Grounds, type VerdictCode, VERDICT_CODES, CLEAN } from '../../model/verdict.js';
 import { acceptedRisks } from './accepted-risks.js';
+import { withCauses } from './consequences.js';
 import { type Findings, decide, harmsAfterPolicy } from './decide.js';
 import { isAbout, timelinesOf } from './doubt-scope.js';
 import { verdictCodeOf, isUnreadable, assumeHarm } from './meaning.js';
@@ -64,7 +65,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
     ...reasonsOf('review-first', harmful, timeline),
     ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
   ];
-  return { open, accepted: acceptedRisks(own, [timeline]) };
+  return { open: withCauses(open, own.findings, timeline), accepted: acceptedRisks(own, [timeline]) };
 }
 
 export function concernsWithoutPlan(report: Judged): Concerns {

@@ -1,6 +1,7 @@
 import type { Cost } from './judge.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
+import type { Repair } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import type { Source } from '../../source/source.js';
 
@@ -11,5 +12,10 @@ export interface Checked {
   /** The cost of each rule, over all plans and clusters. */
   readonly costs: readonly Cost[];
   /** The plan and inventory of each timeline. `written` is the plan before `adapt`. */
-  readonly simulated: readonly { readonly plan: Plan; readonly inventory: Inventory; readonly written: Plan }[];
+  readonly simulated: readonly {
+    readonly plan: Plan;
+    readonly inventory: Inventory;
+    readonly written: Plan;
+    readonly repairs: readonly Repair[];
+  }[];
 }

@@ -23,6 +23,7 @@ import { withConcerns } from './concerns.js';
 import { withDoubtId, raiseDoubt } from './doubts.js';
 import type { FindingOrigin } from './finding-id.js';
 import type { MaskedLines } from './masked-lines.js';
+import { settleMistakes } from './mistakes.js';
 import { nameUnlessBeside, type PlanRef, scopeOf, type Site } from './scope.js';
 import { lockOf, isLocked, configuredSeverity } from './rule-settings.js';
 import type { Configuration, Baselines, Settings } from './settings.js';
@@ -113,7 +114,7 @@ export function applyPolicy(report: Judged, problems: readonly Finding[], policy
 
   const ofEntries = [...ignoreProblems(entries, ignored.matches, today, isFullyChecked), ...(recorded?.problems ?? [])];
   return {
-    findings: orderFindings([...baselined.findings, ...ofEntries], timelines),
+    findings: orderFindings([...settleMistakes(baselined.findings), ...ofEntries], timelines),
     suppressed: sortSuppressed([...rest.suppressed, ...baselined.suppressed]),
   };
 }

@@ -2,6 +2,7 @@
 import { isOpaque } from '../../model/effects.js';
 import type { Finding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
+import { isDerived } from '../../model/mistake.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -49,6 +50,7 @@ export function decideRun(report: Report, settings: ExitSettings): RunOutcome {
 
 /** Whether one finding fails a run. The searches of `fix` and `waves` ask this for each plan that they try. */
 export function reachesThreshold(finding: Finding, timelines: readonly Timeline[], settings: ExitSettings): boolean {
+  if (isDerived(finding)) return false;
   const thresholds = thresholdsOf(finding, settings.thresholdsAt);
   if (needsCleanVerdict(finding, timelines, settings.thresholdsAt) && verdictCodeOf(finding, timelines) !== CLEAN) return true;
   return isIntroduced(finding, settings) && thresholds.some((threshold) => isAtLeast(finding.severity, threshold));

@@ -16,6 +16,7 @@ import { leafExecutions, executionsOf } from './plan/executions.js';
 import { analyzeSensitivity } from './results/sensitivity.js';
 import { describeAppliedDefaults, describePremises } from './results/premises.js';
 import { describeVariedFacts } from './results/varied-facts.js';
+import { LIKELY_SCENARIO, type Scenario } from './engine/choices.js';
 import type { Run } from './engine/run.js';
 import { isWorthScreening, screenScenarios } from './explore/screening.js';
 import { type BisectedExploration, bisectTimeRanges } from './explore/bisect.js';
@@ -43,6 +44,8 @@ export interface SimulationOptions {
   readonly runs?: number | undefined;
   /** Chooses the sample if not all scenarios are simulated. */
   readonly seed?: number | undefined;
+  /** Simulates only the likely scenario and these. */
+  readonly scenarios?: readonly Scenario[] | undefined;
   /** Also computes what `simulate` prints: one more fault, safe waits, where to stop. This takes many more runs. */
   readonly answers?: boolean | undefined;
 }
@@ -60,16 +63,17 @@ export interface Simulation {
 export function* simulatePlan(
   inventory: Inventory,
   plan: Plan,
-  { runs: maxRuns, answers, seed }: SimulationOptions = {},
+  { runs: maxRuns, answers, seed, scenarios }: SimulationOptions = {},
 ): SimulationTask<Simulation> {
   const population = buildPopulation(inventory, plan);
   // Bisecting durations and searching around the worst case may each add a quarter, and an explicit limit includes them.
   const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan) : Math.max(1, Math.floor((maxRuns * 2) / 3));
   const screened =
-    maxRuns === undefined && isWorthScreening(population, plan)
+    maxRuns === undefined && !scenarios && isWorthScreening(population, plan)
       ? yield* screenScenarios(searchScenarios(inventory, plan, limit, { seed, always: 'factorised' }), inventory, plan, limit)
       : undefined;
-  const exploration = screened ?? (yield* searchScenarios(inventory, plan, limit, { seed }));
+  const exploration =
+    screened ?? (yield* scenarios ? replayScenarios(inventory, plan, scenarios) : searchScenarios(inventory, plan, limit, { seed }));
   const { likely, runs } = exploration;
   const byLane = impactsByLane(exploration, population.total);
   // Evicting the pods of a failed node is how the cluster recovers.
@@ -126,6 +130,13 @@ export function* simulatePlan(
 function* searchScenarios(inventory: Inventory, plan: Plan, limit: number, options: ExploreOptions): SimulationTask<BisectedExploration> {
   const explored = yield* bisectTimeRanges(yield* explore(inventory, plan, limit, options), inventory, plan, limit);
   return yield* searchAroundWorst(explored, inventory, plan, limit);
+}
+
+function* replayScenarios(inventory: Inventory, plan: Plan, scenarios: readonly Scenario[]): SimulationTask<BisectedExploration> {
+  const runs = yield [...new Set([LIKELY_SCENARIO, ...scenarios])].map((scenario) => ({ inventory, plan, scenario }));
+  const uncertainties = new Map(runs.flatMap(({ asked }) => asked.map((one) => [one.key, one] as const)));
+  const unexplored = { exhaustive: false, factorised: false, covers: () => false, depends: () => undefined, ranges: 0, turned: false };
+  return { likely: runs[0]!, runs, uncertainties, ...unexplored };
 }
 
 function withSimulatedChecks(inventory: Inventory, entry: TimelineStep): TimelineStep {

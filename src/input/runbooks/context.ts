@@ -54,6 +54,7 @@ export function createContext(
     aliases: given.aliases ?? new Map(),
     trace: given.trace,
     invocations: given.invocations ?? [],
+    loops: [],
     problems,
     guesses,
     skipped,

@@ -11,6 +11,7 @@ import { type PlanSource, withWorkContent } from './content/work-content.js';
 import { readPlan } from './plan/plan.js';
 import { runbookSteps } from './interpret.js';
 import { planName, type Runbook } from './open.js';
+import { outlineOf } from './outline.js';
 import { asksOf, placeAt, problemFinding, unresolvedFindings } from './problems.js';
 import { unconfirmedFindings } from './readings/guesses.js';
 import { recoveriesOf, type WrittenRecovery } from './recovery/plans.js';
@@ -46,7 +47,8 @@ function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
 
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
-    const { steps, problems, reading, invocations } = runbookSteps(parsed, runbook, inventory);
+    const interpreted = runbookSteps(parsed, runbook, inventory);
+    const { steps, problems, reading, invocations } = interpreted;
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
     const about = { plan: planName(parsed.file), cluster: inventory.name };
     const unconfirmed = unconfirmedFindings(reading.guesses, problems);
@@ -58,7 +60,9 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       reading,
       invocations,
       recoveries: recoveriesOf(problems, parsed, inventory),
-      ...(plan && { plan: { ...plan, ...(isProse && { isProse }), ...(endsEarly && { endsEarly }) } }),
+      ...(plan && {
+        plan: { ...plan, outline: outlineOf(plan, found, interpreted), ...(isProse && { isProse }), ...(endsEarly && { endsEarly }) },
+      }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
     };
   } catch (error) {

@@ -20,7 +20,15 @@ import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
 import { lineStatuses } from './readings/lines.js';
-import { type RunbookContext, RunbookError, type RunbookGuess, type RunbookProblem, type RunbookStep, type Invocation } from './runbook.js';
+import {
+  type RunbookContext,
+  RunbookError,
+  type RunbookGuess,
+  type RunbookLoop,
+  type RunbookProblem,
+  type RunbookStep,
+  type Invocation,
+} from './runbook.js';
 import { simplify } from './simplify.js';
 import { changesNothing, idleProblem, isOwnPurpose, unjudgedTexts } from './idle.js';
 
@@ -29,6 +37,7 @@ export interface Interpreted {
   readonly problems: readonly RunbookProblem[];
   readonly reading: RunbookReading;
   readonly invocations: readonly Invocation[];
+  readonly loops: readonly RunbookLoop[];
 }
 
 /** The limit for a reading that only looks for more missing variables. */
@@ -121,6 +130,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       problems: withConditionDoubts(problems, leaves),
       reading,
       invocations: context.invocations,
+      loops: context.loops,
     };
   } catch (error) {
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;

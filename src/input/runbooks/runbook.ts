@@ -149,6 +149,8 @@ export interface Invocation {
   readonly directory?: string;
   /** A shell command, its input, and the files that the script has written so far. */
   readonly shell?: { readonly command: SimpleCommand; readonly input: string | undefined; readonly written: ReadonlyMap<string, string> };
+  /** The module of a task. */
+  readonly module?: string;
   /** The path that it copies a file to. */
   readonly destination?: string | undefined;
   /** The values of the variables that a template refers to. */
@@ -157,7 +159,17 @@ export interface Invocation {
   readonly batch?: { readonly size: number; readonly drain: FileSpan | undefined };
 }
 
+/** A loop or a play, with the steps of all its iterations. */
+export interface RunbookLoop {
+  readonly at: FileSpan;
+  /** Where its batch size is written. */
+  readonly batchAt?: FileSpan;
+  readonly steps: readonly RunbookStep[];
+}
+
 export interface RunbookContext {
+  /** Readers add each loop and play, so that a finding can point at its hosts. */
+  readonly loops: RunbookLoop[];
   /** Readers add each command and task, so that an acceptance can be bound to what is really run. */
   readonly invocations: Invocation[];
   /** Set while a translation of the runbook is checked. */

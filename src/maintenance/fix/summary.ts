@@ -15,7 +15,7 @@ import { unconfirmedGuesses } from '../../report/sections/coverage.js';
 import { plural } from '../../model/list.js';
 import { collectAdvice } from '../../report/sections/missing-facts.js';
 import { wrap } from '../../report/text/wrap.js';
-import { shownDiff } from '../../review/shown-diff.js';
+import { shownDiff } from '../../report/text/shown-diff.js';
 import type { Emitted } from './emit.js';
 import { type Sources, suggestedCommand } from '../../report/reporter.js';
 import type { ProjectFix } from './fix.js';

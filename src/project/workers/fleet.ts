@@ -18,7 +18,7 @@ const AHEAD = 2;
 
 /** What a worker needs before its first pair: the rule folders and options. */
 export interface FleetTask extends Omit<RuleSelection, 'rules'> {
-  readonly options: Pick<Options, 'today' | 'seed' | 'changes'>;
+  readonly options: Pick<Options, 'today' | 'seed' | 'changes' | 'diagnoses'>;
 }
 
 export interface FleetPair {
@@ -56,7 +56,11 @@ export async function judgePairs(
     return judged;
   }
   const results: JudgedPair[] = [];
-  const task: FleetTask = { folders, only, options: { today: options.today, seed: options.seed, changes: options.changes } };
+  const task: FleetTask = {
+    folders,
+    only,
+    options: { today: options.today, seed: options.seed, changes: options.changes, diagnoses: options.diagnoses },
+  };
   const workers = Array.from({ length: Math.min(threads(), Math.floor(pairs.length / 2)) }, () => startThread(chunk, task));
   try {
     let [next, done] = [0, 0];

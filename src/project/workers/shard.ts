@@ -78,6 +78,8 @@ export function selectShard(allInputs: Read, shard: Shard): ShardSelection {
   };
 }
 
+const commandKey = (command: string, clusterFiles: readonly string[] = []): string => [command, ...clusterFiles].join('\0');
+
 const keyOf = ({ file, pointer, key }: Place): string => JSON.stringify([file, pointer, ...(key ? [true] : [])]);
 
 const spotKey = (evidence: Finding['evidence']): string => fnv1a(evidence.map(({ place }) => keyOf(place)).join());
@@ -116,9 +118,9 @@ export async function serializePartial(result: Omit<Analysis, keyof MaskedLint> 
   const spots = new Map<string, Location>();
   const commands = new Map<string, string>();
   const recording: Sources = {
-    withArguments(command) {
-      const whole = sources.withArguments?.(command) ?? command;
-      return cached(commands, command, () => sources.mask?.(whole) ?? whole);
+    withArguments(command, clusterFiles) {
+      const whole = sources.withArguments?.(command, clusterFiles) ?? command;
+      return cached(commands, commandKey(command, clusterFiles), () => sources.mask?.(whole) ?? whole);
     },
     locate(place) {
       const at = sources.locate(place);
@@ -217,7 +219,8 @@ export function partialSources(partials: readonly PartialReport[]): Sources {
   };
   return {
     locate,
-    withArguments: (command) => findResult(partials, ({ commands }) => commands?.[command]) ?? command,
+    withArguments: (command, clusterFiles) =>
+      findResult(partials, ({ commands }) => commands?.[commandKey(command, clusterFiles)]) ?? command,
     ...(partials.some(({ spots }) => spots !== undefined) && {
       spot: (evidence) => {
         const key = spotKey(evidence);

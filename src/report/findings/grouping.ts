@@ -1,6 +1,7 @@
 import { ALREADY_BROKEN, type Finding, isCountedSeparately, isMoreSevere, SEVERITIES } from '../../model/finding.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { leadImpacts } from './description.js';
+import { isDerived } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import type { Suppressed } from '../../model/suppression.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -25,7 +26,7 @@ export interface Group {
 }
 
 /**
- * Groups findings by plan and cluster, in the report's order. A cause appears only inside its outages. Findings without a plan come last.
+ * Groups findings by plan and cluster, in the report's order. A cause appears only inside its outages, and `arrange` adds the mistakes. Findings without a plan come last.
  */
 export function groupsOf(report: Report): Group[] {
   const { findings, timelines } = report;
@@ -35,7 +36,7 @@ export function groupsOf(report: Report): Group[] {
     timelines.length === 1 ? timelines[0] : timelines.find((timeline) => belongs(finding, timeline));
   // Look up each finding's timeline only once: a fleet has thousands of both.
   const standalone = findings.flatMap((finding, index) =>
-    inside.has(index) || finding.sameCauseAs !== undefined ? [] : { finding, index },
+    inside.has(index) || finding.sameCauseAs !== undefined || isDerived(finding) ? [] : { finding, index },
   );
   const outside = groupBy(standalone, ({ finding }) => home(finding));
   const groupOf = (timeline: Timeline | undefined): Group => {
@@ -99,7 +100,7 @@ const isOutage = ({ rule }: Finding): boolean => rule.startsWith('outage/');
 const isUnknown = ({ rule, missing }: Finding): boolean => rule === 'input/unknown' && missing !== undefined;
 
 /** Whether a finding's plan and cluster match the timeline. A finding with neither belongs to no timeline. */
-function belongs({ plan, cluster }: Finding, timeline: Timeline): boolean {
+export function belongs({ plan, cluster }: Finding, timeline: Timeline): boolean {
   if (plan === undefined && cluster === undefined) return false;
   return (plan === undefined || plan === timeline.plan) && (cluster === undefined || cluster === timeline.cluster);
 }

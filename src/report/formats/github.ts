@@ -7,6 +7,8 @@ import { escape, inert } from '../../model/escape.js';
 import { groupsOf, isInputError } from '../findings/grouping.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { during, describeOutage, describeFinding } from '../findings/description.js';
+import { arrange, type Cause } from '../findings/arrangement.js';
+import { describeCause } from '../sections/mistakes.js';
 import { sentence } from '../sections/verdict.js';
 import { worstFirst } from '../findings/by-severity.js';
 import { trialSentences } from '../sections/trials.js';
@@ -41,9 +43,16 @@ export const github: Reporter = (report, given) => {
 /** Annotations for the ten most severe findings, and the number of the others. */
 export function annotated(report: Report, given: Sources): string[] {
   const sources = cacheLocations(given);
-  const found = worstFirst(report);
+  const arrangements = groupsOf(report).map((group) => arrange(report, group));
+  const causes = new Map(arrangements.flatMap((one) => one.causes.map((cause) => [cause.finding, cause])));
+  const folded = new Set([...causes.values()].flatMap(({ original, entries }) => [original, ...entries.map(({ finding }) => finding)]));
+  const standing = new Set(arrangements.flatMap(({ standingEntries }) => standingEntries.map(({ finding }) => finding)));
+  const others = worstFirst(report).filter((finding) => !folded.has(finding));
+  const rank = (finding: Finding): number =>
+    isInputError(finding) && !finding.doubt ? 0 : causes.has(finding) ? 1 : standing.has(finding) ? 3 : 2;
+  const found = [...causes.keys(), ...others].sort((a, b) => rank(a) - rank(b));
   const decided = found.filter(({ missing }) => missing === undefined);
-  const shown = spread(annotations(decided, report, sources));
+  const shown = spread(annotations(decided, report, sources, causes));
   const more = found.length - shown.reduce((sum, { count }) => sum + count, 0);
   return [...shown.map(command), ...(more > 0 ? [plain(`${plural(more, 'more finding')} in the job summary`)] : [])];
 }
@@ -78,7 +87,7 @@ function spread(all: readonly Annotation[]): Annotation[] {
 }
 
 /** Findings as annotations, in order. Those with the same rule, plan and line in several clusters become one. */
-function annotations(found: readonly Finding[], report: Report, sources: Sources): Annotation[] {
+function annotations(found: readonly Finding[], report: Report, sources: Sources, mistakes: ReadonlyMap<Finding, Cause>): Annotation[] {
   const outages = new Map(
     groupsOf(report).flatMap(({ timeline, outages: own }) => own.map((outage) => [outage.finding, { outage, timeline }])),
   );
@@ -86,13 +95,14 @@ function annotations(found: readonly Finding[], report: Report, sources: Sources
   for (const finding of found) {
     const { rule, severity, plan, cluster } = finding;
     const there = outages.get(finding);
+    const mistake = mistakes.get(finding);
     const {
       headline,
       sure,
       notes,
       simulated = [],
       fixes,
-    } = there ? describeOutage(there.outage, there.timeline, false) : describeFinding(finding);
+    } = mistake ? describeMistake(mistake) : there ? describeOutage(there.outage, there.timeline, false) : describeFinding(finding);
     const causes = (there?.outage.causes ?? []).filter((cause) => !there!.outage.severeCauses.includes(cause));
     const own = sources.locate(finding.evidence[0].place);
     const at = sources.spot?.(finding.evidence) ?? own;
@@ -131,6 +141,14 @@ function annotations(found: readonly Finding[], report: Report, sources: Sources
     const [headline = '', ...rest] = one.lines;
     return { ...one, lines: [`${headline}${context}`, ...others, ...rest] };
   });
+}
+
+const MAX_CONSEQUENCES = 4;
+
+function describeMistake(cause: Cause): ReturnType<typeof describeFinding> {
+  const { title, lead, consequences, advice, lines } = describeCause(cause, MAX_CONSEQUENCES);
+  const notes = consequences.length > 0 ? [lead, ...consequences.map((harm) => `- ${harm}`)] : [];
+  return { headline: title, notes, simulated: [...advice, ...lines], fixes: [] };
 }
 
 /** `a`, or `12 clusters: a, b, c and 9 more`. */

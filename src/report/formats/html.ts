@@ -6,9 +6,8 @@ import { unknownsSection } from '../sections/unknowns.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { frame } from '../text/frame.js';
 import { gates } from '../sections/checks-before-steps.js';
-import { type Group, groupsOf } from '../findings/grouping.js';
-import { CATEGORY_TITLES, entriesOf } from '../findings/category.js';
-import { guessSection, standsAlone } from '../sections/guesses.js';
+import { type Group, groupsOf, type ReportEntry } from '../findings/grouping.js';
+import { CATEGORY_TITLES } from '../findings/category.js';
 import { inferredFactLines, header } from '../sections/header.js';
 import {
   AS_WRITTEN,
@@ -28,7 +27,10 @@ import { withReadableNames } from '../findings/readable-names.js';
 import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources } from '../reporter.js';
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { planListings } from '../sections/plan-listing.js';
-import { unreadSection } from '../sections/unread.js';
+import { arrange, type Cause } from '../findings/arrangement.js';
+import { describeCause, placesOfCause } from '../sections/mistakes.js';
+import { questionRows, questionSection } from '../sections/questions.js';
+import { standingSection } from '../sections/standing-risks.js';
 import { verdictOf } from '../sections/verdict.js';
 import { headlineText } from '../text/headline.js';
 import { openingOfReport } from '../opening/of-report.js';
@@ -95,7 +97,14 @@ function section(
   const { timeline, outages, unknown } = group;
   const [title, ...rest] = timeline ? header(timeline, [], Number.POSITIVE_INFINITY, false).map(textOf) : [];
   const verdict = verdictOf(group, report);
-  const unread = unreadSection(group, sources, PLAIN_DISPLAY.columns).lines;
+  const { causes, entries, standing, standingEntries, questions } = arrange(report, group);
+  const asked = questionSection(questionRows(questions, timeline, sources), PLAIN_DISPLAY.columns);
+  const detailsOf = ({ finding, outage }: ReportEntry): string =>
+    outage
+      ? details(finding, explainEntry({ finding, outage }, timeline), placesOf(outage, timeline, shown, sources), names, sources)
+      : details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources);
+  const folded = (own: readonly ReportEntry[]): string[] =>
+    own.length === 0 ? [] : ['<details><summary>Each of these harms in detail</summary>', ...own.map(detailsOf), '</details>'];
   const tells = new Map(
     outages.flatMap(({ finding }) =>
       (finding.impacts ?? []).flatMap((i) => (timeline?.impacts[i] ? [[timeline.impacts[i], names.get(finding)] as const] : [])),
@@ -107,17 +116,12 @@ function section(
     ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${htmlText(headlineText(verdict))}</p>`] : []),
     ...(rest.length === 0 ? [] : [`<p class="dim">${htmlText(rest.at(-1)!)}</p>`]),
     ...(timeline && timeline.steps.length > 0 ? [figure(timeline, (impact: Impact) => tells.get(impact))] : []),
-    ...entriesOf(group)
-      .filter(standsAlone)
-      .map(({ finding, outage }) =>
-        outage
-          ? details(finding, explainEntry({ finding, outage }, timeline), placesOf(outage, timeline, shown, sources), names, sources)
-          : details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources),
-      ),
+    ...causes.map((cause) => causeDetails(cause, folded(cause.entries), names, sources)),
+    ...entries.map(detailsOf),
+    ...(standing.length > 0 ? [pre(standingSection(standing, timeline, sources, PLAIN_DISPLAY.columns)), ...folded(standingEntries)] : []),
     ...(group.broken.length > 0 ? [`<h3>${CATEGORY_TITLES.broken}</h3>`] : []),
     ...group.broken.map((finding) => details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources)),
-    ...(unread.length > 0 ? [pre(unread)] : []),
-    ...preformatted('Unconfirmed guesses', guessSection(group, sources, PLAIN_DISPLAY.columns)),
+    ...(asked.length > 0 ? [pre(asked)] : []),
     ...(timeline ? planListings(timeline) : []).map((listing) => `<h3>${htmlText(listing.title)}</h3>\n${pre(listing.lines)}`),
     ...(timeline ? helping(timeline) : []),
     ...(timeline
@@ -139,6 +143,22 @@ function section(
         )
       : []),
     '</section>',
+  ].join('\n');
+}
+
+/** A mistake or a question, with the findings that it stands for. */
+function causeDetails(cause: Cause, folded: readonly string[], names: ReadonlyMap<Finding, string>, sources: Sources): string {
+  const { severity, rule } = cause.finding;
+  const { title, lead, consequences, advice, lines } = describeCause(cause);
+  const summary = `<span class="severity ${severity}">${severity}</span> ${htmlText(title)} <code>${htmlText(rule)}</code>`;
+  return [
+    `<details class="${severity}" id="${names.get(cause.original)}" open><summary>${summary}</summary>`,
+    pre(frame(placesOfCause(cause, sources).spots, sources, PLAIN_DISPLAY, PLAIN_DISPLAY.columns)),
+    ...(consequences.length > 0 ? [`<p>${lead}</p><ul>${consequences.map((harm) => `<li>${htmlText(harm)}</li>`).join('')}</ul>`] : []),
+    ...advice.map((sentences) => `<p>${htmlText(sentences)}</p>`),
+    ...(lines.length > 0 ? [`<pre>${lines.map((text) => htmlText(text)).join('\n')}</pre>`] : []),
+    ...folded,
+    '</details>',
   ].join('\n');
 }
 

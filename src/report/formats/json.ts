@@ -8,6 +8,7 @@ import { decisionJson } from '../maintenance/harms.js';
 import { escapeJson } from '../../model/escape.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
+import { attributionJson } from '../findings/attribution-json.js';
 import { acceptanceJson } from '../sections/acceptances.js';
 import { readinessVerdict } from '../sections/readiness.js';
 import { locationJson, timelineJson } from '../simulation/timeline-json.js';
@@ -79,6 +80,7 @@ function findingJson(finding: Finding, fingerprint: string, report: Report, sour
     steps: finding.steps ?? [],
     causeOf: finding.causeOf ?? [],
     sameCauseAs: finding.sameCauseAs,
+    ...attributionJson(finding, report),
     references: finding.references,
     remediation: finding.remediation,
     fix: fix && { say: fix.say, text: fix.text, location: at(fix.place) },

@@ -8,8 +8,7 @@ import { unknownsSection } from '../sections/unknowns.js';
 import { frame } from '../text/frame.js';
 import { gates } from '../sections/checks-before-steps.js';
 import { type Group, groupsOf } from '../findings/grouping.js';
-import { CATEGORY_TITLES, entriesOf } from '../findings/category.js';
-import { guessSection, standsAlone } from '../sections/guesses.js';
+import { CATEGORY_TITLES } from '../findings/category.js';
 import { inferredFactLines, header } from '../sections/header.js';
 import {
   AS_WRITTEN,
@@ -30,7 +29,11 @@ import { cacheLocations, type FullReporter, PLAIN_DISPLAY, type Sources } from '
 import { type Explanation, explainEntry } from '../findings/explanation.js';
 import { blockerTexts, omittedPods, podRows, singleDrain } from '../sections/step-pods.js';
 import { planListings } from '../sections/plan-listing.js';
-import { unreadSection } from '../sections/unread.js';
+import { arrange, type Cause } from '../findings/arrangement.js';
+import { describeCause, placesOfCause } from '../sections/mistakes.js';
+import { questionRows, questionSection } from '../sections/questions.js';
+import { standingSection } from '../sections/standing-risks.js';
+import { escape } from '../../model/escape.js';
 import { verdictOf } from '../sections/verdict.js';
 import { plural } from '../../model/list.js';
 import { headlineText } from '../text/headline.js';
@@ -44,6 +47,7 @@ const HEADLINE = 400;
 const NOTE = 1200;
 const BLOCK = 8000;
 const MAX_PODS = 30;
+const MAX_CONSEQUENCES = 12;
 /** Marks the comment, so that a later run can replace it. */
 const MARK = '<!-- premortem -->';
 
@@ -83,16 +87,19 @@ function cuts(shortened: number, dropped: number): string[] {
 function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, sources: Sources): Piece[] {
   const { timeline, unknown } = group;
   const verdict = verdictOf(group, report);
+  const { causes, entries, standing, questions } = arrange(report, group);
   const findings = [
-    ...entriesOf(group)
-      .filter(standsAlone)
-      .map(({ finding: one, outage }) =>
-        outage
-          ? finding(one, explainEntry({ finding: one, outage }, timeline), placesOf(outage, timeline, shown, sources), sources)
-          : finding(one, explainEntry({ finding: one }, timeline), placesAlone(one, sources), sources),
-      ),
+    ...causes.map((cause) => causePiece(cause, sources)),
+    ...entries.map(({ finding: one, outage }) =>
+      outage
+        ? finding(one, explainEntry({ finding: one, outage }, timeline), placesOf(outage, timeline, shown, sources), sources)
+        : finding(one, explainEntry({ finding: one }, timeline), placesAlone(one, sources), sources),
+    ),
   ];
-  const reading = [unreadSection(group, sources, PLAIN_DISPLAY.columns).lines, guessSection(group, sources, PLAIN_DISPLAY.columns)];
+  const lists = [
+    standingSection(standing, timeline, sources, PLAIN_DISPLAY.columns),
+    questionSection(questionRows(questions, timeline, sources), PLAIN_DISPLAY.columns),
+  ];
   const heading =
     several && timeline
       ? [`### ${inline(text(header(timeline, [], Infinity, false))[0]!, HEADLINE)}\n\n${inline(headlineText(verdict), NOTE)}`]
@@ -110,7 +117,7 @@ function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, 
       full: `**${inline(title, HEADLINE)}**\n\n${fenced(paint(lines, false), Infinity)}`,
     })),
     ...(timeline ? drainedPods(timeline) : []),
-    ...reading.flatMap((lines) => (lines.length > 0 ? { rank: 1, full: fenced(paint(lines, false), BLOCK) } : [])),
+    ...lists.flatMap((lines) => (lines.length > 0 ? { rank: 1, full: fenced(paint(lines, false), BLOCK) } : [])),
     ...(timeline ? help(timeline) : []),
     ...(timeline
       ? block(
@@ -154,6 +161,22 @@ function finding({ severity, rule }: Finding, said: Explanation, { spots, beside
     full: `<details>\n<summary><b>${severity}</b>: ${inlineHtml(said.headline, HEADLINE)} <code>${inlineHtml(rule, 80)}</code></summary>\n\n${below.join('\n\n')}\n\n</details>`,
     short: `- **${severity}**: ${inline(said.headline, HEADLINE)} (${inline(rule, 80)})`,
   };
+}
+
+/** A mistake is unfolded, because it is what the author has to change. */
+function causePiece(cause: Cause, sources: Sources): Piece {
+  const { severity, rule } = cause.finding;
+  const { title, lead, consequences, advice, lines } = describeCause(cause, MAX_CONSEQUENCES);
+  const short = `**${severity}**: ${inline(title, HEADLINE)} (${inline(rule, 80)})`;
+  const excerpt = paint(frame(placesOfCause(cause, sources).spots, sources, PLAIN_DISPLAY, PLAIN_DISPLAY.columns), false);
+  const parts = [
+    short,
+    fenced(excerpt, BLOCK),
+    ...(consequences.length > 0 ? [lead, consequences.map((harm) => `- ${inline(harm, NOTE)}`).join('\n')] : []),
+    ...advice.map((sentences) => inline(sentences, NOTE)),
+    ...(lines.length > 0 ? [fenced(lines.map(escape).join('\n'), Infinity)] : []),
+  ];
+  return { rank: 0.5, full: parts.join('\n\n'), short: `- ${short}` };
 }
 
 const tableRow = (cells: readonly string[]): string => `| ${cells.map((cell) => inline(cell, HEADLINE)).join(' | ')} |`;

@@ -5,6 +5,7 @@ import { splitSheet } from '../../source/sheets.js';
 import type { ArtifactLocation, Fix, Location, Message, PhysicalLocation, Result, ThreadFlow } from 'sarif';
 import { isCountedSeparately, type Finding, isMoreSevere } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
+import { attributionJson } from '../findings/attribution-json.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { Cause, Impact, Timeline } from '../../model/timeline.js';
@@ -29,12 +30,13 @@ const LEVEL = { error: 'error', warning: 'warning', info: 'note' } as const;
 
 /** A result for each finding, in the report's order, then one for each that is suppressed, with the word on which it is. */
 export function resultsOf(
-  { findings, suppressed, timelines }: Report,
+  report: Report,
   names: { readonly findings: readonly string[]; readonly suppressed: readonly string[] },
   ids: readonly string[],
   sources: Sources,
 ): Result[] {
-  const context = { findings, timelines, ids, sources };
+  const { findings, suppressed } = report;
+  const context = { report, ids, sources };
   const causes = new Map<number, Finding[]>();
   for (const finding of findings) for (const outage of finding.causeOf ?? []) append(causes, outage, finding);
   return [
@@ -59,13 +61,13 @@ function suppressionOf({ by, reason, until, owner, ticket, place }: Suppression,
 }
 
 interface Context {
-  readonly findings: readonly Finding[];
-  readonly timelines: readonly Timeline[];
+  readonly report: Report;
   readonly ids: readonly string[];
   readonly sources: Sources;
 }
 
-function result(finding: Finding, causes: readonly Finding[], { findings, timelines, ids, sources }: Context, fingerprint: string): Result {
+function result(finding: Finding, causes: readonly Finding[], { report, ids, sources }: Context, fingerprint: string): Result {
+  const { findings, timelines } = report;
   const { rule, severity, confidence, plan, cluster, evidence, steps, count, missing, causeOf = [] } = finding;
   const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
   const isOutage = rule.startsWith('outage/');
@@ -114,6 +116,7 @@ function result(finding: Finding, causes: readonly Finding[], { findings, timeli
       ...(steps !== undefined && steps.length > 0 && { steps }),
       ...(count !== undefined && { count }),
       ...(missing && { missing: missing.fact }),
+      ...attributionJson(finding, report),
     },
   };
 }

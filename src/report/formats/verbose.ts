@@ -6,8 +6,8 @@ import { unknownsSection } from '../sections/unknowns.js';
 import { CATEGORY_TITLES, entriesOf } from '../findings/category.js';
 import { affectedObjects } from '../sections/affected.js';
 import { gates } from '../sections/checks-before-steps.js';
-import { type Group, groupsOf } from '../findings/grouping.js';
-import { guessSection, standsAlone, lineStatusText } from '../sections/guesses.js';
+import { type Group, groupsOf, isUnreadText } from '../findings/grouping.js';
+import { lineStatusText } from '../sections/guesses.js';
 import { inferredFactLines, header } from '../sections/header.js';
 import { mitigationsSection } from '../sections/mitigations.js';
 import { joinSections, type Line, line, paint } from '../text/paint.js';
@@ -16,7 +16,10 @@ import type { Shown } from '../findings/places.js';
 import { findingSection, outageSection } from '../sections/outage.js';
 import { missingFacts } from '../sections/missing-facts.js';
 import { drainSection } from '../sections/step-pods.js';
-import { unreadSection } from '../sections/unread.js';
+import { arrange } from '../findings/arrangement.js';
+import { causeSection } from '../sections/mistakes.js';
+import { questionRows, questionSection } from '../sections/questions.js';
+import { standingSection } from '../sections/standing-risks.js';
 import { overall, verdict } from '../sections/verdict.js';
 import { columnsOf } from '../text/wrap.js';
 
@@ -26,14 +29,13 @@ export const verbose: Reporter = (report, given, look) => {
   const columns = columnsOf(look.columns);
   const groups = groupsOf(report);
   const shown = { marks: new Set<string>(), told: new Set<string>() };
-  const grouped = (group: Group): Finding[] => unreadSection(group, sources, columns).grouped;
-  const verdictOn = (group: Group): Line[] => verdict(group, report, columns, grouped(group));
+  const verdictOn = (group: Group): Line[] => verdict(group, report, columns);
   const sections = groups.flatMap((group) => [
     ...body(group, report, shown, sources, look, columns),
     ...(groups.length > 1 && group.timeline ? [verdictOn(group)] : []),
   ]);
   const { suppressed } = report.summary;
-  const last = groups.length > 1 ? overall(groups, report, columns, groups.flatMap(grouped)) : groups.flatMap(verdictOn);
+  const last = groups.length > 1 ? overall(groups, report, columns) : groups.flatMap(verdictOn);
   return paint(
     joinSections([
       ...sections,
@@ -55,10 +57,20 @@ function body(
   columns: number,
 ): Line[][] {
   const { timeline, unknown } = group;
-  const entries = entriesOf(group).filter(standsAlone);
+  const arrangement = arrange(report, group);
+  const { causes, standing, questions } = arrangement;
+  const isListed = (finding: Finding): boolean => isUnreadText(finding) || finding.guess !== undefined;
+  const entries = entriesOf(group).filter(({ finding }) => !isListed(finding) && !causes.some(({ original }) => original === finding));
   const reading = [
-    unreadSection(group, sources, columns).lines,
-    guessSection(group, sources, columns),
+    standingSection(standing, timeline, sources, columns),
+    questionSection(
+      questionRows(
+        questions.filter((own) => own.some(isListed)),
+        timeline,
+        sources,
+      ),
+      columns,
+    ),
     lineStatusText(timeline?.coverage?.lines ?? [], columns).map((text) => line(text)),
   ];
   const first = entries.filter(({ finding, outage }) => outage || finding.severity === 'error');
@@ -79,6 +91,7 @@ function body(
   }
   return [
     header(timeline, report.believed, columns, true, shown.told),
+    ...causes.map((cause) => causeSection(cause, { sources, look, columns })),
     group.broken.length > 0 ? [line(`${CATEGORY_TITLES.broken}:`, 'bold'), ...group.broken.flatMap(alone)] : [],
     ...(group.broken.length > 0 && told.length > 0 ? [[line(`${CATEGORY_TITLES.impact}:`, 'bold')]] : []),
     ...told,

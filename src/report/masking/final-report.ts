@@ -7,6 +7,7 @@ import { maskReport } from './secrets.js';
 import { reportSources, type MaskedSources } from './sources.js';
 import { withAges } from '../../input/load/input-ages.js';
 import { planTextOf } from '../findings/plan-text.js';
+import { withRepairLines } from '../findings/repair-lines.js';
 import { stepNamesOf } from '../findings/step-names.js';
 
 export type FinalReport = ReportUnderPolicy<MaskedSources>;
@@ -27,5 +28,6 @@ export function finalReport(checked: Checked, project: Project): MaskedReport {
     const inputs = withAges(timeline.clusterFiles ?? [], project.inputs.parsed, project.options.today);
     return { ...timeline, inputs, planText, ...(stepNames.length > 0 && { stepNames }) };
   });
-  return { ...result, report: maskReport({ ...result.report, timelines }, result.sources.mask) };
+  const findings = withRepairLines(result.report.findings, checked, project.inputs.parsed, result.sources);
+  return { ...result, report: maskReport({ ...result.report, findings, timelines }, result.sources.mask) };
 }

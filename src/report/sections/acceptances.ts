@@ -40,10 +40,10 @@ export function ignoreEntry(entry: NarrowEntry, until?: string): string {
 const isRisk = (finding: Finding, { timelines }: Judged): boolean =>
   finding.doubtId !== undefined || (!isNeverHidden(finding.rule) && verdictCodeOf(finding, timelines) !== CLEAN);
 
-/** A mistake in the input, such as the name of a node that does not exist, is corrected and not accepted. */
-const isMistake = ({ rule, severity, doubt }: Finding): boolean => rule.startsWith('input/') && severity === 'error' && !doubt;
+/** An error in the input, such as the name of a node that does not exist, is corrected and not accepted. */
+const isInputFault = ({ rule, severity, doubt }: Finding): boolean => rule.startsWith('input/') && severity === 'error' && !doubt;
 
-const canBeAccepted = (finding: Finding): boolean => !finding.isLocked && !isNeverHidden(finding.rule) && !isMistake(finding);
+const canBeAccepted = (finding: Finding): boolean => !finding.isLocked && !isNeverHidden(finding.rule) && !isInputFault(finding);
 
 function positionOf(place: Place, sources: Sources): string {
   const { file, line: row } = sources.locate(place);
@@ -97,15 +97,14 @@ const UNIDENTIFIED =
 
 /** Guesses have a section of their own, and are listed only if they fail. */
 const risksOf = (report: Judged): Finding[] =>
-  report.findings.filter((finding) => isRisk(finding, report) && !isMistake(finding) && (!finding.guess || finding.isRaised));
+  report.findings.filter((finding) => isRisk(finding, report) && !isInputFault(finding) && (!finding.guess || finding.isRaised));
 
-/** Stands in for a block that is left out: the entries that no longer apply, and where to find the new ones. */
-export function acceptanceHint(report: Judged, sources: Sources, columns: number): Line[] {
-  const risks = risksOf(report);
-  const lapses = [...new Set(risks.flatMap((finding) => lapseSentences(finding, sources)))].slice(0, MAX_ENTRIES);
-  const hint =
-    countOf(risks.filter(canBeAccepted)) > 0 ? ['To accept a risk, copy its entry from the output of --verbose into premortem.yaml.'] : [];
-  return [...lapses, ...hint].flatMap((text) => paragraph(text, 0, columns));
+export const hasRisksToAccept = (report: Judged): boolean => countOf(risksOf(report).filter(canBeAccepted)) > 0;
+
+/** The entries that no longer apply, for a report that leaves out the block with the new ones. */
+export function lapseLines(report: Judged, sources: Sources, columns: number): Line[] {
+  const lapses = new Set(risksOf(report).flatMap((finding) => lapseSentences(finding, sources)));
+  return [...lapses].slice(0, MAX_ENTRIES).flatMap((text) => paragraph(text, 0, columns));
 }
 
 /** The lines from `ignores:` on are valid YAML. */

@@ -5,6 +5,8 @@ import { countAndNameSteps } from '../../model/coverage.js';
 import type { Finding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
+import { sumOf } from '../../model/collections.js';
+import { arrange } from '../findings/arrangement.js';
 import { entriesOf } from '../findings/category.js';
 import type { Group } from '../findings/grouping.js';
 import { type Headline, headlineOf, headlineParagraphs, headlineText } from '../text/headline.js';
@@ -39,8 +41,8 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
     const { more, ...rest } = readinessVerdict(report, report.readiness);
     return { ...rest, more: `: ${pathText(report.readiness)}${more.replace(/^:/, ';')}` };
   }
-  const findings = findingsOf(group);
-  const counts = tally(findings, grouped);
+  const findings = [...group.broken, ...entriesOf(group).map(({ finding }) => finding)];
+  const counts = tally([group], report, grouped);
   if (!timeline) return headlineOf(verdictWithoutPlan(report), [[...counts, ...rules(report)].join(', ')]);
   const decided = report.timelines.length === 1 ? verdictOfReport(report) : verdictOfPlan(report, timeline);
   const steps = stepCountText(countAndNameSteps([timeline], report.suppressed));
@@ -73,7 +75,7 @@ export function overallOf(groups: readonly Group[], report: Report, grouped: rea
   const worst = verdictOfReport(report);
   const affected = timelines.filter((timeline) => verdictOfPlan(report, timeline).code === worst.code).length;
   const share = affected > 0 ? [`${affected} of ${plural(timelines.length, 'plan')} ${affected === 1 ? 'has' : 'have'} this verdict`] : [];
-  const counts = [...tally(groups.flatMap(findingsOf), grouped), ...rules(report)];
+  const counts = [...tally(groups, report, grouped), ...rules(report)];
   return headlineOf(worst, [...share, `${counts.join(', ')}; ${stepCountText(countAndNameSteps(timelines, suppressed))}`]);
 }
 
@@ -83,15 +85,25 @@ export const briefVerdict = memoize((report: Report): string => {
   return `${words}: ${stepCountText(countAndNameSteps(report.timelines, report.suppressed))}`;
 });
 
-const findingsOf = (group: Group): Finding[] => [...group.broken, ...entriesOf(group).map(({ finding }) => finding)];
-
-function tally(findings: readonly Finding[], grouped: readonly Finding[]): string[] {
-  return (['error', 'warning'] as const).flatMap((severity) => {
+/** The headings by severity, and the lengths of the two lists. */
+function tally(groups: readonly Group[], report: Report, grouped: readonly Finding[]): string[] {
+  const all = groups.map((group) => ({ ...group, ...arrange(report, group) }));
+  const findings = all.flatMap(({ broken, causes, entries }) => [...broken, ...[...causes, ...entries].map(({ finding }) => finding)]);
+  const hasCause = all.some(({ causes }) => causes.length > 0);
+  const headings = (['error', 'warning'] as const).flatMap((severity) => {
     const count = (some: readonly Finding[]) => some.filter((finding) => finding.severity === severity).length;
-    const [total, similar] = [count(findings), count(grouped)];
+    const total = count(findings);
+    const unheaded = count(grouped);
     if (total === 0 && severity === 'warning') return [];
-    return `${plural(total - similar, severity)}${similar > 0 ? ` (+${similar} similar)` : ''}`;
+    return `${plural(total - unheaded, severity)}${unheaded > 0 ? ` (+${unheaded} ${hasCause ? 'not shown' : 'similar'})` : ''}`;
   });
+  const standing = sumOf(all, (one) => one.standing.length);
+  const questions = sumOf(all, (one) => one.questions.length);
+  return [
+    ...headings,
+    ...(standing > 0 ? [plural(standing, 'standing risk')] : []),
+    ...(questions > 0 ? [plural(questions, 'question')] : []),
+  ];
 }
 
 function rules({ summary }: Report): string[] {

@@ -9,8 +9,6 @@ import { type Context, renderFinding, type Renderings } from './finding.js';
 import type { Leads } from './ranking.js';
 import { groupByRule, isSameOutage } from './similar.js';
 
-/** Lines per plan up to which detail is added. The first finding and the headings of the others are printed even beyond it. */
-export const TARGET_LINES = 60;
 const MAX_HEADINGS_PER_RULE = 3;
 const MAX_NAMED = 4;
 
@@ -41,14 +39,21 @@ export interface Layout {
 
 /** What shares the lines of a plan with its findings. */
 export interface Surroundings {
-  /** Lines that are always printed. */
-  readonly reserved: number;
+  /** The lines up to which detail is added. The headings are printed even beyond them. */
+  readonly room: number;
+  /** The first finding is explained in full, whatever the room. */
+  readonly explainsFirst: boolean;
   /** The most important first. */
   readonly parts: readonly Part[];
 }
 
 /** Explains the first finding in full and gives every other rule a heading. The remaining lines go to detail, errors first. */
-export function layOutFindings(entries: readonly ReportEntry[], leads: Leads, context: Context, { reserved, parts }: Surroundings): Layout {
+export function layOutFindings(
+  entries: readonly ReportEntry[],
+  leads: Leads,
+  context: Context,
+  { room, explainsFirst, parts }: Surroundings,
+): Layout {
   const rank = (similar: readonly ReportEntry[]): number =>
     [leads.worstHarm, leads.first].findLastIndex((lead) => lead !== undefined && similar.includes(lead));
   const groups = groupByRule(entries, context.timeline).toSorted((a, b) => rank(b) - rank(a));
@@ -56,10 +61,10 @@ export function layOutFindings(entries: readonly ReportEntry[], leads: Leads, co
   const leaders = kinds.map((items) => items[0]!);
   const repeats = kinds.flatMap((items) => items.slice(1).filter(({ renderings }) => renderings));
   const [first] = leaders;
-  if (first) first.level = 'full';
+  if (first && explainsFirst) first.level = 'full';
   const whole = new Set<Part>();
   const formOf = (part: Part): Line[] => (whole.has(part) ? part.long : part.short);
-  const fits = (): boolean => reserved + heightOf([...sectionsOf(kinds, context), ...parts.map(formOf)]) <= TARGET_LINES;
+  const fits = (): boolean => heightOf([...sectionsOf(kinds, context), ...parts.map(formOf)]) <= room;
   // Detail only adds lines, so a report that is already too long is not measured again.
   const hasRoom = fits();
 
@@ -75,7 +80,7 @@ export function layOutFindings(entries: readonly ReportEntry[], leads: Leads, co
   const isError = ({ finding }: Item) => finding.severity === 'error';
   const isSpecific = ({ finding }: Item) => categoryOf(finding) !== 'advice';
   const isHarm = ({ finding }: Item) => categoryOf(finding) === 'impact';
-  expand(leaders.filter(isHarm).slice(0, 1), 'full');
+  if (explainsFirst) expand(leaders.filter(isHarm).slice(0, 1), 'full');
   expand(repeats.filter(isError), 'heading');
   for (const part of parts) {
     whole.add(part);

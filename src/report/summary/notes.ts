@@ -7,7 +7,8 @@ import type { Report } from '../../model/report.js';
 import { impactsOf, withCount } from '../findings/description.js';
 import { collectAdvice } from '../sections/missing-facts.js';
 import { type Sources, suggestedCommand } from '../reporter.js';
-import { commandLines } from '../text/frame.js';
+import { hasRisksToAccept } from '../sections/acceptances.js';
+import { labelledCommand } from '../text/frame.js';
 import { cells, fit } from '../text/escape.js';
 import { escape } from '../../model/escape.js';
 import { type Line, line } from '../text/paint.js';
@@ -84,26 +85,26 @@ export function drainFlagLines({ timeline, columns }: Context): Line[] {
   return labelled('Note: ', `kubectl drain needs ${flags.join(' ')}${loss}`, columns);
 }
 
-/** What was not checked, and the commands that show more. */
-export function footer({ findings, summary, timelines }: Report, sources: Sources, columns: number): Line[] {
-  const commands = [
-    'lint --verbose',
-    ...(summary.error + summary.warning > 0 ? ['review'] : []),
-    ...(timelines.some(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps)) ? ['fix'] : []),
-  ].map((command) => suggestedCommand(command, sources));
+/** The command for the next step: a repair, an answer or an acceptance. */
+function nextCommand({ findings, summary, timelines }: Report): string | undefined {
+  const hasMistake = findings.some(({ mistake }) => mistake && !mistake.isQuestion);
+  if (hasMistake || timelines.some(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps))) return 'fix';
+  return summary.error + summary.warning > 0 || findings.some(({ guess }) => guess) ? 'review' : undefined;
+}
+
+/** What was not checked, and how to go on. `hasEntries`: the report has the entries that accept its risks. */
+export function footer(report: Report, sources: Sources, columns: number, hasEntries: boolean): Line[] {
+  const { findings, summary, timelines } = report;
   const { unknown } = summary.rules;
   const unchecked = `${plural(unknown, 'rule')} ${unknown === 1 ? 'needs' : 'need'} more data`;
+  const next = timelines.length > 0 ? nextCommand(report) : undefined;
+  const entries = !hasEntries && hasRisksToAccept(report) ? ', and the entries that accept a risk' : '';
   return [
     ...(summary.suppressed > 0 ? [line(`${summary.suppressed} suppressed`, 'dim')] : []),
     ...(unknown > 0 ? labelled('Not checked: ', `${unchecked}${howToComplete(findings)}`, columns) : []),
-    ...(timelines.length > 0 ? moreLines(commands, columns) : []),
+    ...(timelines.length > 0 || entries ? labelled('More: ', `--verbose has all details${entries}.`, columns) : []),
+    ...(next ? labelledCommand('Next:', suggestedCommand(next, sources), columns) : []),
   ];
-}
-
-/** The commands on one line, or else each on its own, so that none is broken. */
-function moreLines(commands: readonly string[], columns: number): Line[] {
-  const inOne = labelled('More: ', commands.map((command) => `\`${command}\``).join(', '), columns);
-  return inOne.length === 1 ? inOne : [line('More:'), ...commands.flatMap((command) => commandLines(command, 2, columns))];
 }
 
 function howToComplete(findings: readonly Finding[]): string {

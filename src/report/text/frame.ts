@@ -119,6 +119,12 @@ export const hanging = (lead: string, text: string, columns: number, indent: num
 export const commandLines = (command: string, indent: number, columns: number): Line[] =>
   prompted(wrapCommand(command, columns - indent - 2), indent);
 
+/** A command after its label, or below it if the line has no room, so that it is never broken at a space. */
+export function labelledCommand(label: string, command: string, columns: number): Line[] {
+  const whole = escape(`${label} ${command}`);
+  return cells(whole) <= columns ? [line(whole)] : [line(label), ...commandLines(command, 2, columns)];
+}
+
 /** The lines of a statement after a prompt, as its author broke them. */
 export const writtenLines = (text: string, indent: number): Line[] =>
   prompted(text.replaceAll('\t', '    ').split(/\r?\n/).map(escape), indent);

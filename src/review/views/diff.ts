@@ -2,7 +2,7 @@ import { wrap } from '../../report/text/wrap.js';
 import { escape } from '../../model/escape.js';
 import { present } from '../../report/text/escape.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { shownDiff } from '../shown-diff.js';
+import { shownDiff } from '../../report/text/shown-diff.js';
 import { bodyRows, type DiffScreen, type State } from '../state.js';
 import { brokenLines, exactly, filled } from './row.js';
 

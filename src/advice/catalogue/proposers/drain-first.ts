@@ -2,7 +2,7 @@ import { actionsWith } from '../../../model/actions.js';
 import { type Action, type ActionStep, actionsOf, type NodeTarget, type Step } from '../../../model/plan.js';
 import type { ImpactKind } from '../../../model/timeline.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
-import { withRecoveryGates } from '../recovery.js';
+import { inLoopOfItsOwn, withRecoveryGates } from '../recovery.js';
 import { isDnsDaemonSet } from './move-dns.js';
 import {
   affectedNodes,
@@ -101,9 +101,7 @@ function drained(context: MitigationContext, step: ActionStep): Step[] {
         : []),
     ];
   };
-  if (step.nodes === undefined || step.batch === undefined) return around(step);
-  const { nodes, batch, ...rest } = step;
-  return [{ kind: 'each', id: `drained-${step.id}`, at: step.at, gates: [], nodes, batch, steps: around(rest) }];
+  return inLoopOfItsOwn(step, around);
 }
 
 /** Whether a DNS pod is still on the step's nodes. */

@@ -18,10 +18,10 @@ function failing({ impacts, steps }: MitigationContext): { readonly impact: Impa
 }
 
 /** deleteEmptydirData replaces its former name. */
-function mergeFlags(own: ActionStep['flags'], added: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  const merged = { ...own, ...added };
-  if (added.deleteEmptydirData === true) delete merged.deleteLocalData;
-  return merged;
+export function withDrainFlags(drain: ActionStep, added: Readonly<Record<string, unknown>>): ActionStep {
+  const flags = { ...drain.flags, ...added };
+  if (added.deleteEmptydirData === true) delete flags.deleteLocalData;
+  return { ...drain, flags };
 }
 
 function withFlags(
@@ -38,7 +38,7 @@ function withFlags(
     inventory,
     plan: {
       ...plan,
-      steps: rewriteSteps(plan.steps, (own) => [pointers.has(own.at.pointer) ? { ...own, flags: mergeFlags(own.flags, flags) } : own]),
+      steps: rewriteSteps(plan.steps, (own) => [pointers.has(own.at.pointer) ? withDrainFlags(own, flags) : own]),
     },
     cost,
   };

@@ -1,6 +1,7 @@
 /** Proposes gates that make the next step wait. */
 import { installationsOf } from '../../../kubernetes/addons/installations.js';
 import { actionsWith } from '../../../model/actions.js';
+import { conditionOf } from '../../../model/gate-words.js';
 import { isOfOnePod } from '../../../model/impacts/intervals.js';
 import { kindsWith } from '../../../model/impacts/kinds.js';
 import { samePlace } from '../../../model/place.js';
@@ -43,7 +44,8 @@ function gate(
   });
   if (changed.length === 0) return [];
   const where = `${changed.every(({ kind }) => kind === 'each') ? 'each batch of ' : ''}${formatStepIds(changed.map(stepLabel))}`;
-  return propose(context, { change: `add gate: ${name} after ${where}`, kind: 'step', plan: { ...context.plan, steps } });
+  const wait = context.plan.outline ? `wait until ${conditionOf(name)}` : `add gate: ${name}`;
+  return propose(context, { change: `${wait} after ${where}`, kind: 'step', plan: { ...context.plan, steps } });
 }
 
 const RETURNS = actionsWith('hostReturns');
@@ -102,6 +104,6 @@ export const recoveryGate: Proposer = (context) => {
   const steps = plan.steps.map((step) => (gated.includes(step) ? { ...step, gates: [...step.gates, ...gates] } : step));
   const names = [...new Set(affected.map(({ addon }) => addon))].join(' and ');
   const commands = gates.map(({ command }) => `\`${command}\``).join(' and ');
-  const change = `add a gate on the recovery of ${names} after each batch of ${formatStepIds(gated.map(({ id }) => id))}: ${commands}`;
+  const change = `${plan.outline ? 'wait for' : 'add a gate on'} the recovery of ${names} after each batch of ${formatStepIds(gated.map(({ id }) => id))}: ${commands}`;
   return [{ change, kind: 'step', inventory, plan: { ...plan, steps } }];
 };

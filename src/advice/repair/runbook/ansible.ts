@@ -1,5 +1,6 @@
 /** Writes needs as keywords and tasks of a playbook. */
-import type { Step } from '../../../model/plan.js';
+import { samePlace } from '../../../model/place.js';
+import type { Plan, Step } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
 import type { Source, Span } from '../../../source/source.js';
 import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
@@ -32,7 +33,7 @@ function serialEdits(source: Source, offset: number | undefined, size: number): 
 }
 
 /** The task of a step, and the column of its dash. */
-function taskOf({ at }: Step, source: Source): (Span & { readonly column: number }) | undefined {
+export function taskOf({ at }: Pick<Step, 'at'>, source: Source): (Span & { readonly column: number }) | undefined {
   const offset = source.locate(at.pointer).start;
   const column = offset - lineStart(source.text, offset) - '- '.length;
   const item = column < 0 ? undefined : itemAround(source.text, offset, column);
@@ -52,9 +53,18 @@ function failureEdits(step: Step, source: Source): Edit[] {
 }
 
 /** The edits that change the keywords of a play or a task. */
-export function ansibleEdits(need: Need, source: Source, playbook: Source): Edit[] {
+export function ansibleEdits(need: Need, source: Source, playbook: Source, { outline }: Plan): Edit[] {
   if (need.kind === 'stop') return failureEdits(need.step, source);
-  if (need.kind !== 'batch') return [];
+  if (need.kind === 'remove') {
+    const task = taskOf(need.step, source);
+    return task ? [{ file: source.file, start: task.start, end: task.end, text: '' }] : [];
+  }
+  if (need.kind !== 'batch' && need.kind !== 'loop') return [];
+  const steps = [need.step, ...(need.kind === 'loop' ? [need.last] : [])];
+  const plays = outline?.loops.filter((loop) => steps.every(({ at }) => loop.steps.some((place) => samePlace(place, at)))) ?? [];
+  const play = plays.length === 1 && plays[0]!.place.file === playbook.file ? plays[0] : undefined;
+  if (play) return serialEdits(playbook, playbook.locate(play.place.pointer).start, need.size);
+  if (need.kind === 'loop') return [];
   const own = serialEdits(source, source.locate(need.step.at.pointer).start, need.size);
   return own.length > 0 ? own : serialEdits(playbook, undefined, need.size);
 }

@@ -123,14 +123,20 @@ export function insertionPlaces(
     }) => {
       const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
       const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
-      const isSeenReady = isAwaited && byLine.get(line)!.every((scope) => scope.step.gates.includes('node-ready'));
+      const hasOwnCheck = byLine.get(line)!.every((scope) => scope.step.gates.includes('node-ready'));
+      // The line's own wait for Ready becomes right once the wait for the reboot precedes it.
+      const keepsCheck = hasOwnCheck && !isAwaited && step.gates.length === 1;
+      const isSeenReady = hasOwnCheck && (isAwaited || keepsCheck);
       const ready = (node: string): Command[] => (awaits && !isSeenReady && !site.otherHosts.includes(node) ? [nodeReady(step)] : []);
       const distinct = (commands: Command[]): Command[] => uniqueBy(commands, (one) => identityOf(one));
+      const early = (node: string): Command[] => (keepsCheck ? reboot(node).slice(1) : []);
+      const all = (node: string): Command[] =>
+        distinct([...reboot(node).slice(1), ...ready(node), ...side(node, 'gates', 'wait', 'after')]);
       return {
         nodes,
         before: tasksOf(nodes, (node) => [...side(node, 'before'), ...reboot(node).slice(0, 1)]),
-        pauses: tasksOf(nodes, (node) => side(node, 'pause')),
-        after: tasksOf(nodes, (node) => distinct([...reboot(node).slice(1), ...ready(node), ...side(node, 'gates', 'wait', 'after')])),
+        pauses: tasksOf(nodes, (node) => [...side(node, 'pause'), ...early(node)]),
+        after: tasksOf(nodes, (node) => all(node).slice(early(node).length)),
       };
     };
     const actions = [...byLine.values()]

@@ -8,7 +8,8 @@ export type Need =
   | { readonly kind: 'wait'; readonly step: ActionStep; readonly seconds: number }
   /** Unlike a wait, it comes before the checks that follow the step. */
   | { readonly kind: 'pause'; readonly step: ActionStep; readonly seconds: number }
-  | { readonly kind: 'stop'; readonly step: ActionStep }
+  | { readonly kind: 'stop' | 'remove'; readonly step: ActionStep }
+  | { readonly kind: 'nodes'; readonly step: Step; readonly names: readonly string[]; readonly written: readonly string[] }
   | { readonly kind: 'flags'; readonly step: ActionStep; readonly flags: ActionStep['flags'] }
   | { readonly kind: 'batch'; readonly step: Step; readonly size: number }
   | { readonly kind: 'before' | 'after'; readonly step: ActionStep; readonly inserted: ActionStep }
@@ -22,12 +23,14 @@ function fieldNeeds(old: Step, next: Step): Need[] {
   const step = actionsOf([old]).at(-1)!;
   const size = batchOf(next);
   if (size !== undefined && size !== batchOf(old)) needs.push({ kind: 'batch', step: old, size });
-  const gates = next.gates.filter((gate) => typeof gate === 'string' && !old.gates.includes(gate));
+  const gates = next.gates.filter((gate) => !old.gates.includes(gate));
   if (gates.length > 0) needs.push({ kind: 'gates', step, gates });
   const kind = next.kind === 'action' && next.gates.length === 0 && !hasTrait(next.action, 'stopsHost') ? 'pause' : 'wait';
   if (next.wait && next.wait !== old.wait) needs.push({ kind, step, seconds: next.wait.likely / 1000 });
   const flags = next.kind === 'action' ? Object.entries(next.flags ?? {}).filter(([name, value]) => step.flags?.[name] !== value) : [];
   if (flags.length > 0) needs.push({ kind: 'flags', step, flags: Object.fromEntries(flags) });
+  const [written, names] = [old, next].map((one) => ('nodes' in one ? one.nodes?.names : undefined));
+  if (written && names && written.join() !== names.join()) needs.push({ kind: 'nodes', step: old, names, written });
   if (next.kind === 'action' && next.onFailure === 'stop' && step.onFailure !== 'stop') needs.push({ kind: 'stop', step });
   return needs;
 }
@@ -68,13 +71,17 @@ export function needsOf(before: Plan, after: Plan): Need[] {
     return [...step.steps.flatMap(visit), ...(old ? fieldNeeds(old, step) : loop)];
   }
 
-  const waiting = actionsOf(before.steps);
+  const kept = new Set(actions.map(({ id }) => id));
+  const removals = actionsOf(before.steps).flatMap((step): Need[] => (kept.has(step.id) ? [] : [{ kind: 'remove', step }]));
+  const waiting = actionsOf(before.steps).filter(({ id }) => kept.has(id));
   const moves = actions.filter(isWritten).flatMap((step): Need[] => {
     const index = waiting.findIndex(({ id }) => id === step.id);
     waiting.splice(index, 1);
     return index > 0 ? [{ kind: 'move', step, before: waiting[0]! }] : [];
   });
-  return [...after.steps.flatMap(visit), ...moves];
+  // A line stays if another of its iterations does.
+  const isGone = ({ step }: Need): boolean => !actions.some((other) => isWritten(other) && samePlace(other.at, step.at));
+  return [...removals.filter(isGone), ...after.steps.flatMap(visit), ...moves];
 }
 
 /** The steps before which a new drain goes, each with the step after which its new uncordon goes. */

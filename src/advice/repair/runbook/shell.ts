@@ -111,9 +111,28 @@ function statementOf(step: Step, source: Source): Span {
   return { start: lineStart(source.text, span.start), end: lineEnd(source.text, span.end) };
 }
 
+/** Only a simple command that has its lines to itself can go. */
+function removal(step: Step, source: Source): Edit[] {
+  const { start, end } = statementOf(step, source);
+  const [statement, ...others] = parseShell(source.text.slice(start, end)).statements;
+  return statement?.command.type === 'Command' && others.length === 0 ? [{ file: source.file, start, end, text: '' }] : [];
+}
+
+/** Only a list that the loop spells out can be changed. */
+function listEdits({ step, written, names }: Extract<Need, { kind: 'nodes' }>, source: Source): Edit[] {
+  const { start } = source.locate(step.at.pointer);
+  const old = ` in ${written.join(' ')}`;
+  const header = source.text.slice(start, lineEnd(source.text, start + 1));
+  const index = header.indexOf(old);
+  if (index < 0 || !/^\s*(?:;|$)/.test(header.slice(index + old.length))) return [];
+  return [{ file: source.file, start: start + index, end: start + index + old.length, text: ` in ${names.map(shellWord).join(' ')}` }];
+}
+
 /** The edits that change a command itself. */
 export function shellEdits(need: Need, source: Source): Edit[] {
   if (need.kind === 'batch') return batchEdits(source, statementOf(need.step, source), need.size);
+  if (need.kind === 'remove') return removal(need.step, source);
+  if (need.kind === 'nodes') return listEdits(need, source);
   if (need.kind === 'stop') return exitOnFailure(source, source.locate(need.step.at.pointer));
   const { end } = source.locate(need.step.at.pointer);
   return need.kind === 'flags' ? [{ file: source.file, start: end, end, text: ` ${drainFlags(need.flags).join(' ')}` }] : [];

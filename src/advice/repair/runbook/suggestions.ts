@@ -1,7 +1,10 @@
 /** The lines to add to a runbook, or change in it, so that it reads as a fixed plan. */
 import { describeDuration } from '../../../model/duration.js';
 import { groupBy, uniqueBy } from '../../../model/collections.js';
-import { firstOf } from '../../../model/list.js';
+import { conditionOf } from '../../../model/gate-words.js';
+import type { OptionEdit } from '../../../model/mistake.js';
+import type { Place } from '../../../model/place.js';
+import { firstOf, list } from '../../../model/list.js';
 import type { ActionStep, Gate, Pair, Plan, Step } from '../../../model/plan.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { drainFlags } from '../../../kubernetes/procedure/kubectl.js';
@@ -14,7 +17,8 @@ import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
 import { withAccess } from './access/access.js';
 import { isUnclear } from './access/calls.js';
-import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isRebootModule, taskInsertion } from './ansible.js';
+import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isRebootModule, taskInsertion, taskOf } from './ansible.js';
+import { optionEdits } from './options.js';
 import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
 import { drainedRanges, type Need, needsOf } from './needs.js';
 import { scriptInsertion, typedInsertion } from './shell-insertion.js';
@@ -39,7 +43,7 @@ const distinct = <T>(items: readonly T[]): T[] => uniqueBy(items, (item) => JSON
 const describeInserted = ({ action, affects, component = affects?.components?.join(', '), workload, pods }: ActionStep): string =>
   [action === 'run' ? 'stop' : action, component ?? workload ?? pods?.join(', ') ?? []].flat().join(' ');
 
-const describeGates = (gates: readonly Gate[]): string => `wait for ${gates.filter((gate) => typeof gate === 'string').join(', ')}`;
+const describeGates = (gates: readonly Gate[]): string => `wait until ${list(gates.map(conditionOf))}`;
 
 function describe(need: Need, format: string, cite: (step: Step) => string): string {
   switch (need.kind) {
@@ -57,6 +61,10 @@ function describe(need: Need, format: string, cite: (step: Step) => string): str
       return `directly after this step, wait ${describeDuration(need.seconds * 1000)}`;
     case 'stop':
       return 'stop if this step fails';
+    case 'remove':
+      return 'remove this step';
+    case 'nodes':
+      return `take the nodes ${firstOf(need.names, 6)}, in this order`;
     case 'flags':
       return `add ${drainFlags(need.flags).join(' ')}`;
     case 'move':
@@ -65,6 +73,41 @@ function describe(need: Need, format: string, cite: (step: Step) => string): str
     case 'after':
       return `${need.kind} this step, ${need.inserted.action === 'gate' ? describeGates(need.inserted.gates) : describeInserted(need.inserted)}`;
   }
+}
+
+function changesOf(edits: readonly Edit[], sources: ReadonlyMap<string, Source>): Change[] {
+  return [...groupBy(distinct(edits), ({ file }) => file)].map(([file, own]) => {
+    const { text } = sources.get(file)!;
+    return { file, before: text, after: applyEdits(text, own) ?? text };
+  });
+}
+
+function optionEditsAt(place: Place, option: OptionEdit, source: Source, format: string): Edit[] {
+  const span = format === 'ansible' ? taskOf({ at: place }, source) : source.locate(place.pointer);
+  return span ? optionEdits(source, span, option) : [];
+}
+
+/** The change of one option of the command at a place. None if the text does not show that command. */
+export const suggestOption = (place: Place, option: OptionEdit, sources: ReadonlyMap<string, Source>, format: string): Change[] =>
+  changesOf(optionEditsAt(place, option, sources.get(place.file)!, format), sources);
+
+/** The edits that change a command or a keyword, and add no step. */
+function lineEdits(need: Need, format: string | undefined, source: Source, plan: Plan, playbook: Source): Edit[] {
+  if (format === undefined) return [];
+  if (need.kind === 'flags') {
+    const { deleteLocalData } = need.step.flags ?? {};
+    const renamed =
+      deleteLocalData && need.flags?.['deleteEmptydirData']
+        ? optionEditsAt(need.step.at, { remove: '--delete-local-data' }, source, format)
+        : [];
+    const added =
+      format === 'shell'
+        ? shellEdits(need, source)
+        : optionEditsAt(need.step.at, { add: drainFlags(need.flags).join(' '), after: 'drain' }, source, format);
+    return added.length > 0 ? [...renamed, ...added] : [];
+  }
+  if (format === 'shell') return shellEdits(need, source);
+  return format === 'ansible' ? ansibleEdits(need, source, playbook, plan) : [];
 }
 
 /** `asDiff`: false gives instructions only. */
@@ -124,15 +167,7 @@ export function suggest(
   const diffFormat = (source: Source): string | undefined => (isDiff && !isTerraformJson(source.text) ? format : undefined);
   for (const need of needs.filter((one) => !addsLines(one))) {
     const source = sourceOf(need.step);
-    add(
-      diffFormat(source) === 'shell'
-        ? shellEdits(need, source)
-        : diffFormat(source) === 'ansible'
-          ? ansibleEdits(need, source, sourceOf(plan))
-          : [],
-      [need],
-      () => [],
-    );
+    add(lineEdits(need, diffFormat(source), source, plan, sourceOf(plan)), [need], () => []);
   }
   const reaching = withAccess(plan, sources, format);
   const places = insertionPlaces(needs, [plan, fixed], inventory, site, offsetOf).map((bare) => ({ bare, place: reaching(bare) }));
@@ -150,9 +185,9 @@ export function suggest(
           : [];
     add(written, place.needs, () => linesAround(place));
   }
-  const changes = [...groupBy(distinct(edits), ({ file }) => file)].map(([file, own]) => {
-    const { text } = sources.get(file)!;
-    return { file, before: text, after: applyEdits(text, own) ?? text };
-  });
-  return { changes, instructions: distinct(instructions), ...(places.some(({ place }) => isUnclear(place)) && { isUnclear: true }) };
+  return {
+    changes: changesOf(edits, sources),
+    instructions: distinct(instructions),
+    ...(places.some(({ place }) => isUnclear(place)) && { isUnclear: true }),
+  };
 }

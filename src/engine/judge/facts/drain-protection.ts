@@ -1,9 +1,11 @@
 /** The ways in which a drain does not protect the step that it is meant for. */
+import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { parseVersion } from '../../../kubernetes/versions.js';
 import { hasTrait } from '../../../model/actions.js';
 import { declaresStop } from '../../../model/effects.js';
 import { type Inventory, findNode, isControlPlane } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
+import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { notReadyDelay } from '../../simulate/nodes/eviction-policy.js';
 import { nodeSetOf, stepsOnSameNodes, partsOf } from './targets.js';
@@ -21,14 +23,20 @@ function stepsAfter(drain: TimelineStep, steps: readonly TimelineStep[], invento
   return next < 0 ? later : later.slice(0, next);
 }
 
-const stopsPods = ({ action, step }: TimelineStep): boolean =>
+/** Whether a step stops all pods of its nodes. */
+export const stopsPods = ({ step }: Pick<TimelineStep, 'step'>): boolean =>
   !step.fault &&
-  (hasTrait(action, 'stopsHost') || step.stopsContainers === true || (declaresStop(step) && !step.affects?.components?.length));
+  (hasTrait(step.action, 'stopsHost') || step.stopsContainers === true || (declaresStop(step) && !step.affects?.components?.length));
+
+/** The service of a distribution, such as k3s, contains the kubelet. */
+export const upgradesKubelet = ({ action, component }: ActionStep): boolean =>
+  action === 'upgrade' && (component === 'kubelet' || distributionOn(component) !== undefined);
 
 /** A patch of the kubelet leaves pods running, but a new minor version requires a drain (https://kubernetes.io/releases/version-skew-policy/). */
 function needsEmptyNode(execution: TimelineStep, inventory: Inventory): boolean {
-  const { action, component, to = '' } = execution.step;
-  if (action !== 'upgrade' || component !== 'kubelet') return stopsPods(execution);
+  if (stopsPods(execution)) return true;
+  if (!upgradesKubelet(execution.step)) return false;
+  const { to = '' } = execution.step;
   const versions = execution.parts.map(({ entry }) => findNode(inventory, entry)?.kubeletVersion ?? inventory.kubernetesVersion ?? '');
   return versions.some((version) => parseVersion(version)?.minor !== parseVersion(to)?.minor);
 }

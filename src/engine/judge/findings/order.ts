@@ -39,8 +39,10 @@ const MAX_SEPARATE = 3;
 /** Lets the first finding of a rule stand for the others of the same steps. Each keeps its fingerprint, and is suppressed on its own. */
 function withSameCauses(findings: Finding[]): Finding[] {
   const groups = groupBy(findings.keys(), (index) => {
-    const { rule, severity, plan, cluster, steps, causeOf } = findings[index]!;
-    return !steps?.length || causeOf || /^(?:outage|input)\//.test(rule) ? index : JSON.stringify([rule, severity, plan, cluster, steps]);
+    const { rule, severity, plan, cluster, steps, causeOf, mistake } = findings[index]!;
+    return !steps?.length || causeOf || mistake?.isDerived || /^(?:outage|input)\//.test(rule)
+      ? index
+      : JSON.stringify([rule, severity, plan, cluster, steps]);
   });
   for (const [first, ...others] of groups.values()) {
     if (others.length < MAX_SEPARATE) continue;

@@ -1,7 +1,7 @@
 import type { Finding, Severity } from '../../../model/finding.js';
 import { type Place, token } from '../../../model/place.js';
 import { worded, type Wording } from '../../../model/wording.js';
-import type { Source, SyntaxProblem } from '../../../source/source.js';
+import type { Source, Span, SyntaxProblem } from '../../../source/source.js';
 import type { Unused } from '../../../model/doubt.js';
 
 /** A finding about the inputs themselves. A rule of `input/` that is no error needs `unusedInput`, which accounts for the effect on the result. */
@@ -44,6 +44,12 @@ const OFFSET = '/#';
 /** A text range as a location. */
 export const offsets = (file: string, start: number, end: number): Place => ({ file, pointer: `${OFFSET}${start}-${end}` });
 
+/** The inverse of `offsets`, also for a field of such a place. */
+export function offsetsOf({ pointer }: Pick<Place, 'pointer'>): Span | undefined {
+  const found = /^\/#(\d+)-(\d+)(?:\/|$)/.exec(pointer);
+  return found ? { start: Number(found[1]), end: Number(found[2]) } : undefined;
+}
+
 /** Wraps a source so that it also resolves the pointers of `offsets`. */
 export function withOffsets(source: Source): Source {
   return {
@@ -52,10 +58,7 @@ export function withOffsets(source: Source): Source {
     ...(source.streamed && { streamed: source.streamed }),
     comments: () => source.comments(),
     raw: (pointer) => source.raw(pointer),
-    locate(pointer, key) {
-      const offsets = /^\/#(\d+)-(\d+)(?:\/|$)/.exec(pointer);
-      return offsets ? { start: Number(offsets[1]), end: Number(offsets[2]) } : source.locate(pointer, key);
-    },
+    locate: (pointer, key) => offsetsOf({ pointer }) ?? source.locate(pointer, key),
   };
 }
 

@@ -46,6 +46,7 @@ export function recordTask(call: Call, width: number): void {
   run.context.invocations.push({
     at,
     hosts: node === undefined ? [] : [node],
+    module: task.module,
     texts,
     folders: homes.flatMap((home) => [`${home}/templates`, `${home}/files`, home]),
     destination: WRITES_FILE.has(task.module) ? textOf(call.args()['dest'] ?? call.args()['path']) : undefined,

@@ -140,5 +140,6 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
     run.completed.push(...batches.at(-1)!);
     if (batch.endsPlay) break;
   }
+  run.context.loops.push({ at, batchAt: placeOf('serial'), steps: batches.flat() });
   return joinBatches(batches, at, placeOf('serial'));
 }

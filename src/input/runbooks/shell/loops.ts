@@ -125,6 +125,7 @@ export function runLoop(state: State, node: LoopNode): Status {
   const hadJobs = state.jobs.length > 0;
   const lastJob = state.variables.get('!');
   const starts = scoped(state, { iteration }, () => unroll(state, loop));
+  if (starts.length > 1) state.session.context.loops.push({ at: loop.at, steps: state.steps.slice(starts[0]) });
   if (starts.length > 1 && !state.listsCommands && !hadJobs && state.jobs.length === 0 && state.variables.get('!') === lastJob) {
     const iterations = starts.map((start, index) => state.steps.slice(start, starts[index + 1]));
     state.steps = [...state.steps.slice(0, starts[0]), ...inBatches(iterations, 1, loop.at)];

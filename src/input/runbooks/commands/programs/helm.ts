@@ -41,13 +41,21 @@ function chartOf(reference: string, { value, all }: Arguments): NonNullable<Call
   return { name, version: value('version') ?? packaged ?? tagged, ...(imageTag && { imageTag }) };
 }
 
+const SETTING_FLAGS = ['set', 'set-file', 'set-json', 'set-literal', 'set-string'];
+/** With a values file or `--install`, the command is taken to state all values of the release. */
+const KEEPING_FLAGS = ['reuse-values', 'reset-values', 'reset-then-reuse-values', 'values', 'install'];
+
+/** Helm keeps the values of a release only if the command gives none (`reuseValues` in pkg/action/upgrade.go of helm/helm). */
+const resetsValues = ({ has }: Arguments): boolean => SETTING_FLAGS.some((flag) => has(flag)) && !KEEPING_FLAGS.some((flag) => has(flag));
+
 const upgrade: Subcommand = {
   ...UPGRADE_FLAGS,
   read(args) {
     const chart = args.operands[1] ?? '';
     // Without a version, Helm takes the latest of a repository.
     const isNewVersion = args.has('version') || !/^[./]/.test(chart);
-    return { ...rollsRelease('upgrades', args, isNewVersion), chart: chartOf(chart, args) };
+    const tagged = resetsValues(args) && { tags: ['resets-helm-values'] as const };
+    return { ...rollsRelease('upgrades', args, isNewVersion), chart: chartOf(chart, args), ...tagged };
   },
 };
 

@@ -1,7 +1,7 @@
-import type { Change } from '../advice/repair/change.js';
-import { type DiffLine, unified } from '../advice/repair/diff.js';
-import type { Sources } from '../report/reporter.js';
-import { withoutSecrets } from '../source/secrets/find.js';
+import type { Change } from '../../advice/repair/change.js';
+import { type DiffLine, unified } from '../../advice/repair/diff.js';
+import type { Sources } from '../reporter.js';
+import { withoutSecrets } from '../../source/secrets/find.js';
 
 /** A unified diff for display, with secrets masked. */
 export function shownDiff(change: Change, sources: Sources): DiffLine[] {

@@ -1,0 +1,90 @@
+/** Adds a diagnosis to the findings of a report. */
+import { offsetsOf } from '../../input/read/explain/problem.js';
+import type { Finding } from '../../model/finding.js';
+import type { Attribution, Mistake } from '../../model/mistake.js';
+import { type Place, placeKey } from '../../model/place.js';
+import { identityText } from '../../model/wording.js';
+import type { Diagnosed, Diagnosis } from './diagnose.js';
+
+type About = Required<Pick<Finding, 'plan' | 'cluster'>>;
+
+const keyOf = (finding: Finding): string => `${finding.rule} ${placeKey(finding.evidence[0].place)} ${identityText(finding)}`;
+
+/** Whether two places have text in common. */
+function overlaps(a: Place, b: Place): boolean {
+  if (a.file !== b.file) return false;
+  const first = offsetsOf(a);
+  const second = offsetsOf(b);
+  if (first && second) return first.start < second.end && second.start < first.end;
+  return `${a.pointer}/`.startsWith(`${b.pointer}/`) || b.pointer.startsWith(`${a.pointer}/`);
+}
+
+/** It is a note until the policy has settled its consequences. */
+function derivedFinding({ rule, message, step, mistake }: Diagnosed, about: About): Finding {
+  return {
+    rule,
+    severity: 'info',
+    meaning: 'harm',
+    confidence: 'high',
+    ...about,
+    message,
+    identity: step,
+    evidence: [{ place: mistake.place, label: '' }],
+    steps: [step],
+    references: [],
+    remediation: mistake.repair,
+    mistake: { ...mistake, isDerived: true },
+  };
+}
+
+/** For a line that no reader has reported, such as a prompt. */
+function questionFinding(place: Place, mistake: Mistake, about: About): Finding {
+  const remediation = 'say what it waits for in a premortem: comment';
+  const message = 'what this line waits for is unknown';
+  return {
+    rule: 'input/plan',
+    severity: 'info',
+    confidence: 'high',
+    ...about,
+    message,
+    evidence: [{ place, label: '' }],
+    references: [],
+    remediation,
+    mistake,
+  };
+}
+
+/** `findings` may also be those of other plans and clusters. */
+export function withDiagnosis(findings: readonly Finding[], { mistakes, attributed }: Diagnosis, about: About): Finding[] {
+  const isOwn = ({ plan = about.plan, cluster = about.cluster }: Finding): boolean => plan === about.plan && cluster === about.cluster;
+  const own = findings.filter(isOwn);
+  const marks = new Map<string, Mistake>();
+  const renamed = new Map<string, string>();
+  const added: Finding[] = [];
+  for (const one of mistakes) {
+    const { unread, mistake } = one;
+    for (const finding of one.findings) marks.set(keyOf(finding), mistake);
+    if (one.findings.length > 0) continue;
+    if (!unread) {
+      added.push(derivedFinding(one, about));
+      continue;
+    }
+    const atLine = [...own, ...added].filter(
+      ({ rule, evidence }) => rule === 'input/plan' && evidence.some(({ place }) => overlaps(place, unread)),
+    );
+    const asked = atLine.find(({ doubt }) => doubt) ?? atLine[0];
+    const earlier = asked && (asked.mistake ?? marks.get(keyOf(asked)));
+    const question: Mistake = { ...mistake, isQuestion: true };
+    if (earlier) renamed.set(mistake.key, earlier.key);
+    else if (asked) marks.set(keyOf(asked), question);
+    else added.push(questionFinding(unread, { ...question, isDerived: true }, about));
+  }
+  const withCause = (one: Attribution): Attribution => ({ ...one, cause: renamed.get(one.cause) ?? one.cause });
+  const causes = new Map(attributed.map(({ finding, attributions }) => [keyOf(finding), attributions.map(withCause)]));
+  const marked = findings.map((finding) => {
+    const mistake = isOwn(finding) && marks.get(keyOf(finding));
+    const attributions = isOwn(finding) && causes.get(keyOf(finding));
+    return mistake || attributions ? { ...finding, ...(mistake && { mistake }), ...(attributions && { attributions }) } : finding;
+  });
+  return [...marked, ...added];
+}

@@ -1,0 +1,108 @@
+/** A batch, a play without `serial`, background jobs or a list of steps takes too many nodes at once. */
+import { hasTrait } from '../../../model/actions.js';
+import { TOO_MANY } from '../../../model/mistake-rules.js';
+import { type Place, placeOf } from '../../../model/place.js';
+import { type ActionStep, actionsOf, type EachStep, type Step } from '../../../model/plan.js';
+import { mapSequences } from '../../catalogue/fresh-checks.js';
+import { mapSteps, withGates } from '../../catalogue/recovery.js';
+import { loopAround, type MistakeRule, type Situation, type Suspect } from '../suspect.js';
+import { disrupts, type Turn } from '../turns.js';
+
+type Restructure = NonNullable<Suspect['restructure']>;
+
+const replacing =
+  ({ id }: Step, replace: (step: Step) => Step): Restructure =>
+  (steps) =>
+    mapSteps(steps, (step) => (step.id === id ? replace(step) : step));
+
+const targetKey = (step: Step): string | undefined => ('nodes' in step && step.nodes ? JSON.stringify(step.nodes) : undefined);
+
+/** A loop must have nothing of its own that dissolving it would lose. */
+const isDissolvable = (step: Step): step is ActionStep | EachStep =>
+  step.kind === 'action' ? step.action !== 'add' : step.kind === 'each' && !step.wait && step.steps.every(({ kind }) => kind === 'action');
+
+function workOf(step: ActionStep | EachStep): ActionStep[] {
+  if (step.kind === 'each')
+    return actionsOf(step.steps).map((inner, index, all) => (index === all.length - 1 ? withGates(inner, step.gates) : inner));
+  const { nodes: _nodes, batch: _batch, maxUnavailable: _maxUnavailable, ...work } = step;
+  return [work];
+}
+
+/** The steps around one that have the same nodes, and the steps without nodes between them, become one loop. */
+const nodeByNode =
+  ({ id }: Step): Restructure =>
+  (steps) =>
+    mapSequences(steps, (sequence) => {
+      const index = sequence.findIndex((step) => step.id === id);
+      const anchor = sequence[index];
+      if (!anchor || !isDissolvable(anchor) || !anchor.nodes) return sequence;
+      const isOwn = (step: Step): boolean => targetKey(step) === targetKey(anchor);
+      const isForeign = (step: Step): boolean =>
+        !isDissolvable(step) || !(isOwn(step) || (step.kind === 'action' && !step.nodes && !disrupts(step)));
+      const from = sequence.findLastIndex((step, position) => position < index && isForeign(step)) + 1;
+      const to = sequence.findIndex((step, position) => position > index && isForeign(step));
+      const near = sequence.slice(from, to < 0 ? undefined : to);
+      const start = near.findIndex(isOwn);
+      const lastOwn = near.findLastIndex(isOwn);
+      const afterWaits = near.findIndex(
+        (step, position) => position > lastOwn && !(step.kind === 'action' && hasTrait(step.action, 'onlyWaits')),
+      );
+      const own = near.slice(start, afterWaits < 0 ? undefined : afterWaits).filter(isDissolvable);
+      const loop: Step = {
+        kind: 'each',
+        id: `node-by-node-${id}`,
+        at: own[0]!.at,
+        gates: [],
+        nodes: anchor.nodes,
+        batch: 1,
+        steps: own.flatMap(workOf),
+      };
+      return sequence.toSpliced(from + start, own.length, loop);
+    });
+
+function suspect(step: Step, place: Place, count: number, restructure: Restructure): Suspect {
+  const fault = `takes ${count} nodes out of service at once`;
+  return { rule: TOO_MANY, step, place, message: `this ${fault}`, fault, repair: 'finish one node before the next', restructure };
+}
+
+function suspectOf({ plan, turns }: Situation, turn: Turn): Suspect | undefined {
+  const { step, nodes, groups } = turn;
+  const loop = loopAround(plan, turn);
+  const parallel = groups.findLast(({ kind, unwritten }) => kind === 'parallel' && !unwritten);
+  const together = parallel
+    ? new Set(turns.flatMap((other) => (other.groups.includes(parallel) && disrupts(other.step) ? other.nodes : []))).size
+    : 0;
+  if (parallel && together > nodes.length) {
+    const inOrder = replacing(parallel, (own) => (own.kind === 'parallel' ? { ...own, kind: 'sequence' } : own));
+    return suspect(parallel, placeOf(parallel), together, inOrder);
+  }
+  const each = step.nodes ? undefined : groups.findLast((group): group is EachStep => group.kind === 'each');
+  if (nodes.length > 1 && !each) return suspect(step, loop?.batchPlace ?? placeOf(step, 'nodes'), nodes.length, nodeByNode(step));
+  if (nodes.length > 1 && each) {
+    const single = replacing(each, (own) => (own.kind === 'each' ? { ...own, batch: 1 } : own));
+    return suspect(each, placeOf(each, 'batch'), nodes.length, single);
+  }
+  // A loop that only drains leaves all its nodes empty for a later one.
+  const onlyDrains =
+    step.action === 'drain' &&
+    each &&
+    actionsOf(each.steps).every((inner) => inner.action !== 'uncordon' && (inner === step || !disrupts(inner)));
+  const count = onlyDrains ? turns.filter((other) => other.step === step).length : 0;
+  return each && count > 1 && turns.some((other) => other.step !== step && disrupts(other.step) && other.nodes.includes(nodes[0]!))
+    ? suspect(each, placeOf(each), count, nodeByNode(each))
+    : undefined;
+}
+
+/** The nodes behind one switch lose the network together, and a platform chooses the size of its own batches. */
+const canBeSplit = ({ action, pool }: ActionStep, groups: readonly Step[]): boolean =>
+  action !== 'disconnect' && action !== 'restore' && !pool && !groups.some(({ kind, unwritten }) => kind === 'each' && unwritten);
+
+export const tooManyAtOnce: MistakeRule = (situation) => {
+  const seen = new Set<Step>();
+  return situation.turns.flatMap((turn) => {
+    const { step, groups } = turn;
+    if (seen.has(step) || !disrupts(step) || !canBeSplit(step, groups) || situation.findingsAt(step).length === 0) return [];
+    seen.add(step);
+    return suspectOf(situation, turn) ?? [];
+  });
+};

@@ -1,0 +1,83 @@
+/** Finds the lines of a runbook that are no simulated steps, and their positions among the steps. */
+import { uniqueBy } from '../../model/collections.js';
+import type { Finding } from '../../model/finding.js';
+import type { Loop, OmittedLine, Outline } from '../../model/outline.js';
+import { type Place, placeKey } from '../../model/place.js';
+import { actionsOf, type Plan } from '../../model/plan.js';
+import { offsetsOf } from '../read/explain/problem.js';
+import { leavesOf, namedNodes } from './groups.js';
+import { placeAt } from './problems.js';
+import type { Invocation, RunbookLoop } from './runbook.js';
+
+function loopOf({ at, batchAt = at, steps }: RunbookLoop): Loop {
+  const inner = [...steps, ...leavesOf(steps)];
+  return {
+    place: placeAt(at),
+    batchPlace: placeAt(batchAt),
+    nodes: [...new Set(inner.flatMap(({ document }) => namedNodes(document.each ?? document)))],
+    steps: uniqueBy(
+      inner.map((step) => placeAt(step.at)),
+      placeKey,
+    ),
+  };
+}
+
+/** The kind of a command or task that gave no step. */
+function kindOf({ shell, module, texts }: Invocation): OmittedLine['kind'] | undefined {
+  const words = shell?.command.words ?? [];
+  const isTimed = (): boolean => texts().some((text) => /^(?:seconds|minutes):/.test(text));
+  const isPrompt = module === 'pause' ? !isTimed() : words[0] === 'read' && shell?.input === undefined;
+  if (isPrompt) return 'wait';
+  return words.includes('drain') && words.some((word) => word.startsWith('--dry-run')) ? 'dry-run' : undefined;
+}
+
+function overlaps(a: Place, b: Place): boolean {
+  const first = offsetsOf(a);
+  const second = offsetsOf(b);
+  return a.file === b.file && first !== undefined && second !== undefined && first.start < second.end && second.start < first.end;
+}
+
+/** The omitted lines that were run, in the order of the run. */
+function inRunOrder(invocations: readonly Invocation[], steps: readonly Place[], unread: readonly Place[]): OmittedLine[] {
+  const stepKeys = new Set(steps.map(placeKey));
+  const lines = new Map<string, OmittedLine>();
+  let after: Place | undefined;
+  for (const invocation of invocations) {
+    const own = placeAt(invocation.at);
+    if (stepKeys.has(placeKey(own))) {
+      after = own;
+      continue;
+    }
+    const doubted = unread.find((place) => overlaps(place, own));
+    const kind = doubted ? 'unread' : kindOf(invocation);
+    if (kind) lines.set(JSON.stringify([own, after]), { kind, place: doubted ?? own, after });
+  }
+  return [...lines.values()];
+}
+
+/** Text that was not run follows the last step above it. */
+function inTextOrder(place: Place, steps: readonly Place[]): OmittedLine {
+  const startOf = (one: Place): number => offsetsOf(one)?.start ?? 0;
+  const above = steps.filter((step) => step.file === place.file && startOf(step) < startOf(place));
+  return { kind: 'unread', place, after: above.toSorted((a, b) => startOf(a) - startOf(b)).at(-1) };
+}
+
+const isUnread = ({ doubt, guess, guessesHosts, severity, evidence }: Finding): boolean =>
+  doubt !== undefined && severity !== 'info' && !guess && !guessesHosts && !doubt.hostWork && offsetsOf(evidence[0].place) !== undefined;
+
+/** `findings` are those of the runbook's reader. */
+export function outlineOf(
+  plan: Plan,
+  findings: readonly Finding[],
+  { invocations, loops = [] }: { readonly invocations: readonly Invocation[]; readonly loops?: readonly RunbookLoop[] },
+): Outline {
+  const steps = uniqueBy(
+    actionsOf(plan.steps).map(({ at: { file, pointer } }) => ({ file, pointer })),
+    placeKey,
+  );
+  const doubted = findings.filter(isUnread).map(({ evidence }) => evidence[0].place);
+  const unread = doubted.filter((place) => !steps.some((step) => overlaps(step, place)));
+  const run = inRunOrder(invocations, steps, unread);
+  const others = unread.filter((place) => !run.some((line) => line.place === place));
+  return { loops: loops.map(loopOf), omitted: [...run, ...others.map((place) => inTextOrder(place, steps))] };
+}

@@ -1,0 +1,67 @@
+/** The rules that name a line to change. `advice/mistakes/` proposes each finding, and the simulation of its repair confirms it. */
+import type { Description } from './rule-description.js';
+
+export const NO_DRAIN = 'plan/no-drain';
+export const DRAIN_REFUSED = 'drain/refused';
+export const NO_WAIT = 'plan/no-wait';
+export const WRONG_WAIT = 'plan/wrong-wait';
+export const TOO_MANY = 'plan/too-many-at-once';
+export const WRONG_ORDER = 'plan/wrong-order';
+export const NOT_UNDONE = 'plan/not-undone';
+
+const rule = (id: string, what: string, why: string, fix: string): Description => ({
+  id,
+  severity: 'that of its worst consequence',
+  grade: 'error',
+  meaning: 'harm',
+  confidence: 'high',
+  what,
+  why,
+  fix,
+  sources: [],
+});
+
+export const MISTAKE_RULES: readonly Description[] = [
+  rule(
+    NO_DRAIN,
+    'A node stops with its pods',
+    'The plan has no drain, or has a cordon, a dry run or a drain of another node in its place. The pods stay in their Services until the node is NotReady, and no PodDisruptionBudget protects them.',
+    'Drain each node before it stops, and uncordon it when it is back.',
+  ),
+  rule(
+    DRAIN_REFUSED,
+    'kubectl refuses a drain',
+    'kubectl evicts nothing if the node has DaemonSet pods or emptyDir volumes and the flag for them is missing. The node stays cordoned.',
+    'Add the flag. With --delete-emptydir-data, the data in those volumes is lost.',
+  ),
+  rule(
+    NO_WAIT,
+    'Nothing waits for a node, the control plane, the pods or their storage',
+    'The plan goes on while the last step has not recovered, so two things are down together. A pause is no wait for a condition.',
+    'Wait for the condition, and stop if it does not hold in time.',
+  ),
+  rule(
+    WRONG_WAIT,
+    'A wait passes at once, or watches something else',
+    'A Node stays Ready for some time after its host goes down, an old static Pod still answers, and old pods keep a Deployment Available. A wait for such a condition ends before the change has begun.',
+    'Wait for a sign of the change, such as a new boot ID, and then for the condition.',
+  ),
+  rule(
+    TOO_MANY,
+    'Too many nodes are out of service at once',
+    'A play without serial, background jobs or a large batch take down more nodes than the workloads or the control plane can lose.',
+    'Finish the work on one node before the next begins. premortem waves finds larger batches that are safe.',
+  ),
+  rule(
+    WRONG_ORDER,
+    'A step has the wrong order or hosts',
+    'Kubelets are upgraded before the API servers, or the steps for workers also select control-plane nodes.',
+    'Change the list, the selector or the hosts of the play.',
+  ),
+  rule(
+    NOT_UNDONE,
+    'A cordon, a disabled member or a stopped service is not undone, or too late',
+    'The host is still out of service when the next one is maintained, so the cluster loses more with each host.',
+    'Undo the step when the work on its host is done.',
+  ),
+];

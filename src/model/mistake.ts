@@ -1,0 +1,73 @@
+/** The line of a plan that is to blame for a harm, and the harms for which no plan is. See docs/reference/mistakes.md. */
+import type { Finding, Severity } from './finding.js';
+import type { Place } from './place.js';
+import type { Plan } from './plan.js';
+
+/** A line to change, and its repair. On a doubt, it is the mistake that the plan has unless the doubted line makes up for it. */
+export interface Mistake {
+  /** Identifies it within its plan and cluster. */
+  readonly key: string;
+  /** The text to change. */
+  readonly place: Place;
+  /** What that text does wrong, as a predicate: `does not wait for the reboot`. */
+  readonly fault: string;
+  /** The repair, as an imperative. */
+  readonly repair: string;
+  /** `verified`: the simulation of the repair has no new harm, apart from standing risks. */
+  readonly isVerified: boolean;
+  /** What else the repair causes, as sentences. */
+  readonly caveats: readonly string[];
+  /** The doubted line may be the missing step. */
+  readonly isQuestion?: true;
+  /** The finding only stands for its consequences. It gives no verdict, and reaches no threshold. */
+  readonly isDerived?: true;
+  /** `place` in words, such as `line 6`. This and `edits` are added to the final report. */
+  readonly position?: string;
+  readonly edits?: readonly ShownEdit[];
+}
+
+/** The edit of one option of a command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. */
+export type OptionEdit = { readonly remove: string; readonly hasValue?: true } | { readonly add: string; readonly after: string };
+
+/** A repair with the plan's real text. Never print it. */
+export interface Repair {
+  readonly mistake: Mistake;
+  /** The plan with this repair alone. Undefined if the repair would lose data, so that only its owner may make it. */
+  readonly repaired: Plan | undefined;
+  /** The edit at the mistake's place that repairs a runbook, where the steps do not show it. */
+  readonly option: OptionEdit | undefined;
+}
+
+/** A part of a repair in the language of the plan. */
+export interface ShownEdit {
+  /** Says where the lines go, unless they are a diff. */
+  readonly instruction?: string;
+  readonly lines: readonly string[];
+}
+
+/** The `cause` of a harm that a careful drain of the same node has too. */
+export const STANDING = 'standing risk';
+
+/** Why a finding has its harm to one target. The target is empty for a harm to the whole cluster, and for a finding without harms. */
+export interface Attribution {
+  readonly target: string;
+  /** The key of a mistake, or `STANDING`. */
+  readonly cause: string;
+  /** The repair leaves a harm that is as severe, and that needs a fix of its own. */
+  readonly isPartial?: true;
+  /** Set if the finding is a note because an unread line may prevent its harm: the severity that it has otherwise. */
+  readonly severity?: Severity;
+}
+
+export const isDerived = ({ mistake }: Finding): boolean => mistake?.isDerived === true;
+
+const isOfSamePair = (a: Finding, b: Finding): boolean =>
+  (a.plan ?? b.plan) === (b.plan ?? a.plan) && (a.cluster ?? b.cluster) === (b.cluster ?? a.cluster);
+
+/** The attributions of the targets whose harm nothing accepts. */
+export const openAttributions = ({ attributions = [], tolerated = [] }: Finding): Attribution[] =>
+  attributions.filter(({ target }) => !tolerated.some((one) => one.target === target));
+
+/** Whether an open harm of `finding` goes or shrinks with the repair of `cause`. */
+export const isConsequence = (finding: Finding, cause: Finding): boolean =>
+  finding !== cause && isOfSamePair(finding, cause) && openAttributions(finding).some((one) => one.cause === cause.mistake?.key);

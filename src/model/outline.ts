@@ -1,0 +1,27 @@
+/** What the text of a runbook has beside its steps. A mistake can be in such a line, or such a line can make up for one. */
+import type { Place } from './place.js';
+
+/** A loop of a script, or a play. */
+export interface Loop {
+  /** The loop's header, or the play's `hosts`. */
+  readonly place: Place;
+  /** The play's `serial`, or else `place`. */
+  readonly batchPlace: Place;
+  readonly nodes: readonly string[];
+  /** The distinct places of its steps. */
+  readonly steps: readonly Place[];
+}
+
+/** A line that the simulation leaves out, wholly or in part. */
+export interface OmittedLine {
+  /** `unread`: it may do anything. `wait`: it waits for something unknown. `dry-run`: it is a drain that evicts nothing. */
+  readonly kind: 'unread' | 'wait' | 'dry-run';
+  readonly place: Place;
+  /** The place of the step before it. Undefined before the first step. */
+  readonly after: Place | undefined;
+}
+
+export interface Outline {
+  readonly loops: readonly Loop[];
+  readonly omitted: readonly OmittedLine[];
+}

@@ -1,0 +1,76 @@
+/** A mistake with its consequences and its repair, or a question with the harms that depend on its answer. */
+import { questionOf } from '../../engine/decision/consequences.js';
+import { escape } from '../../model/escape.js';
+import type { Finding } from '../../model/finding.js';
+import { plural } from '../../model/list.js';
+import type { Cause } from '../findings/arrangement.js';
+import { placesAlone } from '../findings/places.js';
+import type { DisplayOptions, Sources } from '../reporter.js';
+import { frame, hanging, headline } from '../text/frame.js';
+import { type Line, line } from '../text/paint.js';
+
+/** A cause in words, for every format. */
+export interface CauseText {
+  readonly title: string;
+  /** Introduces the consequences. */
+  readonly lead: string;
+  readonly consequences: readonly string[];
+  /** The repair and its caveats, or how to answer. */
+  readonly advice: readonly string[];
+  /** The repair in the language of the plan. They must not be wrapped. */
+  readonly lines: readonly string[];
+}
+
+export const capitalized = (text: string): string =>
+  text.replace(/^[a-z](?=[a-z]*[ ,])(?!tcd|ubectl|ubelet|ube-)/, (first) => first.toUpperCase());
+
+const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').replace(/\.?$/, '.');
+
+/** Names the first `most` consequences, and counts the others. */
+export function describeCause({ finding, consequences }: Cause, most = Number.POSITIVE_INFINITY): CauseText {
+  const mistake = finding.mistake!;
+  const named = consequences.slice(0, most).map(({ text }) => text);
+  const others = consequences.length - named.length;
+  const listed = named.map((text, index) =>
+    sentence(`${capitalized(text)}${others > 0 && index === named.length - 1 ? ` (and ${plural(others, 'smaller harm')})` : ''}`),
+  );
+  if (mistake.isQuestion) {
+    const advice = [
+      sentence(`Not understood: ${finding.message}`),
+      ...(finding.remediation ? [sentence(`Fix: ${finding.remediation}`)] : []),
+    ];
+    return { title: questionOf(mistake, 'this line'), lead: 'If it does not:', consequences: listed, advice, lines: [] };
+  }
+  const label = mistake.isVerified ? 'Fix (verified by simulation)' : 'Fix';
+  const lines = (mistake.edits ?? []).flatMap((edit) => [...(edit.instruction ? [`# ${edit.instruction}`] : []), ...edit.lines]);
+  const advice = [[`${label}: ${mistake.repair}`, ...mistake.caveats].map(sentence).join(' ')];
+  return { title: finding.message, lead: 'As a result:', consequences: listed, advice, lines };
+}
+
+/** The text to change, or the line that is asked about. */
+export function placesOfCause({ finding }: Cause, sources: Sources): ReturnType<typeof placesAlone> {
+  const place = finding.mistake!.isQuestion ? finding.evidence[0].place : finding.mistake!.place;
+  const alone: Finding = { ...finding, evidence: [{ place, label: '' }] };
+  return placesAlone(alone, sources);
+}
+
+export interface CauseLayout {
+  readonly sources: Sources;
+  readonly look: DisplayOptions;
+  readonly columns: number;
+}
+
+/** Without `showsLines`, the report says only how many there are. */
+export function causeSection(cause: Cause, { sources, look, columns }: CauseLayout, most?: number, showsLines = true): Line[] {
+  const { severity, rule } = cause.finding;
+  const { title, lead, consequences, advice, lines } = describeCause(cause, most);
+  const omitted = !showsLines && lines.length > 0 ? ` --verbose shows the ${lines.length} lines.` : '';
+  return [
+    ...headline(severity, title, undefined, rule, columns),
+    ...frame(placesOfCause(cause, sources).spots, sources, look, columns),
+    ...(consequences.length > 0 ? [line(`  ${lead}`)] : []),
+    ...consequences.flatMap((text) => hanging('    - ', text, columns, 6)),
+    ...advice.flatMap((text) => hanging('  ', text + omitted, columns, 7)),
+    ...(showsLines ? lines : []).map((text) => line(`    ${escape(text.replaceAll('\t', '    '))}`)),
+  ];
+}

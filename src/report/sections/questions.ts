@@ -1,0 +1,125 @@
+/** The lines of a plan that were not understood, as one list. */
+import { runsUnknownProgram } from '../../model/effects.js';
+import { escape } from '../../model/escape.js';
+import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { plural } from '../../model/list.js';
+import { placeOf, samePlace } from '../../model/place.js';
+import type { GuessSummary } from '../../model/reading.js';
+import type { Timeline } from '../../model/timeline.js';
+import type { Location } from '../../source/source.js';
+import type { Arrangement } from '../findings/arrangement.js';
+import { stepName } from '../findings/readable-names.js';
+import type { Sources } from '../reporter.js';
+import { cells } from '../text/escape.js';
+import { hanging } from '../text/frame.js';
+import { type Line, line } from '../text/paint.js';
+import { capitalized } from './mistakes.js';
+
+export interface QuestionRow {
+  /** The file and the line. */
+  readonly position: string;
+  readonly text: string;
+  readonly question: string;
+  /** What settles it, unless that is the same for every unknown command. */
+  readonly fix: string | undefined;
+  /** It fails the run, or says which value to pass. */
+  readonly isUrgent: boolean;
+}
+
+/** A longer text, such as a here-document, is shown by its first line. */
+const MAX_LINES = 6;
+
+/** The place of a task is the key of its module, and its arguments are below that key. */
+function linesAt({ file, line: first, column, endLine, endColumn }: Location, sources: Sources): string[] {
+  const textOf = (number: number): string => sources.line(file, number) ?? '';
+  const isKey = endLine === first && textOf(first)[endColumn - 1] === ':';
+  let last = endLine;
+  while (isKey && textOf(last + 1).search(/\S/) >= column) last++;
+  const lines = Array.from({ length: last - first + 1 }, (_, index) => textOf(first + index));
+  const isWholeLine = isKey || endColumn <= column + 1;
+  return lines.map((text, index) =>
+    text.slice(index === 0 ? column - 1 : 0, index === lines.length - 1 && !isWholeLine ? endColumn - 1 : undefined),
+  );
+}
+
+function textAt(location: Location, sources: Sources): string {
+  const lines = linesAt(location, sources)
+    .map((text) => text.replace(/\\$/, '').trim())
+    .filter((text) => text !== '');
+  return lines.length > MAX_LINES ? `${lines[0]} (and ${lines.length - 1} more lines)` : lines.join(' ');
+}
+
+function guessQuestion({ action, nodes, pace, reason, setAside }: GuessSummary): string {
+  const reading = [action, ...(nodes ? [`on ${nodes}`] : [])].join(' ');
+  return setAside ? `Not read as ${reading} (${reason}). Is that right?` : `Read as ${reading}${pace ? `, ${pace}` : ''}. Is that right?`;
+}
+
+/** The row shows the command, so the question does not name it again. */
+function questionOf(finding: Finding, timeline: Timeline | undefined): Pick<QuestionRow, 'question' | 'fix'> {
+  const { guess, message, evidence, remediation } = finding;
+  if (guess) return { question: guessQuestion(guess), fix: remediation?.includes('--var') ? remediation : undefined };
+  const step = timeline?.steps.find((one) => samePlace(placeOf(one.step, 'command'), evidence[0].place))?.step;
+  if (step && runsUnknownProgram(step) && !finding.isQuestion) {
+    const waits = step.gates.some((gate) => typeof gate === 'object' && gate.command.includes(step.command ?? ''));
+    return { question: waits ? 'What does it wait for?' : 'What does it change?', fix: undefined };
+  }
+  const name = step && timeline && stepName(step.id, timeline).replace(/ \([^`]*$/, '');
+  const subject = name && message.startsWith(name) ? /^(?: \([^()]*\))?/.exec(message.slice(name.length))![0] : undefined;
+  const text = subject === undefined ? message : `it${message.slice(name!.length + subject.length)}`;
+  return { question: capitalized(text).replace(/[^.?]$/, '$&.'), fix: remediation ?? evidence[0].label };
+}
+
+const isOwnError = ({ severity, isRaised }: Finding): boolean => severity === 'error' && !isRaised;
+
+/** A guess about a line that could not be read is left out. Errors come first, and then the order of the lines. */
+export function questionRows(questions: Arrangement['questions'], timeline: Timeline | undefined, sources: Sources): QuestionRow[] {
+  const byLine = questions.map((findings) => {
+    const all = findings.map((finding) => ({ finding, at: sources.locate(finding.evidence[0].place) }));
+    const position = `${all[0]!.at.file}:${all[0]!.at.line}`;
+    const doubts = all.filter(({ finding }) => !finding.guess);
+    const own = (doubts.length > 0 ? doubts : all).toSorted(
+      (a, b) => SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity],
+    );
+    return { position, own, at: own[0]!.at, isError: own.some(({ finding }) => isOwnError(finding)), isGuess: doubts.length === 0 };
+  });
+  const sorted = byLine.toSorted(
+    (a, b) =>
+      Number(b.isError) - Number(a.isError) ||
+      Number(a.isGuess) - Number(b.isGuess) ||
+      (a.at.file === b.at.file ? a.at.line - b.at.line : 0),
+  );
+  return sorted.map(({ position, own, at, isError }) => {
+    const asked = own.map(({ finding }) => questionOf(finding, timeline));
+    const question = [...new Set(asked.map((one) => one.question))].join(' ');
+    const isUrgent = isError || own.some(({ finding }) => finding.isQuestion === true || finding.guess !== undefined);
+    return {
+      position,
+      text: textAt(at, sources),
+      question: isError ? `${question} (error)` : question,
+      fix: asked.find(({ fix }) => fix)?.fix,
+      isUrgent,
+    };
+  });
+}
+
+/** A question stands beside its command if both fit, and otherwise below it. A short list has only the urgent fixes. Each is printed once. */
+export function questionSection(rows: readonly QuestionRow[], columns: number, most = Infinity, hasAllFixes = true): Line[] {
+  if (rows.length === 0) return [];
+  const shown = rows.slice(0, most);
+  const width = Math.min(columns / 3, Math.max(...shown.map(({ position }) => cells(position))));
+  const printed = new Set<string | undefined>([undefined]);
+  const body = shown.flatMap(({ position, text, question, fix, isUrgent }) => {
+    const start = `${position.padEnd(width)}  ${text}`;
+    const isNew = !printed.has(fix) && (hasAllFixes || isUrgent);
+    if (isNew) printed.add(fix);
+    const fits = cells(`  ${start}  ${question}`) <= columns;
+    return [
+      ...(fits
+        ? [line(escape(`  ${start}  ${question}`))]
+        : [...hanging(`  ${position.padEnd(width)}  `, text, columns, 6), ...hanging('      ', question, columns, 6)]),
+      ...(isNew ? hanging('      ', `Fix: ${fix}`, columns, 6) : []),
+    ];
+  });
+  const count = shown.length < rows.length ? `${shown.length} of ${rows.length} questions` : plural(rows.length, 'question');
+  return [line(`${count} about lines that are not understood:`, 'bold'), ...body];
+}

@@ -1,0 +1,106 @@
+/** The part of the default report about one plan, with as much detail as its lines allow. */
+import type { Finding } from '../../model/finding.js';
+import { firstOf, plural } from '../../model/list.js';
+import type { Report } from '../../model/report.js';
+import { type Arrangement, arrange } from '../findings/arrangement.js';
+import { type Group, isInputError, type ReportEntry } from '../findings/grouping.js';
+import { alreadyBrokenSection } from '../sections/already-broken.js';
+import { planTitle } from '../sections/header.js';
+import { causeSection } from '../sections/mistakes.js';
+import { questionRows, questionSection } from '../sections/questions.js';
+import { standingSection } from '../sections/standing-risks.js';
+import { drainSection } from '../sections/step-pods.js';
+import type { Line } from '../text/paint.js';
+import { type Context, labelled } from './finding.js';
+import { heightOf, layOutFindings, type Part } from './layout.js';
+import { decisiveAssumptions, drainFlagLines, noteLines, startTimeLines } from './notes.js';
+import { overviewChart } from './overview.js';
+import { leadsOf } from './ranking.js';
+
+/** The lines of a plan without a mistake, with one, and for each further one. */
+const LINES = { plain: 60, mistake: 40, further: 20 };
+/** Rows of a list if there is room to spare. */
+const MAX_ROWS = 12;
+const MAX_RULES = 3;
+
+export const targetLines = ({ causes }: Arrangement): number =>
+  causes.length === 0 ? LINES.plain : LINES.mistake + LINES.further * (causes.length - 1);
+
+/** What is printed even if there is no room. */
+interface Minimum {
+  readonly consequences: number;
+  readonly rows: number;
+  /** The notes, and a heading for each warning. */
+  readonly hasHeadings: boolean;
+  readonly hasRepairLines: boolean;
+}
+
+/** A report with a mistake takes the first of these that fits. */
+const MINIMUMS: readonly Minimum[] = [
+  { consequences: 4, rows: 3, hasHeadings: true, hasRepairLines: true },
+  { consequences: 3, rows: 3, hasHeadings: false, hasRepairLines: true },
+  { consequences: 2, rows: 1, hasHeadings: false, hasRepairLines: true },
+  { consequences: 3, rows: 3, hasHeadings: false, hasRepairLines: false },
+  { consequences: 1, rows: 1, hasHeadings: false, hasRepairLines: false },
+];
+
+export interface Summary {
+  readonly sections: Line[][];
+  readonly notes: Line[];
+  /** The findings that are counted, and have no heading. */
+  readonly grouped: Finding[];
+}
+
+function omittedLine(omitted: readonly ReportEntry[], columns: number): Line[] {
+  const rules = firstOf([...new Set(omitted.map(({ finding }) => finding.rule))], MAX_RULES);
+  return omitted.length === 0 ? [] : labelled('Not shown: ', `${plural(omitted.length, 'other warning')} (${rules})`, columns);
+}
+
+function summarize(group: Group, report: Report, context: Context, reserved: number, minimum: Minimum): Summary {
+  const { timeline, sources, columns } = context;
+  const arrangement = arrange(report, group);
+  const hasCause = arrangement.causes.length > 0;
+  const counted = arrangement.entries.filter(({ finding }) => finding.severity !== 'info');
+  const problems = counted.filter(({ finding }) => minimum.hasHeadings || finding.severity === 'error');
+  const omitted = counted.filter((entry) => !problems.includes(entry));
+  const infos = arrangement.entries.map(({ finding }) => finding).filter(({ severity }) => severity === 'info');
+  const rows = questionRows(arrangement.questions, timeline, sources);
+  const listOf = (lines: (most: number) => Line[]): Part => ({ short: lines(minimum.rows), long: lines(MAX_ROWS) });
+  const standing = listOf((most) => standingSection(arrangement.standing, timeline, sources, columns, most));
+  const questions = listOf((most) => questionSection(rows, columns, most, false));
+  const answered: Part = { short: questions.short, long: questionSection(rows, columns, MAX_ROWS) };
+  const asked = rows.length <= minimum.rows ? answered : questions;
+  const drain = listOf((most) => (hasCause ? [] : drainSection(timeline, columns, most)));
+  const charted = [...problems, ...arrangement.standingEntries];
+  const chart: Part = { short: [], long: timeline && !hasCause ? overviewChart(charted, timeline, columns) : [] };
+  const title = timeline ? planTitle(timeline, columns) : [];
+  const broken = alreadyBrokenSection(group, sources, columns);
+  const causes = arrangement.causes.map((cause) => causeSection(cause, context, minimum.consequences, minimum.hasRepairLines));
+  const details = [
+    ...(hasCause ? [] : startTimeLines(context)),
+    ...drainFlagLines(context),
+    ...noteLines(infos, context, hasCause || chart.long.length > 0),
+  ];
+  const notes = [...decisiveAssumptions(context), ...(minimum.hasHeadings ? details : omittedLine(omitted, columns))];
+  const { sections, grouped, whole } = layOutFindings(problems, leadsOf(problems, report, timeline), context, {
+    room: targetLines(arrangement) - reserved - notes.length - heightOf([title, broken, ...causes]),
+    explainsFirst: !hasCause,
+    parts: [standing, asked, drain, chart],
+  });
+  const rest = [standing, drain, chart, asked].map((part) => (whole.has(part) ? part.long : part.short));
+  // An error in the input makes the other results unreliable.
+  const all = problems.some(({ finding }) => isInputError(finding) && !finding.doubt) ? [...sections, ...causes] : [...causes, ...sections];
+  const findings = group.broken.some(({ severity }) => severity === 'error') ? [broken, ...all] : [...all, broken];
+  return { sections: [title, ...findings, ...rest], notes, grouped: [...grouped, ...omitted.map(({ finding }) => finding)] };
+}
+
+/** `reserved` is the number of lines that the report prints beside those of the plan. */
+export function summarizePlan(group: Group, report: Report, context: Context, reserved: number): Summary {
+  const arrangement = arrange(report, group);
+  const fits = ({ sections, notes }: Summary): boolean => reserved + heightOf(sections) + notes.length <= targetLines(arrangement);
+  for (const minimum of MINIMUMS.slice(0, -1)) {
+    const summary = summarize(group, report, context, reserved, minimum);
+    if (arrangement.causes.length === 0 || fits(summary)) return summary;
+  }
+  return summarize(group, report, context, reserved, MINIMUMS.at(-1)!);
+}
