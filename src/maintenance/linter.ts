@@ -37,11 +37,17 @@ export const readFiles = ({ options, config, inputs: { inventory }, ruleset }: F
 
 export function reportOf(
   context: FixContext,
-  { files, pairs, judged }: Omit<LintedVersion, 'assessment'>,
+  { files, pairs, judged }: Pick<LintedVersion, 'files' | 'pairs' | 'judged'>,
 ): ReturnType<typeof unmaskedReport> {
   const { inputs, ruleset, options } = context;
   const checked = buildReport({ ...files.read, pairs }, judged, selectRules(ruleset, options.only));
   return unmaskedReport(checked, { ...context, inputs: { ...inputs, parsed: files.parsed } });
+}
+
+/** An edit must remove a harm, whatever an unread line may do. */
+function withoutQuestions(judged: JudgedPair): JudgedPair {
+  const { diagnosis } = judged;
+  return diagnosis ? { ...judged, diagnosis: { ...diagnosis, mistakes: diagnosis.mistakes.filter(({ unread }) => !unread) } } : judged;
 }
 
 /** `runs` limits the scenarios. Mitigations are only simulated `withAdvice`. */
@@ -54,14 +60,22 @@ export function* lintPairs(
 ): SimulationTask<LintedVersion> {
   const { today, seed, only } = context.options;
   // The advice on a generated plan only guides the search, which lints each edit itself.
-  const options = { today, seed, runs, changes: withAdvice, rechecks: !context.isGenerated };
+  const options = {
+    today,
+    seed,
+    runs,
+    changes: withAdvice,
+    diagnoses: runs === undefined && !context.isGenerated,
+    rechecks: !context.isGenerated,
+  };
   const judged: JudgedPair[] = [];
   for (const pair of pairs) judged.push(yield* judgePair(pair, selectRules(context.ruleset, only), options));
-  const { report } = reportOf(context, { files, pairs, judged });
+  const { report } = reportOf(context, { files, pairs, judged: judged.map(withoutQuestions) });
   return {
     files,
     pairs,
     judged,
+    repairs: judged.map(({ diagnosis }) => diagnosis?.mistakes ?? []),
     assessment: assess(report, (finding) => reachesThreshold(finding, report.timelines, { thresholdsAt: thresholdsUnder(context) })),
   };
 }
@@ -75,6 +89,10 @@ function withChanges(parsed: Parsed, changes: readonly Change[]): Parsed {
   return { ...parsed, ...openRunbook(input, runbook.reader, { ...runbook, files }) };
 }
 
+/** The plan of a pair as these files have it. */
+export const planIn = ({ read }: Files, { plan, inventory }: Pair): Plan | undefined =>
+  read.pairs.find((other) => samePlace(other.plan.at, plan.at) && other.inventory.name === inventory.name)?.plan;
+
 /** Reads the changed texts as `lint` would, and lints the same plan on the same clusters. */
 export function* lintChanges(
   context: FixContext,
@@ -86,8 +104,7 @@ export function* lintChanges(
     context,
     version.files.parsed.map((parsed) => withChanges(parsed, changes)),
   );
-  const edited = ({ plan, inventory }: Pair): Plan | undefined =>
-    files.read.pairs.find((other) => samePlace(other.plan.at, plan.at) && other.inventory.name === inventory.name)?.plan;
+  const edited = (pair: Pair): Plan | undefined => planIn(files, pair);
   if (files.read.invalid || !version.pairs.every(edited)) return editFailure('the edited file would be invalid');
   // The inventories are unchanged, and the old objects are already indexed.
   return yield* lintPairs(

@@ -7,6 +7,8 @@ import type { Plan } from './plan.js';
 export interface Mistake {
   /** Identifies it within its plan and cluster. */
   readonly key: string;
+  /** Among mistakes of one severity, those of the order and the batches come before those of the waits. */
+  readonly rank: number;
   /** The text to change. */
   readonly place: Place;
   /** What that text does wrong, as a predicate: `does not wait for the reboot`. */
@@ -17,6 +19,8 @@ export interface Mistake {
   readonly isVerified: boolean;
   /** What else the repair causes, as sentences. */
   readonly caveats: readonly string[];
+  /** It has no consequence on this cluster. */
+  readonly isAdvice?: true;
   /** The doubted line may be the missing step. */
   readonly isQuestion?: true;
   /** The finding only stands for its consequences. It gives no verdict, and reaches no threshold. */
@@ -32,8 +36,10 @@ export type OptionEdit = { readonly remove: string; readonly hasValue?: true } |
 /** A repair with the plan's real text. Never print it. */
 export interface Repair {
   readonly mistake: Mistake;
-  /** The plan with this repair alone. Undefined if the repair would lose data, so that only its owner may make it. */
-  readonly repaired: Plan | undefined;
+  /** The plan with this repair alone. */
+  readonly repaired: Plan;
+  /** It adds a flag that deletes data, so no lines are given unless the owner accepts that loss. */
+  readonly needsConsent: boolean;
   /** The edit at the mistake's place that repairs a runbook, where the steps do not show it. */
   readonly option: OptionEdit | undefined;
 }

@@ -3,6 +3,7 @@ import type { Place } from './place.js';
 
 /** A loop of a script, or a play. */
 export interface Loop {
+  readonly isPlay: boolean;
   /** The loop's header, or the play's `hosts`. */
   readonly place: Place;
   /** The play's `serial`, or else `place`. */

@@ -5,7 +5,7 @@ import { counts } from '../../model/decision.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import { type Attribution, type Repair, STANDING } from '../../model/mistake.js';
-import { DRAIN_REFUSED } from '../../model/mistake-rules.js';
+import { DRAIN_REFUSED, WRONG_WAIT } from '../../model/mistake-rules.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { actionsOf, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import { briefClause } from '../../model/wording.js';
@@ -69,10 +69,10 @@ function diagnosed({ suspect, added }: Confirmed, plan: Plan, written: Linted, c
   const harms = added.flatMap((effect) => (effect.harm && counts(effect.harm) ? { ...effect, harm: effect.harm } : []));
   const losses = harms.filter(({ harm }) => harm.result === 'data loss' && harm.kind !== 'protected-pod');
   const others = harms.filter((effect) => !losses.includes(effect) && !isStanding(effect, careful));
-  const isWithheld = losses.length > 0 && rule === DRAIN_REFUSED;
+  const needsConsent = losses.length > 0 && rule === DRAIN_REFUSED;
   const keepsData = losses.some(({ harm }) => !harm.isPossible && harm.isEmptyDir);
   const clauses = (effects: typeof harms): string => firstOf([...new Set(effects.map(({ harm }) => briefClause(harm.message)))], MAX_NAMED);
-  const ofLosses = keepsData && !isWithheld ? 'With --delete-emptydir-data, which kubectl will ask for,' : 'Then';
+  const ofLosses = keepsData && !needsConsent ? 'With --delete-emptydir-data, which kubectl will ask for,' : 'Then';
   const caveats = [
     ...(losses.length > 0 ? [`${ofLosses} ${clauses(losses)}`] : []),
     ...(others.length > 0 ? [`Then ${clauses(others)}`] : []),
@@ -83,10 +83,11 @@ function diagnosed({ suspect, added }: Confirmed, plan: Plan, written: Linted, c
     rule,
     message,
     step: suspect.step.id,
-    mistake: { key: keyOf(suspect), place, fault, repair, caveats, isVerified: caveats.length === 0 && suspect.isSimulated !== false },
+    mistake: { key: `${keyOf(suspect)}${unread ? '?' : ''}`, rank: 0, place, fault, repair, caveats, isVerified: caveats.length === 0 },
     findings: finding ? written.findings.filter(isSameLine) : [],
     unread,
-    repaired: isWithheld ? undefined : keepsData ? keepingEmptyDirs(plan, repaired) : repaired,
+    needsConsent,
+    repaired: keepsData ? keepingEmptyDirs(plan, repaired) : repaired,
     option,
   };
 }
@@ -99,11 +100,10 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
   const open = effects.filter((effect) => !isStanding(effect, careful));
   for (const [effect, own] of attributions) if (isStanding(effect, careful)) own.push({ target: effect.target, cause: STANDING });
 
-  const suspects = open.length > 0 && isEditable(pair.plan) ? suspectsOf(pair, unexplainedOf(open, written)).slice(0, MAX_SUSPECTS) : [];
-  const simulated = suspects.filter(({ isSimulated }) => isSimulated !== false);
-  const ofText = suspects.filter((suspect) => !simulated.includes(suspect));
+  const suspects = isEditable(pair.plan) ? suspectsOf(pair, unexplainedOf(open, written)) : [];
+  const simulated = open.length === 0 ? [] : suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
   const result = simulated.length > 0 ? yield* confirm(pair.plan, simulated, lint.variation) : undefined;
-  const mistakes = ofText.map((suspect) => diagnosed({ suspect, gains: new Set(), added: [] }, pair.plan, written, careful));
+  const mistakes: Diagnosed[] = [];
   for (const one of result?.confirmed ?? []) {
     const mistake = diagnosed(one, pair.plan, written, careful);
     const isOwn = (effect: Effect): boolean => one.gains.has(effect.topic) && !mistake.findings.includes(effect.finding);
@@ -116,20 +116,36 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
     if (consequences.length > 0 || mistake.findings.length > 0) mistakes.push(mistake);
   }
 
+  for (const suspect of suspects) {
+    // A wait that passes at once is wrong even if an unread line makes up for it.
+    const isCertain = suspect.isEvident === true && (!suspect.unread || suspect.rule === WRONG_WAIT);
+    const isReported = mistakes.some(({ mistake }) => mistake.key === keyOf(suspect));
+    if (isReported || !(isCertain || suspect.finding)) continue;
+    const { mistake, ...rest } = diagnosed(
+      { suspect: { ...suspect, unread: undefined }, gains: new Set(), added: [] },
+      pair.plan,
+      written,
+      careful,
+    );
+    mistakes.push({ ...rest, mistake: { ...mistake, isVerified: false, ...(!suspect.finding && { isAdvice: true }) } });
+  }
+
   const byFinding = groupBy(effects, ({ finding }) => finding);
   const attributed = [...byFinding].map(([finding, own]) => ({
     finding,
     attributions: own.flatMap((effect) => attributions.get(effect)!),
   }));
-  return { mistakes, attributed: attributed.filter((one) => one.attributions.length > 0) };
+  const ranked = mistakes.map((one, rank) => ({ ...one, mistake: { ...one.mistake, rank } }));
+  return { mistakes: ranked, attributed: attributed.filter((one) => one.attributions.length > 0) };
 }
 
 /** Whether a report explains a finding of a diagnosed plan by itself, and so needs a mitigation for it. */
 export function needsOwnFix(finding: Finding, written: Linted, { mistakes, attributed }: Diagnosis): boolean {
   const isError = finding.severity === 'error';
-  if (finding.impacts === undefined || finding.severity === 'info' || (mistakes.length > 0 && !isError)) return false;
+  const hasMistake = mistakes.some(({ mistake, findings }) => !mistake.isAdvice && findings.every(({ meaning }) => meaning !== 'advice'));
+  if (finding.impacts === undefined || finding.severity === 'info' || (hasMistake && !isError)) return false;
   const own = attributed.find((one) => one.finding === finding)?.attributions ?? [];
   const isExplained = ({ target }: Effect): boolean =>
-    own.some((one) => one.target === target && !one.isPartial && (one.cause !== STANDING || mistakes.length > 0 || !isError));
+    own.some((one) => one.target === target && !one.isPartial && (one.cause !== STANDING || hasMistake || !isError));
   return !effectsOf(written).every((effect) => effect.finding !== finding || isExplained(effect));
 }

@@ -15,7 +15,7 @@ export interface Situation extends Pair {
   /** The warnings and errors, and their impacts, without the standing risks. */
   readonly findings: readonly Finding[];
   readonly impacts: readonly Impact[];
-  /** Those of the findings that name a step, or have it among their causes. */
+  /** Those of the findings that name a step's line, or have it among their causes. */
   readonly findingsAt: (step: Step) => readonly Finding[];
 }
 
@@ -43,6 +43,8 @@ export interface Suspect extends PlanEdit {
   readonly unread?: Place | undefined;
   /** A careful plan may look the same, so a harm that is only possible does not confirm it. */
   readonly needsLikelyHarm?: boolean;
+  /** It is wrong on any cluster, so it is advice even if it has no consequence on this one. */
+  readonly isEvident?: boolean;
   /** False if the text alone shows it, and its repair changes no step. */
   readonly isSimulated?: false;
   /** The edit of a command that repairs a runbook, where the steps do not show it. */
@@ -72,6 +74,7 @@ export function oneForEachLine(suspects: readonly Suspect[]): Suspect[] {
     return {
       ...same[0]!,
       unread: same.every(({ unread }) => unread) ? same[0]!.unread : undefined,
+      isEvident: same.some(({ isEvident }) => isEvident),
       edits: same.flatMap(({ edits = [] }) => edits),
       restructure: (steps) => restructures.reduce((changed, restructure) => restructure(changed), steps),
     };

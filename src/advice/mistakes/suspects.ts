@@ -1,8 +1,8 @@
 /** Applies the rules about the plan. */
-import { append, groupBy } from '../../model/collections.js';
+import { append } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
 import { placeKey } from '../../model/place.js';
-import { actionsOf, type Pair } from '../../model/plan.js';
+import { actionsOf, everyStep, type Pair } from '../../model/plan.js';
 import type { Impact } from '../../model/timeline.js';
 import { faultyCommands } from './kinds/commands.js';
 import { refusedDrains, unsafeDrains } from './kinds/drain-options.js';
@@ -38,29 +38,30 @@ export interface Unexplained {
   readonly impacts: readonly Impact[];
 }
 
-/** The causes of an impact name a line, which can be several steps. */
-function findingsByStep({ plan }: Pair, all: readonly Unexplained[]): Situation['findingsAt'] {
-  const idsAt = groupBy(actionsOf(plan.steps), ({ at }) => placeKey(at));
-  const byStep = new Map<string, Finding[]>();
+/** A line in a loop is several steps, and a finding may name only some of them. */
+function findingsByLine({ plan }: Pair, all: readonly Unexplained[]): Situation['findingsAt'] {
+  const lineOf = new Map(actionsOf(plan.steps).map(({ id, at }) => [id, placeKey(at)]));
+  const byLine = new Map<string, Finding[]>();
   for (const { finding, impacts } of all) {
-    const places = new Set(impacts.flatMap(({ cause }) => cause.map(({ place }) => placeKey(place))));
-    const caused = [...places].flatMap((place) => idsAt.get(place) ?? idsAt.get(place.slice(0, place.lastIndexOf('/'))) ?? []);
-    const named = (finding.steps ?? []).map((id) => id.replace(/(?:#\d+)+$/, ''));
-    for (const id of new Set([...named, ...caused.map((step) => step.id)])) append(byStep, id, finding);
+    const fields = impacts.flatMap(({ cause }) => cause.map(({ place }) => placeKey(place)));
+    const caused = [...new Set(fields)].flatMap((field) => [field, field.slice(0, field.lastIndexOf('/'))]);
+    const named = (finding.steps ?? []).flatMap((id) => lineOf.get(id.replace(/(?:#\d+)+$/, '')) ?? []);
+    for (const line of new Set([...named, ...caused])) append(byLine, line, finding);
   }
-  return ({ id }) => byStep.get(id) ?? [];
+  return ({ at }) => byLine.get(placeKey(at)) ?? [];
 }
 
 export function suspectsOf(pair: Pair, unexplained: readonly Unexplained[]): Suspect[] {
   const results = {
     findings: unexplained.map(({ finding }) => finding),
     impacts: unexplained.flatMap(({ impacts }) => impacts),
-    findingsAt: findingsByStep(pair, unexplained),
+    findingsAt: findingsByLine(pair, unexplained),
   };
+  const written = new Set(everyStep(pair.plan.steps).map(({ id }) => id));
   const suspects: Suspect[] = [];
   let situation: Situation = { ...pair, ...results, turns: turnsOf(pair) };
   for (const rule of RULES) {
-    const own = oneForEachLine(rule(situation));
+    const own = oneForEachLine(rule(situation).filter(({ step }) => written.has(step.id)));
     if (own.length === 0) continue;
     suspects.push(...own);
     const repaired = { ...pair, plan: withRepairs(situation.plan, own) };

@@ -2,10 +2,10 @@
 import { isAboutStep } from '../../model/coverage.js';
 import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
-import { type Finding, isCountedSeparately } from '../../model/finding.js';
+import { type Finding, isCountedSeparately, SEVERITY_RANK } from '../../model/finding.js';
+import { isDerived, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import { type Impact, type Timeline, kindAndTarget } from '../../model/timeline.js';
-import { isSlip } from '../catalogue/proposers/hazards.js';
 import { compareAmounts, compareByTopic, compareHarms, type Extent, type HarmChanges } from '../compare.js';
 
 /** The size of one rule's findings about one target. */
@@ -29,6 +29,8 @@ export interface Assessment extends Readonly<Record<Category, Problems>> {
   readonly headlines: readonly Finding[];
   /** The doubts about steps that do not fail the run. An edit can lower their severity, but does not answer them. */
   readonly doubts: readonly Finding[];
+  /** The mistakes that `lint` reports, in its order. */
+  readonly mistakes: readonly Finding[];
   readonly timelines: readonly Timeline[];
   /** The likely duration, and by how much it exceeds the window, in milliseconds. */
   readonly duration: number;
@@ -67,7 +69,14 @@ function problemsOf(findings: readonly Finding[], timelines: readonly Timeline[]
 }
 
 /** Whether a warning is worth an edit even if it does not fail the run. */
-const isAlwaysFixed = ({ rule, conditions }: Finding): boolean => rule.startsWith('outage/') || conditions !== undefined || isSlip(rule);
+const isAlwaysFixed = ({ rule, conditions, mistake, attributions }: Finding): boolean =>
+  rule.startsWith('outage/') ||
+  conditions !== undefined ||
+  mistake !== undefined ||
+  attributions?.some(({ cause }) => cause !== STANDING) === true;
+
+const compareMistakes = (a: Finding, b: Finding): number =>
+  SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] || a.mistake!.rank - b.mistake!.rank;
 
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
 export function assess({ findings, suppressed, timelines }: Report, fails: (finding: Finding) => boolean): Assessment {
@@ -75,7 +84,7 @@ export function assess({ findings, suppressed, timelines }: Report, fails: (find
     rule !== 'input/window' && !rule.startsWith('suppression/') && (plan === undefined || plan === timelines[0]?.plan);
   const isError = ({ severity }: Finding): boolean => severity === 'error';
   const isProblem = (one: Finding): boolean => isError(one) || fails(one) || (one.severity === 'warning' && isAlwaysFixed(one));
-  const relevant = findings.filter(isRelevant);
+  const relevant = findings.filter((finding) => isRelevant(finding) && !isDerived(finding));
   const problems = relevant.filter(isProblem);
   const accepted = suppressed.map(({ finding }) => finding).filter(isRelevant);
   const advice = relevant.filter((one) => one.severity === 'warning' && !isProblem(one));
@@ -85,6 +94,7 @@ export function assess({ findings, suppressed, timelines }: Report, fails: (find
     problems,
     headlines: problems.filter((one) => isCountedSeparately(one, findings)),
     doubts: relevant.filter((one) => isAboutStep(one) && !isProblem(one)),
+    mistakes: findings.filter(({ mistake, severity }) => mistake && !mistake.isQuestion && severity !== 'info').sort(compareMistakes),
     timelines,
     losses: timelines.map((timeline) => decide({ findings, suppressed }, timeline).harms.filter(({ result }) => result === 'data loss')),
     errors: problemsOf(problems.filter(isError), timelines),

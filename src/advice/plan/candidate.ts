@@ -3,10 +3,11 @@ import { headlineIndices } from '../mitigations/effect.js';
 import { adviceFor, isExpectedAndSevere, mitigationsAgainst } from '../mitigations/ranking.js';
 import type { Finding } from '../../model/finding.js';
 import { contains, memoize } from '../../model/memoize.js';
+import type { OptionEdit } from '../../model/mistake.js';
+import type { Place } from '../../model/place.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { Counterfactual, Timeline } from '../../model/timeline.js';
 import type { MitigationCandidate, MitigationContext } from '../catalogue/mitigation.js';
-import { hazardRemedies, isSlip } from '../catalogue/proposers/hazards.js';
 import { type Proposal, proposalsFor, proposalsForConditions, proposalsOf } from '../catalogue/registry.js';
 import type { Assessment } from './assessment.js';
 import { isPlanEdit } from './plan-edit.js';
@@ -17,6 +18,8 @@ export interface Candidate {
   readonly description: string;
   readonly caveat?: string | undefined;
   readonly plan: Plan;
+  /** In a runbook, this edit of a command stands for the change of the plan. */
+  readonly option?: { readonly place: Place; readonly edit: OptionEdit };
   /** It goes node by node, where larger batches may be as safe. */
   readonly serializes?: boolean;
 }
@@ -55,12 +58,6 @@ const planEdits = (situation: Situation, mitigations: readonly Counterfactual[])
     const proposal = proposalBehind(situation, mitigation);
     return mitigation.role !== 'idea' && isPlanEdit(situation, proposal) ? candidateOf(proposal, mitigation.cost) : [];
   });
-
-/** The corrections of slips. They are needed in any case, and may make other edits needless. */
-export function slipEdits(situation: Situation): Candidate[] {
-  const hazards = situation.hazards.filter(({ rule }) => isSlip(rule));
-  return hazardRemedies({ ...situation, hazards }).map((remedy) => candidateOf(remedy, remedy.cost));
-}
 
 /** The edits that may meet a condition of the verdict. */
 export const conditionEdits = (situation: Situation): Candidate[] =>

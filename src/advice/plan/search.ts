@@ -1,35 +1,30 @@
 /** Applies the advice of `lint` edit by edit, and keeps what linting the result confirms. See docs/reference/fix.md. */
 import type { Harm } from '../../model/decision.js';
+import type { Repair } from '../../model/mistake.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { EditFailure } from '../repair/edit.js';
 import { stepDocument } from '../repair/step-document.js';
 import { addedLosses, type Assessment, compareAssessments, compareSafety, improves, regresses, removesError } from './assessment.js';
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
-import {
-  advisedEdits,
-  type Candidate,
-  conditionEdits,
-  detourEdits,
-  type Situation,
-  situationOf,
-  slipEdits,
-  unrankedEdits,
-} from './candidate.js';
+import { advisedEdits, type Candidate, conditionEdits, detourEdits, type Situation, situationOf, unrankedEdits } from './candidate.js';
 import { keepsMaintenance } from './maintenance.js';
+import { repairMistake } from './mistakes.js';
 import { externalChanges, type Prerequisite } from './prerequisites.js';
 
 /** A plan on each of its clusters, linted. */
 export interface Version {
   readonly pairs: readonly Pair[];
   readonly assessment: Assessment;
+  /** For each pair, the repairs of its mistakes. */
+  readonly repairs: readonly (readonly Repair[])[];
 }
 
 export interface Linter<V extends Version> {
   /** Simulates only the likely scenario. */
   readonly estimate: (pair: Pair, version: V) => SimulationTask<Assessment>;
   /** Edits a version so that it reads as `plan` on one of its clusters, and lints it on all. */
-  readonly apply: (version: V, cluster: number, plan: Plan) => SimulationTask<V | EditFailure>;
+  readonly apply: (version: V, cluster: number, plan: Plan, option?: Candidate['option']) => SimulationTask<V | EditFailure>;
 }
 
 /** The project's own limits. */
@@ -65,7 +60,7 @@ export interface SearchResult<V> extends Path<V> {
 }
 
 /** What one attempt to find the next edit has tried. */
-interface Round<V> {
+export interface Round<V> {
   readonly path: Path<V>;
   /** The version that the result must improve on. */
   readonly goal: Assessment;
@@ -85,12 +80,7 @@ const keyOf = (plan: Plan, cluster: number): string => cluster + JSON.stringify(
 const advised: Source = function* (search) {
   const edits = advisedEdits(search.situation);
   const batches = edits[0]?.serializes ? yield* smallerBatches(search) : [];
-  return [
-    ...slipEdits(search.situation),
-    ...batches.filter(({ serializes }) => !serializes),
-    ...edits,
-    ...conditionEdits(search.situation),
-  ];
+  return [...batches.filter(({ serializes }) => !serializes), ...edits, ...conditionEdits(search.situation)];
 };
 
 /** Edits that `lint` has not ranked are screened in the likely scenario. */
@@ -193,12 +183,12 @@ const roundOf = <V>(path: Path<V>, goal: Assessment): Round<V> => ({
   blocked: [],
 });
 
-/** Adds edits until none helps. That depends only on the plan reached, so a second run changes nothing. */
+/** Repairs the mistakes, and adds edits until none helps. That depends only on the plan reached, so a second run changes nothing. */
 export function* searchFix<V extends Version>(original: V, linter: Linter<V>, mayListNodes: boolean): SimulationTask<SearchResult<V>> {
   const search = new Search(linter, mayListNodes);
   let round = roundOf({ version: original, edits: [] }, original.assessment);
   while (round.path.edits.length < BOUND.edits) {
-    const next = yield* search.advance(round);
+    const next = (yield* repairMistake(round, linter, mayListNodes)) ?? (yield* search.advance(round));
     if (!next) break;
     round = roundOf(next, next.version.assessment);
   }

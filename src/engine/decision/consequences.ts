@@ -17,13 +17,17 @@ export interface Consequence extends Pick<Reason, 'text' | 'tier' | 'harm'> {
 const isAdvice = ({ finding, severity }: Consequence): boolean => severity !== 'error' && meaningOf(finding) === 'advice';
 
 /** A harm that counts precedes one that needs a further failure. */
-export const compareConsequences = (a: Consequence, b: Consequence): number =>
+const compareConsequences = (a: Consequence, b: Consequence): number =>
   SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] ||
   Number(isAdvice(a)) - Number(isAdvice(b)) ||
   Number(a.harm?.result === 'safe') - Number(b.harm?.result === 'safe') ||
   compareReasons({ ...a, code: 'review-first' }, { ...b, code: 'review-first' });
 
-/** The open harms of some findings that have this cause, the worst first, and one for each topic. */
+/** The worst first, and one for each topic. */
+export const distinctHarms = (all: readonly Consequence[]): Consequence[] =>
+  uniqueBy(all.toSorted(compareConsequences), ({ harm, text }) => (harm ? topicOf(harm) : text));
+
+/** The open harms of some findings that have this cause. */
 export function harmsWithCause(cause: string, findings: readonly Finding[], timeline: Timeline): Consequence[] {
   const all = findings.flatMap((finding) => {
     const own = openAttributions(finding).filter((one) => one.cause === cause);
@@ -35,7 +39,7 @@ export function harmsWithCause(cause: string, findings: readonly Finding[], time
       .map((harm) => reasonOfHarm('review-first', harm));
     return (harms.length > 0 ? reasons : [reasonOfFinding('review-first', finding)]).map((reason) => ({ ...reason, finding, severity }));
   });
-  return uniqueBy(all.toSorted(compareConsequences), ({ harm, text }) => (harm ? topicOf(harm) : text));
+  return distinctHarms(all);
 }
 
 export const consequencesOf = (cause: Finding, findings: readonly Finding[], timeline: Timeline): Consequence[] =>
@@ -50,28 +54,33 @@ const subjectOf = ({ position }: Mistake): string => position ?? 'a step';
 /** A question about an unread line, as a sentence. */
 export const questionOf = (mistake: Mistake, subject = subjectOf(mistake)): string => `does ${subject} ${mistake.repair}?`;
 
-const worstOfEachSeverity = (sorted: readonly Consequence[]): Consequence[] => uniqueBy(sorted, ({ severity }) => severity);
+function leadOf(cause: Finding, worst: string | undefined): string {
+  const mistake = cause.mistake!;
+  if (mistake.isQuestion) return `${questionOf(mistake)}${worst ? ` If not, ${worst}` : ''}`;
+  return `${subjectOf(mistake)} ${mistake.fault}${worst ? `, so ${worst}` : ''}`;
+}
 
-/** Lets the worst reasons that a mistake or a question is behind name it. */
+const isReasonOf = ({ harm, finding }: Reason, cause: Finding): boolean =>
+  finding === cause || (harm?.kind === 'unknown' && harm.identity === identityOfFinding(cause));
+
+const isSameHarm = ({ harm, finding }: Reason, consequence: Consequence): boolean =>
+  harm ? consequence.harm !== undefined && topicOf(consequence.harm) === topicOf(harm) : consequence.finding === finding;
+
+/** For each verdict, lets the worst reason that the first mistake or question is behind name that cause. */
 export function withCauses(reasons: readonly Reason[], findings: readonly Finding[], timeline: Timeline): readonly Reason[] {
-  const causes = findings.filter(({ mistake }) => mistake);
-  if (causes.length === 0) return reasons;
-  const named = causes.map((cause) => ({ cause, consequences: consequencesOf(cause, findings, timeline) }));
-  return reasons.map((reason): Reason => {
-    const { harm, finding, text } = reason;
-    const isSame = (one: Consequence): boolean =>
-      harm ? one.harm !== undefined && topicOf(one.harm) === topicOf(harm) : one.finding === finding;
-    const isItself = (cause: Finding): boolean =>
-      cause === finding || (harm?.kind === 'unknown' && cause.mistake!.isQuestion === true && harm.identity === identityOfFinding(cause));
-    const own = named.find(({ cause }) => isItself(cause));
-    if (own) {
-      const mistake = own.cause.mistake!;
-      const [worst] = own.consequences;
-      if (mistake.isQuestion) return { ...reason, lead: `${questionOf(mistake)}${worst ? ` If not, ${worst.text}` : ''}` };
-      return { ...reason, lead: `${subjectOf(mistake)} ${mistake.fault}${worst ? `, so ${worst.text}` : ''}` };
-    }
-    const mistake = named.find(({ cause, consequences }) => !cause.mistake!.isQuestion && worstOfEachSeverity(consequences).some(isSame))
-      ?.cause.mistake;
-    return mistake ? { ...reason, lead: `${subjectOf(mistake)} ${mistake.fault}, so ${text}` } : reason;
-  });
+  const causes = findings.filter(({ mistake }) => mistake).sort((a, b) => a.mistake!.rank - b.mistake!.rank);
+  const leads = new Map<Reason['code'], { readonly reason: Reason; readonly lead: string }>();
+  for (const cause of causes) {
+    const consequences = consequencesOf(cause, findings, timeline);
+    const ofHarms = cause.mistake!.isQuestion
+      ? []
+      : consequences.flatMap((one) =>
+          reasons.filter((reason) => isSameHarm(reason, one)).map((reason) => ({ reason, lead: leadOf(cause, reason.text) })),
+        );
+    const own = reasons
+      .filter((reason) => isReasonOf(reason, cause))
+      .map((reason) => ({ reason, lead: leadOf(cause, consequences[0]?.text) }));
+    for (const one of [...ofHarms, ...own]) if (!leads.has(one.reason.code)) leads.set(one.reason.code, one);
+  }
+  return reasons.map((reason) => (leads.get(reason.code)?.reason === reason ? { ...reason, lead: leads.get(reason.code)!.lead } : reason));
 }

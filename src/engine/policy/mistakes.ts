@@ -36,6 +36,7 @@ function settled(cause: Finding, open: readonly Finding[]): Finding[] {
     ];
   }
   if (!isDerived(cause)) return [cause];
+  if (mistake!.isAdvice) return [{ ...cause, severity: 'warning', meaning: 'advice' }];
   return consequences.length === 0 ? [] : [{ ...cause, severity: worstOf(consequences), meaning: harms.length > 0 ? 'harm' : 'advice' }];
 }
 

@@ -9,11 +9,12 @@ import { leavesOf, namedNodes } from './groups.js';
 import { placeAt } from './problems.js';
 import type { Invocation, RunbookLoop } from './runbook.js';
 
-function loopOf({ at, batchAt = at, steps }: RunbookLoop): Loop {
+function loopOf({ at, batchAt, steps }: RunbookLoop): Loop {
   const inner = [...steps, ...leavesOf(steps)];
   return {
     place: placeAt(at),
-    batchPlace: placeAt(batchAt),
+    isPlay: batchAt !== undefined,
+    batchPlace: placeAt(batchAt ?? at),
     nodes: [...new Set(inner.flatMap(({ document }) => namedNodes(document.each ?? document)))],
     steps: uniqueBy(
       inner.map((step) => placeAt(step.at)),

@@ -162,7 +162,7 @@ export interface Invocation {
 /** A loop or a play, with the steps of all its iterations. */
 export interface RunbookLoop {
   readonly at: FileSpan;
-  /** Where its batch size is written. */
+  /** Of a play: its `serial`, or else its `hosts`. */
   readonly batchAt?: FileSpan;
   readonly steps: readonly RunbookStep[];
 }

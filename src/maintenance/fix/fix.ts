@@ -11,8 +11,9 @@ import { compareSafety, regresses, type Assessment } from '../../advice/plan/ass
 import { keepsMaintenance } from '../../advice/plan/maintenance.js';
 import type { PlanFix } from '../../advice/plan/result.js';
 import { type Linter, searchFix } from '../../advice/plan/search.js';
+import { editFailure } from '../../advice/repair/edit.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
-import { suggest, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
+import { suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Runbook } from '../../input/runbooks/open.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
@@ -21,7 +22,7 @@ import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { CommandError } from '../../model/command-error.js';
 import { maskerFor, maskReport } from '../../report/masking/secrets.js';
 import { type Emitted, emitPlan, type Language } from './emit.js';
-import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, readFiles, reportOf } from '../linter.js';
+import { type Files, type FixContext, lintChanges, type LintedVersion, lintPairs, planIn, readFiles, reportOf } from '../linter.js';
 import { unusedEntryRemovals } from './unused-entries.js';
 import type { StepName } from '../../model/timeline.js';
 import { readableText } from '../../report/findings/readable-names.js';
@@ -53,15 +54,29 @@ function linterOf(context: FixContext): Linter<LintedVersion> {
     *estimate(pair, { files }) {
       return (yield* lintPairs(context, files, [pair], 1)).assessment;
     },
-    *apply(version, cluster, plan) {
+    *apply(version, cluster, plan, option) {
       const pair = version.pairs[cluster]!;
       const { source, syntax, runbook } = fileOf(version.files, pair);
+      const isWritten = version.files.read.pairs.some((read) => read.plan === pair.plan);
+      const changes =
+        runbook && option && isWritten ? suggestOption(option.place, option.edit, version.files.read.sources, runbook.reader.format) : [];
+      if (changes.length > 0) return yield* lintChanges(context, version, changes);
+      if (option && plan === pair.plan) return editFailure('the command cannot be edited');
       if (runbook) return yield* lintPairs(context, version.files, [{ ...pair, plan }]);
       const change = planChange({ source, syntax: syntax === 'json' ? 'json' : 'yaml' }, pair.plan, plan);
       return 'trouble' in change ? change : yield* lintChanges(context, version, [change]);
     },
   };
 }
+
+function changedTexts(before: Files, after: Files): Change[] {
+  const changes = [...after.read.sources].map(([file, { text }]) => ({ file, before: before.read.sources.get(file)?.text, after: text }));
+  return before === after ? [] : changes.filter((change) => change.before !== change.after);
+}
+
+/** The later changes were made in the results of the earlier ones. */
+const mergedChanges = (earlier: readonly Change[], later: readonly Change[]): Change[] =>
+  [...groupBy([...earlier, ...later], ({ file }) => file).values()].map((own) => ({ ...own[0]!, after: own.at(-1)!.after }));
 
 /** A diff of the runbook if linting the edited text confirms it, and otherwise instructions at its lines. */
 function* runbookFix(
@@ -70,20 +85,26 @@ function* runbookFix(
   original: LintedVersion,
   fixed: LintedVersion,
 ): SimulationTask<Pick<PlanFix, 'runbook' | 'after'>> {
-  const pair = original.pairs[0]!;
+  // The edits of options were made in the text, which was then read again.
+  const { files } = fixed;
+  const reworded = changedTexts(original.files, files);
+  const pair = reworded.length === 0 ? original.pairs[0]! : { ...original.pairs[0]!, plan: planIn(files, original.pairs[0]!)! };
   const suggestions = (asDiff: boolean): Suggestions =>
-    suggest(pair, fixed.pairs[0]!.plan, original.files.read.sources, { format, aliases }, asDiff);
-  const { changes, isUnclear } = suggestions(true);
-  const edited = changes.length > 0 && !isUnclear ? yield* lintChanges(context, original, changes, false) : undefined;
+    suggest(pair, fixed.pairs[0]!.plan, files.read.sources, { format, aliases }, asDiff);
+  const { changes: added, isUnclear, instructions } = suggestions(true);
+  const changes = mergedChanges(reworded, added);
+  const isWhole = changes.length > 0 && !isUnclear && (added.length > 0 || instructions.length === 0);
+  const edited = isWhole ? yield* lintChanges(context, original, changes, false) : undefined;
   const isVerified =
     edited &&
     !('trouble' in edited) &&
-    keepsMaintenance(pair, edited.pairs[0]!) &&
-    !regresses(edited.assessment, original.assessment) &&
+    (keepsMaintenance(pair, edited.pairs[0]!) || !keepsMaintenance(pair, fixed.pairs[0]!)) &&
+    (!regresses(edited.assessment, original.assessment) || regresses(fixed.assessment, original.assessment)) &&
+    edited.assessment.mistakes.length <= fixed.assessment.mistakes.length &&
     compareSafety(edited.assessment, fixed.assessment) <= 0;
   return isVerified
     ? { runbook: { changes, instructions: [] }, after: edited.assessment }
-    : { runbook: suggestions(false), after: fixed.assessment };
+    : { runbook: { ...suggestions(false), changes: reworded }, after: fixed.assessment };
 }
 
 /** `version` is what the files say afterwards, and `best` has all edits. They differ for a runbook. */

@@ -30,7 +30,7 @@ function shownChange(change: Change, sources: Sources, isOwnFile: boolean): Show
 
 function editsOf(repair: Repair, pair: Simulated, parsed: Parsed | undefined, checked: Checked, sources: Sources): ShownEdit[] {
   const { repaired, option, mistake } = repair;
-  if (!repaired || !parsed || !isUserFile(parsed.file) || isExcerpt(pair.plan)) return [];
+  if (repair.needsConsent || !parsed || !isUserFile(parsed.file) || isExcerpt(pair.plan)) return [];
   const shown = (changes: readonly Change[]): ShownEdit[] =>
     changes.map((change) => shownChange(change, sources, change.file === mistake.place.file));
   const { runbook } = parsed;

@@ -1,6 +1,6 @@
 /** The advice for a predicted outage, in the words of every format. */
 import { describeCertainty, describeEffect, describeTrade, type Effect, headlineIndices } from '../../advice/mitigations/effect.js';
-import { adviceFor } from '../../advice/mitigations/ranking.js';
+import { adviceFor, mitigationsAgainst } from '../../advice/mitigations/ranking.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { Finding } from '../../model/finding.js';
 import { type Counterfactual, OPERATOR, type Timeline } from '../../model/timeline.js';
@@ -46,6 +46,23 @@ export function fixesOf(finding: Finding, timeline: Timeline | undefined): Simul
   const { cure, workaround } = adviceFor(headlineIndices(finding, timeline), timeline);
   if (cure && workaround) return [fixOf('Permanent fix', cure), fixOf('Workaround for this window', workaround)];
   return [cure ?? workaround ?? []].flat().map((effect) => fixOf('Fix', effect));
+}
+
+const MAX_OTHERS = 2;
+
+/** Further changes that prevent an outage with several causes, and that risk nothing. */
+export function otherFixesOf(finding: Finding, timeline: Timeline, advised: readonly SimulatedFix[]): string[] {
+  const effects = mitigationsAgainst(headlineIndices(finding, timeline), timeline);
+  const isOther = ({ mitigation, left }: Effect): boolean =>
+    left === 0 &&
+    mitigation.role !== 'idea' &&
+    !mitigation.loses &&
+    !mitigation.worsens &&
+    !advised.some((fix) => fix.mitigation === mitigation);
+  return effects
+    .filter(isOther)
+    .slice(0, MAX_OTHERS)
+    .map(({ mitigation }) => mitigation.change);
 }
 
 /** A fix as one paragraph, for formats that have no layout of their own. */

@@ -1,4 +1,5 @@
 import { isCountedSeparately } from '../../model/finding.js';
+import { isDerived } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import { escape, inert } from '../../model/escape.js';
 import type { Reporter } from '../reporter.js';
@@ -21,7 +22,7 @@ export const concise: Reporter = (report, sources) => {
       const { file, line, column } = sources.locate(evidence[0].place);
       const outages = [...new Set(causeOf.flatMap((outage) => findings[outage]?.rule ?? []))];
       const of = outages.length === 0 ? '' : ` (a cause of ${list(outages)})`;
-      return `${file}:${line}:${column}: ${isCountedSeparately(finding, findings) ? severity : 'cause'} ${withCount(finding)}${of}${during(finding, timelines)} [${rule}]`;
+      return `${file}:${line}:${column}: ${isCountedSeparately(finding, findings) || isDerived(finding) ? severity : 'cause'} ${withCount(finding)}${of}${during(finding, timelines)} [${rule}]`;
     });
   const last = readiness ? sentence(groupsOf(report)[0]!, report) : `${counts(summary)}; ${briefVerdict(report)}`;
   return [...lines, ...trialSentences(report), last].map((text) => `${inert(escape(text))}\n`).join('');

@@ -47,10 +47,11 @@ export function annotated(report: Report, given: Sources): string[] {
   const causes = new Map(arrangements.flatMap((one) => one.causes.map((cause) => [cause.finding, cause])));
   const folded = new Set([...causes.values()].flatMap(({ original, entries }) => [original, ...entries.map(({ finding }) => finding)]));
   const standing = new Set(arrangements.flatMap(({ standingEntries }) => standingEntries.map(({ finding }) => finding)));
+  const leading = new Set(arrangements.flatMap((one) => (one.isLedByCause ? one.causes.map(({ finding }) => finding) : [])));
   const others = worstFirst(report).filter((finding) => !folded.has(finding));
   const rank = (finding: Finding): number =>
-    isInputError(finding) && !finding.doubt ? 0 : causes.has(finding) ? 1 : standing.has(finding) ? 3 : 2;
-  const found = [...causes.keys(), ...others].sort((a, b) => rank(a) - rank(b));
+    isInputError(finding) && !finding.doubt ? 0 : leading.has(finding) ? 1 : standing.has(finding) ? 3 : 2;
+  const found = [...others, ...causes.keys()].sort((a, b) => rank(a) - rank(b));
   const decided = found.filter(({ missing }) => missing === undefined);
   const shown = spread(annotations(decided, report, sources, causes));
   const more = found.length - shown.reduce((sum, { count }) => sum + count, 0);

@@ -97,7 +97,7 @@ function section(
   const { timeline, outages, unknown } = group;
   const [title, ...rest] = timeline ? header(timeline, [], Number.POSITIVE_INFINITY, false).map(textOf) : [];
   const verdict = verdictOf(group, report);
-  const { causes, entries, standing, standingEntries, questions } = arrange(report, group);
+  const { causes, isLedByCause, entries, standing, standingEntries, questions } = arrange(report, group);
   const asked = questionSection(questionRows(questions, timeline, sources), PLAIN_DISPLAY.columns);
   const detailsOf = ({ finding, outage }: ReportEntry): string =>
     outage
@@ -105,6 +105,7 @@ function section(
       : details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources);
   const folded = (own: readonly ReportEntry[]): string[] =>
     own.length === 0 ? [] : ['<details><summary>Each of these harms in detail</summary>', ...own.map(detailsOf), '</details>'];
+  const mistakes = (): string[] => causes.map((cause) => causeDetails(cause, folded(cause.entries), names, sources));
   const tells = new Map(
     outages.flatMap(({ finding }) =>
       (finding.impacts ?? []).flatMap((i) => (timeline?.impacts[i] ? [[timeline.impacts[i], names.get(finding)] as const] : [])),
@@ -116,8 +117,7 @@ function section(
     ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${htmlText(headlineText(verdict))}</p>`] : []),
     ...(rest.length === 0 ? [] : [`<p class="dim">${htmlText(rest.at(-1)!)}</p>`]),
     ...(timeline && timeline.steps.length > 0 ? [figure(timeline, (impact: Impact) => tells.get(impact))] : []),
-    ...causes.map((cause) => causeDetails(cause, folded(cause.entries), names, sources)),
-    ...entries.map(detailsOf),
+    ...(isLedByCause ? [...mistakes(), ...entries.map(detailsOf)] : [...entries.map(detailsOf), ...mistakes()]),
     ...(standing.length > 0 ? [pre(standingSection(standing, timeline, sources, PLAIN_DISPLAY.columns)), ...folded(standingEntries)] : []),
     ...(group.broken.length > 0 ? [`<h3>${CATEGORY_TITLES.broken}</h3>`] : []),
     ...group.broken.map((finding) => details(finding, explainEntry({ finding }, timeline), placesAlone(finding, sources), names, sources)),

@@ -87,14 +87,16 @@ function cuts(shortened: number, dropped: number): string[] {
 function piecesOf(group: Group, report: Report, several: boolean, shown: Shown, sources: Sources): Piece[] {
   const { timeline, unknown } = group;
   const verdict = verdictOf(group, report);
-  const { causes, entries, standing, questions } = arrange(report, group);
+  const { causes, isLedByCause, entries, standing, questions } = arrange(report, group);
+  const mistakes = causes.map((cause) => causePiece(cause, sources));
   const findings = [
-    ...causes.map((cause) => causePiece(cause, sources)),
+    ...(isLedByCause ? mistakes : []),
     ...entries.map(({ finding: one, outage }) =>
       outage
         ? finding(one, explainEntry({ finding: one, outage }, timeline), placesOf(outage, timeline, shown, sources), sources)
         : finding(one, explainEntry({ finding: one }, timeline), placesAlone(one, sources), sources),
     ),
+    ...(isLedByCause ? [] : mistakes),
   ];
   const lists = [
     standingSection(standing, timeline, sources, PLAIN_DISPLAY.columns),

@@ -1,7 +1,7 @@
 import { verdictOfReport } from '../../engine/decision/verdict.js';
 import type { Finding } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
-import { arrange } from '../findings/arrangement.js';
+import { arrange, isAboutMistakes } from '../findings/arrangement.js';
 import { type Group, groupsOf } from '../findings/grouping.js';
 import { withReadableNames } from '../findings/readable-names.js';
 import { cacheLocations, type Reporter } from '../reporter.js';
@@ -28,7 +28,7 @@ export const pretty: Reporter = (original, allSources, look) => {
   const withoutBlock = [...lapseLines(report, sources, columns), ...footer(report, sources, columns, false)];
   const withBlock = footer(report, sources, columns, true);
   // The next step after a mistake or a refusal is a fix, so the entries are printed only if there is room.
-  const hasMistake = (group: Group): boolean => arrange(report, group).causes.length > 0;
+  const hasMistake = (group: Group): boolean => isAboutMistakes(arrange(report, group));
   const needsFix = block.length > 0 && (groups.some(hasMistake) || ['do-not-start', 'no-verdict'].includes(verdictOfReport(report).code));
   const plans = groups.map((group) => {
     const shared = block.length === 0 || needsFix ? [wideEntries, withoutBlock] : [wideEntries, block, withBlock];

@@ -58,7 +58,8 @@ function body(
 ): Line[][] {
   const { timeline, unknown } = group;
   const arrangement = arrange(report, group);
-  const { causes, standing, questions } = arrangement;
+  const { causes, isLedByCause, standing, questions } = arrangement;
+  const mistakes = causes.map((cause) => causeSection(cause, { sources, look, columns }));
   const isListed = (finding: Finding): boolean => isUnreadText(finding) || finding.guess !== undefined;
   const entries = entriesOf(group).filter(({ finding }) => !isListed(finding) && !causes.some(({ original }) => original === finding));
   const reading = [
@@ -91,10 +92,11 @@ function body(
   }
   return [
     header(timeline, report.believed, columns, true, shown.told),
-    ...causes.map((cause) => causeSection(cause, { sources, look, columns })),
+    ...(isLedByCause ? mistakes : []),
     group.broken.length > 0 ? [line(`${CATEGORY_TITLES.broken}:`, 'bold'), ...group.broken.flatMap(alone)] : [],
     ...(group.broken.length > 0 && told.length > 0 ? [[line(`${CATEGORY_TITLES.impact}:`, 'bold')]] : []),
     ...told,
+    ...(isLedByCause ? [] : mistakes),
     affectedObjects(timeline, columns),
     drainSection(timeline, columns, Infinity),
     timeline.impacts.length > 0 ? chart(timeline, columns, look.unicode) : [],

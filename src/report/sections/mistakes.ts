@@ -2,8 +2,8 @@
 import { questionOf } from '../../engine/decision/consequences.js';
 import { escape } from '../../model/escape.js';
 import type { Finding } from '../../model/finding.js';
-import { plural } from '../../model/list.js';
-import type { Cause } from '../findings/arrangement.js';
+import { firstOf, plural } from '../../model/list.js';
+import { type Cause, isAdvice } from '../findings/arrangement.js';
 import { placesAlone } from '../findings/places.js';
 import type { DisplayOptions, Sources } from '../reporter.js';
 import { frame, hanging, headline } from '../text/frame.js';
@@ -21,13 +21,16 @@ export interface CauseText {
   readonly lines: readonly string[];
 }
 
+const MAX_REPEATS = 3;
+
 export const capitalized = (text: string): string =>
   text.replace(/^[a-z](?=[a-z]*[ ,])(?!tcd|ubectl|ubelet|ube-)/, (first) => first.toUpperCase());
 
 const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').replace(/\.?$/, '.');
 
 /** Names the first `most` consequences, and counts the others. */
-export function describeCause({ finding, consequences }: Cause, most = Number.POSITIVE_INFINITY): CauseText {
+export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): CauseText {
+  const { finding, consequences } = cause;
   const mistake = finding.mistake!;
   const named = consequences.slice(0, most).map(({ text }) => text);
   const others = consequences.length - named.length;
@@ -41,10 +44,18 @@ export function describeCause({ finding, consequences }: Cause, most = Number.PO
     ];
     return { title: questionOf(mistake, 'this line'), lead: 'If it does not:', consequences: listed, advice, lines: [] };
   }
+  const repeats = cause.repeats.flatMap((one) => one.mistake!.position ?? []);
+  const again = repeats.length > 0 ? [`Do the same at ${firstOf(repeats, MAX_REPEATS)}`] : [];
   const label = mistake.isVerified ? 'Fix (verified by simulation)' : 'Fix';
   const lines = (mistake.edits ?? []).flatMap((edit) => [...(edit.instruction ? [`# ${edit.instruction}`] : []), ...edit.lines]);
-  const advice = [[`${label}: ${mistake.repair}`, ...mistake.caveats].map(sentence).join(' ')];
-  return { title: finding.message, lead: 'As a result:', consequences: listed, advice, lines };
+  const advice = [[`${label}: ${mistake.repair}`, ...mistake.caveats, ...again].map(sentence).join(' ')];
+  return {
+    title: isAdvice(cause) ? `${finding.message} (advice)` : finding.message,
+    lead: 'As a result:',
+    consequences: listed,
+    advice,
+    lines,
+  };
 }
 
 /** The text to change, or the line that is asked about. */
@@ -58,6 +69,18 @@ export interface CauseLayout {
   readonly sources: Sources;
   readonly look: DisplayOptions;
   readonly columns: number;
+}
+
+/** For a mistake that a worse finding precedes. */
+export function causeHeading(cause: Cause, { sources, columns }: CauseLayout): Line[] {
+  const { severity, rule, mistake, evidence } = cause.finding;
+  const { file, line: row, column } = sources.locate(mistake!.isQuestion ? evidence[0].place : mistake!.place);
+  const { title, advice } = describeCause(cause);
+  return [
+    ...headline(severity, title, undefined, rule, columns),
+    ...hanging('  --> ', `${file}:${row}:${column}`, columns, 6),
+    ...hanging('  ', advice.at(-1)!, columns, 7),
+  ];
 }
 
 /** Without `showsLines`, the report says only how many there are. */

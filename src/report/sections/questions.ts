@@ -121,5 +121,5 @@ export function questionSection(rows: readonly QuestionRow[], columns: number, m
     ];
   });
   const count = shown.length < rows.length ? `${shown.length} of ${rows.length} questions` : plural(rows.length, 'question');
-  return [line(`${count} about lines that are not understood:`, 'bold'), ...body];
+  return [line(`${count} about the plan:`, 'bold'), ...body];
 }

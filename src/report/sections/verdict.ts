@@ -6,7 +6,7 @@ import type { Finding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import { sumOf } from '../../model/collections.js';
-import { arrange } from '../findings/arrangement.js';
+import { arrange, isAboutMistakes } from '../findings/arrangement.js';
 import { entriesOf } from '../findings/category.js';
 import type { Group } from '../findings/grouping.js';
 import { type Headline, headlineOf, headlineParagraphs, headlineText } from '../text/headline.js';
@@ -47,7 +47,10 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   const decided = report.timelines.length === 1 ? verdictOfReport(report) : verdictOfPlan(report, timeline);
   const steps = stepCountText(countAndNameSteps([timeline], report.suppressed));
   if (decided.code === 'no-impact-predicted') {
-    const advice = findings.some(({ severity }) => severity === 'warning') ? [`Review the advice: ${counts.join(', ')}`] : [];
+    const hasAdvice = [...findings, ...arrange(report, group).causes.map(({ finding }) => finding)].some(
+      ({ severity }) => severity === 'warning',
+    );
+    const advice = hasAdvice ? [`Review the advice: ${counts.join(', ')}`] : [];
     return headlineOf(decided, [[steps, scenarioCount(timeline), ...rules(report)].join('; '), ...limitsOf(group), ...advice]);
   }
   const condition = decided.code === 'do-not-start' ? clearingCondition(findings, timeline) : undefined;
@@ -89,7 +92,7 @@ export const briefVerdict = memoize((report: Report): string => {
 function tally(groups: readonly Group[], report: Report, grouped: readonly Finding[]): string[] {
   const all = groups.map((group) => ({ ...group, ...arrange(report, group) }));
   const findings = all.flatMap(({ broken, causes, entries }) => [...broken, ...[...causes, ...entries].map(({ finding }) => finding)]);
-  const hasCause = all.some(({ causes }) => causes.length > 0);
+  const hasCause = all.some(isAboutMistakes);
   const headings = (['error', 'warning'] as const).flatMap((severity) => {
     const count = (some: readonly Finding[]) => some.filter((finding) => finding.severity === severity).length;
     const total = count(findings);

@@ -9,7 +9,7 @@ import { generalAdvice, lastEnd, leadImpacts, withSimilarCount } from '../findin
 import type { ReportEntry } from '../findings/grouping.js';
 import { placesAlone } from '../findings/places.js';
 import { stepName } from '../findings/readable-names.js';
-import { fixesOf } from '../findings/verified-fixes.js';
+import { fixesOf, otherFixesOf } from '../findings/verified-fixes.js';
 import type { DisplayOptions, Sources } from '../reporter.js';
 import { cells, pad } from '../text/escape.js';
 import { escape } from '../../model/escape.js';
@@ -38,6 +38,8 @@ export interface Renderings {
   readonly heading: Line[];
   /** Adds the fixes. */
   readonly brief: Line[];
+  /** `brief` names a known bug as the cause, with its remedy. */
+  readonly namesDefect: boolean;
   /** Adds certainty, a source excerpt, the cause chain, and the caveats and commands of the fixes. */
   readonly full: Line[];
 }
@@ -54,14 +56,24 @@ export function renderFinding(entry: ReportEntry, context: Context): Renderings 
   const location = labelled('  --> ', `${at.file}:${at.line}:${at.column}${others}`, columns);
   const timing = timeline && impacts.length > 0 ? paragraph(timingOf(impacts, timeline, trigger), 2, columns) : [];
   const chain = outage ? causeChain(outage, timeline) : [];
+  const defect = outage?.causes.find((cause) => isKnownDefect(cause) && !outage.severeCauses.includes(cause));
   const heading = beside(title, location, columns);
   const excerpts = placesAlone({ ...finding, evidence: outage ? [trigger] : distinctEvidence(finding) }, sources).spots;
   return {
     heading,
-    brief: [...heading, ...fixLines(entry, context, false)],
+    brief: [...heading, ...(defect ? defectLines(defect, columns) : fixLines(entry, context, false))],
+    namesDefect: defect !== undefined,
     full: [...title, ...timing, ...frame(excerpts, sources, look, columns), ...whyLines(chain, context), ...fixLines(entry, context, true)],
   };
 }
+
+/** A cause in the version of a component, which no change of the plan removes. */
+const isKnownDefect = ({ rule, remediation }: Finding): boolean => /^(?:kubelet|kube-proxy|etcd)\//.test(rule) && remediation !== undefined;
+
+const defectLines = ({ message, rule, remediation }: Finding, columns: number): Line[] => [
+  ...labelled('  Why: ', `${message} [${rule}]`, columns),
+  ...labelled('  Fix: ', remediation!.trim().replace(/\s+/g, ' '), columns),
+];
 
 /** The location follows the last line of the title if there is room. */
 function beside(title: readonly Line[], location: readonly Line[], columns: number): Line[] {
@@ -172,8 +184,10 @@ function fixLines({ finding, outage }: ReportEntry, { timeline, columns }: Conte
     const advice = outage ? generalAdvice(outage, timeline)[0] : finding.remediation?.trim().replace(/\s+/g, ' ');
     return advice === undefined ? [] : labelled('  Fix: ', advice, columns);
   }
-  return fixes.flatMap(({ label, text, caveat, commands }) => [
+  const advised = fixes.flatMap(({ label, text, caveat, commands }) => [
     ...labelled(`  ${label}: `, full && caveat !== undefined ? `${text}. Caveat: ${caveat}` : text, columns),
     ...(full ? commands.flatMap((command) => commandLines(command, 7, columns)) : []),
   ]);
+  const others = full && outage!.causes.length > fixes.length ? otherFixesOf(finding, timeline!, fixes) : [];
+  return [...advised, ...(others.length > 0 ? labelled('  Or: ', others.join('; or '), columns) : [])];
 }

@@ -62,6 +62,9 @@ export function layOutFindings(
   const repeats = kinds.flatMap((items) => items.slice(1).filter(({ renderings }) => renderings));
   const [first] = leaders;
   if (first && explainsFirst) first.level = 'full';
+  // Its remedy is not that of the first finding, and the report would give no sign that it has one.
+  const withDefect = leaders.find(({ renderings, level }) => renderings?.namesDefect && level === 'heading');
+  if (withDefect && explainsFirst) withDefect.level = 'brief';
   const whole = new Set<Part>();
   const formOf = (part: Part): Line[] => (whole.has(part) ? part.long : part.short);
   const fits = (): boolean => heightOf([...sectionsOf(kinds, context), ...parts.map(formOf)]) <= room;
@@ -82,6 +85,7 @@ export function layOutFindings(
   const isHarm = ({ finding }: Item) => categoryOf(finding) === 'impact';
   if (explainsFirst) expand(leaders.filter(isHarm).slice(0, 1), 'full');
   expand(repeats.filter(isError), 'heading');
+  expand(leaders.filter(isError).slice(1, 2), 'brief');
   for (const part of parts) {
     whole.add(part);
     if (!fits()) whole.delete(part);

@@ -2,15 +2,15 @@
 import type { Finding } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
-import { type Arrangement, arrange } from '../findings/arrangement.js';
-import { type Group, isInputError, type ReportEntry } from '../findings/grouping.js';
+import { type Arrangement, arrange, type Cause, isAboutMistakes } from '../findings/arrangement.js';
+import { type Group, type ReportEntry } from '../findings/grouping.js';
 import { alreadyBrokenSection } from '../sections/already-broken.js';
 import { planTitle } from '../sections/header.js';
-import { causeSection } from '../sections/mistakes.js';
+import { causeHeading, causeSection } from '../sections/mistakes.js';
 import { questionRows, questionSection } from '../sections/questions.js';
 import { standingSection } from '../sections/standing-risks.js';
 import { drainSection } from '../sections/step-pods.js';
-import type { Line } from '../text/paint.js';
+import { type Line, line } from '../text/paint.js';
 import { type Context, labelled } from './finding.js';
 import { heightOf, layOutFindings, type Part } from './layout.js';
 import { decisiveAssumptions, drainFlagLines, noteLines, startTimeLines } from './notes.js';
@@ -23,8 +23,8 @@ const LINES = { plain: 60, mistake: 40, further: 20 };
 const MAX_ROWS = 12;
 const MAX_RULES = 3;
 
-export const targetLines = ({ causes }: Arrangement): number =>
-  causes.length === 0 ? LINES.plain : LINES.mistake + LINES.further * (causes.length - 1);
+export const targetLines = (arrangement: Arrangement): number =>
+  isAboutMistakes(arrangement) ? LINES.mistake + LINES.further * (arrangement.causes.length - 1) : LINES.plain;
 
 /** What is printed even if there is no room. */
 interface Minimum {
@@ -59,7 +59,7 @@ function omittedLine(omitted: readonly ReportEntry[], columns: number): Line[] {
 function summarize(group: Group, report: Report, context: Context, reserved: number, minimum: Minimum): Summary {
   const { timeline, sources, columns } = context;
   const arrangement = arrange(report, group);
-  const hasCause = arrangement.causes.length > 0;
+  const hasCause = isAboutMistakes(arrangement);
   const counted = arrangement.entries.filter(({ finding }) => finding.severity !== 'info');
   const problems = counted.filter(({ finding }) => minimum.hasHeadings || finding.severity === 'error');
   const omitted = counted.filter((entry) => !problems.includes(entry));
@@ -75,7 +75,11 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
   const chart: Part = { short: [], long: timeline && !hasCause ? overviewChart(charted, timeline, columns) : [] };
   const title = timeline ? planTitle(timeline, columns) : [];
   const broken = alreadyBrokenSection(group, sources, columns);
-  const causes = arrangement.causes.map((cause) => causeSection(cause, context, minimum.consequences, minimum.hasRepairLines));
+  const { isLedByCause } = arrangement;
+  const explained = (cause: Cause): Line[] => causeSection(cause, context, minimum.consequences, minimum.hasRepairLines);
+  const causes = arrangement.causes.map(
+    (cause): Part => ({ short: isLedByCause ? explained(cause) : causeHeading(cause, context), long: explained(cause) }),
+  );
   const details = [
     ...(hasCause ? [] : startTimeLines(context)),
     ...drainFlagLines(context),
@@ -83,13 +87,18 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
   ];
   const notes = [...decisiveAssumptions(context), ...(minimum.hasHeadings ? details : omittedLine(omitted, columns))];
   const { sections, grouped, whole } = layOutFindings(problems, leadsOf(problems, report, timeline), context, {
-    room: targetLines(arrangement) - reserved - notes.length - heightOf([title, broken, ...causes]),
+    room: targetLines(arrangement) - reserved - notes.length - heightOf([title, broken]) - Number(!isLedByCause && causes.length > 0),
     explainsFirst: !hasCause,
-    parts: [standing, asked, drain, chart],
+    parts: [standing, asked, drain, chart, ...causes],
   });
-  const rest = [standing, drain, chart, asked].map((part) => (whole.has(part) ? part.long : part.short));
-  // An error in the input makes the other results unreliable.
-  const all = problems.some(({ finding }) => isInputError(finding) && !finding.doubt) ? [...sections, ...causes] : [...causes, ...sections];
+  const formOf = (part: Part): Line[] => (whole.has(part) ? part.long : part.short);
+  const rest = [standing, drain, chart, asked].map(formOf);
+  const all = isLedByCause
+    ? [...causes.map(formOf), ...sections]
+    : [
+        ...sections,
+        ...causes.map(formOf).map((lines, index) => (index === 0 ? [line('Also wrong in the plan:', 'bold'), ...lines] : lines)),
+      ];
   const findings = group.broken.some(({ severity }) => severity === 'error') ? [broken, ...all] : [...all, broken];
   return { sections: [title, ...findings, ...rest], notes, grouped: [...grouped, ...omitted.map(({ finding }) => finding)] };
 }
@@ -100,7 +109,7 @@ export function summarizePlan(group: Group, report: Report, context: Context, re
   const fits = ({ sections, notes }: Summary): boolean => reserved + heightOf(sections) + notes.length <= targetLines(arrangement);
   for (const minimum of MINIMUMS.slice(0, -1)) {
     const summary = summarize(group, report, context, reserved, minimum);
-    if (arrangement.causes.length === 0 || fits(summary)) return summary;
+    if (!isAboutMistakes(arrangement) || fits(summary)) return summary;
   }
   return summarize(group, report, context, reserved, MINIMUMS.at(-1)!);
 }

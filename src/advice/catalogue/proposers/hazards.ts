@@ -2,7 +2,7 @@
 import { parseVersion, supportedKubeletSkew } from '../../../kubernetes/versions.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import { insertedStep, type MitigationCandidate, type MitigationContext, propose, type Proposer, rewriteSteps } from '../mitigation.js';
-import { DISRUPTIVE, isBlamed, withGates, withRecoveryGates } from '../recovery.js';
+import { DISRUPTIVE, isBlamed, withGates } from '../recovery.js';
 
 type Remedy = (
   context: MitigationContext,
@@ -72,33 +72,11 @@ const everyMinor: Remedy = ({ plan, inventory }) => {
   return { change: 'upgrade the control plane one minor version at a time', cost: 'use the latest patch release of each', steps };
 };
 
-const stopAtFailedDrain: Remedy = (context) => ({
-  change: 'stop if a drain fails',
-  steps: rewriteSteps(context.plan.steps, (step) => {
-    const isIgnored = step.action === 'drain' && step.onFailure === 'continue' && !step.pool && isBlamed(context, step);
-    return [isIgnored ? { ...step, onFailure: 'stop' } : step];
-  }),
-});
-
-const awaitReboots: Remedy = (context) => ({
-  change: 'wait until each node has rebooted and is Ready before it is uncordoned',
-  steps: rewriteSteps(context.plan.steps, (step) => [step.action === 'reboot' && step.async ? withRecoveryGates(context, step) : step]),
-});
-
-const SLIPS: Readonly<Record<string, Remedy>> = {
-  'drain/failure-ignored': stopAtFailedDrain,
-  'plan/uncordoned-too-early': awaitReboots,
-};
-
-/** Whether a rule reports a mistake in how a plan waits or fails, which has one obvious correction. */
-export const isSlip = (rule: string): boolean => Object.hasOwn(SLIPS, rule);
-
 const REMEDIES: Readonly<Record<string, Remedy>> = {
   'kubelet/newer-than-apiserver': controlPlaneFirst,
   'upgrade/kubelet-in-place': drainBeforeUpgrade,
   'etcd/no-snapshot': backUpFirst,
   'control-plane/skipped-minor': everyMinor,
-  ...SLIPS,
 };
 
 export const hazardRemedies: Proposer = (context) =>

@@ -13,7 +13,7 @@ import { isOnOtherNodes, sharesNode, type Turn } from '../turns.js';
 import { omittedAfter, unreadStep } from '../unread-lines.js';
 
 /** The rules of the findings that show pods on a node that stops, apart from the outages. */
-const PODS_ON_NODE = /^(?:workload\/|upgrade\/kubelet-in-place$|node\/pods-killed-at-shutdown$)/;
+const PODS_ON_NODE = /^(?:workload\/|outage\/pod-eviction$|upgrade\/kubelet-in-place$|node\/pods-killed-at-shutdown$)/;
 
 function hitsPods({ findingsAt, impacts }: Situation, step: ActionStep): boolean {
   const isAtStep = (pointer: string): boolean => `${pointer}/`.startsWith(`${step.at.pointer}/`);
@@ -21,7 +21,10 @@ function hitsPods({ findingsAt, impacts }: Situation, step: ActionStep): boolean
   return stopsPod || findingsAt(step).some(({ rule }) => PODS_ON_NODE.test(rule));
 }
 
-const needsDrain = (turn: Turn): boolean => !turn.step.pool && (stopsPods(turn) || upgradesKubelet(turn.step));
+const stopsKubelet = ({ action, operation, component }: ActionStep): boolean =>
+  action === 'restart' && operation === 'stop' && component === 'kubelet';
+
+const needsDrain = (turn: Turn): boolean => !turn.step.pool && (stopsPods(turn) || stopsKubelet(turn.step) || upgradesKubelet(turn.step));
 
 const targetOf = ({ nodes, affects }: ActionStep): Pick<ActionStep, 'nodes'> => {
   const target = nodes ?? (affects?.nodes?.length ? { names: affects.nodes } : undefined);
@@ -43,7 +46,7 @@ function drainingEdits({ turns }: Situation, index: number, flags: ActionStep['f
   const uncordon = (step: ActionStep): Step =>
     insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...targetOf(step) });
   const work = [stop, ...workAfter(turns, index).filter((turn) => sharesNode(turn, stop))];
-  const last = work.findLast(({ step }) => needsDrain({ ...stop, step }) || step.action === 'start')!.step;
+  const last = work.findLast(({ step }) => needsDrain({ ...stop, step }) || step.action === 'start' || step.operation === 'start')!.step;
   const staysAway = hasTrait(last.action, 'discardsHost') || last.action === 'shutdown';
   if (staysAway || work.some(({ step }) => step.action === 'uncordon'))
     return [[stop.step.id, (step) => inLoopOfItsOwn(step, (own) => [drain(own), own])]];
@@ -68,6 +71,7 @@ function suspectAt(situation: Situation, index: number, visit: readonly (Turn | 
       fault: 'is only a dry run of the drain',
       repair: 'remove --dry-run',
       option: { remove: '--dry-run' },
+      isEvident: stopsPods(stop) && !visit.some((turn) => turn?.step.action === 'drain'),
     };
   }
   if (idleDrain) {
@@ -92,7 +96,7 @@ function suspectAt(situation: Situation, index: number, visit: readonly (Turn | 
     const place = placeOf(cordon.step, 'action');
     return { ...common, edits, place, unread, message, fault: 'cordons the node and does not drain it', repair: 'drain the node instead' };
   }
-  const fault = stopsPods(stop) ? 'stops a node that is not drained' : 'upgrades the kubelet of a node that is not drained';
+  const fault = upgradesKubelet(stop.step) ? 'upgrades the kubelet of a node that is not drained' : 'stops a node that is not drained';
   return { ...common, place: placeOf(stop.step, 'action'), unread, message: `this step ${fault}`, fault, repair: 'drain each node first' };
 }
 
@@ -104,13 +108,13 @@ export const noDrain: MistakeRule = (situation) => {
   let visit: (Turn | undefined)[] = [undefined];
   for (const [index, turn] of turns.entries()) {
     const { step, nodes } = turn;
-    if (step.action === 'drain') for (const node of nodes) emptied.add(node);
+    if (step.action === 'drain' || step.action === 'evict') for (const node of nodes) emptied.add(node);
     if (!needsDrain(turn)) {
       visit.push(turn);
       continue;
     }
     const isFull = nodes.some((node) => !emptied.has(node) && findNode(inventory, node));
-    if (isFull && hitsPods(situation, step)) {
+    if (isFull && (hitsPods(situation, step) || omittedAfter(situation, visit, 'dry-run'))) {
       const isIdle = (other: Turn | undefined): boolean =>
         other?.step.action === 'drain' && !workAfter(turns, index - 1).some((one) => sharesNode(one, other));
       suspects.push(suspectAt(situation, index, visit, visit.slice(1).findLast(isIdle)));

@@ -5,7 +5,7 @@ import { placeOf } from '../../../model/place.js';
 import { type ActionStep, isExcerpt } from '../../../model/plan.js';
 import { pick } from '../../../model/values.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
-import type { MistakeRule, Situation, Suspect } from '../suspect.js';
+import type { MistakeRule, Situation, StepEdit, Suspect } from '../suspect.js';
 import { areConcurrent, disrupts, isOnOtherNodes, sharesNode, stretchFrom, type Turn } from '../turns.js';
 import { unreadStep } from '../unread-lines.js';
 
@@ -36,13 +36,24 @@ const HOLDS: readonly Hold[] = [
   },
   {
     begins: ({ action, operation }) => action === 'restart' && operation === 'stop',
-    ends: (later, { component, survivesBoot }) =>
-      (later.component === component && later.operation !== 'stop') || (hasTrait(later.action, 'bootsHost') && !survivesBoot),
-    undo: (step) => ({ action: 'restart', operation: 'start', ...pick(step, ['component', 'together']) }),
+    ends: (later, { component, survivesBoot, toggles }) =>
+      (later.component === component && later.operation !== 'stop') || (hasTrait(later.action, 'bootsHost') && !survivesBoot && !toggles),
+    undo: (step) => ({
+      action: 'restart',
+      operation: 'start',
+      ...pick(step, ['component', 'together']),
+      ...(step.toggles && { toggles: step.toggles.map((toggle) => ({ ...toggle, isOn: true })) }),
+    }),
     state: ({ component }) => `${component} stopped`,
-    repair: ({ component }) => `start ${component}`,
+    repair: ({ component, toggles }) => `${toggles ? 'enable and start' : 'start'} ${component}`,
   },
 ];
+
+/** Whether some steps take a host out of service, and leave it to later steps to undo that. */
+export const leavesHeld = (steps: readonly ActionStep[]): boolean =>
+  steps.some(
+    (step) => step.action !== 'cordon' && HOLDS.some(({ begins, ends }) => begins(step) && !steps.some((later) => ends(later, step))),
+  );
 
 /** A step on a member names its host there. */
 const onHost = (turn: Turn): Turn => (turn.step.member === undefined ? turn : { ...turn, nodes: [turn.step.member] });
@@ -68,7 +79,8 @@ function suspectAt(situation: Situation, turns: readonly Turn[], index: number, 
   const isInSameGroup = ({ groups }: Turn): boolean => groups.at(-1) === turn.groups.at(-1);
   const lastOwn = visit.findLastIndex((later) => sharesNode(later, turn) && isInSameGroup(later));
   const afterWaits = visit.findIndex(
-    (later, position) => position > lastOwn && !(hasTrait(later.step.action, 'onlyWaits') && isInSameGroup(later)),
+    (later, position) =>
+      position > lastOwn && !(hasTrait(later.step.action, 'onlyWaits') && isInSameGroup(later) && !isOnOtherNodes(later, turn)),
   );
   const last = visit.at(afterWaits < 0 ? -1 : afterWaits - 1)!;
   // A wait for pods may need the node, so the undo precedes it.
@@ -77,6 +89,22 @@ function suspectAt(situation: Situation, turns: readonly Turn[], index: number, 
     .find(({ step: own }) => own.action === 'gate' && own.gates.includes('pods-ready'));
   const undoStep = (beside: ActionStep): ActionStep =>
     insertedStep(beside, { id: `undo-${step.id}`, ...hold.undo(step), ...(step.nodes && { nodes: step.nodes }) });
+  const checked = step.action === 'restart' ? visit.find((later) => later !== turn && later.step.gates.length > 0) : undefined;
+
+  function editOf(): StepEdit {
+    // A check would wait in vain for a service that is still stopped.
+    if (checked && !hasTrait(checked.step.action, 'onlyWaits'))
+      return [
+        checked.step.id,
+        (own) => [
+          { ...own, gates: [] },
+          { ...undoStep(own), gates: own.gates },
+        ],
+      ];
+    const before = checked ?? waitsForPods;
+    return before ? [before.step.id, (own) => [undoStep(own), own]] : [last.step.id, (own) => [own, undoStep(own)]];
+  }
+
   const fault = `leaves ${hold.state(step)}${undo ? ' while the next host is maintained' : ''}`;
   return {
     rule: NOT_UNDONE,
@@ -84,9 +112,10 @@ function suspectAt(situation: Situation, turns: readonly Turn[], index: number, 
     place: placeOf(step, 'action'),
     message: `this step ${fault}${undo ? '' : ', and no later step undoes that'}`,
     fault,
+    isEvident: !undo && work.some((later) => hasTrait(later.step.action, 'bootsHost') || later.step.action === 'upgrade'),
     repair: `${hold.repair(step)} when its work is done`,
     unread: unreadStep(situation, visit.slice(visit.indexOf(work.findLast(({ step: own }) => disrupts(own)) ?? turn))),
-    edits: [waitsForPods ? [waitsForPods.step.id, (own) => [undoStep(own), own]] : [last.step.id, (own) => [own, undoStep(own)]]],
+    edits: [editOf()],
   };
 }
 
@@ -94,7 +123,7 @@ export const notUndone: MistakeRule = (situation) => {
   const turns = situation.turns.map(onHost);
   return turns.flatMap(({ step, nodes }, index) => {
     const hold = HOLDS.find(({ begins }) => begins(step));
-    const isSuspect = hold && nodes.length > 0 && !step.pool && !step.unwritten && situation.findings.length > 0;
+    const isSuspect = hold && nodes.length > 0 && !step.pool && !step.unwritten;
     return (isSuspect && suspectAt(situation, turns, index, hold)) || [];
   });
 };

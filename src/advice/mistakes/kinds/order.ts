@@ -4,6 +4,7 @@ import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { nodeNames } from '../../../kubernetes/procedure/site.js';
 import { hasTrait } from '../../../model/actions.js';
 import { groupBy } from '../../../model/collections.js';
+import { firstOf } from '../../../model/list.js';
 import { WRONG_ORDER } from '../../../model/mistake-rules.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
@@ -28,7 +29,7 @@ function upgradesServer(situation: Situation, turn: Turn): boolean {
   return (
     component === 'control-plane' ||
     component === 'kube-apiserver' ||
-    (distributionOn(component) !== undefined && hasServer(situation, turn))
+    ((component === undefined || distributionOn(component) !== undefined) && hasServer(situation, turn))
   );
 }
 
@@ -84,12 +85,24 @@ function withoutServerUpgrade(situation: Situation, early: Turn): Suspect {
     gates: ['apiserver-ready', 'etcd-healthy'],
     unwritten: true,
   });
+  const upgraded = turns.filter((turn) => upgradesServer(situation, turn));
+  const servers = nodeNames(situation.inventory, upgrade.nodes!);
+  const fault = `leaves ${firstOf(
+    servers.filter((node) => !upgraded.some(({ nodes }) => nodes.includes(node))),
+    3,
+  )} out of the control plane's upgrade`;
+  const words =
+    upgraded.length > 0
+      ? { place: placeOfHosts(situation, upgraded.at(-1)!), message: `this ${fault}`, fault }
+      : {
+          place: placeOfHosts(situation, early),
+          message: 'this upgrades kubelets, although no step has upgraded the API servers',
+          fault: 'upgrades kubelets before the control plane',
+        };
   return {
     rule: WRONG_ORDER,
     step,
-    place: placeOfHosts(situation, early),
-    message: 'these kubelets are upgraded, but not all API servers are',
-    fault: 'upgrades kubelets before the control plane',
+    ...words,
     repair: `upgrade all control-plane nodes to ${step.to} first`,
     unread: unreadStep(
       situation,

@@ -1,12 +1,15 @@
 /** A batch, a play without `serial`, background jobs or a list of steps takes too many nodes at once. */
 import { hasTrait } from '../../../model/actions.js';
+import { sumOf } from '../../../model/collections.js';
+import { isControlPlane } from '../../../model/inventory.js';
 import { TOO_MANY } from '../../../model/mistake-rules.js';
-import { type Place, placeOf } from '../../../model/place.js';
+import { type Place, placeOf, samePlace } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type EachStep, type Step } from '../../../model/plan.js';
 import { mapSequences } from '../../catalogue/fresh-checks.js';
 import { mapSteps, withGates } from '../../catalogue/recovery.js';
 import { loopAround, type MistakeRule, type Situation, type Suspect } from '../suspect.js';
-import { disrupts, type Turn } from '../turns.js';
+import { disrupts, isServer, sharesNode, type Turn } from '../turns.js';
+import { leavesHeld } from './not-undone.js';
 
 type Restructure = NonNullable<Suspect['restructure']>;
 
@@ -65,32 +68,37 @@ function suspect(step: Step, place: Place, count: number, restructure: Restructu
   return { rule: TOO_MANY, step, place, message: `this ${fault}`, fault, repair: 'finish one node before the next', restructure };
 }
 
-function suspectOf({ plan, turns }: Situation, turn: Turn): Suspect | undefined {
+function suspectOf({ plan, turns, inventory }: Situation, turn: Turn): Suspect | undefined {
   const { step, nodes, groups } = turn;
   const loop = loopAround(plan, turn);
-  const parallel = groups.findLast(({ kind, unwritten }) => kind === 'parallel' && !unwritten);
-  const together = parallel
-    ? new Set(turns.flatMap((other) => (other.groups.includes(parallel) && disrupts(other.step) ? other.nodes : []))).size
-    : 0;
-  if (parallel && together > nodes.length) {
+  const nodesIn = (group: Step): number =>
+    new Set(turns.flatMap((other) => (other.groups.includes(group) && disrupts(other.step) ? other.nodes : []))).size;
+  const parallel = groups.findLast((group) => group.kind === 'parallel' && !group.unwritten && nodesIn(group) > nodes.length);
+  if (parallel) {
     const inOrder = replacing(parallel, (own) => (own.kind === 'parallel' ? { ...own, kind: 'sequence' } : own));
-    return suspect(parallel, placeOf(parallel), together, inOrder);
+    return suspect(parallel, loop?.isPlay ? loop.batchPlace : placeOf(parallel), nodesIn(parallel), inOrder);
   }
   const each = step.nodes ? undefined : groups.findLast((group): group is EachStep => group.kind === 'each');
-  if (nodes.length > 1 && !each) return suspect(step, loop?.batchPlace ?? placeOf(step, 'nodes'), nodes.length, nodeByNode(step));
+  const returns = (other: Turn): boolean => hasTrait(other.step.action, 'mayBreakNode') && sharesNode(other, turn);
+  const isRolling = nodes.length > 1 && step.action === 'drain' && turns.some(returns);
+  const isWorker = (node: string): boolean => !isServer(inventory, node);
+  const takesAllWorkers =
+    isRolling && nodes.filter(isWorker).length === sumOf(inventory.nodes, (node) => (isControlPlane(node) ? 0 : (node.count ?? 1)));
+  if (nodes.length > 1 && !each) {
+    const lacksSerial = loop?.isPlay === true && samePlace(loop.place, loop.batchPlace);
+    const isEvident = isRolling && (lacksSerial || takesAllWorkers);
+    const found = suspect(step, loop?.isPlay ? loop.batchPlace : placeOf(step, 'nodes'), nodes.length, nodeByNode(step));
+    return { ...found, isEvident, ...(lacksSerial && { message: `this play has no serial, so it ${found.fault}` }) };
+  }
   if (nodes.length > 1 && each) {
     const single = replacing(each, (own) => (own.kind === 'each' ? { ...own, batch: 1 } : own));
-    return suspect(each, placeOf(each, 'batch'), nodes.length, single);
+    return { ...suspect(each, placeOf(each, 'batch'), nodes.length, single), isEvident: isRolling && takesAllWorkers };
   }
-  // A loop that only drains leaves all its nodes empty for a later one.
-  const onlyDrains =
-    step.action === 'drain' &&
-    each &&
-    actionsOf(each.steps).every((inner) => inner.action !== 'uncordon' && (inner === step || !disrupts(inner)));
-  const count = onlyDrains ? turns.filter((other) => other.step === step).length : 0;
-  return each && count > 1 && turns.some((other) => other.step !== step && disrupts(other.step) && other.nodes.includes(nodes[0]!))
-    ? suspect(each, placeOf(each), count, nodeByNode(each))
-    : undefined;
+  // A loop that only prepares its hosts leaves all of them out of service for a later one.
+  if (!each || !leavesHeld(actionsOf(each.steps))) return undefined;
+  const own = turns.filter((other) => other.step === step);
+  const isWorkedOnLater = turns.some((other) => !other.groups.includes(each) && disrupts(other.step) && sharesNode(other, turn));
+  return own.length > 1 && isWorkedOnLater ? suspect(each, loop?.batchPlace ?? placeOf(each), own.length, nodeByNode(each)) : undefined;
 }
 
 /** The nodes behind one switch lose the network together, and a platform chooses the size of its own batches. */
@@ -101,8 +109,10 @@ export const tooManyAtOnce: MistakeRule = (situation) => {
   const seen = new Set<Step>();
   return situation.turns.flatMap((turn) => {
     const { step, groups } = turn;
-    if (seen.has(step) || !disrupts(step) || !canBeSplit(step, groups) || situation.findingsAt(step).length === 0) return [];
+    const isBlamed = situation.findingsAt(step).length > 0;
+    if (seen.has(step) || !disrupts(step) || !canBeSplit(step, groups) || !(isBlamed || turn.nodes.length > 1)) return [];
     seen.add(step);
-    return suspectOf(situation, turn) ?? [];
+    const found = suspectOf(situation, turn);
+    return found && (isBlamed || found.isEvident) ? found : [];
   });
 };

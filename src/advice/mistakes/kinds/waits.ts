@@ -15,7 +15,7 @@ import type { MistakeRule, Situation, Suspect } from '../suspect.js';
 import { areConcurrent, disrupts, isOnOtherNodes, isServer, reopens, sharesNode, stretchFrom, type Turn, type Wait } from '../turns.js';
 import { unreadStep, unreadWait } from '../unread-lines.js';
 
-type Diagnosis = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm'>;
+type Diagnosis = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm' | 'isEvident'>;
 
 const SEES_STOP: readonly unknown[] = ['node-rebooted', 'node-not-ready', 'host-down'] satisfies Gate[];
 const SEES_NODE: readonly unknown[] = ['node-ready', 'host-up', ...SEES_STOP];
@@ -62,7 +62,7 @@ function rebootDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagno
   const early = own.find(({ gate }) => gate === 'node-ready');
   if (early) {
     const message = `this wait passes at once, because a Node stays Ready for about ${describeDuration(grace)} after its host goes down`;
-    return wrongWait(situation, stretch, early, message, fault);
+    return { ...wrongWait(situation, stretch, early, message, fault), isEvident: true };
   }
   const astray = waits.find((wait) => SEES_NODE.includes(wait.gate) && !watches(wait, turn));
   if (astray)
@@ -104,13 +104,21 @@ function suspectAt(situation: Situation, index: number): Suspect | undefined {
   const ofControlPlane = ofServers?.next && controlPlaneDiagnosis(situation, ofServers.stretch);
   const checks: Gate[] = ofControlPlane ? [step.component === 'kube-apiserver' ? 'apiserver-ready' : 'etcd-healthy'] : [];
 
-  const returnsAtOnce =
-    step.action === 'reboot' && (step.async ?? step.unawaited) === true && turn.nodes.some((node) => findNode(inventory, node));
+  const isNode = turn.nodes.some((node) => findNode(inventory, node));
+  const returnsAtOnce = step.action === 'reboot' && (step.async ?? step.unawaited) === true && isNode;
   const ofNode = stretchFrom(turns, index, (later) => takesOther(later) || (reopens(later.step) && sharesNode(later, turn)));
   const ofReboot = returnsAtOnce && ofNode.next ? rebootDiagnosis(situation, ofNode.stretch) : undefined;
+  const untilNext = stretchFrom(turns, index, takesOther);
+  const isUnchecked = untilNext.next !== undefined && waitsIn(untilNext.stretch).length === 0;
   if (ofReboot) {
     const repair = `wait until the node has a new boot ID and is Ready${checks.length > 0 ? ', and until etcd is healthy' : ''}`;
-    return { ...ofReboot, step, repair, edits: [[step.id, (own) => [withGates(awaitingReboot(own), checks)]]] };
+    return {
+      ...(isUnchecked && { isEvident: true }),
+      ...ofReboot,
+      step,
+      repair,
+      edits: [[step.id, (own) => [withGates(awaitingReboot(own), checks)]]],
+    };
   }
   if (!ofControlPlane) return undefined;
   if (step.async && restartsStaticPod(step)) {
@@ -132,8 +140,7 @@ function isRestart({ step }: Turn): boolean {
 
 /** The wait for a control-plane node asks for more, so it comes first where a loop has both kinds of node. */
 export const nodeWaits: MistakeRule = (situation) => {
-  const { turns, findings, inventory } = situation;
-  if (findings.length === 0) return [];
+  const { turns, inventory } = situation;
   const restarts = [...turns.keys()].filter((index) => isRestart(turns[index]!));
   const isOfWorkers = (index: number): number => Number(!turns[index]!.nodes.some((node) => isServer(inventory, node)));
   return restarts.toSorted((a, b) => isOfWorkers(a) - isOfWorkers(b)).flatMap((index) => suspectAt(situation, index) ?? []);

@@ -136,7 +136,11 @@ export function insertionPlaces(
         nodes,
         before: tasksOf(nodes, (node) => [...side(node, 'before'), ...reboot(node).slice(0, 1)]),
         pauses: tasksOf(nodes, (node) => [...side(node, 'pause'), ...early(node)]),
-        after: tasksOf(nodes, (node) => all(node).slice(early(node).length)),
+        after: tasksOf(nodes, (node) =>
+          all(node).filter(
+            (one) => ![...early(node), ...(keepsCheck ? [nodeReady(step)] : [])].map((own) => identityOf(own)).includes(identityOf(one)),
+          ),
+        ),
       };
     };
     const actions = [...byLine.values()]

@@ -28,9 +28,9 @@ export const stopsPods = ({ step }: Pick<TimelineStep, 'step'>): boolean =>
   !step.fault &&
   (hasTrait(step.action, 'stopsHost') || step.stopsContainers === true || (declaresStop(step) && !step.affects?.components?.length));
 
-/** The service of a distribution, such as k3s, contains the kubelet. */
+/** The service of a distribution, such as k3s, contains the kubelet. An upgrade without a component is of all that a node runs. */
 export const upgradesKubelet = ({ action, component }: ActionStep): boolean =>
-  action === 'upgrade' && (component === 'kubelet' || distributionOn(component) !== undefined);
+  action === 'upgrade' && (component === undefined || component === 'kubelet' || distributionOn(component) !== undefined);
 
 /** A patch of the kubelet leaves pods running, but a new minor version requires a drain (https://kubernetes.io/releases/version-skew-policy/). */
 function needsEmptyNode(execution: TimelineStep, inventory: Inventory): boolean {

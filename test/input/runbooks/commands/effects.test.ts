@@ -18,6 +18,7 @@ const EXAMPLES: Record<EffectTag, [string, string]> = {
   'requests-reboot': ['touch /var/run/reboot-required', 'test -f /var/run/reboot-required'],
   'restarts-networkd': ['systemctl restart systemd-networkd', 'systemctl status systemd-networkd'],
   'flushes-firewall': ['iptables -t nat -F', 'iptables-restore -n rules'],
+  'resets-helm-values': ['helm upgrade edge repo/edge --set level=debug', 'helm upgrade edge repo/edge -f values.yaml --set level=debug'],
   'deletes-conntrack-entries': ['ansible all -a "conntrack -p udp -D"', 'conntrack -L'],
   'disables-swap-at-boot': ['sed -i.bak /swap/d /etc/fstab', 'grep swap /etc/fstab'],
   'stops-automatic-upgrades': ['systemctl mask apt-daily.timer', 'systemctl unmask apt-daily.timer'],
