@@ -42,6 +42,10 @@ export const SEVERITY_RANK: Readonly<Record<Severity, number>> = { info: 1, warn
 
 export const isMoreSevere = (one: Severity, other: Severity): boolean => SEVERITY_RANK[one] > SEVERITY_RANK[other];
 
+/** `info` if there is none. */
+export const worstSeverity = (all: readonly { readonly severity: Severity }[]): Severity =>
+  all.reduce<Severity>((worst, { severity }) => (isMoreSevere(severity, worst) ? severity : worst), 'info');
+
 /** Whether a finding counts by itself, as for the exit status: it repeats no other, and is more severe than all that it causes. */
 export const isCountedSeparately = ({ severity, causeOf = [], sameCauseAs, mistake }: Finding, findings: readonly Finding[]): boolean =>
   sameCauseAs === undefined &&

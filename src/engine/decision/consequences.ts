@@ -12,12 +12,15 @@ export interface Consequence extends Pick<Reason, 'text' | 'tier' | 'harm'> {
   readonly finding: Finding;
   /** That of the finding, or what it would be without a question. */
   readonly severity: Severity;
+  /** As in `Attribution`. */
+  readonly isPartial: boolean;
 }
 
 const isAdvice = ({ finding, severity }: Consequence): boolean => severity !== 'error' && meaningOf(finding) === 'advice';
 
 /** A harm that counts precedes one that needs a further failure. */
 const compareConsequences = (a: Consequence, b: Consequence): number =>
+  Number(a.isPartial) - Number(b.isPartial) ||
   SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] ||
   Number(isAdvice(a)) - Number(isAdvice(b)) ||
   Number(a.harm?.result === 'safe') - Number(b.harm?.result === 'safe') ||
@@ -33,11 +36,17 @@ export function harmsWithCause(cause: string, findings: readonly Finding[], time
     const own = openAttributions(finding).filter((one) => one.cause === cause);
     const severity = own[0]?.severity ?? finding.severity;
     if (own.length === 0 || severity === 'info') return [];
+    const isPartial = ({ harm }: Reason): boolean => own.some((one) => one.isPartial && one.target === (harm?.target ?? ''));
     const harms = harmsOf(finding, severity, timeline, ALWAYS).filter(({ kind }) => kind !== 'rule');
     const reasons = harms
       .filter(({ target }) => own.some((one) => one.target === target))
       .map((harm) => reasonOfHarm('review-first', harm));
-    return (harms.length > 0 ? reasons : [reasonOfFinding('review-first', finding)]).map((reason) => ({ ...reason, finding, severity }));
+    return (harms.length > 0 ? reasons : [reasonOfFinding('review-first', finding)]).map((reason) => ({
+      ...reason,
+      finding,
+      severity,
+      isPartial: isPartial(reason),
+    }));
   });
   return distinctHarms(all);
 }
@@ -71,7 +80,7 @@ export function withCauses(reasons: readonly Reason[], findings: readonly Findin
   const causes = findings.filter(({ mistake }) => mistake).sort((a, b) => a.mistake!.rank - b.mistake!.rank);
   const leads = new Map<Reason['code'], { readonly reason: Reason; readonly lead: string }>();
   for (const cause of causes) {
-    const consequences = consequencesOf(cause, findings, timeline);
+    const consequences = consequencesOf(cause, findings, timeline).filter(({ isPartial }) => !isPartial);
     const ofHarms = cause.mistake!.isQuestion
       ? []
       : consequences.flatMap((one) =>

@@ -71,12 +71,14 @@ export function compareReasons(a: Reason, b: Reason): number {
   return byAudience || Number(a.harm.isPossible) - Number(b.harm.isPossible) || lengthOf(b.harm) - lengthOf(a.harm);
 }
 
-/** A mistake comes first, unless the cluster is broken or data is certainly lost for another reason. */
+/** Whether a harm is so much worse than that of a mistake that it is named first. */
+export const outranks = (other: Pick<Reason, 'tier'>, own: Pick<Reason, 'tier'>): boolean =>
+  TIERS.indexOf(other.tier) < Math.min(TIERS.indexOf(own.tier), TIERS.indexOf('possible loss'));
+
 function clausesOf(sorted: readonly Reason[]): string[] {
-  const isUrgent = ({ tier }: Reason): boolean => tier === 'already broken' || tier === 'certain loss';
-  const first = sorted.find((reason) => reason.lead !== undefined || isUrgent(reason));
-  const others = sorted.filter((reason) => reason !== first).map(({ text }) => text);
-  return first ? [first.lead ?? first.text, ...others] : others;
+  const first = sorted.find(({ lead }) => lead !== undefined);
+  if (!first?.lead || outranks(sorted[0]!, first)) return sorted.map(({ text }) => text);
+  return [first.lead, ...sorted.filter((reason) => reason !== first).map(({ text }) => text)];
 }
 
 /** The clauses for each verdict, with the worst concern first. */

@@ -1,10 +1,7 @@
 /** Gives each mistake and question the severity of its worst consequence that nothing accepts. The exit status stays the same. */
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { type Finding, worstSeverity } from '../../model/finding.js';
 import { isConsequence, isDerived, openAttributions } from '../../model/mistake.js';
 import { meaningOf } from '../decision/meaning.js';
-
-const worstOf = (findings: readonly Finding[]): Finding['severity'] =>
-  findings.map(({ severity }) => severity).reduce((worst, one) => (SEVERITY_RANK[one] > SEVERITY_RANK[worst] ? one : worst));
 
 /** Whether nothing but these questions keeps a finding open. The threshold of a locked rule must still see it. */
 function restsOnlyOn(finding: Finding, questions: readonly Finding[]): boolean {
@@ -15,29 +12,26 @@ function restsOnlyOn(finding: Finding, questions: readonly Finding[]): boolean {
   return !isLocked && !mistake && explained.length > 0 && open.every((target) => explained.some((one) => one.target === target));
 }
 
+/** The question fails a run exactly if it or one of its harms would. */
+function asked(question: Finding, harms: readonly Finding[]): Finding {
+  const { isRaised: _isRaised, mistake, ...own } = question;
+  const { isDerived: _isDerived, ...counted } = mistake!;
+  const all = [question, ...harms];
+  const errors = all.filter(({ severity }) => severity === 'error');
+  const isRaised = errors.length > 0 && errors.every((error) => error.isRaised);
+  return { ...own, severity: worstSeverity(all), doubt: question.doubt ?? {}, mistake: counted, ...(isRaised && { isRaised }) };
+}
+
 function settled(cause: Finding, open: readonly Finding[]): Finding[] {
+  const { mistake, ...plain } = cause;
   const consequences = open.filter((finding) => isConsequence(finding, cause));
   const harms = consequences.filter((finding) => finding.severity === 'error' || meaningOf(finding) !== 'advice');
-  const { mistake, ...plain } = cause;
-  if (mistake!.isQuestion) {
-    if (harms.length === 0) return isDerived(cause) ? [] : [plain];
-    const { isDerived: _isDerived, ...asked } = mistake!;
-    const { isRaised, ...own } = cause;
-    const severity = worstOf([cause, ...harms]);
-    const isOwnError = harms.some((harm) => harm.severity === 'error' && !harm.isRaised);
-    return [
-      {
-        ...own,
-        severity,
-        doubt: cause.doubt ?? {},
-        mistake: asked,
-        ...(!isOwnError && severity === 'error' && (isRaised || cause.severity !== 'error') && { isRaised: true }),
-      },
-    ];
-  }
+  if (mistake!.isQuestion && harms.length > 0) return [asked(cause, harms)];
+  if (mistake!.isQuestion) return isDerived(cause) ? [] : [plain];
   if (!isDerived(cause)) return [cause];
   if (mistake!.isAdvice) return [{ ...cause, severity: 'warning', meaning: 'advice' }];
-  return consequences.length === 0 ? [] : [{ ...cause, severity: worstOf(consequences), meaning: harms.length > 0 ? 'harm' : 'advice' }];
+  if (consequences.length === 0) return [];
+  return [{ ...cause, severity: worstSeverity(consequences), meaning: harms.length > 0 ? 'harm' : 'advice' }];
 }
 
 /** `findings` are those that no entry accepts. A harm that an unread line may prevent becomes a note until its question is accepted. */

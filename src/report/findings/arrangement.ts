@@ -2,9 +2,10 @@
 import { type Consequence, consequencesOf, distinctHarms, harmsWithCause } from '../../engine/decision/consequences.js';
 import { ALWAYS, harmsOf } from '../../engine/decision/harms.js';
 import { meaningOf } from '../../engine/decision/meaning.js';
+import { outranks, reasonOfHarm } from '../../engine/decision/reasons.js';
 import { offsetsOf } from '../../input/read/explain/problem.js';
 import { groupBy, uniqueBy } from '../../model/collections.js';
-import { type Finding, isMoreSevere, SEVERITY_RANK } from '../../model/finding.js';
+import { type Finding, SEVERITY_RANK, worstSeverity } from '../../model/finding.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { isConsequence, openAttributions, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
@@ -37,101 +38,105 @@ export interface Arrangement {
   readonly questions: readonly (readonly Finding[])[];
 }
 
+type BareCause = Omit<Cause, 'entries'>;
+
 /** A doubt about a line of the plan. A note that states an assumption asks nothing. */
-const isQuestion = (finding: Finding): boolean =>
-  finding.guess !== undefined ||
-  isUnreadText(finding) ||
-  (finding.rule === 'input/plan' && finding.doubt !== undefined && finding.severity !== 'info');
+function isQuestion(finding: Finding): boolean {
+  const { guess, rule, doubt, severity } = finding;
+  return guess !== undefined || isUnreadText(finding) || (rule === 'input/plan' && doubt !== undefined && severity !== 'info');
+}
 
 /** The fields of a runbook's step share its text. */
 const textOf = ({ evidence: [{ place }] }: Finding): string => `${place.file} ${offsetsOf(place)?.start ?? place.pointer}`;
 
 const diagnosedIn = memoize(({ findings }: Report) => findings.filter(({ mistake, attributions }) => mistake ?? attributions));
 
-function openTargets(finding: Finding, timeline: Timeline): string[] {
-  const severity = finding.attributions?.[0]?.severity ?? finding.severity;
-  const targets = harmsOf(finding, severity, timeline, ALWAYS).flatMap(({ kind, target }) => (kind === 'rule' ? [] : target));
-  return targets.length === 0 ? [''] : targets.filter((target) => !finding.tolerated?.some((one) => one.target === target));
-}
+/** For each finding, those that it stands for because one step causes all of them. */
+const similarIn = memoize(({ findings }: Report) => groupBy(findings, ({ sameCauseAs = -1 }) => findings[sameCauseAs]));
 
-const kindOf = ({ rule, mistake }: Finding): string =>
-  mistake!.isQuestion ? mistake!.key : `${rule} ${mistake!.fault} ${mistake!.repair}`;
-
-function causeOf(same: readonly Finding[], own: readonly Finding[], timeline: Timeline): Omit<Cause, 'entries'> {
+function causeOf(same: readonly Finding[], own: readonly Finding[], timeline: Timeline): BareCause {
   const original = same[0]!;
   const lines = uniqueBy(same, ({ mistake }) => mistake!.key);
   const all = distinctHarms(lines.flatMap((one) => consequencesOf(one, own, timeline)));
-  // A rule about the end of the plan says again what the mistake says.
-  const told = all.filter(({ finding, severity }) => severity === 'error' || meaningOf(finding) !== 'advice');
-  const severity = [...same, ...all].map((one) => one.severity).reduce((worst, one) => (isMoreSevere(one, worst) ? one : worst));
-  return { finding: { ...original, severity }, original, consequences: told, repeats: lines.slice(1) };
+  // Advice, such as that about the end of the plan, says again what the mistake says.
+  const consequences = all.filter(({ finding, severity }) => severity === 'error' || meaningOf(finding) !== 'advice');
+  return { finding: { ...original, severity: worstSeverity([...same, ...all]) }, original, consequences, repeats: lines.slice(1) };
 }
 
 /** Whether a mistake breaks nothing by itself. */
-export const isAdvice = ({ finding, consequences }: Omit<Cause, 'entries'>): boolean =>
-  consequences.length === 0 && meaningOf(finding) === 'advice';
+export const isAdvice = ({ finding, consequences }: BareCause): boolean => consequences.length === 0 && meaningOf(finding) === 'advice';
 
-function compareCauses(a: Omit<Cause, 'entries'>, b: Omit<Cause, 'entries'>): number {
-  return (
-    Number(a.finding.mistake!.isQuestion ?? false) - Number(b.finding.mistake!.isQuestion ?? false) ||
-    SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity] ||
-    Number(isAdvice(a)) - Number(isAdvice(b)) ||
-    a.finding.mistake!.rank - b.finding.mistake!.rank
-  );
+const compareCauses = (a: BareCause, b: BareCause): number =>
+  Number(a.finding.mistake!.isQuestion ?? false) - Number(b.finding.mistake!.isQuestion ?? false) ||
+  SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity] ||
+  Number(isAdvice(a)) - Number(isAdvice(b)) ||
+  a.finding.mistake!.rank - b.finding.mistake!.rank;
+
+function causesAmong(marked: readonly Finding[], own: readonly Finding[], timeline: Timeline): BareCause[] {
+  const kindOf = ({ rule, mistake }: Finding): string =>
+    mistake!.isQuestion ? mistake!.key : `${rule} ${mistake!.fault} ${mistake!.repair}`;
+  const ranked = marked.toSorted((a, b) => a.mistake!.rank - b.mistake!.rank);
+  return [...groupBy(ranked, kindOf).values()].map((same) => causeOf(same, own, timeline)).sort(compareCauses);
+}
+
+/** Whether each open harm of a finding has one of these causes, and goes with its repair. */
+function isExplainedBy(finding: Finding, causes: readonly string[], timeline: Timeline): boolean {
+  const explained = openAttributions(finding).filter(({ cause, isPartial }) => !isPartial && causes.includes(cause));
+  if (explained.length === 0) return false;
+  const harms = harmsOf(finding, explained[0]!.severity ?? finding.severity, timeline, ALWAYS).filter(({ kind }) => kind !== 'rule');
+  const settled = [...explained, ...(finding.tolerated ?? [])].map(({ target }) => target);
+  return harms.every(({ target }) => settled.includes(target));
+}
+
+/** Only a mistake that is an error by itself precedes another error, and only if that is not much worse. */
+function precedes({ consequences: [worst] }: BareCause, { finding }: ReportEntry, timeline: Timeline): boolean {
+  if (finding.severity !== 'error' || finding.doubt || finding.isRaised) return true;
+  if (isInputError(finding) || worst?.severity !== 'error' || worst.isPartial) return false;
+  return !harmsOf(finding, 'error', timeline, ALWAYS).some((harm) => outranks(reasonOfHarm('do-not-start', harm), worst));
 }
 
 /** Whether the report is about its mistakes, and so short. */
 export const isAboutMistakes = ({ isLedByCause, causes }: Arrangement): boolean => isLedByCause && !causes.every(isAdvice);
 
+function withQuestions(entries: readonly ReportEntry[]): Pick<Arrangement, 'entries' | 'questions'> {
+  const asked = entries.map(({ finding }) => finding).filter(isQuestion);
+  return { entries: entries.filter(({ finding }) => !isQuestion(finding)), questions: [...groupBy(asked, textOf).values()] };
+}
+
 export const arrange = memoizePerKey((report: Report, group: Group): Arrangement => {
   const { timeline } = group;
-  const all = entriesOf(group);
-  const own = timeline ? diagnosedIn(report).filter((finding) => report.timelines.length === 1 || belongs(finding, timeline)) : [];
+  if (!timeline) return { causes: [], isLedByCause: false, standing: [], standingEntries: [], ...withQuestions(entriesOf(group)) };
+  const own = diagnosedIn(report).filter((finding) => report.timelines.length === 1 || belongs(finding, timeline));
   const marked = own.filter(({ mistake, severity }) => mistake && severity !== 'info');
-  const found = [
-    ...groupBy(
-      marked.toSorted((a, b) => a.mistake!.rank - b.mistake!.rank),
-      kindOf,
-    ).values(),
-  ]
-    .map((same) => causeOf(same, own, timeline!))
-    .sort(compareCauses);
+  const causes = causesAmong(marked, own, timeline);
   const keys = marked.map(({ mistake }) => mistake!.key);
+  const withSimilar = ({ finding }: ReportEntry): Finding[] => [
+    finding,
+    ...(finding.similar ? (similarIn(report).get(finding) ?? []) : []),
+  ];
 
-  function isExplained(finding: Finding): boolean {
-    // Without a mistake, an error that refuses the plan is explained in full.
-    const isListed = !found.every(isAdvice) || finding.severity !== 'error';
-    const causes = openAttributions(finding).filter(
-      ({ cause, isPartial }) => !isPartial && (cause === STANDING ? isListed : keys.includes(cause)),
-    );
-    return causes.length > 0 && openTargets(finding, timeline!).every((target) => causes.some((one) => one.target === target));
+  function isFolded(entry: ReportEntry): boolean {
+    // Without a mistake, a standing risk that refuses the plan is explained in full.
+    const isListed = entry.finding.severity !== 'error' || !causes.every(isAdvice);
+    return withSimilar(entry).every((finding) => isExplainedBy(finding, isListed ? [...keys, STANDING] : keys, timeline!));
   }
 
-  const similarTo = (finding: Finding): Finding[] =>
-    finding.similar ? report.findings.filter(({ sameCauseAs }) => report.findings[sameCauseAs ?? -1] === finding) : [];
-  const isFolded = ({ finding }: ReportEntry): boolean =>
-    finding.attributions !== undefined && [finding, ...similarTo(finding)].every(isExplained);
-  const rest = all.filter(({ finding }) => !marked.includes(finding));
+  const rest = entriesOf(group).filter(({ finding }) => !marked.includes(finding));
   const folded = rest.filter(isFolded);
-  const firstCauseOf = ({ finding }: ReportEntry): Finding | undefined =>
-    found.find(({ original, repeats }) => [original, ...repeats].some((cause) => isConsequence(finding, cause)))?.original;
   const shown = rest.filter((entry) => !folded.includes(entry));
-  const apart = own.filter((finding) => !shown.some((entry) => entry.finding === finding || similarTo(entry.finding).includes(finding)));
-  const questions = shown.filter(({ finding }) => isQuestion(finding));
-  const entries = shown.filter((entry) => !questions.includes(entry));
-  const isRefused = entries.some(({ finding }) => finding.severity === 'error' && !finding.doubt && !finding.isRaised);
-  const hasInputError = entries.some(({ finding }) => isInputError(finding) && !finding.doubt);
+  const headed = new Set(shown.flatMap(withSimilar));
+  const byCause = groupBy(folded, ({ finding }) =>
+    causes.find(({ original, repeats }) => [original, ...repeats].some((cause) => isConsequence(finding, cause))),
+  );
   return {
-    isLedByCause: found.length > 0 && !hasInputError && (!isRefused || found.some(({ finding }) => finding.severity === 'error')),
-    causes: found.map((cause) => ({ ...cause, entries: folded.filter((entry) => firstCauseOf(entry) === cause.original) })),
-    entries,
-    standing: timeline ? harmsWithCause(STANDING, apart, timeline) : [],
-    standingEntries: folded.filter((entry) => !firstCauseOf(entry)),
-    questions: [
-      ...groupBy(
-        questions.map(({ finding }) => finding),
-        textOf,
-      ).values(),
-    ],
+    causes: causes.map((cause) => ({ ...cause, entries: byCause.get(cause) ?? [] })),
+    isLedByCause: causes.length > 0 && shown.every((entry) => precedes(causes[0]!, entry, timeline)),
+    standing: harmsWithCause(
+      STANDING,
+      own.filter((finding) => !headed.has(finding)),
+      timeline,
+    ),
+    standingEntries: byCause.get(undefined) ?? [],
+    ...withQuestions(shown),
   };
 });

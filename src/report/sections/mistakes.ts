@@ -32,7 +32,7 @@ const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').r
 export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): CauseText {
   const { finding, consequences } = cause;
   const mistake = finding.mistake!;
-  const named = consequences.slice(0, most).map(({ text }) => text);
+  const named = consequences.slice(0, most).map(({ text, isPartial }) => (isPartial ? `${text}, which the fix only shortens` : text));
   const others = consequences.length - named.length;
   const listed = named.map((text, index) =>
     sentence(`${capitalized(text)}${others > 0 && index === named.length - 1 ? ` (and ${plural(others, 'smaller harm')})` : ''}`),

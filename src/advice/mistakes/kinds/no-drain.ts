@@ -24,6 +24,10 @@ function hitsPods({ findingsAt, impacts }: Situation, step: ActionStep): boolean
 const stopsKubelet = ({ action, operation, component }: ActionStep): boolean =>
   action === 'restart' && operation === 'stop' && component === 'kubelet';
 
+/** A command that stops kube-apiserver may stop the kubelet for that. */
+const mayStopKubelet = (step: ActionStep): boolean =>
+  stopsKubelet(step) || (step.affects?.components ?? []).some((name) => name === 'kubelet' || name === 'kube-apiserver');
+
 const needsDrain = (turn: Turn): boolean => !turn.step.pool && (stopsPods(turn) || stopsKubelet(turn.step) || upgradesKubelet(turn.step));
 
 const targetOf = ({ nodes, affects }: ActionStep): Pick<ActionStep, 'nodes'> => {
@@ -47,13 +51,18 @@ function drainingEdits({ turns }: Situation, index: number, flags: ActionStep['f
     insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...targetOf(step) });
   const work = [stop, ...workAfter(turns, index).filter((turn) => sharesNode(turn, stop))];
   const last = work.findLast(({ step }) => needsDrain({ ...stop, step }) || step.action === 'start' || step.operation === 'start')!.step;
+  // No pod terminates once the kubelet has stopped.
+  const previous = turns[index - 1];
+  const first = previous && sharesNode(previous, stop) && mayStopKubelet(previous.step) ? previous.step : stop.step;
   const staysAway = hasTrait(last.action, 'discardsHost') || last.action === 'shutdown';
-  if (staysAway || work.some(({ step }) => step.action === 'uncordon'))
-    return [[stop.step.id, (step) => inLoopOfItsOwn(step, (own) => [drain(own), own])]];
-  if (last === stop.step) return [[last.id, (step) => inLoopOfItsOwn(step, (own) => [drain(own), awaitingReboot(own), uncordon(own)])]];
+  const needsUncordon = !staysAway && !work.some(({ step }) => step.action === 'uncordon');
+  const drained = (step: ActionStep): Step[] => [drain(step), step];
+  const reopened = (step: ActionStep): Step[] => [awaitingReboot(step), uncordon(step)];
+  if (!needsUncordon) return [[first.id, (step) => inLoopOfItsOwn(step, drained)]];
+  if (last === first) return [[first.id, (step) => inLoopOfItsOwn(step, (own) => [drain(own), ...reopened(own)])]];
   return [
-    [stop.step.id, (step) => [drain(step), step]],
-    [last.id, (step) => [awaitingReboot(step), uncordon(step)]],
+    [first.id, drained],
+    [last.id, reopened],
   ];
 }
 
