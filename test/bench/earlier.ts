@@ -6,8 +6,8 @@ import { kubesprayCommand } from './kubespray.js';
 import { largeCommands, measure } from './production.js';
 
 const LIMIT = 1.1;
-/** This should have become faster than in version 0.8.0. */
-const TARGETS = { 'lint --run': 0.8 };
+/** This should have become faster than in version 0.9.0, because the harms of a mistake need no fixes of their own. */
+const TARGETS = { 'lint of a missing drain': 0.6 };
 
 const example = (name: string) => resolve('examples', name);
 const exampleCommands = () => ({
@@ -23,6 +23,23 @@ const exampleCommands = () => ({
   'gate of the example': ['gate', '--since', example('gate/before.json'), '--current', example('gate/after.json')],
 });
 
+/** The typical cluster of the corpus, if that is given. */
+function corpusCommands() {
+  const folder = process.env.PREMORTEM_CORPUS && resolve(process.env.PREMORTEM_CORPUS, 'typical-cluster');
+  if (!folder) return {};
+  const lint = (plan: string) => [
+    'lint',
+    ...[plan, 'snapshot.json', 'facts.yaml', 'haproxy.cfg', 'certs.txt'].map((file) => resolve(folder, file)),
+  ];
+  return {
+    'lint of a missing drain': lint('nodrain.sh'),
+    'JSON of a missing drain': [...lint('nodrain.sh'), '-f', 'json'],
+    'concise lint of a missing drain': [...lint('nodrain.sh'), '-f', 'concise'],
+    'fix of a missing drain': ['fix', ...lint('nodrain.sh').slice(1)],
+    'lint of a careful script': lint('careful.sh'),
+  };
+}
+
 const median = (numbers: number[]) => numbers.sort((a, b) => a - b)[numbers.length >> 1];
 
 /** Short commands vary most, so each command is repeated until both builds together have taken this much CPU time. */
@@ -37,7 +54,7 @@ function measurePairs(builds: string[], args: readonly string[], folder: string,
 
 /** Runs the commands whose name matches `pattern`. */
 export function againstEarlier(cli: string, earlier: string, folder: string, pattern = '', rounds = 7): void {
-  const commands = { ...exampleCommands(), ...diffCommands(folder), ...largeCommands(folder, 500) };
+  const commands = { ...exampleCommands(), ...corpusCommands(), ...diffCommands(folder), ...largeCommands(folder, 500) };
   if (process.env.KUBESPRAY) commands['lint of Kubespray'] = kubesprayCommand(process.env.KUBESPRAY, folder);
   for (const [name, args] of Object.entries(commands)) {
     if (!new RegExp(pattern).test(name)) continue;

@@ -35,9 +35,10 @@ function compare(suspect: Suspect, faulty: Linted, repaired: Linted): Confirmed 
   return isNeeded && (mayRevealErrors(suspect) || !(stalls || addsError)) ? result : undefined;
 }
 
-/** `lint` must simulate every plan in the same scenarios, so that no repair seems to help only because less was tried. */
+/** `effects` are those of the plan. `lint` must simulate every plan in the same scenarios, so that no repair seems to help only because less was tried. */
 export function* confirm(
   plan: Plan,
+  effects: readonly Effect[],
   suspects: readonly Suspect[],
   lint: (plan: Plan) => SimulationTask<Linted>,
 ): SimulationTask<Confirmation> {
@@ -61,5 +62,12 @@ export function* confirm(
     return { confirmed, repaired };
   }
 
-  return yield* judge(suspects);
+  const { confirmed, repaired } = yield* judge(suspects);
+  if (confirmed.length < 2) return { confirmed, repaired };
+  // If either of two repairs removes a harm, it is no gain of one of them alone. It goes to the first.
+  const isGain = ({ topic }: Effect): boolean => confirmed.some(({ gains }) => gains.has(topic));
+  const mayBeShared = effects.some((effect) => !isGain(effect) && exceedsThatOf(effect, repaired));
+  const shared = mayBeShared ? effectsOf(yield* lintWith([])).filter((effect) => !isGain(effect) && exceedsThatOf(effect, repaired)) : [];
+  const first = confirmed[0]!;
+  return { confirmed: confirmed.with(0, { ...first, gains: new Set([...first.gains, ...shared.map(({ topic }) => topic)]) }), repaired };
 }

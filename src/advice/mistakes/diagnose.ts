@@ -7,7 +7,7 @@ import { firstOf } from '../../model/list.js';
 import { type Attribution, type Repair, STANDING } from '../../model/mistake.js';
 import { DRAIN_REFUSED, WRONG_WAIT } from '../../model/mistake-rules.js';
 import { type Place, samePlace } from '../../model/place.js';
-import { actionsOf, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
+import { actionsOf, isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import { briefClause } from '../../model/wording.js';
 import { omit } from '../../model/values.js';
 import { replaceSteps } from '../catalogue/mitigation.js';
@@ -94,7 +94,8 @@ function diagnosed({ suspect, added }: Confirmed, plan: Plan, written: Linted, c
 
 export function* diagnose(pair: Pair, written: Linted, lint: Linters): SimulationTask<Diagnosis> {
   const effects = effectsOf(written);
-  const drain = effects.some(hasOwner) ? carefulDrain(pair, written.timeline) : undefined;
+  // Someone who asks about one command wants its harms explained.
+  const drain = effects.some(hasOwner) && !isExcerpt(pair.plan) ? carefulDrain(pair, written.timeline) : undefined;
   const careful = drain && (yield* lint.other(drain));
   const attributions = new Map(effects.map((effect): [Effect, Attribution[]] => [effect, []]));
   const open = effects.filter((effect) => !isStanding(effect, careful));
@@ -102,7 +103,7 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
 
   const suspects = isEditable(pair.plan) ? suspectsOf(pair, unexplainedOf(open, written)) : [];
   const simulated = open.length === 0 ? [] : suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
-  const result = simulated.length > 0 ? yield* confirm(pair.plan, simulated, lint.variation) : undefined;
+  const result = simulated.length > 0 ? yield* confirm(pair.plan, open, simulated, lint.variation) : undefined;
   const mistakes: Diagnosed[] = [];
   for (const one of result?.confirmed ?? []) {
     const mistake = diagnosed(one, pair.plan, written, careful);

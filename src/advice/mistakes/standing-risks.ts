@@ -11,10 +11,10 @@ import { type Effect, exceedsThatOf } from './harms.js';
 /** In milliseconds. A pod that cannot start again must not keep the careful drain from the other nodes. The project's own limit. */
 const POD_TIMEOUT = 600_000;
 
-/** Whether the owner of a workload, which DNS is too, and not the cluster as a whole, has the harm. */
+/** Whether the owner of a workload has the harm. For DNS, that is an outage which the start of a new pod can explain. */
 export const hasOwner = ({ harm, finding }: Effect): boolean =>
   harm
-    ? harm.target.includes('/') || harm.kind === 'dns-resolution'
+    ? harm.target.includes('/') || (harm.kind === 'dns-resolution' && (harm.lasts ?? Infinity) <= POD_TIMEOUT)
     : finding.meaning === 'harm' && finding.targets !== undefined && !finding.rule.startsWith('drain/');
 
 /** Drains each node that the plan drains or stops, one at a time. Undefined if there is none. */
