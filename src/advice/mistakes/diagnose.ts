@@ -1,33 +1,17 @@
 /** Sorts the harms of a linted plan into the consequences of its mistakes, standing risks, and the rest. See docs/reference/mistakes.md. */
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { groupBy } from '../../model/collections.js';
-import { counts } from '../../model/decision.js';
-import { type Finding, isMoreSevere } from '../../model/finding.js';
-import { firstOf } from '../../model/list.js';
-import { type Attribution, type Repair, STANDING } from '../../model/mistake.js';
-import { DRAIN_REFUSED, WRONG_WAIT } from '../../model/mistake-rules.js';
-import { type Place, samePlace } from '../../model/place.js';
-import { actionsOf, isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
-import { briefClause } from '../../model/wording.js';
-import { omit } from '../../model/values.js';
-import { replaceSteps } from '../catalogue/mitigation.js';
+import type { Finding } from '../../model/finding.js';
+import { type Attribution, STANDING } from '../../model/mistake.js';
+import { WRONG_WAIT } from '../../model/mistake-rules.js';
+import { isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import type { Linted } from '../mitigations/rechecked.js';
-import { type Confirmed, confirm } from './confirm.js';
+import { type Confirmation, confirm } from './confirm.js';
+import { type Diagnosed, diagnosed, type Subject, unconfirmed } from './diagnosed.js';
 import { counterparts, type Effect, effectsOf, exceedsThatOf } from './harms.js';
 import { carefulDrain, hasOwner, isStanding } from './standing-risks.js';
-import { keyOf, withRepairs } from './suspect.js';
+import { keyOf, type Suspect } from './suspect.js';
 import { suspectsOf, type Unexplained } from './suspects.js';
-
-/** A confirmed mistake. */
-export interface Diagnosed extends Repair {
-  readonly rule: string;
-  readonly message: string;
-  readonly step: string;
-  /** The findings of a rule file that report it. */
-  readonly findings: readonly Finding[];
-  /** The line that may make up for it. */
-  readonly unread: Place | undefined;
-}
 
 /** Plain data: a thread may send it to another. */
 export interface Diagnosis {
@@ -42,9 +26,14 @@ export interface Linters {
   readonly other: (plan: Plan) => SimulationTask<Linted>;
 }
 
+/** A mistake, and the effects that its repair removes or shrinks. */
+interface Cause {
+  readonly found: Diagnosed;
+  readonly consequences: ReadonlyMap<Effect, Attribution>;
+}
+
 /** Each further suspect costs a lint for every other one. The project's own limit. */
 const MAX_SUSPECTS = 8;
-const MAX_NAMED = 3;
 
 /** Nobody can edit the steps of a drill or of a failure, or those that have run already. */
 const isEditable = (plan: Plan): boolean => plan.kind === 'ChangePlan' && !plan.course && !isOnlyFailures(plan);
@@ -57,87 +46,57 @@ function unexplainedOf(effects: readonly Effect[], { timeline }: Linted): Unexpl
   });
 }
 
-/** kubectl then refuses the drain of a node with such data, and the plan stops there. */
-function keepingEmptyDirs(written: Plan, repaired: Plan): Plan {
-  const ids = new Set(actionsOf(written.steps).map(({ id }) => id));
-  const inserted = actionsOf(repaired.steps).filter(({ id, action }) => action === 'drain' && !ids.has(id));
-  return replaceSteps(repaired, inserted, (drain) => [{ ...drain, flags: omit(drain.flags ?? {}, ['deleteEmptydirData']) }]);
+function causesOf(effects: readonly Effect[], { confirmed, repaired }: Confirmation, subject: Subject): Cause[] {
+  const suspects = confirmed.map(({ suspect }) => suspect);
+  const isOpenError = (left: Effect): boolean => !isStanding(left, subject.careful) && left.finding.severity === 'error';
+  const causes = confirmed.map((one): Cause => {
+    const found = diagnosed(one, subject, suspects);
+    const gained = effects.filter((effect) => one.gains.has(effect.topic) && exceedsThatOf(effect, repaired));
+    const attributionOf = (effect: Effect): Attribution => ({
+      target: effect.target,
+      cause: found.mistake.key,
+      ...(counterparts(effect, repaired).some(isOpenError) && { isPartial: true }),
+    });
+    const others = gained.filter(({ finding }) => !found.findings.includes(finding));
+    return { found, consequences: new Map(others.map((effect) => [effect, attributionOf(effect)])) };
+  });
+  return causes.filter(({ found, consequences }) => consequences.size > 0 || found.findings.length > 0);
 }
 
-function diagnosed({ suspect, added }: Confirmed, plan: Plan, written: Linted, careful: Linted | undefined): Diagnosed {
-  const { rule, message, place, fault, repair, finding, unread, option } = suspect;
-  const harms = added.flatMap((effect) => (effect.harm && counts(effect.harm) ? { ...effect, harm: effect.harm } : []));
-  const losses = harms.filter(({ harm }) => harm.result === 'data loss' && harm.kind !== 'protected-pod');
-  const others = harms.filter((effect) => !losses.includes(effect) && !isStanding(effect, careful));
-  const needsConsent = losses.length > 0 && rule === DRAIN_REFUSED;
-  const keepsData = losses.some(({ harm }) => !harm.isPossible && harm.isEmptyDir);
-  const clauses = (effects: typeof harms): string => firstOf([...new Set(effects.map(({ harm }) => briefClause(harm.message)))], MAX_NAMED);
-  const ofLosses = keepsData && !needsConsent ? 'With --delete-emptydir-data, which kubectl will ask for,' : 'Then';
-  const caveats = [
-    ...(losses.length > 0 ? [`${ofLosses} ${clauses(losses)}`] : []),
-    ...(others.length > 0 ? [`Then ${clauses(others)}`] : []),
-  ];
-  const repaired = withRepairs(plan, [suspect]);
-  const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, place);
-  return {
-    rule,
-    message,
-    step: suspect.step.id,
-    mistake: { key: `${keyOf(suspect)}${unread ? '?' : ''}`, rank: 0, place, fault, repair, caveats, isVerified: caveats.length === 0 },
-    findings: finding ? written.findings.filter(isSameLine) : [],
-    unread,
-    needsConsent,
-    repaired: keepsData ? keepingEmptyDirs(plan, repaired) : repaired,
-    option,
-  };
+/** A wait that passes at once is wrong even if an unread line makes up for it. */
+const needsNoConsequence = ({ finding, isEvident, unread, rule }: Suspect): boolean =>
+  finding !== undefined || (isEvident === true && (!unread || rule === WRONG_WAIT));
+
+function attributedOf(effects: readonly Effect[], causes: readonly Cause[], { careful }: Subject): Diagnosis['attributed'] {
+  const attributionsOf = (effect: Effect): Attribution[] =>
+    isStanding(effect, careful)
+      ? [{ target: effect.target, cause: STANDING }]
+      : causes.flatMap(({ consequences }) => consequences.get(effect) ?? []);
+  const byFinding = [...groupBy(effects, ({ finding }) => finding)];
+  const all = byFinding.map(([finding, own]) => ({ finding, attributions: own.flatMap(attributionsOf) }));
+  return all.filter(({ attributions }) => attributions.length > 0);
 }
 
 export function* diagnose(pair: Pair, written: Linted, lint: Linters): SimulationTask<Diagnosis> {
+  const { plan } = pair;
   const effects = effectsOf(written);
   // Someone who asks about one command wants its harms explained.
-  const drain = effects.some(hasOwner) && !isExcerpt(pair.plan) ? carefulDrain(pair, written.timeline) : undefined;
-  const careful = drain && (yield* lint.other(drain));
-  const attributions = new Map(effects.map((effect): [Effect, Attribution[]] => [effect, []]));
-  const open = effects.filter((effect) => !isStanding(effect, careful));
-  for (const [effect, own] of attributions) if (isStanding(effect, careful)) own.push({ target: effect.target, cause: STANDING });
+  const drain = effects.some(hasOwner) && !isExcerpt(plan) ? carefulDrain(pair, written.timeline) : undefined;
+  const subject: Subject = { plan, written, careful: drain && (yield* lint.other(drain)) };
+  const open = effects.filter((effect) => !isStanding(effect, subject.careful));
 
-  const suspects = isEditable(pair.plan) ? suspectsOf(pair, unexplainedOf(open, written)) : [];
-  const simulated = open.length === 0 ? [] : suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
-  const result = simulated.length > 0 ? yield* confirm(pair.plan, open, simulated, lint.variation) : undefined;
-  const mistakes: Diagnosed[] = [];
-  for (const one of result?.confirmed ?? []) {
-    const mistake = diagnosed(one, pair.plan, written, careful);
-    const isOwn = (effect: Effect): boolean => one.gains.has(effect.topic) && !mistake.findings.includes(effect.finding);
-    const consequences = open.filter((effect) => isOwn(effect) && exceedsThatOf(effect, result!.repaired));
-    for (const effect of consequences) {
-      const isAsSevere = (left: Effect): boolean => !isStanding(left, careful) && isMoreSevere(left.finding.severity, 'warning');
-      const isPartial = counterparts(effect, result!.repaired).some(isAsSevere);
-      attributions.get(effect)!.push({ target: effect.target, cause: mistake.mistake.key, ...(isPartial && { isPartial }) });
-    }
-    if (consequences.length > 0 || mistake.findings.length > 0) mistakes.push(mistake);
-  }
+  const suspects = isEditable(plan) ? suspectsOf(pair, unexplainedOf(open, written)) : [];
+  const simulated = suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
+  const mayConfirm = open.length > 0 && simulated.length > 0;
+  const causes = mayConfirm ? causesOf(open, yield* confirm(plan, open, simulated, lint.variation), subject) : [];
 
-  for (const suspect of suspects) {
-    // A wait that passes at once is wrong even if an unread line makes up for it.
-    const isCertain = suspect.isEvident === true && (!suspect.unread || suspect.rule === WRONG_WAIT);
-    const isReported = mistakes.some(({ mistake }) => mistake.key === keyOf(suspect));
-    if (isReported || !(isCertain || suspect.finding)) continue;
-    const { mistake, ...rest } = diagnosed(
-      { suspect: { ...suspect, unread: undefined }, gains: new Set(), added: [] },
-      pair.plan,
-      written,
-      careful,
-    );
-    mistakes.push({ ...rest, mistake: { ...mistake, isVerified: false, ...(!suspect.finding && { isAdvice: true }) } });
-  }
-
-  const byFinding = groupBy(effects, ({ finding }) => finding);
-  const attributed = [...byFinding].map(([finding, own]) => ({
-    finding,
-    attributions: own.flatMap((effect) => attributions.get(effect)!),
-  }));
-  const ranked = mistakes.map((one, rank) => ({ ...one, mistake: { ...one.mistake, rank } }));
-  return { mistakes: ranked, attributed: attributed.filter((one) => one.attributions.length > 0) };
+  const keys = new Set(causes.map(({ found }) => found.mistake.key));
+  const evident = suspects.filter((suspect) => needsNoConsequence(suspect) && !keys.has(keyOf(suspect)));
+  const mistakes = [...causes.map(({ found }) => found), ...evident.map((suspect) => unconfirmed(suspect, subject))];
+  return {
+    mistakes: mistakes.map((one, rank) => ({ ...one, mistake: { ...one.mistake, rank } })),
+    attributed: attributedOf(effects, causes, subject),
+  };
 }
 
 /** Whether a report explains a finding of a diagnosed plan by itself, and so needs a mitigation for it. */

@@ -1,23 +1,15 @@
 /** Adds a diagnosis to the findings of a report. */
-import { offsetsOf } from '../../input/read/explain/problem.js';
+import { overlaps } from '../../input/read/explain/problem.js';
 import type { Finding } from '../../model/finding.js';
 import type { Attribution, Mistake } from '../../model/mistake.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';
-import type { Diagnosed, Diagnosis } from './diagnose.js';
+import type { Diagnosis } from './diagnose.js';
+import type { Diagnosed } from './diagnosed.js';
 
 type About = Required<Pick<Finding, 'plan' | 'cluster'>>;
 
 const keyOf = (finding: Finding): string => `${finding.rule} ${placeKey(finding.evidence[0].place)} ${identityText(finding)}`;
-
-/** Whether two places have text in common. */
-function overlaps(a: Place, b: Place): boolean {
-  if (a.file !== b.file) return false;
-  const first = offsetsOf(a);
-  const second = offsetsOf(b);
-  if (first && second) return first.start < second.end && second.start < first.end;
-  return `${a.pointer}/`.startsWith(`${b.pointer}/`) || b.pointer.startsWith(`${a.pointer}/`);
-}
 
 /** It is a note until the policy has settled its consequences. */
 function derivedFinding({ rule, message, step, mistake }: Diagnosed, about: About): Finding {

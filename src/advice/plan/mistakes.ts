@@ -3,17 +3,29 @@ import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { Finding } from '../../model/finding.js';
 import { TOO_MANY } from '../../model/mistake-rules.js';
 import type { Repair } from '../../model/mistake.js';
-import { addedLosses } from './assessment.js';
+import { addedLosses, type Assessment } from './assessment.js';
 import type { Candidate } from './candidate.js';
 import type { Linter, Path, Round, Version } from './search.js';
 
-const candidateOf = ({ mistake, repaired, option }: Repair): Candidate => ({
+const candidateOf = ({ mistake, repaired, repairedEverywhere, option }: Repair): Candidate => ({
   kind: mistake.key,
   description: mistake.repair,
   caveat: mistake.caveats.join('. ').replace(/^./, (first) => first.toLowerCase()) || undefined,
-  plan: repaired,
+  plan: repairedEverywhere ?? repaired,
   ...(option && { option: { place: mistake.place, edit: option } }),
 });
+
+/** Whether an error needs an edit of its own, which `lint` puts before the mistakes. */
+export const hasWorseThanMistakes = ({ problems, mistakes }: Assessment): boolean =>
+  mistakes.length > 0 &&
+  mistakes.every(({ severity }) => severity !== 'error') &&
+  problems.some(({ severity, impacts, attributions }) => severity === 'error' && impacts && !attributions);
+
+function repairOf({ pairs, repairs }: Version, { mistake, cluster: name }: Finding): { repair: Repair; cluster: number }[] {
+  const cluster = pairs.findIndex(({ inventory }) => inventory.name === name);
+  const repair = repairs[cluster]?.find((one) => one.mistake.key === mistake!.key);
+  return repair ? [{ repair, cluster }] : [];
+}
 
 /** `mayBatch`: the search can write batches, and so finds the largest that is safe where `lint` advises one node at a time. */
 export function* repairMistake<V extends Version>(
@@ -22,15 +34,13 @@ export function* repairMistake<V extends Version>(
   mayBatch: boolean,
 ): SimulationTask<Path<V> | undefined> {
   const { version, edits } = round.path;
-  const repairOf = ({ mistake }: Finding): Repair | undefined => version.repairs.flat().find((one) => one.mistake.key === mistake!.key);
+  const repairs = version.assessment.mistakes.flatMap((finding) => repairOf(version, finding).map((one) => ({ ...one, finding })));
   // An option is edited in the text, which must not yet differ from the plan.
-  const sorted = version.assessment.mistakes.toSorted((a, b) => Number(!repairOf(a)?.option) - Number(!repairOf(b)?.option));
-  for (const { mistake, rule, cluster: name } of sorted) {
-    const cluster = version.pairs.findIndex(({ inventory }) => inventory.name === name);
-    const repair = version.repairs[cluster]?.find((one) => one.mistake.key === mistake!.key);
-    if (rule === TOO_MANY && mayBatch) return undefined;
-    if (!repair || edits.some(({ kind, description }) => kind === mistake!.key && description === mistake!.repair)) continue;
+  const sorted = repairs.toSorted((a, b) => Number(!a.repair.option) - Number(!b.repair.option));
+  for (const { repair, cluster, finding } of sorted) {
+    if (finding.rule === TOO_MANY && mayBatch) return undefined;
     const candidate = candidateOf(repair);
+    if (edits.some(({ kind, description }) => kind === candidate.kind && description === candidate.description)) continue;
     const next = yield* linter.apply(version, cluster, candidate.plan, candidate.option);
     if ('trouble' in next) {
       round.unwritable.push(`${candidate.description} (${next.trouble})`);

@@ -9,7 +9,7 @@ import { addedLosses, type Assessment, compareAssessments, compareSafety, improv
 import { type BatchSearch, largerBatches, smallerBatches } from './batches.js';
 import { advisedEdits, type Candidate, conditionEdits, detourEdits, type Situation, situationOf, unrankedEdits } from './candidate.js';
 import { keepsMaintenance } from './maintenance.js';
-import { repairMistake } from './mistakes.js';
+import { hasWorseThanMistakes, repairMistake } from './mistakes.js';
 import { externalChanges, type Prerequisite } from './prerequisites.js';
 
 /** A plan on each of its clusters, linted. */
@@ -150,8 +150,18 @@ class Search<V extends Version> {
     return undefined;
   }
 
+  /** Takes the findings in the order of `lint`. */
+  *nextEdit(round: Round<V>): SimulationTask<Path<V> | undefined> {
+    const { linter, mayListNodes } = this;
+    const { assessment } = round.path.version;
+    if (!hasWorseThanMistakes(assessment)) return (yield* repairMistake(round, linter, mayListNodes)) ?? (yield* this.advance(round));
+    const next = yield* this.advance(round);
+    if (next && removesError(next.version.assessment, assessment)) return next;
+    return (yield* repairMistake(round, linter, mayListNodes)) ?? next;
+  }
+
   /** Extends a path by one edit, or by two that only help together. */
-  *advance(round: Round<V>): SimulationTask<Path<V> | undefined> {
+  private *advance(round: Round<V>): SimulationTask<Path<V> | undefined> {
     const { version, edits } = round.path;
     const situations = version.pairs.map((pair, cluster) => situationOf(pair, version.assessment, cluster));
     for (const { timeline } of situations) this.mitigations += timeline.counterfactuals.length;
@@ -188,7 +198,7 @@ export function* searchFix<V extends Version>(original: V, linter: Linter<V>, ma
   const search = new Search(linter, mayListNodes);
   let round = roundOf({ version: original, edits: [] }, original.assessment);
   while (round.path.edits.length < BOUND.edits) {
-    const next = (yield* repairMistake(round, linter, mayListNodes)) ?? (yield* search.advance(round));
+    const next = yield* search.nextEdit(round);
     if (!next) break;
     round = roundOf(next, next.version.assessment);
   }

@@ -4,7 +4,7 @@ import type { Finding } from '../../model/finding.js';
 import type { Loop, OmittedLine, Outline } from '../../model/outline.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
-import { offsetsOf } from '../read/explain/problem.js';
+import { offsetsOf, overlaps } from '../read/explain/problem.js';
 import { leavesOf, namedNodes } from './groups.js';
 import { placeAt } from './problems.js';
 import type { Invocation, RunbookLoop } from './runbook.js';
@@ -30,12 +30,6 @@ function kindOf({ shell, module, texts }: Invocation): OmittedLine['kind'] | und
   const isPrompt = module === 'pause' ? !isTimed() : words[0] === 'read' && shell?.input === undefined;
   if (isPrompt) return 'wait';
   return words.includes('drain') && words.some((word) => word.startsWith('--dry-run')) ? 'dry-run' : undefined;
-}
-
-function overlaps(a: Place, b: Place): boolean {
-  const first = offsetsOf(a);
-  const second = offsetsOf(b);
-  return a.file === b.file && first !== undefined && second !== undefined && first.start < second.end && second.start < first.end;
 }
 
 /** The omitted lines that were run, in the order of the run. */

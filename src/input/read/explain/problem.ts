@@ -63,3 +63,12 @@ export function withOffsets(source: Source): Source {
 }
 
 export const below = (pointer: string, key: string | number): string => `${pointer}/${token(key)}`;
+
+/** Whether two places have text in common. */
+export function overlaps(a: Place, b: Place): boolean {
+  if (a.file !== b.file) return false;
+  const first = offsetsOf(a);
+  const second = offsetsOf(b);
+  if (first && second) return first.start < second.end && second.start < first.end;
+  return `${a.pointer}/`.startsWith(`${b.pointer}/`) || b.pointer.startsWith(`${a.pointer}/`);
+}
