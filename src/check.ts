@@ -18,12 +18,11 @@ import type { Linted } from './advice/mitigations/rechecked.js';
 import { recheckAdvice } from './advice/mitigations/recheck.js';
 import { windowProblems } from './input/load/validate/window.js';
 import { type Read, read, type ReadOptions } from './input/load/read.js';
-import { isSingleDrain, simulateWithPods, withoutLongPodList } from './engine/simulate/pods/step-pods.js';
+import { isSingleDrain, simulateWithPods, type WatchedRun, withoutLongPodList } from './engine/simulate/pods/step-pods.js';
 import { type SimulationOptions, withMitigations } from './advice/mitigations/simulate.js';
 import { type Diagnosis, diagnose, needsOwnFix } from './advice/mistakes/diagnose.js';
 import { withDiagnosis } from './advice/mistakes/findings.js';
 import { EXTREME_SCENARIOS, tellingScenarios } from './advice/mistakes/scenarios.js';
-import type { Exploration } from './engine/simulate/explore/explore.js';
 import { type Simulation, simulatePlan } from './engine/simulate/simulate.js';
 import { checkStepOrder } from './input/load/validate/order.js';
 import { runToCompletion, type SimulationTask, withLikelyRun, withRunOptions } from './engine/simulate/explore/work.js';
@@ -85,7 +84,8 @@ export interface JudgedPair {
   readonly diagnosis?: Diagnosis;
 }
 
-type FollowedPair = JudgedPair & Pick<World, 'podLocations'> & { readonly exploration: Exploration };
+type Followed = Simulation & Pick<World, 'podLocations'> & { readonly watched: WatchedRun | undefined };
+type FollowedPair = JudgedPair & Followed;
 
 /** Applies the rules to a timeline. The findings that no rule file describes complement the outage rules, and come only with those. */
 export function judgeTimeline(rules: readonly Rule[], world: World, clock?: () => number): Judgement {
@@ -103,14 +103,14 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
   const followed = yield* judgeWithoutGuesses({ plan: options.adapt?.(written, inventory) ?? written, inventory }, rules, options);
-  const { podLocations: _podLocations, exploration, ...plain } = followed;
+  const { podLocations: _podLocations, watched: _watched, exploration, ...plain } = followed;
   const pair = { plan: plain.plan, inventory };
   const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, followed, rules, options);
   const linted = {
     timeline: plain.timeline,
     findings: [...plain.judged.findings, ...(options.diagnoses ? checkStepOrder(pair.plan, inventory) : [])],
   };
-  const diagnosis = options.diagnoses ? yield* diagnosePair(pair, linted, exploration, rules, options) : undefined;
+  const diagnosis = options.diagnoses ? yield* diagnosePair(pair, linted, followed, rules, options) : undefined;
   const isExplained = options.diagnoses === 'brief' && !linted.findings.some((finding) => needsOwnFix(finding, linted, diagnosis!));
   const searches = options.changes !== false && !isExplained;
   const result = {
@@ -126,7 +126,7 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
 function diagnosePair(
   pair: Pair,
   written: Linted,
-  exploration: Exploration,
+  { exploration, watched }: Followed,
   rules: readonly Rule[],
   options: Options,
 ): SimulationTask<Diagnosis> {
@@ -134,7 +134,8 @@ function diagnosePair(
   const reported = new Set(written.findings.flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule)));
   const relevant = rules.filter((rule) => reportsHarms(rule) || reported.has(rule.id) || rule.id === 'plan/gate-never-holds');
   function* lint(plan: Plan, scenarios: Options['scenarios']): SimulationTask<Linted> {
-    const work = simulateAndJudge({ plan, inventory }, relevant, { ...options, scenarios, podLocations: undefined, answers: false });
+    const ownOptions = { ...options, scenarios, podLocations: undefined, answers: false };
+    const work = simulateAndJudge({ plan, inventory }, relevant, ownOptions, plan === pair.plan ? watched : undefined);
     const { timeline, judged } = yield* withRunOptions(work, { purpose: 'mistakes' });
     return { timeline, findings: [...judged.findings, ...checkStepOrder(plan, inventory)] };
   }
@@ -206,19 +207,24 @@ function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], 
   return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules), ...afterFailures];
 }
 
-/** Simulates all scenarios, and follows the pods in the likely one. */
-function* simulateWithCoverage({ plan, inventory }: Pair, options: Options): SimulationTask<Simulation & Pick<World, 'podLocations'>> {
+/** Simulates all scenarios, and follows the pods in the likely one, unless that run is `known`. */
+function* simulateWithCoverage({ plan, inventory }: Pair, options: Options, known?: WatchedRun): SimulationTask<Followed> {
   const work = simulatePlan(inventory, plan, options);
-  const watched =
-    options.pods === false ? undefined : simulateWithPods(inventory, plan, undefined, (steps) => options.pods ?? isSingleDrain(steps));
+  const isShown = (steps: Timeline['steps']): boolean => options.pods ?? isSingleDrain(steps);
+  const watched = options.pods === false ? undefined : (known ?? simulateWithPods(inventory, plan, undefined, isShown));
   const { timeline: simulated, exploration } = yield* watched ? withLikelyRun(work, { plan, inventory }, watched.run) : work;
   const timeline = { ...simulated, coverage: coverageOf(plan, simulated.steps), ...(watched && { pods: watched.pods }) };
-  return { timeline, exploration, podLocations: watched?.locations ?? options.podLocations };
+  return { timeline, exploration, watched, podLocations: watched?.locations ?? options.podLocations };
 }
 
-function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], options: Options): SimulationTask<FollowedPair> {
+function* simulateAndJudge(
+  { plan, inventory }: Pair,
+  rules: readonly Rule[],
+  options: Options,
+  known?: WatchedRun,
+): SimulationTask<FollowedPair> {
   const { pods, today, clock } = options;
-  const { timeline, exploration, podLocations } = yield* simulateWithCoverage({ plan, inventory }, options);
+  const { timeline, exploration, podLocations, watched } = yield* simulateWithCoverage({ plan, inventory }, options, known);
   const judged = judgeTimeline(rules, { inventory, plan, timeline, podLocations, ...(today !== undefined && { today }) }, clock);
   const findings = judged.findings.map((finding) => withConditions(finding, timeline));
   // A plan that is blocked indefinitely has no duration to compare with its window.
@@ -229,6 +235,7 @@ function* simulateAndJudge({ plan, inventory }: Pair, rules: readonly Rule[], op
     plan,
     exploration,
     podLocations,
+    watched,
     timeline: pods ? timeline : withoutLongPodList(timeline),
     judged: { ...judged, findings: [...ofPlan, ...findings] },
   };
