@@ -255,7 +255,9 @@ const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean =>
 export const runsUnknownProgram = (step: ActionStep): boolean =>
   step.action === 'run' &&
   step.affects === undefined &&
-  callsOf(step).some(({ effect, footprint, description }) => effect.kind === 'unknown' && !footprint && !description);
+  callsOf(step).some(
+    ({ effect, footprint, description }) => effect.kind === 'unknown' && (!footprint || footprint.isUnknown) && !description,
+  );
 
 export function isReadOnlyCall({ effect }: Pick<Call, 'effect'>): boolean {
   if (effect.kind === 'cluster-step' || effect.kind === 'host-step') return effect.document.action === 'gate';

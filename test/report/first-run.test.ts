@@ -34,11 +34,16 @@ for (const [name, script] of Object.entries(SCRIPTS))
     for (const cause of ['without closing its connections', 'no HTTP/2 health check', 'Action On Service Down', 'both CoreDNS replicas'])
       assert.match(firstScreen, cause);
 
-    assert.ok(further.length >= 3);
-    for (const concern of further) assert.ok(concern.split(/\n(?:\n| {2}(?:Fix|Permanent fix))|\n$/)[0].split('\n').length <= 2, concern);
+    const whole = text.replaceAll(/\s+/g, ' ');
+    for (const remedy of ['set Action On Service Down to Reject', 'move CoreDNS to workers', 'kubernetes#87615', 'upgrade kubelets to'])
+      assert.match(whole, remedy);
+
+    assert.ok(further.length >= 2);
+    for (const concern of further)
+      assert.ok(concern.split(/\n(?:\n| {2}(?:Why|Fix|Permanent fix))|\n$/)[0].split('\n').length <= 2, concern);
     const count = (severity: string) => text.match(HEADING)!.filter((heading) => heading.startsWith(severity)).length;
-    assert.match(text, `\n${count('error')} errors, ${count('warning')} warnings;`);
-    assert.match(text, /^To accept a risk, .*--verbose[^]*\$ premortem lint --verbose reboot.sh dump.json bigip.conf$/m);
+    assert.match(text, new RegExp(`^${count('error')} errors?, ${count('warning')} warnings?[,;]`, 'm'));
+    assert.match(text, /^More: --verbose .* accept a risk\.\nNext: premortem fix reboot.sh dump.json bigip.conf$/m);
   });
 
 test('--verbose has every concern, and the entries that accept them', () => {

@@ -29,14 +29,14 @@ function inFolder(files: Record<string, string>, check: (run: (...args: string[]
 const unwrapped = (text: string) => text.replaceAll(/\s+/g, ' ');
 
 test('with valid input, the plan is refused', () =>
-  inFolder({}, (run) => assert.match(run('lint', '--no-mitigations').stdout, /^DO NOT START: DNS lookups fail/m)));
+  inFolder({}, (run) => assert.match(run('lint', '--no-mitigations').stdout, /^DO NOT START: line 8 .*, so DNS lookups fail/m)));
 
 for (const [file, files] of FAULTS)
   test(`it has no verdict, names the file and keeps the harm: ${JSON.stringify(files).slice(0, 60)}`, () =>
     inFolder(files, (run) => {
       const { status, stdout } = run('lint', '--no-mitigations');
       assert.is(status, 2);
-      assert.match(unwrapped(stdout), `NO VERDICT: ${file} is invalid. Also found: DNS lookups fail`);
+      assert.match(unwrapped(stdout), new RegExp(`NO VERDICT: ${file} is invalid\\. Also found: [^.]*DNS lookups fail`));
       assert.not.match(stdout, 'DO NOT START');
     }));
 

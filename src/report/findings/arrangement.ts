@@ -88,10 +88,11 @@ function isExplainedBy(finding: Finding, causes: readonly string[], timeline: Ti
   return harms.every(({ target }) => settled.includes(target));
 }
 
-/** Only a mistake that is an error by itself precedes another error, and only if that is not much worse. */
+/** Only a mistake that is an error by itself precedes another error, and only if that is not much worse and not left by its repair. */
 function precedes({ consequences: [worst] }: BareCause, { finding }: ReportEntry, timeline: Timeline): boolean {
   if (finding.severity !== 'error' || finding.doubt || finding.isRaised) return true;
   if (isInputError(finding) || worst?.severity !== 'error' || worst.isPartial) return false;
+  if (openAttributions(finding).some(({ isPartial }) => isPartial)) return false;
   return !harmsOf(finding, 'error', timeline, ALWAYS).some((harm) => outranks(reasonOfHarm('do-not-start', harm), worst));
 }
 

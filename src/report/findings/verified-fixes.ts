@@ -50,19 +50,15 @@ export function fixesOf(finding: Finding, timeline: Timeline | undefined): Simul
 
 const MAX_OTHERS = 2;
 
-/** Further changes that prevent an outage with several causes, and that risk nothing. */
+/** Further changes that prevent an outage with several causes, and that risk nothing. Without any, the other cures that shorten it. */
 export function otherFixesOf(finding: Finding, timeline: Timeline, advised: readonly SimulatedFix[]): string[] {
-  const effects = mitigationsAgainst(headlineIndices(finding, timeline), timeline);
-  const isOther = ({ mitigation, left }: Effect): boolean =>
-    left === 0 &&
-    mitigation.role !== 'idea' &&
-    !mitigation.loses &&
-    !mitigation.worsens &&
-    !advised.some((fix) => fix.mitigation === mitigation);
-  return effects
-    .filter(isOther)
-    .slice(0, MAX_OTHERS)
-    .map(({ mitigation }) => mitigation.change);
+  const isOther = ({ mitigation }: Effect): boolean =>
+    mitigation.role !== 'idea' && !mitigation.loses && !mitigation.worsens && !advised.some((fix) => fix.mitigation === mitigation);
+  const others = mitigationsAgainst(headlineIndices(finding, timeline), timeline).filter(isOther);
+  const complete = others.filter(({ left }) => left === 0);
+  if (complete.length > 0) return complete.slice(0, MAX_OTHERS).map(({ mitigation }) => mitigation.change);
+  const settings = others.filter(({ mitigation }) => mitigation.role === 'cure' && mitigation.kind === 'setting');
+  return settings.slice(0, 1).map((effect) => `${effect.mitigation.change} (${describeEffect(effect)})`);
 }
 
 /** A fix as one paragraph, for formats that have no layout of their own. */

@@ -63,7 +63,7 @@ catalogue('no rule has higher confidence than the defects that it tests', () => 
 catalogue('input findings have explanations too', () => {
   assert.equal(new Set(INPUT_RULES.map(({ id }) => id)).size, INPUT_RULES.length);
   for (const { id, what, fix } of INPUT_RULES) {
-    assert.match(id, /^(cluster|drain|input|manifest|node|suppression)\/[a-z-]+$/);
+    assert.match(id, /^(cluster|drain|input|manifest|node|plan|suppression)\/[a-z-]+$/);
     assert.is(firstSentence(what), what);
     assert.ok(fix!.length > 20, id);
   }

@@ -62,7 +62,8 @@ function rebootDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagno
   const early = own.find(({ gate }) => gate === 'node-ready');
   if (early) {
     const message = `this wait passes at once, because a Node stays Ready for about ${describeDuration(grace)} after its host goes down`;
-    return { ...wrongWait(situation, stretch, early, message, fault), isEvident: true };
+    // An earlier wait, such as one for SSH, may last long enough.
+    return { ...wrongWait(situation, stretch, early, message, fault), isEvident: early === waits.find(({ gate }) => gate) };
   }
   const astray = waits.find((wait) => SEES_NODE.includes(wait.gate) && !watches(wait, turn));
   if (astray)

@@ -28,6 +28,8 @@ const COMPOUND: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
   'HereString',
 ]);
 const REMOTE_REBOOT = /^ssh\s[^|]*\b(?:reboot|shutdown)\b[^|]*$/;
+/** The user of a login, or the resource type of a kubectl argument. */
+const BEFORE_NODE = /^(?:.*@|nodes?\/)/s;
 const LIMIT_FLAGS: ReadonlyMap<string, string> = new Map(Object.entries({ xargs: '-P', parallel: '-j' }));
 
 type Host = Pick<Words, 'node' | 'ssh'> & { readonly usesSsh: boolean };
@@ -45,7 +47,7 @@ function remoteCommandIndex(names: readonly string[]): number {
 /** Guesses how a command names its node: by a known name, or else by its last variable outside a remote command. */
 function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Host | undefined {
   const words = [command.name ?? [], command.args].flat();
-  const names = words.map((word) => (word.type === 'Word' ? staticValue(word).replace(/^.*@/s, '') : ''));
+  const names = words.map((word) => (word.type === 'Word' ? staticValue(word).replace(BEFORE_NODE, '') : ''));
   const literal = names.findIndex((name) => nodes.some((node) => node.name === name));
   const variables = names.flatMap((name, at) => (at > 0 && isVariable(name) && hasPlainExpansions(words[at]!) ? at : []));
   const usesSsh = names[0] === 'ssh';
@@ -53,7 +55,7 @@ function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Ho
   const index = literal >= 0 ? literal : (variables.findLast((at) => at < remoteStart) ?? variables.at(-1) ?? -1);
   if (index < 0) return undefined;
   const written = words.map(({ pos, end }) => text.slice(pos, end));
-  const node = literal >= 0 ? shellWord(names[index]!) : `"${written[index]!.replaceAll(/["']/g, '').replace(/^.*@/s, '')}"`;
+  const node = literal >= 0 ? shellWord(names[index]!) : `"${written[index]!.replaceAll(/["']/g, '').replace(BEFORE_NODE, '')}"`;
   return { node, ssh: (host) => `${TYPED_SSH} ${host}`, usesSsh };
 }
 

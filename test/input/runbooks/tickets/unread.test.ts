@@ -19,21 +19,21 @@ function run(files, ...args) {
   }
 }
 
-test('unread text alone gives the verdict INCOMPLETE, lists each line once and exits with 1', () => {
+test('unread text alone gives the verdict INCOMPLETE, lists each sentence once and exits with 1', () => {
   const { stdout, status } = run({ 'a.md': UNREAD + CYCLE }, 'lint');
   assert.is(status, 1);
-  assert.match(stdout, /^INCOMPLETE: [^]*^1 error \(\+2 similar\)/m);
+  assert.match(stdout, /^INCOMPLETE: [^]*^0 errors, 3 questions/m);
   const [findings, doubts] = stdout.split('To accept a risk');
-  assert.equal(findings.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3']);
+  assert.equal(findings.match(/a\.md:\d+/g), ['a.md:1', 'a.md:3', 'a.md:3']);
   assert.equal([...new Set(doubts.match(/a\.md:\d+/g))], ['a.md:1', 'a.md:3']);
-  assert.match(stdout, /Could not read 2 lines:[^]*\$ premortem review a\.md cluster\.yaml\n +\$ premortem import a\.md cluster\.yaml\n/);
+  assert.match(stdout, /3 questions about the plan:[^]*Next: premortem review a\.md cluster\.yaml\n/);
   assert.not.match(stdout, /DO NOT START|Guessed from/);
 });
 
 test('unread text follows the risks, which decide the verdict', () => {
   for (const format of [[], ['--verbose'], ['-f', 'markdown'], ['-f', 'html']]) {
     const { stdout } = run({ 'a.md': `${UNREAD}\nThen:${fence('ssh cp-1 reboot\nssh cp-2 reboot')}` }, 'lint', ...format);
-    assert.match(stdout, /outage\/[^]*Could not read 2 lines/);
+    assert.match(stdout, /no quorum[^]*3 questions about the plan/);
     assert.match(stdout, 'DO NOT START');
     assert.is(stdout.match(/(?<!\| )Reboot the storage array/g).length, 1);
   }
