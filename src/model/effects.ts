@@ -251,13 +251,12 @@ type WithEffects = Pick<ActionStep, 'effects'>;
 export const callsOf = ({ effects }: WithEffects): readonly Call[] => effects?.calls ?? [];
 const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean => callsOf(step).length > 0 && callsOf(step).every(test);
 
+const isUnknownProgram = ({ effect, footprint, description, balancer }: Call): boolean =>
+  effect.kind === 'unknown' && (!footprint || footprint.isUnknown === true) && !description && !balancer;
+
 /** Whether nothing is known about a program that a step runs. */
 export const runsUnknownProgram = (step: ActionStep): boolean =>
-  step.action === 'run' &&
-  step.affects === undefined &&
-  callsOf(step).some(
-    ({ effect, footprint, description }) => effect.kind === 'unknown' && (!footprint || footprint.isUnknown) && !description,
-  );
+  step.action === 'run' && step.affects === undefined && step.unknownPart === undefined && callsOf(step).some(isUnknownProgram);
 
 export function isReadOnlyCall({ effect }: Pick<Call, 'effect'>): boolean {
   if (effect.kind === 'cluster-step' || effect.kind === 'host-step') return effect.document.action === 'gate';

@@ -28,6 +28,12 @@ export const capitalized = (text: string): string =>
 
 const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').replace(/\.?$/, '.');
 
+/** A question about a missing value has its own answer. */
+function answerOf({ remediation = '', mistake }: Finding): string {
+  if (remediation.includes('--var')) return remediation;
+  return `if it does, describe that step in a \`# premortem:\` comment above the line. Otherwise, ${mistake!.repair}`;
+}
+
 /** Names the first `most` consequences, and counts the others. */
 export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): CauseText {
   const { finding, consequences } = cause;
@@ -38,10 +44,7 @@ export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): Ca
     sentence(`${capitalized(text)}${others > 0 && index === named.length - 1 ? ` (and ${plural(others, 'smaller harm')})` : ''}`),
   );
   if (mistake.isQuestion) {
-    const advice = [
-      sentence(`Not understood: ${finding.message}`),
-      ...(finding.remediation ? [sentence(`Fix: ${finding.remediation}`)] : []),
-    ];
+    const advice = [sentence(`Not understood: ${finding.message}`), sentence(`Fix: ${answerOf(finding)}`)];
     return { title: questionOf(mistake, 'this line'), lead: 'If it does not:', consequences: listed, advice, lines: [] };
   }
   const repeats = cause.repeats.flatMap((one) => one.mistake!.position ?? []);

@@ -99,7 +99,7 @@ test('the only pod of a workload is a standing risk of a careful plan, which has
 test('a standing risk takes one line beside a mistake, and does not veto its repair', () => {
   const files = { 'plan.sh': loop(WORKERS, `${DRAIN} || true`, REBOOT, PAUSE, READY, UNCORDON), ...SINGLE };
   const { stdout } = run(files, 'lint');
-  assert.match(stdout, /drain\/failure-ignored[^]*standing risk.*\n.*shop\/cart[^]*premortem review cluster\.json/i);
+  assert.match(stdout, /drain\/failure-ignored[^]*does this too:\n.*shop\/cart.*\n.*premortem review cluster\.json/);
   assert.match(run(NO_DRAIN, 'fix').stdout, /^\+ +kubectl drain/m);
 });
 
