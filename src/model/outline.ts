@@ -20,6 +20,8 @@ export interface OmittedLine {
   readonly place: Place;
   /** The place of the step before it. Undefined before the first step. */
   readonly after: Place | undefined;
+  /** That step runs several times, and the line follows only its last run. */
+  readonly isAfterLoop?: boolean;
 }
 
 export interface Outline {

@@ -24,22 +24,22 @@ test('a harm is worse if any one of its measures is', () => {
   assert.equal([isWorse(slightly, known), isWorse(slightly, known, 'exact'), isWorse(known, known, 'exact')], [false, true, false]);
 });
 
-test('fix adds no drain that deletes data which a reboot keeps, until the loss is tolerated', () => {
-  const fixed = (spec, ...args) => run(rebootOf(spec), 'fix', 'cluster.json', 'plan.yaml', ...args).stdout;
+test('fix names the data that a new drain may delete', () => {
+  const fixed = (spec) => run(rebootOf(spec), 'fix', 'cluster.json', 'plan.yaml').stdout;
   const addsDrain = /^\+.*action: drain/m;
   assert.match(fixed(undefined), addsDrain);
-  const withheld = fixed(DATA);
-  assert.not.match(withheld, addsDrain);
-  assert.not.match(withheld, '--delete-emptydir-data');
-  assert.match(withheld, /Not edited, because data would be lost:\n {2}- drain the nodes before reboot\n {4}Then shop\/db may lose/);
-  assert.match(fixed(DATA, '--tolerate', /--tolerate '?([^'\s]+)/.exec(withheld)[1]), addsDrain);
+  const risky = fixed(DATA);
+  assert.match(risky, addsDrain);
+  assert.match(risky, /drain each node first\. Caveat: then shop\/db may lose/);
+  assert.match(risky, /^After:[^]*irreversible-loss\]: shop\/db may lose/m);
 });
 
-test('SARIF has no edit that may lose data', () => {
-  const sarif = (spec) => run(rebootOf(spec), 'lint', 'cluster.json', 'plan.yaml', '-f', 'sarif').stdout;
-  assert.match(sarif(undefined), 'deleteEmptydirData');
-  assert.not.match(sarif(DATA), 'deleteEmptydirData');
-  assert.match(sarif(DATA), '(may lose data)');
+test('SARIF has no fix that may lose data', () => {
+  const results = (spec) => JSON.parse(run(rebootOf(spec), 'lint', 'cluster.json', 'plan.yaml', '-f', 'sarif').stdout).runs[0].results;
+  const fixes = (spec) => JSON.stringify(results(spec).map((result) => result.fixes));
+  assert.match(fixes(undefined), 'deleteEmptydirData');
+  assert.not.match(fixes(DATA), 'deleteEmptydirData');
+  assert.match(JSON.stringify(results(DATA)), '(may lose data)');
 });
 
 for (const [nodes, budget, patched, advised] of [

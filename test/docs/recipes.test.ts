@@ -57,9 +57,9 @@ test.after(() => rmSync(copy, { recursive: true, force: true }));
 
 test('on a new platform, a script stops the unit that the node runs, and etcd with it', () => {
   write('stop.sh', "#!/bin/sh\nfor n in cp-1 cp-2; do ssh $n 'systemctl stop acme-agent || systemctl stop acme-server'; done\n");
-  const report = premortem('lint', 'stop.sh');
+  const report = premortem('lint', 'stop.sh', '--verbose');
   assert.match(report, 'error[outage/api-unavailable]');
-  assert.match(report, 'acme-server on cp-2 stops, which stops its etcd member');
+  assert.match(premortem('lint', 'stop.sh', '-f', 'json'), 'acme-server on cp-2 stops, which stops its etcd member');
   assert.not.match(premortem('import', 'stop.sh'), 'component: acme-agent');
 });
 

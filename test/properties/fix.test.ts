@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { STANDING } from '../../src/model/mistake.js';
 import { namesOfPart } from '../../src/model/node-set.js';
 import type { Report } from '../../src/model/report.js';
 import { executionsOf, leafExecutions } from '../../src/engine/simulate/plan/executions.js';
@@ -40,14 +41,15 @@ const step = fc
     return [{ each: { nodes, batch }, steps: drained }];
   });
 
-/** The longest outage of each error, by rule and target. */
-function errorsOf({ findings, timelines }: Report): Map<string, number> {
+/** The longest outage of each error, by rule and target. A missing drain is added even if it reveals a standing risk. */
+function errorsOf({ findings, timelines }: Report, withStanding = true): Map<string, number> {
   const errors = new Map<string, number>();
-  for (const { rule, impacts = [] } of findings.filter(({ severity }) => severity === 'error')) {
-    errors.set(rule, 0);
+  for (const { rule, impacts = [], attributions = [] } of findings.filter(({ severity }) => severity === 'error')) {
+    const standing = withStanding ? [] : attributions.filter(({ cause }) => cause === STANDING).map(({ target }) => target);
+    if (standing.length === 0) errors.set(rule, 0);
     for (const { target, from, to } of impacts
       .map((index) => timelines[0]!.impacts[index]!)
-      .filter(({ certainty }) => certainty !== 'possible'))
+      .filter((impact) => impact.certainty !== 'possible' && !standing.includes(impact.target ?? '')))
       errors.set(`${rule} ${target}`, Math.max(errors.get(`${rule} ${target}`) ?? 0, (to ?? Infinity) - from));
   }
   return errors;
@@ -76,7 +78,8 @@ property('a fix adds or worsens no error, keeps all maintenance steps and commen
       const [before, after] = [errorsOf(lint(written, inventory)), errorsOf(lint(text, inventory))];
       assert.is(status, after.size === 0 ? 0 : 1);
       if (text === written) return;
-      for (const [error, length] of after) assert.ok(length <= (before.get(error) ?? -1), `${error} is new or longer`);
+      for (const [error, length] of errorsOf(lint(text, inventory, true), false))
+        assert.ok(length <= (before.get(error) ?? -1), `${error} is new or longer`);
       assert.equal(rebootsOf(text, inventory), rebootsOf(written, inventory));
       assert.is(text.match(/# note/g)?.length, steps.length);
       assert.is(fix(text, inventory).text, text);

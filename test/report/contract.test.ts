@@ -51,7 +51,9 @@ interface Printed {
 
 /** What holds between fields. */
 function consistent({ findings, summary, timelines }: Printed): void {
-  const own = findings.filter((one) => isCountedSeparately(one as unknown as Finding, findings as unknown as readonly Finding[]));
+  const own = findings.filter(
+    (one) => !one.mistake?.derived && isCountedSeparately(one as unknown as Finding, findings as unknown as readonly Finding[]),
+  );
   for (const severity of ['error', 'warning', 'info'] as const)
     assert.is(summary[severity], own.filter((each) => each.severity === severity).length, severity);
   assert.is(summary.causes, findings.length - own.length);

@@ -41,8 +41,12 @@ test('the example names its three hazards in at most 60 lines', () => {
     'premortem collect',
   ])
     assert.match(unwrapped(text), expected);
-  for (const output of [text, lint('--verbose')]) {
-    assert.equal([headings(output, 'error'), headings(output, 'warning')], [2, 2]);
+  // The verbose report has a heading for the missing wait, and also one for its harm.
+  for (const [output, warnings] of [
+    [text, 2],
+    [lint('--verbose'), 3],
+  ] as const) {
+    assert.equal([headings(output, 'error'), headings(output, 'warning')], [2, warnings]);
     assert.match(output, '\n2 errors, 2 warnings;');
   }
 });
@@ -161,7 +165,7 @@ test('the suggested fix for an outage depends on its cause', () => {
   assert.match(text, 'Fix: The cluster has a single node');
   const inventory = { nodes: [{ name: 'w-1' }, { name: 'w-2' }], workloads: [{ name: 'agent', namespace: 'ops', kind: 'DaemonSet' }] };
   const { findings } = JSON.parse(lintSpecs(inventory, [{ action: 'run', command: 'kubectl drain w-1' }], '-f', 'json'));
-  assert.match(findings[0].remediation, /^Add --ignore-daemonsets\./);
+  assert.match(findings.find(({ rule }) => rule === 'outage/drain-failed').remediation, /^Add --ignore-daemonsets\./);
 });
 
 test('a wrapped comment stays a comment', () => {
@@ -175,13 +179,13 @@ test('a drain step without flags gets a note, but a kubectl command without them
   const text = lintSpecs(inventory, [{ action: 'drain', nodes: ['w-1'] }]);
   assert.match(text, 'kubectl drain needs --ignore-daemonsets\n');
   assert.not.match(text, 'outage/drain-failed');
-  assert.match(lintSpecs(inventory, [{ action: 'run', command: 'kubectl drain w-1' }]), 'error[outage/drain-failed]');
+  assert.match(lintSpecs(inventory, [{ action: 'run', command: 'kubectl drain w-1' }]), 'error[drain/refused]');
 });
 
-test('a loop in a command counts as one triggering step', () => {
+test('a loop in a command is one mistake', () => {
   const nodes = [1, 2, 3].map((i) => ({ name: `cp-${i}`, roles: ['control-plane'] }));
   const text = lintSpecs({ nodes }, [{ action: 'run', command: 'for n in 1 2 3; do ssh cp-$n sudo reboot; done' }]);
-  assert.match(text, 'Triggered by step 1.\n');
+  assert.is(text.match(/^error\[/gm).length, 1, text);
 });
 
 test('a single drain lists its pods in text, Markdown and JSON, and several drains do not', () => {

@@ -44,7 +44,7 @@ for (const [name, files, edit] of EDITABLE)
       assert.match(oneLine(await say('changes')), `1. ${edit}`);
       assert.match(await say('try 1'), UNCONDITIONAL);
       const { stdout } = premortem(['fix', folder, '--write']);
-      assert.match(stdout, edit);
+      assert.match(stdout, edit.replace('drain the nodes', 'drain '));
       assert.not.match(stdout, 'A condition remains');
       assert.match(premortem(['lint', folder]).stdout, UNCONDITIONAL);
     }));

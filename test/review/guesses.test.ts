@@ -41,7 +41,7 @@ test('an unconfirmed guess keeps the exit status, but not a clean verdict', () =
   const { status, stdout } = run('lint', 'ticket.md', 'cluster.yaml');
   remove();
   assert.is(status, 0);
-  assert.match(stdout, /line +action +nodes +pace\n +3 +drain +worker-1 /);
+  assert.match(stdout, /ticket\.md:3 [^]*Read as drain on worker-1/);
   assert.match(stdout, /^INCOMPLETE[^]*1\sunconfirmed\sguess/m);
 });
 

@@ -35,19 +35,23 @@ function kindOf({ shell, module, texts }: Invocation): OmittedLine['kind'] | und
 /** The omitted lines that were run, in the order of the run. */
 function inRunOrder(invocations: readonly Invocation[], steps: readonly Place[], unread: readonly Place[]): OmittedLine[] {
   const stepKeys = new Set(steps.map(placeKey));
-  const lines = new Map<string, OmittedLine>();
+  const lines = new Map<string, OmittedLine & { readonly runs: number }>();
+  const runsOf = new Map<string, number>();
+  const runsSoFar = (step: Place | undefined): number => (step && runsOf.get(placeKey(step))) ?? 0;
   let after: Place | undefined;
   for (const invocation of invocations) {
     const own = placeAt(invocation.at);
     if (stepKeys.has(placeKey(own))) {
       after = own;
+      runsOf.set(placeKey(own), runsSoFar(own) + 1);
       continue;
     }
     const doubted = unread.find((place) => overlaps(place, own));
     const kind = doubted ? 'unread' : kindOf(invocation);
-    if (kind) lines.set(JSON.stringify([own, after]), { kind, place: doubted ?? own, after });
+    const key = JSON.stringify([own, after]);
+    if (kind && !lines.has(key)) lines.set(key, { kind, place: doubted ?? own, after, runs: runsSoFar(after) });
   }
-  return [...lines.values()];
+  return [...lines.values()].map(({ runs, ...line }) => ({ ...line, isAfterLoop: runs > 1 && runs === runsSoFar(line.after) }));
 }
 
 /** Text that was not run follows the last step above it. */

@@ -2,7 +2,7 @@
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import type { Finding } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
-import { isConsequence, STANDING } from '../../model/mistake.js';
+import { isConsequence, isDerived, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import { definedFields } from '../../model/values.js';
 
@@ -24,7 +24,7 @@ export function attributionJson(finding: Finding, report: Pick<Report, 'findings
   const consequences = mistake && report.findings.flatMap((other, index) => (isConsequence(other, finding) ? index : []));
   const repair = mistake && { repair: mistake.repair, verified: mistake.isVerified, caveats: mistake.caveats, edits: mistake.edits };
   return definedFields({
-    mistake: mistake && !mistake.isQuestion ? { ...repair, consequences } : undefined,
+    mistake: mistake && !mistake.isQuestion ? { ...repair, consequences, derived: isDerived(finding) } : undefined,
     question: mistake?.isQuestion && { asks: `does this line ${mistake.repair}?`, consequences },
     causedBy: causedBy.length > 0 ? causedBy : undefined,
     standingRisk: attributions.some(({ cause }) => cause === STANDING) ? { targets: targetsOf(finding, STANDING) } : undefined,

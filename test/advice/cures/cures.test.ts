@@ -8,7 +8,7 @@ const FOLDER = new URL('scripts/', import.meta.url);
 
 /** The number of added or changed lines, and the length of the longest. */
 const CURED: Record<string, [lines: number, width: number]> = {
-  'background-reboots.sh': [16, 119],
+  'background-reboots.sh': [10, 119],
   'cordon-only.sh': [1, 90],
   'drain-or-true.sh': [1, 68],
   'drain-unchecked.sh': [1, 65],
@@ -18,7 +18,7 @@ const CURED: Record<string, [lines: number, width: number]> = {
   'patch-all-nodes.sh': [19, 119],
   'reboot-control-plane.sh': [12, 119],
   'reboot-workers.sh': [9, 119],
-  'stale-ready.sh': [7, 119],
+  'stale-ready.sh': [6, 120],
   'stop-etcd-containers.sh': [8, 116],
   'uncordon-at-once.sh': [7, 117],
 };

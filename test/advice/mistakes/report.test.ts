@@ -15,10 +15,10 @@ const UNREAD = {
   'plan.sh': loop(SERVERS, DRAIN, REBOOT, './wait-for-node.sh "$node" --patience high --report-to ops@example.com', UNCORDON),
 };
 
-/** The configuration with the entries that --verbose prints. */
-function accepting(files, keeps = (_entry: string) => true) {
+/** Replaces the configuration by one with the entries that --verbose prints. */
+function accepting(files) {
   const entries = run(files, 'lint', '--verbose').stdout.match(/^ {2}- \{ rule: .*/gm);
-  return { ...files, 'premortem.yaml': `ignores:\n${entries.filter(keeps).join('\n').replaceAll('REASON', 'agreed with the owner')}\n` };
+  return { ...files, 'premortem.yaml': `ignores:\n${entries.join('\n').replaceAll('REASON', 'agreed with the owner')}\n` };
 }
 
 test('it opens with the line, has its harms and shell lines below, and fits 40 lines', () => {
@@ -122,15 +122,18 @@ test('a harm that an unread line may prevent is one question, with the severity 
   assert.match(stdout, /^INCOMPLETE: does line 6 wait until/m);
 });
 
+test('an unread line after a loop prevents no harm inside it', () => {
+  const { findings } = lint({ 'plan.sh': `${loop(SERVERS, REBOOT)}ssh "$OTHER" reboot\n` });
+  assert.is(findings.find(({ rule }) => rule === 'outage/api-unavailable').severity, 'error');
+});
+
 test('accepting only the question restores the harm, and accepting the harms settles the question', () => {
-  const asked = run(
-    accepting(UNREAD, (entry) => entry.includes('input/plan')),
-    'lint',
-  );
-  assert.equal([asked.status, /^DO NOT START/m.test(asked.stdout)], [1, true]);
-  const { findings } = lint(accepting(UNREAD, (entry) => !entry.includes('input/plan')));
+  const asked = accepting(UNREAD);
+  const { status, stdout } = run(asked, 'lint');
+  assert.equal([status, /^DO NOT START/m.test(stdout)], [1, true]);
+  const { findings } = lint(accepting(asked));
   assert.equal(
-    findings.filter(({ severity }) => severity === 'error'),
+    findings.filter(({ severity, question }) => severity === 'error' || question),
     [],
   );
 });

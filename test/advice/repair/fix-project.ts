@@ -81,5 +81,8 @@ export function fixFiles(named: Record<string, string>, others: Record<string, s
   }
 }
 
-export const lint = (text: string, inventory: string) =>
-  check([parseInput({ file: 'plan.yaml', text }), parseInput({ file: 'cluster.json', text: inventory })], rules, { changes: false }).report;
+export const lint = (text: string, inventory: string, diagnoses = false) =>
+  check([parseInput({ file: 'plan.yaml', text }), parseInput({ file: 'cluster.json', text: inventory })], rules, {
+    changes: false,
+    diagnoses,
+  }).report;

@@ -85,7 +85,8 @@ test('the control plane is upgraded before the kubelets', () => {
   const kubelets = '\n    - { action: upgrade, component: kubelet, node: w-1, to: v1.34.1, duration: 1m }';
   const servers =
     '\n    - { action: upgrade, component: control-plane, role: control-plane, batch: 1, to: v1.34.1, duration: 3m, gate: etcd-healthy }';
-  assert.is(fix(plan(kubelets + servers)).text, plan(servers + kubelets));
+  const withoutDrain = fix(plan(kubelets + servers)).text.replaceAll(/\n.*action: (?:drain|uncordon).*/g, '');
+  assert.is(withoutDrain, plan(servers + kubelets));
 });
 
 test('a budget that blocks a drain is a prerequisite, and the rest is still fixed', () => {
@@ -101,13 +102,13 @@ test('a budget that blocks a drain is a prerequisite, and the rest is still fixe
   );
 });
 
-test('fix reports a prerequisite that would make an edit possible', () => {
-  const { changes, plans } = fix(
+test('a budget that blocks every drain does not veto a missing one, and is a prerequisite', () => {
+  const { text, status, plans } = fix(
     plan(`\n    - { ${REBOOT}, node: w-1 }`),
     cluster([workload('web', [1, 2], { budget: { maxUnavailable: 0 } })]),
   );
-  assert.equal(changes, []);
-  assert.match(plans[0]!.prerequisites[0]!.description, /shop\/web.*, then drain/);
+  assert.equal([text.includes('action: drain'), status], [true, 1]);
+  assert.match(plans[0]!.prerequisites[0]!.description, /shop\/web/);
 });
 
 test('two plans in one file are both fixed', () => {
@@ -133,7 +134,7 @@ test('fix adds wait loops to a script, or gives instructions where lines cannot 
   assert.match(fix(script('\n'), cluster(), 'roll.sh').printed, /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until kubectl get node "\$n"/);
   const { runbook } = fix(script('; '), cluster(), 'roll.sh').plans[0]!;
   assert.equal(runbook?.changes, []);
-  assert.match(runbook!.instructions[0]!.text, /roll.sh:3: .*etcd-healthy/);
+  assert.match(runbook!.instructions[0]!.text, /roll.sh:3: .*etcd is healthy/);
 });
 
 test.run();

@@ -53,8 +53,9 @@ for (const file of RUNBOOKS)
     assert.match(read('imported.yaml'), /\*{5}/);
     const findings = (input: string) =>
       JSON.parse(run(['lint'], input, '-f', 'json'))
-        .findings.filter(({ rule }) => rule !== 'input/guess')
-        .map(({ rule, severity }) => `${severity} ${rule}`);
+        .findings.filter(({ rule, mistake }) => rule !== 'input/guess' && !mistake?.derived)
+        // An imported plan does not say where a dropped step was, so its harms are not turned into a question.
+        .map(({ rule, severity, causedBy, question }) => (causedBy || question || rule === 'input/plan' ? rule : `${severity} ${rule}`));
     assert.equal(new Set(findings('imported.yaml')), new Set(findings(file)));
   });
 
