@@ -106,12 +106,7 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
   const { podLocations: _podLocations, watched: _watched, exploration, ...plain } = followed;
   const pair = { plan: plain.plan, inventory };
   const hidden = options.skipsHiddenHarms ? [] : yield* hiddenHarms(pair, followed, rules, options);
-  const linted = {
-    timeline: plain.timeline,
-    findings: [...plain.judged.findings, ...(options.diagnoses ? checkStepOrder(pair.plan, inventory) : [])],
-  };
-  const diagnosis = options.diagnoses ? yield* diagnosePair(pair, linted, followed, rules, options) : undefined;
-  const isExplained = options.diagnoses === 'brief' && !linted.findings.some((finding) => needsOwnFix(finding, linted, diagnosis!));
+  const { diagnosis, isExplained } = yield* diagnosePair(pair, followed, rules, options);
   const searches = options.changes !== false && !isExplained;
   const result = {
     ...plain,
@@ -122,28 +117,37 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
   return { ...withMoreFindings(result, hidden), timeline, ...(diagnosis && { diagnosis }) };
 }
 
-/** The variations are judged by the rules that report harms, and by those that have found something in the plan. */
-function diagnosePair(
+/**
+ * The findings of custom rules keep their own headings and fixes. `isExplained`: a short report would show no mitigation.
+ * The variations are judged by the rules that report harms, and by those that have found something in the plan.
+ */
+function* diagnosePair(
   pair: Pair,
-  written: Linted,
-  { exploration, watched }: Followed,
+  { timeline, judged, exploration, watched }: FollowedPair,
   rules: readonly Rule[],
   options: Options,
-): SimulationTask<Diagnosis> {
+): SimulationTask<{ readonly diagnosis?: Diagnosis; readonly isExplained: boolean }> {
+  if (!options.diagnoses || !rules.some(reportsHarms)) return { isExplained: false };
   const { inventory } = pair;
+  const custom = new Set(rules.filter(({ source }) => source).map(({ id }) => id));
+  const builtIn = judged.findings.filter(({ rule }) => !custom.has(rule));
+  const written = { timeline, findings: [...builtIn, ...checkStepOrder(pair.plan, inventory)] };
   const reported = new Set(written.findings.flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule)));
-  const relevant = rules.filter((rule) => reportsHarms(rule) || reported.has(rule.id) || rule.id === 'plan/gate-never-holds');
+  const isRelevant = (rule: Rule): boolean => reportsHarms(rule) || reported.has(rule.id) || rule.id === 'plan/gate-never-holds';
+  const relevant = rules.filter((rule) => !custom.has(rule.id) && isRelevant(rule));
   function* lint(plan: Plan, scenarios: Options['scenarios']): SimulationTask<Linted> {
     const ownOptions = { ...options, scenarios, podLocations: undefined, answers: false };
     const work = simulateAndJudge({ plan, inventory }, relevant, ownOptions, plan === pair.plan ? watched : undefined);
-    const { timeline, judged } = yield* withRunOptions(work, { purpose: 'mistakes' });
-    return { timeline, findings: [...judged.findings, ...checkStepOrder(plan, inventory)] };
+    const result = yield* withRunOptions(work, { purpose: 'mistakes' });
+    return { timeline: result.timeline, findings: [...result.judged.findings, ...checkStepOrder(plan, inventory)] };
   }
-  const scenarios = lazy(() => tellingScenarios(exploration, written.timeline.impacts));
-  return diagnose(pair, written, {
+  const scenarios = lazy(() => tellingScenarios(exploration, timeline.impacts));
+  const diagnosis = yield* diagnose(pair, written, {
     variation: (plan) => lint(plan, scenarios()),
     other: (plan) => lint(plan, exploration.screened === undefined ? EXTREME_SCENARIOS : []),
   });
+  const needsFix = (finding: Finding): boolean => needsOwnFix(finding, written, diagnosis);
+  return { diagnosis, isExplained: options.diagnoses === 'brief' && !written.findings.some(needsFix) };
 }
 
 export const withMoreFindings = <T extends JudgedPair>(result: T, more: readonly Finding[]): T => ({

@@ -1,5 +1,5 @@
 /** The harms that belong to a mistake, to a question or to the owner of a workload, as clauses. */
-import { uniqueBy } from '../../model/collections.js';
+import { groupBy } from '../../model/collections.js';
 import { type Finding, SEVERITY_RANK, type Severity } from '../../model/finding.js';
 import { isConsequence, type Mistake, openAttributions } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -27,8 +27,10 @@ const compareConsequences = (a: Consequence, b: Consequence): number =>
   compareReasons({ ...a, code: 'review-first' }, { ...b, code: 'review-first' });
 
 /** The worst first, and one for each topic. */
-export const distinctHarms = (all: readonly Consequence[]): Consequence[] =>
-  uniqueBy(all.toSorted(compareConsequences), ({ harm, text }) => (harm ? topicOf(harm) : text));
+export function distinctHarms(all: readonly Consequence[]): Consequence[] {
+  const byTopic = groupBy(all.toSorted(compareConsequences), ({ harm, text }) => (harm ? topicOf(harm) : text));
+  return [...byTopic.values()].map(([worst]) => worst!);
+}
 
 /** The open harms of some findings that have this cause. */
 export function harmsWithCause(cause: string, findings: readonly Finding[], timeline: Timeline): Consequence[] {

@@ -1,7 +1,9 @@
 /** How a report groups its findings into mistakes, standing risks and questions. */
+import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { folderWith, premortem } from '../../cli/premortem.js';
+import { folderWith, premortem, root } from '../../cli/premortem.js';
+import { onFiles } from '../../maintenance/shop.js';
 import { clusterWith, deployment, DRAIN, lint, loop, PAUSE, READY, REBOOT, run, SERVERS, UNCORDON, WORKERS } from './cluster.js';
 
 const test = suite('a report with a mistake');
@@ -29,6 +31,11 @@ test('it opens with the line, has its harms and shell lines below, and fits 40 l
   assert.match(oneLine(stdout), 'DO NOT START: line 6 does not wait for the reboot, so the API server is unavailable');
   assert.not.match(stdout, 'gate:');
   assert.ok(stdout.trimEnd().split('\n').length <= 40, stdout);
+});
+
+test('of two harms of one kind, the worse is listed', () => {
+  const { stdout } = onFiles({ 'plan.sh': loop(SERVERS, REBOOT, READY) }, 'lint', 'plan.sh', join(root, 'examples/shop/cluster.yaml'));
+  assert.match(stdout, /As a result:\n +- The API server is unavailable for about \dm\./);
 });
 
 test('lint and fix name the same repair', () => {
@@ -120,6 +127,12 @@ test('a harm that an unread line may prevent is one question, with the severity 
   const { stdout } = run(UNREAD, 'lint');
   assert.match(stdout, '--patience high --report-to ops@example.com');
   assert.match(stdout, /^INCOMPLETE: does line 6 wait until/m);
+});
+
+test('an unknown program may be the missing drain only if it is given the node', () => {
+  const asks = (command: string) =>
+    lint({ 'plan.sh': loop(WORKERS, command, REBOOT, PAUSE, READY) }).findings.some(({ question }) => question);
+  assert.equal([asks('./prepare.sh "$node"'), asks('./notify.sh begin')], [true, false]);
 });
 
 test('an unread line after a loop prevents no harm inside it', () => {

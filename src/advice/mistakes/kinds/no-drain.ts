@@ -66,6 +66,15 @@ function drainingEdits({ turns }: Situation, index: number, flags: ActionStep['f
   ];
 }
 
+/** A program that drains a node runs elsewhere, and must be told which node. */
+const mayDrain = ({ nodes, step: { command = '' } }: Turn, stop: Turn): boolean =>
+  nodes.length === 0 && stop.nodes.some((node) => command.includes(node));
+
+function faultOf({ step }: Turn): string {
+  if (upgradesKubelet(step)) return 'upgrades the kubelet of a node that is not drained';
+  return `${step.action === 'disconnect' ? 'disconnects' : 'stops'} a node that is not drained`;
+}
+
 /** `visit` has the last stop of other nodes, and the turns since then. */
 function suspectAt(situation: Situation, index: number, visit: readonly (Turn | undefined)[], idleDrain: Turn | undefined): Suspect {
   const stop = situation.turns[index]!;
@@ -97,7 +106,7 @@ function suspectAt(situation: Situation, index: number, visit: readonly (Turn | 
       repair: 'drain the node that stops',
     };
   }
-  const unread = unreadStep(situation, visit, ({ nodes }) => nodes.length === 0);
+  const unread = unreadStep(situation, visit, (turn) => mayDrain(turn, stop));
   const cordon = visit.findLast((turn) => turn?.step.action === 'cordon' && sharesNode(turn, stop));
   if (cordon) {
     const message = 'a cordon moves no pods, so the node stops with them';
@@ -105,7 +114,7 @@ function suspectAt(situation: Situation, index: number, visit: readonly (Turn | 
     const place = placeOf(cordon.step, 'action');
     return { ...common, edits, place, unread, message, fault: 'cordons the node and does not drain it', repair: 'drain the node instead' };
   }
-  const fault = upgradesKubelet(stop.step) ? 'upgrades the kubelet of a node that is not drained' : 'stops a node that is not drained';
+  const fault = faultOf(stop);
   return { ...common, place: placeOf(stop.step, 'action'), unread, message: `this step ${fault}`, fault, repair: 'drain each node first' };
 }
 

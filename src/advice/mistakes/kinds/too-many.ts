@@ -31,36 +31,42 @@ function workOf(step: ActionStep | EachStep): ActionStep[] {
   return [work];
 }
 
-/** The steps around one that have the same nodes, and the steps without nodes between them, become one loop. */
+/** The steps around `anchor` that have its nodes, with the steps without nodes between them, and the waits after them. */
+function workAround(sequence: readonly Step[], anchor: Step): (ActionStep | EachStep)[] {
+  const index = sequence.indexOf(anchor);
+  const isOwn = (step: Step): boolean => targetKey(step) === targetKey(anchor);
+  const isNeutral = (step: Step): boolean => step.kind === 'action' && !step.nodes && !disrupts(step);
+  const isForeign = (step: Step): boolean => !isDissolvable(step) || !(isOwn(step) || isNeutral(step));
+  const from = sequence.findLastIndex((step, position) => position < index && isForeign(step)) + 1;
+  const to = sequence.findIndex((step, position) => position > index && isForeign(step));
+  const near = sequence.slice(from, to < 0 ? undefined : to);
+  const lastOwn = near.findLastIndex(isOwn);
+  const isWait = (step: Step): boolean => step.kind === 'action' && hasTrait(step.action, 'onlyWaits');
+  const end = near.findIndex((step, position) => position > lastOwn && !isWait(step));
+  return near.slice(near.findIndex(isOwn), end < 0 ? undefined : end).filter(isDissolvable);
+}
+
+/** The work around a step becomes one loop. A step that is alone only needs a smaller batch. */
 const nodeByNode =
   ({ id }: Step): Restructure =>
   (steps) =>
     mapSequences(steps, (sequence) => {
-      const index = sequence.findIndex((step) => step.id === id);
-      const anchor = sequence[index];
+      const anchor = sequence.find((step) => step.id === id);
       if (!anchor || !isDissolvable(anchor) || !anchor.nodes) return sequence;
-      const isOwn = (step: Step): boolean => targetKey(step) === targetKey(anchor);
-      const isForeign = (step: Step): boolean =>
-        !isDissolvable(step) || !(isOwn(step) || (step.kind === 'action' && !step.nodes && !disrupts(step)));
-      const from = sequence.findLastIndex((step, position) => position < index && isForeign(step)) + 1;
-      const to = sequence.findIndex((step, position) => position > index && isForeign(step));
-      const near = sequence.slice(from, to < 0 ? undefined : to);
-      const start = near.findIndex(isOwn);
-      const lastOwn = near.findLastIndex(isOwn);
-      const afterWaits = near.findIndex(
-        (step, position) => position > lastOwn && !(step.kind === 'action' && hasTrait(step.action, 'onlyWaits')),
-      );
-      const own = near.slice(start, afterWaits < 0 ? undefined : afterWaits).filter(isDissolvable);
+      const work = workAround(sequence, anchor);
+      const { at } = work[0]!;
+      const start = sequence.indexOf(work[0]!);
+      if (work.length === 1 && anchor.kind === 'action' && !anchor.maxUnavailable) return sequence.with(start, { ...anchor, batch: 1 });
       const loop: Step = {
         kind: 'each',
         id: `node-by-node-${id}`,
-        at: own[0]!.at,
+        at,
         gates: [],
         nodes: anchor.nodes,
         batch: 1,
-        steps: own.flatMap(workOf),
+        steps: work.flatMap(workOf),
       };
-      return sequence.toSpliced(from + start, own.length, loop);
+      return sequence.toSpliced(start, work.length, loop);
     });
 
 function suspect(step: Step, place: Place, count: number, restructure: Restructure): Suspect {
@@ -87,7 +93,8 @@ function suspectOf({ plan, turns, inventory }: Situation, turn: Turn): Suspect |
   if (nodes.length > 1 && !each) {
     const lacksSerial = loop?.isPlay === true && samePlace(loop.place, loop.batchPlace);
     const isEvident = isRolling && (lacksSerial || takesAllWorkers);
-    const found = suspect(step, loop?.isPlay ? loop.batchPlace : placeOf(step, 'nodes'), nodes.length, nodeByNode(step));
+    const place = loop?.isPlay ? loop.batchPlace : placeOf(step, step.batch && !plan.outline ? 'batch' : 'nodes');
+    const found = suspect(step, place, nodes.length, nodeByNode(step));
     return { ...found, isEvident, ...(lacksSerial && { message: `this play has no serial, so it ${found.fault}` }) };
   }
   if (nodes.length > 1 && each) {
