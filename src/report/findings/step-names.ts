@@ -5,7 +5,7 @@ import { actionsOf, everyStep, type Plan, type Step } from '../../model/plan.js'
 import type { StepName } from '../../model/timeline.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { Sources } from '../reporter.js';
-import { shorten } from '../text/escape.js';
+import { cells } from '../text/escape.js';
 import { stepName } from './readable-names.js';
 import type { Location } from '../../source/source.js';
 
@@ -15,8 +15,11 @@ const MAX_NODES = 3;
 
 const GROUPS = { each: 'the loop', parallel: 'the parallel steps', sequence: 'the sequence' } as const;
 
-/** `text` must be masked already, because a credential that is cut off is no longer recognized. */
-const asCode = (text: string): string => `\`${shorten(text.replaceAll(/\s+/g, ' '), MAX_COMMAND, '...')}\``;
+/** Undefined if the text is too long for a sentence. It must be masked already. */
+function asCode(text: string): string | undefined {
+  const line = text.replaceAll(/\s+/g, ' ');
+  return cells(line) <= MAX_COMMAND ? `\`${line}\`` : undefined;
+}
 
 const nodesOf = (step: Step): readonly string[] => ('nodes' in step ? (step.nodes?.names ?? []) : []);
 
@@ -55,8 +58,9 @@ function namesAtPlace(steps: readonly Step[], plan: Plan, sources: Sources): Ste
     const { id } = step;
     const nodes = steps.length > 1 && nodesOf(step).length === 1 ? nodesOf(step) : [];
     if (step.kind !== 'action') return { id, name: GROUPS[step.kind], details: [position] };
-    if (!/\p{L}/u.test(text)) return { id, name: `the ${step.action} step`, details: [position, ...nodes] };
-    return { id, name: asCode(text), details: [position, ...(actions.size > 1 ? [step.action] : []), ...nodes] };
+    const name = /\p{L}/u.test(text) ? asCode(text) : undefined;
+    if (!name) return { id, name: step.action === 'run' ? 'the command' : `the ${step.action} step`, details: [position, ...nodes] };
+    return { id, name, details: [position, ...(actions.size > 1 ? [step.action] : []), ...nodes] };
   });
 }
 
@@ -72,7 +76,7 @@ export function stepNamesOf(plan: Plan, sources: Sources): StepName[] {
   const commands = actionsOf(plan.steps).flatMap(({ id, action, command }) => {
     const text = plan.typed?.get(id)?.text ?? command;
     if (action !== 'run' || text === undefined || !/^step-[\d/]+$/.test(id)) return [];
-    return { id, name: asCode(withoutSecrets(sources.mask?.(text) ?? text)), details: [stepName(id)] };
+    return { id, name: asCode(withoutSecrets(sources.mask?.(text) ?? text)) ?? 'the command', details: [stepName(id)] };
   });
   return [...[...places.values()].flatMap((own) => namesAtPlace(own, plan, sources)), ...commands];
 }

@@ -20,11 +20,13 @@ export interface QuestionRow {
   readonly position: string;
   readonly text: string;
   readonly question: string;
-  /** What settles it, unless that is the same for every unknown command. */
+  /** What settles it. */
   readonly fix: string | undefined;
   /** It fails the run, or says which value to pass. */
   readonly isUrgent: boolean;
 }
+
+const DESCRIBE = 'say so in a `# premortem:` comment. If it drains nodes, see `premortem drainable`';
 
 /** A longer text, such as a here-document, is shown by its first line. */
 const MAX_LINES = 6;
@@ -61,7 +63,7 @@ function questionOf(finding: Finding, timeline: Timeline | undefined): Pick<Ques
   const step = timeline?.steps.find((one) => samePlace(placeOf(one.step, 'command'), evidence[0].place))?.step;
   if (step && runsUnknownProgram(step) && !finding.isQuestion) {
     const waits = step.gates.some((gate) => typeof gate === 'object' && gate.command.includes(step.command ?? ''));
-    return { question: waits ? 'What does it wait for?' : 'What does it change?', fix: undefined };
+    return waits ? { question: 'What does it wait for?', fix: undefined } : { question: 'What does it change?', fix: DESCRIBE };
   }
   const name = step && timeline && stepName(step.id, timeline).replace(/ \([^`]*$/, '');
   const subject = name && message.startsWith(name) ? /^(?: \([^()]*\))?/.exec(message.slice(name.length))![0] : undefined;

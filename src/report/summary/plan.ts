@@ -2,7 +2,7 @@
 import type { Finding } from '../../model/finding.js';
 import { firstOf, plural } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
-import { type Arrangement, arrange, type Cause, isAboutMistakes } from '../findings/arrangement.js';
+import { type Arrangement, arrange, type Cause, isAboutMistakes, isAdvice } from '../findings/arrangement.js';
 import { type Group, type ReportEntry } from '../findings/grouping.js';
 import { alreadyBrokenSection } from '../sections/already-broken.js';
 import { planTitle } from '../sections/header.js';
@@ -77,8 +77,13 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
   const broken = alreadyBrokenSection(group, sources, columns);
   const { isLedByCause } = arrangement;
   const explained = (cause: Cause): Line[] => causeSection(cause, context, minimum.consequences, minimum.hasRepairLines);
+  // The lines for advice would overlap those of the repair before it.
+  const isAside = (cause: Cause): boolean => isAdvice(cause) && cause !== arrangement.causes[0];
   const causes = arrangement.causes.map(
-    (cause): Part => ({ short: isLedByCause ? explained(cause) : causeHeading(cause, context), long: explained(cause) }),
+    (cause): Part => ({
+      short: isLedByCause && !isAside(cause) ? explained(cause) : causeHeading(cause, context),
+      long: isAside(cause) ? causeHeading(cause, context) : explained(cause),
+    }),
   );
   const details = [
     ...(hasCause ? [] : startTimeLines(context)),
