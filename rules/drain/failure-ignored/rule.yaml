@@ -3,7 +3,7 @@ meaning: harm
 confidence: high
 for: { drain: drain }
 when: drain.despiteFailure != ""
-say: step {{drain.despiteFailure}} runs even if the drain in step {{drain.planStep}} fails
+say: step {{drain.despiteFailure}} runs even if step {{drain.planStep}} fails to drain its node
 identity: '{{drain.planStep}} {{drain.despiteFailure}}'
 blame:
   drain: 'its failure is ignored'

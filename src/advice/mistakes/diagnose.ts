@@ -35,7 +35,7 @@ interface Cause {
 /** Each further suspect costs a lint for every other one. The project's own limit. */
 const MAX_SUSPECTS = 8;
 
-/** Nobody can edit the steps of a drill or of a failure, or those that have run already. */
+/** The steps of a drill or of a failure cannot be edited, nor can those that have run already. */
 const isEditable = (plan: Plan): boolean => plan.kind === 'ChangePlan' && !plan.course && !isOnlyFailures(plan);
 
 function unexplainedOf(effects: readonly Effect[], { timeline }: Linted): Unexplained[] {

@@ -10,7 +10,10 @@ import { NO_PROGRESS } from '../../../src/model/progress.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { folderWith } from '../../cli/premortem.js';
-import { catalogueRules as rules } from '../../engine/judge/rules.js';
+import { catalogueRules } from '../../engine/judge/rules.js';
+
+/** As in the build, where only custom rules have a source. */
+const rules = catalogueRules.map(({ source: _, ...rule }) => rule);
 
 export const workload = (name: string, workers: readonly number[], more: object = {}) => ({
   name,

@@ -68,7 +68,7 @@ test('a pool that has shrunk rolls only its remaining nodes', () => {
 test('an unknown upgrade is incomplete, and neither the report nor the script invents steps for it', () => {
   const files = { 'run.sh': '#!/bin/bash\nacme kubernetes upgrades start live\n', 'cluster.json': shop(1, [workload('web', [1, 1])]) };
   const report = textOf(files, 'lint');
-  assert.match(report, /is not simulated.*INCOMPLETE/);
+  assert.match(report, /What does it change\?.*INCOMPLETE: .*is not simulated/);
   assert.not.match(report, 'shop/web');
   const script = textOf(files, 'fix', '--emit', 'shell', '--fail-on', 'never');
   assert.match(script, 'acme kubernetes upgrades start live');
