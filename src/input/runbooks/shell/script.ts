@@ -7,7 +7,8 @@ import type { Comment, SyntaxProblem } from '../../../source/source.js';
 import { procFile } from '../cluster/host.js';
 import { isDirective } from '../directive.js';
 import { RunbookError } from '../runbook.js';
-import { type Script, type State, hostName, report, viewOf } from './state.js';
+import { viewOf } from './observations.js';
+import { type Script, type State, hostName, report } from './state.js';
 
 /** Scripts see relative paths below this folder, so that `$(pwd)` and `$0` stay valid after `cd`. */
 const WORKING_DIRECTORY = '/proc/self/cwd/';

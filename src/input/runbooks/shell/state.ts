@@ -2,12 +2,13 @@
 import type { Severity } from '../../../model/finding.js';
 import { showUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
 import type { Comment, Span } from '../../../source/source.js';
-import type { ClusterView, Condition, ObservedPods } from '../cluster/view.js';
+import type { ClusterView } from '../cluster/view.js';
 import { LIMITS } from '../context.js';
 import { type FailureSite, type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
 import type { Output, Spend } from '../text/evaluation.js';
 import type { Cause } from './early-ends.js';
 import type { Connection, ConnectionHistory } from '../commands/connections.js';
+import type { Observation } from './observations.js';
 import type { openShell } from './shell.js';
 import { type Stream, write } from './streams.js';
 import type { Event, Failure, Fault, Frame } from './failures/history.js';
@@ -95,11 +96,6 @@ export interface Job {
   readonly steps: readonly RunbookStep[];
   readonly at: FileSpan;
   readonly awaited?: true;
-}
-
-export interface Observation extends Partial<ObservedPods> {
-  readonly condition: Condition | 'objects' | 'jobs';
-  readonly node: string | undefined;
 }
 
 export interface ShellProblem extends RunbookProblem {
@@ -258,21 +254,6 @@ export function print(state: State, text: string): 0 {
   write(state, state.descriptors.get(1), bounded(state, text));
   return 0;
 }
-
-export function observe(state: State, condition: Observation['condition'], node?: string, pods?: ObservedPods): boolean {
-  const observation = { condition, node, ...pods };
-  state.observations.push(observation);
-  return !(state.fails ?? state.failure?.unmet)?.(observation);
-}
-
-export const viewOf = (state: State): ClusterView => ({
-  inventory: state.session.context.inventory,
-  changes: state.changes,
-  observe: (condition, node, pods) => observe(state, condition, node, pods),
-  spend: spender(state),
-  mentions: (text) => state.script.text.includes(text),
-  missLabel: (key) => state.fails ?? state.session.absentLabels.add(key),
-});
 
 /** A copy without results. Nothing that happens in it counts until it is merged or adopted. */
 export function fork(state: State, overrides: Partial<State> = {}): State {

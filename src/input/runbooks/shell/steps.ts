@@ -7,7 +7,8 @@ import { afterStep } from '../cluster/view.js';
 import { hasTarget, onlyWaits } from '../groups.js';
 import type { FailureSite, RunbookStep, StepDocument } from '../runbook.js';
 import { attempt, splitLines } from '../text/evaluation.js';
-import { type State, viewOf } from './state.js';
+import { viewOf } from './observations.js';
+import { type State } from './state.js';
 import { record } from './failures/history.js';
 
 const DISRUPTIVE: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'irreversible');

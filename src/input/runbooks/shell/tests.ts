@@ -9,7 +9,8 @@ import { escapeRegex } from '../../../model/regex.js';
 import { integerOf } from './arithmetic.js';
 import { expandPattern, expandText } from './expand.js';
 import { readFile } from './script.js';
-import { report, spender, type State, viewOf } from './state.js';
+import { viewOf } from './observations.js';
+import { report, spender, type State } from './state.js';
 import { arrayOf, entriesOf, valueOf } from './variables.js';
 
 type Truth = boolean | undefined;

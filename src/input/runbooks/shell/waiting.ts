@@ -5,7 +5,8 @@ import { EPOCH } from '../cluster/view.js';
 import { joinLines } from '../text/evaluation.js';
 import { parseArguments } from '../commands/flags.js';
 import { awaitBatch, awaitJobs, FIRST_JOB, ORPHAN } from './processes.js';
-import { type Builtin, observe, print, report, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
+import { observe } from './observations.js';
+import { type Builtin, print, report, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { variableAdvice } from './unknowns.js';
 import { scalarOf } from './variables.js';
 
