@@ -34,6 +34,7 @@ import { asNoteUnlessReached } from './engine/decision/doubt-scope.js';
 import { gapFindings } from './input/runbooks/plan/gaps.js';
 import { withConditions } from './engine/decision/conditions.js';
 import { harmsBehindBlock } from './advice/hidden-harms/behind-block.js';
+import { findingsOfOtherBranches } from './advice/hidden-harms/other-branches.js';
 import { harmfulRecoveries } from './advice/hidden-harms/recoveries.js';
 import { assumedGracefulStops } from './advice/hidden-harms/assumed-graceful.js';
 
@@ -197,7 +198,7 @@ export const findingsBehindBlock = (inventory: Inventory, result: JudgedPair, ru
     (plan, timeline) => judge(rules.filter(reportsHarms), { inventory, plan, timeline }).findings,
   );
 
-/** What the plan as written does not show, because it declares a graceful stop, a drain is blocked, or every step succeeds. */
+/** What the plan as written does not show, because it declares a graceful stop, a drain is blocked, every step succeeds, or a condition has other branches. */
 function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], options: Options): SimulationTask<Finding[]> {
   if (!rules.some(reportsHarms)) return [];
   const assumed = yield* assumedGracefulStops(pair, asLinted(result), function* (changed, isSample, runs = options.runs) {
@@ -208,7 +209,11 @@ function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], 
   const afterFailures = yield* harmfulRecoveries(pair, asLinted(result), function* (changed) {
     return asLinted(yield* judgeVariation(changed, rules.filter(reportsHarms), options));
   });
-  return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules), ...afterFailures];
+  const ofBranches = yield* findingsOfOtherBranches(pair, asLinted(result), function* (changed) {
+    const work = judgeWithoutGuesses(changed, rules, { ...options, podLocations: undefined, answers: false });
+    return asLinted(yield* withRunOptions(work, { purpose: 'verification' }));
+  });
+  return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules), ...afterFailures, ...ofBranches];
 }
 
 /** Simulates all scenarios, and follows the pods in the likely one, unless that run is `known`. */

@@ -58,6 +58,8 @@ export interface Concern {
   readonly inWords?: { readonly command: string | string[]; readonly doubt: string };
   /** Ids that an earlier version may have printed for it. */
   readonly releasedIds?: readonly string[];
+  /** The ids that version 0.9.0 printed, which do not cover where its unknown values come from. */
+  readonly withoutOrigins?: { readonly id: string; readonly inWords: string | undefined };
   /** What an entry must allow in the worst scenario. `bounds` round that up. */
   readonly needs?: Allowance;
   /** For the harm to a target: its size in the worst scenario. */

@@ -48,6 +48,8 @@ export interface DoubtContent {
   readonly subject: string;
   /** The commands, input and files, without comments. The policy masks and hashes them, and leaves this list empty. */
   readonly texts: readonly string[];
+  /** The commands that produce its unknown values. They are hashed with the texts, which version 0.9.0 did not do. */
+  readonly origins?: readonly string[];
   /** The texts that an earlier version hashed, if they differ. */
   readonly releasedTexts?: readonly string[];
   /** The commands that an entry shows, and the texts without the arguments of these commands. */

@@ -313,6 +313,8 @@ export interface Plan extends Located {
   readonly isProse?: true;
   /** Its script exits before its last steps, which an error reports. */
   readonly endsEarly?: true;
+  /** The defaults of its script on which a step depends, each as `NAME=VALUE`. */
+  readonly defaults?: readonly string[];
   readonly recoveries?: readonly Recovery[];
   /** Only a runbook has one. */
   readonly outline?: Outline;

@@ -379,6 +379,8 @@ export interface Timeline {
   readonly planFile: string;
   /** The files that describe the cluster. A stored report of an earlier version lacks them. */
   readonly clusterFiles?: readonly string[];
+  /** As in its plan. */
+  readonly defaults?: readonly string[];
   /** This, `stepNames` and `planText` are added to the final report. */
   readonly inputs?: readonly ClusterInput[];
   readonly stepNames?: readonly StepName[];

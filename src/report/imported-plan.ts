@@ -37,11 +37,12 @@ export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Invent
     return [...[...sources].map((source) => `  # ${source}`), ...body.map((line, index) => `  ${index === 0 ? '-' : ' '} ${line}`)];
   }
 
-  const unresolved = problems.flatMap(({ at, severity, message, isDoubt }) => [
+  const unresolved = problems.flatMap(({ at, severity, message, isDoubt, recovery }) => [
     `  # ${cite(at)}`,
     `  - severity: ${severity}`,
     `    message: ${yamlString(mask(showUnknown(message)))}`,
-    ...(isDoubt ? ['    isDoubt: true'] : []),
+    // The plan has the steps of only one variant.
+    ...(isDoubt || recovery?.variant ? ['    isDoubt: true'] : []),
   ]);
   const unconfirmed = guesses
     .filter(({ answer }) => !answer)

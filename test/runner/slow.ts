@@ -9,6 +9,7 @@ const SLOW_FOLDERS = [
   'properties/',
   'released/',
   'review/',
+  'input/runbooks/branches/',
 ];
 
 const SLOW_FILES = new Set([

@@ -45,7 +45,7 @@ function boundTo(finding: Finding, harms: readonly Harm[]): Finding {
 export function* harmfulRecoveries({ plan, inventory }: Pair, written: Linted, lint: Lint): SimulationTask<Finding[]> {
   const { recoveries = [], course: _course, ...planned } = plan;
   const findings = new Map<string, Finding>();
-  for (const recovery of recoveries) {
+  for (const recovery of recoveries.filter(({ condition }) => !condition.isBranch)) {
     const { doubt, condition, steps } = recovery;
     const key = JSON.stringify(doubt.evidence[0].place);
     if (findings.has(key)) continue;

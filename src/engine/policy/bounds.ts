@@ -8,7 +8,7 @@ import { definedFields } from '../../model/values.js';
 import { hasSameSubject, howIdDiffers, OTHER_CONTENT } from './concern-id.js';
 
 /** A concern, or the bounds that a baseline has recorded of it. */
-type Bounded = Pick<Concern, 'bounds' | 'needs' | 'releasedIds' | 'inWords'>;
+type Bounded = Pick<Concern, 'bounds' | 'needs' | 'releasedIds' | 'inWords' | 'withoutOrigins'>;
 
 const idOf = ({ doubt, finding }: Bounds): string | undefined => doubt ?? finding;
 
@@ -52,8 +52,17 @@ function howContentDiffers(accepted: Bounds, concern: Bounded): string[] {
   if (id === undefined) return [];
   const hasCommand = accepted.command !== undefined;
   if (hasCommand && !hasSameCommands(accepted, concern)) return [OTHER_CONTENT];
-  const ids = [idOf(concern.bounds)!, ...(concern.releasedIds ?? []), ...(hasCommand && concern.inWords ? [concern.inWords.doubt] : [])];
+  const { bounds, releasedIds = [], inWords, withoutOrigins } = concern;
+  const ofCommand = hasCommand ? [inWords?.doubt, withoutOrigins?.inWords] : [];
+  const ids = [idOf(bounds), ...releasedIds, withoutOrigins?.id, ...ofCommand].filter((one) => one !== undefined);
   return ids.map((now) => howIdDiffers(id, now)).reduce((least, clauses) => (clauses.length < least.length ? clauses : least));
+}
+
+/** Whether bounds cover a concern only as an earlier version saw it, without the commands that produce its unknown values. */
+export function ignoresOrigins(accepted: Bounds, { bounds, inWords, withoutOrigins }: Bounded): boolean {
+  const id = idOf(accepted);
+  if (id === undefined || !withoutOrigins) return false;
+  return [idOf(bounds), inWords?.doubt].every((now) => now === undefined || howIdDiffers(id, now).includes(OTHER_CONTENT));
 }
 
 /** Clauses that say how a concern exceeds some bounds. Empty if they cover it. */

@@ -77,6 +77,6 @@ export function withConcerns(finding: Finding, origin: FindingOrigin, where: Pic
   const concerns = parts.map((part) => ({ ...part, ...where, cause: { rule, steps }, bounds: { ...part.bounds, ...limit } }));
   const { parts: _parts, ...own } = finding;
   if (!doubt?.content) return { ...own, concerns };
-  const { releasedTexts: _released, clearedTexts: _cleared, inWords: _words, ...content } = doubt.content;
+  const { releasedTexts: _released, clearedTexts: _cleared, inWords: _words, origins: _origins, ...content } = doubt.content;
   return { ...own, concerns, doubt: { ...doubt, content: { ...content, texts: [] } } };
 }

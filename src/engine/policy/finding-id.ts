@@ -95,22 +95,31 @@ function maskedWords(text: string, masked: string): string[] {
 }
 
 /** The ids with which an entry accepts a doubt, or a finding that has no target. */
-export function idsOfFinding(finding: Finding, origin: FindingOrigin): { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords'> {
+export function idsOfFinding(
+  finding: Finding,
+  origin: FindingOrigin,
+): { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords' | 'withoutOrigins'> {
   const { rule, plan, doubt, severity, ruled = severity } = finding;
   const content = contentOf(finding, origin);
-  const { subject, texts, inWords, use = widestUse([]) } = content;
+  const { subject, texts, inWords, origins = [], use = widestUse([]) } = content;
   const hidden = new Map<string, string>([[ERROR_MARK, ERROR_MARK]]);
   const hide = (text: string): string => cached(hidden, text, () => significantText(origin.sources.mask(text)));
   const ownPlan = doubt && isInPlan(finding) ? plan : undefined;
   const idOf = (all: readonly string[]): string => concernId(JSON.stringify([rule, ownPlan, hide(subject)]), all.map(hide), use);
   const isError = doubt !== undefined && ruled === 'error';
   const marks = isError ? [ERROR_MARK] : [];
-  const id = idOf([...texts, ...marks]);
+  const ofOrigins = origins.map((text) => `from ${text}`);
+  const id = idOf([...texts, ...ofOrigins, ...marks]);
   const releasedIds = releasedContents(finding, content, isError).map(idOf);
-  const ids = { id, releasedIds: releasedIds.filter((other) => other !== id) };
+  const unbound =
+    origins.length === 0 ? undefined : { id: idOf([...texts, ...marks]), inWords: inWords && idOf([...inWords.texts, ...marks]) };
+  const ids = { id, releasedIds: releasedIds.filter((other) => other !== id), ...(unbound && { withoutOrigins: unbound }) };
   if (!inWords) return ids;
   const credentials = new Set(inWords.resolved.flatMap((text) => maskedWords(text, origin.sources.mask(text))));
   const withoutCredentials = (text: string): string => hide(text).replaceAll(WORD, (word) => (credentials.has(word) ? '**' : word));
   const commands = [...new Set(inWords.commands.map((text) => literalPattern(withoutCredentials(text).replaceAll('**', '<hidden>'))))];
-  return { ...ids, inWords: { command: commands.length === 1 ? commands[0]! : commands, doubt: idOf([...inWords.texts, ...marks]) } };
+  return {
+    ...ids,
+    inWords: { command: commands.length === 1 ? commands[0]! : commands, doubt: idOf([...inWords.texts, ...ofOrigins, ...marks]) },
+  };
 }

@@ -89,6 +89,7 @@ export function* simulatePlan(
     cluster: inventory.name,
     clusterFiles: inventory.files,
     planFile: plan.at.file,
+    ...(plan.defaults && { defaults: plan.defaults }),
     nodes: population.total,
     ...commonProxyMode(inventory),
     site: siteOf(inventory, plan),

@@ -1,10 +1,10 @@
 /** Prepares the recoveries of a runbook for their simulation, and reports what is not understood in them. */
 import { type Call, callsOf, isHarmlessCall, risksOf } from '../../model/effects.js';
-import type { Finding } from '../../model/finding.js';
+import { type Finding, isMoreSevere } from '../../model/finding.js';
 import type { WorkRisk } from '../../model/footprint.js';
 import { samePlace } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Pair, type Plan } from '../../model/plan.js';
-import { isStepOf, type Recovery, withCondition } from '../../model/recovery.js';
+import { isContainedByDrain, isStepOf, type Recovery, withCondition } from '../../model/recovery.js';
 import { omit } from '../../model/values.js';
 import { stepContent, stepUses, usesAt } from '../runbooks/content/step-uses.js';
 import { type PlanSource, withWorkContent } from '../runbooks/content/work-content.js';
@@ -33,13 +33,16 @@ function subjectsOf(step: ActionStep): (string | undefined)[] {
   return calls.length === 0 ? [undefined] : calls.flatMap((call) => subjectsOfCall(call) ?? [undefined]);
 }
 
-/** The steps that need not be understood: they run on drained nodes, or change only what the plan has changed. */
-function containedSteps(variant: Pair, plan: Plan): string[] {
+/**
+ * The steps that need not be understood: they change only what the plan has changed, or they run on drained nodes and the runbook then stops.
+ */
+function containedSteps(variant: Pair, plan: Plan, continues: boolean): string[] {
   const subjects = new Set(actionsOf(plan.steps).flatMap(subjectsOf));
   subjects.delete(undefined);
-  const contained = stepUses(variant.plan, variant.inventory).filter(([step, { atOnce, drain }]) => {
-    const leavesHost = risksOf(callsOf(step)).some(({ kind }) => kind === 'remote');
-    return (atOnce > 0 && drain === 'drained' && !leavesHost) || subjectsOf(step).every((subject) => subjects.has(subject));
+  const contained = stepUses(variant.plan, variant.inventory).filter(([step, { atOnce, drain, onControlPlane }]) => {
+    const isDrained = atOnce > 0 && drain === 'drained';
+    const isContained = isDrained && isContainedByDrain(risksOf(callsOf(step)), { onControlPlane, continues });
+    return isContained || subjectsOf(step).every((subject) => subjects.has(subject));
   });
   return contained.map(([{ id }]) => id);
 }
@@ -60,6 +63,23 @@ function withoutStepId(finding: Finding, stepIds: readonly string[]): Finding {
   return id === undefined ? finding : { ...finding, message: `this step${finding.message.slice(id.length)}` };
 }
 
+/** Routine work is settled by the plan's own simulation, so it stands only for routine work in another branch. */
+function isNewInBranch(finding: Finding, known: readonly Finding[]): boolean {
+  const { rule, severity, doubt, evidence } = finding;
+  const covers = (other: Finding): boolean =>
+    other.rule === rule &&
+    samePlace(other.evidence[0].place, evidence[0].place) &&
+    !isMoreSevere(severity, other.severity) &&
+    (!doubt || (other.doubt !== undefined && (!other.doubt.hostWork || doubt.hostWork !== undefined)));
+  return (severity !== 'info' || doubt !== undefined) && !known.some(covers);
+}
+
+/** The timeline does not have the steps of another branch. */
+function asOfBranch(finding: Finding, stepIds: readonly string[], { name }: Plan): Finding {
+  const { doubt } = finding;
+  return { ...omit(withoutStepId(finding, stepIds), ['steps']), plan: name, ...(doubt && { doubt: omit(doubt, ['hostWork']) }) };
+}
+
 /** `planned` are the findings of the plan itself, which a recovery does not repeat. */
 export function prepareRecoveries(
   { plan, inventory }: Pair,
@@ -75,13 +95,20 @@ export function prepareRecoveries(
     const { condition, stepIds, source } = one;
     const resolved = resolve({ ...one.plan, name: plan.name }, source);
     const variant = { plan: resolved.plan, inventory };
-    const contained = containedSteps(variant, plan);
+    if (condition.isBranch) {
+      const { steps, endsEarly = false } = resolved.expanded;
+      recoveries.push({ condition, steps, stepIds, contained: [], doubt: one.doubt, endsEarly });
+      for (const finding of [...one.findings, ...resolved.findings])
+        if (isNewInBranch(finding, [...planned, ...findings])) findings.push(withCondition(asOfBranch(finding, stepIds, plan), condition));
+      continue;
+    }
+    const contained = containedSteps(variant, plan, one.continues);
     const counts = ({ doubt, severity, evidence }: Finding): boolean => {
       const steps = usesAt(evidence[0].place, variant).filter(([{ id }]) => isStepOf(id, stepIds));
       return doubt ? steps.some(([{ id }]) => !contained.includes(id)) : steps.length > 0 && severity === 'error';
     };
     const doubt = harmDoubt(one, variant, source);
-    const isSimulated = recoveries.length < MAX_SIMULATED;
+    const isSimulated = recoveries.filter((other) => !other.condition.isBranch).length < MAX_SIMULATED;
     const found = [...withWorkContent(one.findings, variant, source), ...resolved.findings.filter(counts), ...(isSimulated ? [] : [doubt])];
     for (const finding of found)
       if (!isReported(finding)) findings.push(withCondition({ ...withoutStepId(finding, stepIds), plan: plan.name }, condition));

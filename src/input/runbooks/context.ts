@@ -55,6 +55,7 @@ export function createContext(
     trace: given.trace,
     invocations: given.invocations ?? [],
     loops: [],
+    defaults: new Set(),
     problems,
     guesses,
     skipped,

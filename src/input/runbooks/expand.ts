@@ -48,7 +48,7 @@ function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
     const interpreted = runbookSteps(parsed, runbook, inventory);
-    const { steps, problems, reading, invocations } = interpreted;
+    const { steps, problems, reading, invocations, defaults } = interpreted;
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
     const about = { plan: planName(parsed.file), cluster: inventory.name };
     const unconfirmed = unconfirmedFindings(reading.guesses, problems);
@@ -61,7 +61,13 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       invocations,
       recoveries: recoveriesOf(problems, parsed, inventory),
       ...(plan && {
-        plan: { ...plan, outline: outlineOf(plan, found, interpreted), ...(isProse && { isProse }), ...(endsEarly && { endsEarly }) },
+        plan: {
+          ...plan,
+          outline: outlineOf(plan, found, interpreted),
+          ...(isProse && { isProse }),
+          ...(endsEarly && { endsEarly }),
+          ...(defaults.length > 0 && { defaults }),
+        },
       }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],
     };

@@ -5,6 +5,7 @@ import { memoize } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import type { Answer, RunbookReading } from '../../model/reading.js';
 import { excerptUpTo, isManifestFile, runbookTooLarge } from '../../source/limits.js';
+import { showUnknown } from '../../source/shell.js';
 import { firstLine } from '../../source/lines.js';
 import { locationOf } from '../../source/location.js';
 import { parseYaml } from '../../source/yaml/parse.js';
@@ -38,6 +39,7 @@ export interface Interpreted {
   readonly reading: RunbookReading;
   readonly invocations: readonly Invocation[];
   readonly loops: readonly RunbookLoop[];
+  readonly defaults: readonly string[];
 }
 
 /** The limit for a reading that only looks for more missing variables. */
@@ -131,6 +133,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       reading,
       invocations: context.invocations,
       loops: context.loops,
+      defaults: [...context.defaults].map(showUnknown),
     };
   } catch (error) {
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;

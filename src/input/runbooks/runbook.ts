@@ -66,6 +66,10 @@ export interface RecoverySteps {
   /** What was not understood in it. */
   readonly problems: readonly RunbookProblem[];
   readonly invocations: readonly Invocation[];
+  /** The runbook goes on afterwards, so the same can happen on every node. */
+  readonly continues?: boolean;
+  /** It is no recovery, but the whole runbook as it runs with other branches. `endsEarly`: it then exits with a failure. */
+  readonly variant?: { readonly endsEarly: boolean };
   /** Equal for recoveries that do the same while the same nodes are drained. */
   readonly key: string;
 }
@@ -143,6 +147,8 @@ export interface Invocation {
   readonly hosts: readonly string[];
   /** Its resolved words and arguments, its environment and its input. */
   readonly texts: () => readonly string[];
+  /** The same for the commands that produce the unknown values among these. */
+  readonly origins?: () => readonly string[];
   /** Where the files that it names may be, apart from the folder of `at`. */
   readonly folders: readonly string[];
   /** The working directory of a command. */
@@ -172,6 +178,8 @@ export interface RunbookContext {
   readonly loops: RunbookLoop[];
   /** Readers add each command and task, so that an acceptance can be bound to what is really run. */
   readonly invocations: Invocation[];
+  /** Readers add the defaults on which a step depends, each as `NAME=VALUE`. */
+  readonly defaults: Set<string>;
   /** Set while a translation of the runbook is checked. */
   readonly trace?: ((entry: Traced) => void) | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */

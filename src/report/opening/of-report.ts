@@ -110,6 +110,7 @@ export function openingOfReport(report: Report, groups: readonly Group[], source
     subject: only?.timeline && planSentence(only.timeline),
     trials: trialSentences(report),
     work: mergedEntries(timelines.map((timeline, index) => ({ plan: ofPlans[index]!.plan, entries: workEntries(timeline) }))),
+    defaults: timelines.flatMap(({ defaults = [] }) => plainEntries(defaults)),
     declared: timelines.flatMap(declaredEntries),
     conditions: merged('conditions'),
     open: merged('open'),

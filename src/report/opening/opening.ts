@@ -22,6 +22,8 @@ export interface Opening {
   readonly trials: readonly string[];
   /** What is done to which nodes, and at what pace. */
   readonly work?: readonly Entry[];
+  /** The values that the verdict assumes for variables that were not given. */
+  readonly defaults?: readonly Entry[];
   /** The lines that a `premortem:` comment skips or declares. */
   readonly declared?: readonly Entry[];
   readonly conditions: readonly Entry[];
@@ -33,6 +35,7 @@ export interface Opening {
 
 const TITLES = [
   ['work', 'What the plan does'],
+  ['defaults', 'Linted with these defaults'],
   ['conditions', 'Start only if'],
   ['open', 'Open risks'],
   ['accepted', 'Accepted risks'],

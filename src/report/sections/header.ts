@@ -54,11 +54,12 @@ export function header(
 export const planSentence = (timeline: Timeline): string =>
   `Plan ${timeline.plan} on ${timeline.cluster}: ${counted(timeline)}, ${plural(timeline.nodes, 'node')}, ${length(timeline)}`;
 
-/** That sentence, and the files of the cluster. */
+/** That sentence, the files of the cluster, and the defaults that the steps use. */
 export function planTitle(timeline: Timeline, columns: number, maxFiles: number = FILES): Line[] {
-  const { clusterFiles = [] } = timeline;
+  const { clusterFiles = [], defaults } = timeline;
   const files = clusterFiles.length > 0 ? hanging('Cluster from ', firstOf(clusterFiles, maxFiles), columns, 2) : [];
-  return [...wrap(planSentence(timeline), columns).map((text) => line(text, 'bold')), ...files];
+  const invocation = defaults ? hanging('Linted with its defaults: ', defaults.join(' '), columns, 2) : [];
+  return [...wrap(planSentence(timeline), columns).map((text) => line(text, 'bold')), ...files, ...invocation];
 }
 
 /** How each row of the plan was understood. */

@@ -20,6 +20,7 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
     plan: timeline.plan,
     cluster: timeline.cluster,
     clusterFiles: timeline.clusterFiles,
+    defaults: timeline.defaults,
     nodes: timeline.nodes,
     duration: { least: seconds(duration.least), likely: seconds(duration.likely), most: seconds(duration.most) },
     window: window && { start: window.start, duration: window.duration && seconds(window.duration), zone: window.zone },

@@ -33,8 +33,14 @@ const FORMS = {
   'if curl fails, in a function': script(`verify() { ${CHECK} || { @; return 1; }; }`, DRAIN, 'verify'),
   'if kubectl fails': script(DRAIN, REBOOT, `${READY} || { @; exit 1; }`),
   'if ssh fails': script(DRAIN, 'ssh worker-2 sudo systemctl restart kubelet || { @; exit 1; }'),
-  'if a check fails': script(DRAIN, 'set +e', 'ssh worker-2 sudo systemctl restart kubelet', 'rc=$?', 'if [ $rc -ne 0 ]; then @; fi'),
-  'if a step fails': script(DRAIN, REBOOT, `${READY} || failed=1`, 'if [ -n "${failed:-}" ]; then @; fi'),
+  'if a check fails': script(
+    DRAIN,
+    'set +e',
+    'ssh worker-2 sudo systemctl restart kubelet',
+    'rc=$?',
+    'if [ $rc -ne 0 ]; then @; exit 1; fi',
+  ),
+  'if a step fails': script(DRAIN, REBOOT, `${READY} || failed=1`, 'if [ -n "${failed:-}" ]; then @; fi', '[ -z "${failed:-}" ]'),
   'if this command fails': script(DRAIN, 'undo() { @; }', 'trap undo ERR', REBOOT, READY, 'trap - ERR'),
   'if this command fails, at the exit': script(
     DRAIN,
@@ -44,7 +50,7 @@ const FORMS = {
     READY,
     'trap - EXIT',
   ),
-  'if the script is interrupted': script(DRAIN, 'undo() { @; }', 'trap undo INT TERM', REBOOT, READY, 'trap - INT TERM'),
+  'if the script is interrupted': script(DRAIN, 'undo() { @; exit 1; }', 'trap undo INT TERM', REBOOT, READY, 'trap - INT TERM'),
   'if a task of the block fails': [
     'plan.yml',
     `- hosts: localhost
@@ -76,6 +82,51 @@ for (const [name, [file, text]] of Object.entries(FORMS)) {
   test(`${name}: unknown work on another node is a doubt`, () =>
     assert.match(doubtsWith('ssh worker-3 sudo /opt/repair').join('\n'), new RegExp(`^${condition}, .*not simulated`)));
 }
+
+const REPAIR = 'ssh worker-2 sudo /opt/repair';
+const block = (rescue, tasks = `{ command: ssh worker-2 sudo systemctl restart kubelet }`) => [
+  'plan.yml',
+  `- hosts: localhost\n  tasks:\n    - command: ${DRAIN}\n    - block: [${tasks}]\n      rescue: [${rescue}]\n    - command: ${UNCORDON}`,
+];
+const GOES_ON = {
+  'a handler without an exit': script(DRAIN, `ssh worker-2 sudo apt-get -y upgrade || ${REPAIR}`),
+  'a return that the caller ignores': script(`verify() { ${CHECK} || { ${REPAIR}; return 1; }; }`, DRAIN, 'verify || true'),
+  'the exit of a subshell': script(DRAIN, `(${CHECK} || { ${REPAIR}; exit 1; }) || true`),
+  'an ERR trap without set -e': script('set +e', DRAIN, `trap '${REPAIR}' ERR`, REBOOT, READY, 'trap - ERR'),
+  'a signal trap without an exit': script(DRAIN, `trap '${REPAIR}' INT`, REBOOT, READY, 'trap - INT'),
+  'a rescue that does not fail': block(`{ shell: ${REPAIR} }`),
+  'a rescue that fails only sometimes': block(`{ shell: ${REPAIR} }, { fail: { msg: Stopped }, when: strict }`),
+  'a rescue of tasks after the uncordon': block(
+    `{ shell: ${REPAIR} }, { fail: { msg: Stopped } }`,
+    `{ command: ${UNCORDON} }, { command: ssh worker-2 sudo systemctl restart kubelet }`,
+  ),
+};
+
+for (const [name, [file, text]] of Object.entries(GOES_ON))
+  test(`a drain does not contain the work of ${name}`, () => assert.match(doubtsIn(file, text).join(), /^if .*not simulated/));
+
+test('a drain does not contain work on the data of etcd, even if the script then stops', () => {
+  const after = (node) =>
+    `set -e\nkubectl drain ${node} --ignore-daemonsets\n${CHECK} || { ssh ${node} sudo rm -rf /var/lib/etcd/member; exit 1; }`;
+  assert.match(doubtsIn('plan.sh', after('cp-1')).join(), 'if curl fails');
+  assert.equal(doubtsIn('plan.sh', after('worker-2')), []);
+});
+
+const loopWith = (handler) =>
+  `set -e\ndone=\ntrap '${handler}' ERR\nfor n in worker-1 worker-2 worker-3 worker-4; do\nkubectl drain $n --ignore-daemonsets\nkubectl uncordon $n\ndone="$done $n"\ndone`;
+
+test('a trap is read in every iteration', () => {
+  assert.match(doubtsIn('plan.sh', loopWith('for d in $done; do ssh $d sudo reboot; done')).join(), 'more harm');
+  assert.match(doubtsIn('plan.sh', loopWith('[ $n != worker-4 ] || ssh worker-1 /opt/repair')).join(), 'not simulated');
+  assert.equal(doubtsIn('plan.sh', loopWith('for d in $done $n; do kubectl uncordon $d; done')), []);
+});
+
+test('a trap is read where a query fails and where a branch exits, with the values that hold there', () => {
+  const around = (line) => `set -e\nr=0\ntrap 'kubectl -n shop scale deploy/web --replicas=$r' EXIT\n${line}\nr=3`;
+  assert.match(doubtsIn('plan.sh', around(CHECK)).join(), 'if this command fails, the steps from here on do more harm');
+  assert.match(doubtsIn('plan.sh', around('if [ -f /run/skip ]; then exit 0; fi')).join(), 'if the script exits here');
+  assert.equal(doubtsIn('plan.sh', around('echo start')), []);
+});
 
 const afterCheck = (plan, handler) => doubtsIn('plan.sh', `set -e\n${plan}\n${CHECK} || { ${handler}; exit 1; }`);
 const RELEASE = 'kubectl -n shop rollout restart deploy/web\nkubectl -n shop rollout status deploy/web';

@@ -105,7 +105,8 @@ test('warns that nodes may be missed if a loop has no items', () => {
     problemsOf('kubectl drain cp-1; kubectl get no | grep agent | while read n _; do ssh -n $n reboot; done'),
     /^warning.*no items/,
   );
-  assert.not.match(problemsOf('kubectl drain cp-1; failed=(); for n in ${failed[@]}; do ssh $n reboot; done'), /warning/);
+  for (const name of ['failed', 'todo'])
+    assert.match(problemsOf(`kubectl drain cp-1; ${name}=(); for n in \${${name}[@]}; do ssh $n reboot; done`), /^warning.*no items/);
   assert.match(problemsOf('ip=; kubectl drain cp-1; ssh $ip "sudo reboot"'), /^error: the host of this command is empty/);
 });
 

@@ -6,7 +6,7 @@ import { type Suppression, matches } from '../../../model/suppression.js';
 import type { Timeline } from '../../../model/timeline.js';
 import { matchesPath } from '../../../source/paths.js';
 import { timelinesOf } from '../../decision/doubt-scope.js';
-import { extentIn, isMeantFor, howExceeded } from '../bounds.js';
+import { extentIn, isMeantFor, howExceeded, ignoresOrigins } from '../bounds.js';
 import type { MaskedLines } from '../masked-lines.js';
 import { SHORT_ID_LENGTH, shortDoubtId } from '../released-ids.js';
 import { excessOfScope, isInScope, type Site } from '../scope.js';
@@ -58,7 +58,8 @@ function acceptsPart(source: Suppression, concerns: readonly Concern[], place: P
 /** A released id of a finding or of an edit is bound to less than the present one. */
 function excessOf(source: Suppression, concern: Concern, finding: Finding, site: Site): string | undefined {
   const isReleased = !finding.doubt?.content?.use && concern.releasedIds?.includes(source.doubt ?? source.finding ?? '');
-  return isReleased ? LATER_CHANGES : excessOfScope(source, concern, site);
+  if (isReleased) return LATER_CHANGES;
+  return ignoresOrigins(source, concern) ? 'other sources of its unknown values' : excessOfScope(source, concern, site);
 }
 
 function acceptancesOf(source: Suppression, finding: Finding, context: IgnoreContext): Acceptance[] {

@@ -17,7 +17,9 @@ import { type Batch, report, type TaskScope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task.js';
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
-import { RunbookError } from '../runbook.js';
+import { leavesOf } from '../groups.js';
+import { linearSteps } from './batches.js';
+import { RunbookError, type RunbookProblem } from '../runbook.js';
 import { beforeTask } from './failures/following.js';
 import { followBlock } from './failures/handling.js';
 import { followHandler, resumeHandlers } from './failures/notifications.js';
@@ -68,8 +70,14 @@ function runBlockTasks(node: Located, scope: TaskScope, targets: readonly Target
   const before = scope.batch.tasks.length;
   if (rescue.value ?? child(node, 'always').value)
     scope.batch.run.context.trace?.({ at: spanOf(node), obstacle: 'the handling of a failure' });
-  const notes = rescue.value === undefined ? [] : rescueNotes(spanOf(rescue, true), scope, (copy) => runTasks(rescue, copy, targets));
+  const readRescue = (): RunbookProblem[] =>
+    rescue.value === undefined ? [] : rescueNotes(rescue, scope, (copy) => runTasks(rescue, copy, targets));
+  const notes = readRescue();
   runTasks(block, scope, targets);
+  // A task after the uncordon can fail too.
+  const actions =
+    rescue.value === undefined ? [] : leavesOf(linearSteps(scope.batch.tasks.slice(before))).map(({ document }) => document.action);
+  if (actions.includes('uncordon') && actions.at(-1) !== 'uncordon') notes.push(...readRescue());
   if (rescue.value !== undefined && scope.batch.tasks.length === before && REBOOT_CHECK.test(textOf(block.value)))
     runTasks(
       rescue,

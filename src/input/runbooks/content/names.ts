@@ -30,10 +30,10 @@ const nodeIn: typeof findNodeIn = (word, inventory) => cached(nodesByWord(invent
 export const nodesNamedIn = (text: string, inventory: Inventory): string[] =>
   (text.match(WORD) ?? []).flatMap((word) => nodeIn(word, inventory)?.node ?? []);
 
-export function withoutNodeNames(text: string, inventory: Inventory): string {
+export function withoutNodeNames(text: string, inventory: Inventory, isKept = (_spelling: string): boolean => false): string {
   return text.replaceAll(WORD, (word) => {
     const found = nodeIn(word, inventory);
-    return found ? word.replace(found.spelling, '<node>') : word;
+    return found && !isKept(found.spelling) ? word.replace(found.spelling, '<node>') : word;
   });
 }
 

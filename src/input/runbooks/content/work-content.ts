@@ -28,7 +28,9 @@ export interface PlanSource {
   readonly invocations: readonly Invocation[];
 }
 
-type Work = Required<Pick<DoubtContent, 'subject' | 'texts' | 'use' | 'files'>> & { readonly inWords: () => DoubtContent['inWords'] };
+type Work = Required<Pick<DoubtContent, 'subject' | 'texts' | 'use' | 'files' | 'origins'>> & {
+  readonly inWords: () => DoubtContent['inWords'];
+};
 
 const fileAt = ({ file }: Place, { parsed }: PlanSource): Parsed => parsed.runbook?.included.get(file) ?? parsed;
 
@@ -91,6 +93,25 @@ function usesOfInvocations(all: readonly Invocation[], { plan, inventory }: Pair
 const outlineOf = ({ plan, inventory }: Pair): string[] =>
   stepUses(plan, inventory).map(([{ action }, use]) => JSON.stringify([action, use]));
 
+/** The texts in which the author or the caller of a runbook can name a node. */
+const writtenTexts = memoize((parsed: Parsed): string[] => [
+  ...withIncludes([parsed]).flatMap(({ file, source }) =>
+    file === parsed.file || /\.(?:ba)?sh$/.test(file) ? significantText(source.text) : [],
+  ),
+  ...(parsed.runbook?.variables.values() ?? []),
+  ...(parsed.runbook?.args ?? []),
+]);
+
+/** Where the unknown values of some work come from. The name of a node counts if it is written down, and not if a snapshot supplies it. */
+function originsOf(own: readonly Invocation[], { inventory }: Pair, { parsed }: PlanSource): string[] {
+  const isWritten = (name: string): boolean => writtenTexts(parsed).some((text) => text.includes(name));
+  const home = folderOf(parsed.file);
+  const texts = [...new Set(own.flatMap(({ origins }) => origins?.() ?? []))].map((text) =>
+    home ? text.replaceAll(`${home}/`, '') : text,
+  );
+  return [...new Set(texts.map((text) => withoutNodeNames(withoutPodNames(withoutDotSlash(text), inventory), inventory, isWritten)))];
+}
+
 const WRAPPERS = /^(?:sudo|ssh|env|(?:ba)?sh|python3?|command|shell|-.*|.*[=<$].*|)$/;
 
 function workAt(place: Place, pair: Pair, source: PlanSource, repository: RepositoryFiles): Work {
@@ -138,7 +159,15 @@ function workAt(place: Place, pair: Pair, source: PlanSource, repository: Reposi
     const resolved = [...new Set(actions.flatMap(({ command }) => command ?? []))];
     return { commands: split.commands, resolved, texts: [...[...new Set(rest)].map(toPortable), ...surroundings] };
   }
-  return { subject: program ?? '', texts: [...portable, ...surroundings], use: widestUse(uses), files: [...files.keys()], inWords };
+  const origins = originsOf(own, pair, source);
+  return {
+    subject: program ?? '',
+    texts: [...portable, ...surroundings],
+    origins,
+    use: widestUse(uses),
+    files: [...files.keys()],
+    inWords,
+  };
 }
 
 function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: PlanSource, files: RepositoryFiles): DoubtContent {
@@ -154,6 +183,7 @@ function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: Plan
   return {
     ...merged,
     texts: all.map(textOf),
+    origins: all.flatMap((work) => work.origins),
     clearedTexts,
     use: widestUse(all.map(({ use }) => use)),
     files: all.flatMap((work) => work.files),

@@ -18,7 +18,7 @@ export function onlyRestores(step: RunbookStep): boolean {
 export const isDoubt = (problem: RunbookProblem): boolean => problem.severity !== 'info' || problem.isDoubt === true;
 
 /** The nodes that are drained after some steps. */
-function drainedAfter(steps: readonly RunbookStep[]): string[] {
+export function drainedAfter(steps: readonly RunbookStep[]): string[] {
   const drained = new Set<string>();
   for (const { document } of leavesOf(steps))
     for (const node of namedNodes(document)) {
@@ -41,7 +41,7 @@ export function recoveryNotes(recorded: Recorded): RunbookProblem[] {
   const before = recorded.before();
   const nested = inner.map((note) => afterSteps(note, () => before));
   if (!at) return nested;
-  const key = JSON.stringify([at, changes, problems.map(({ message }) => message), drainedAfter(before)]);
+  const key = JSON.stringify([at, changes, problems.map(({ message }) => message), drainedAfter(before), recorded.continues]);
   const note: RunbookProblem = {
     at,
     severity: 'info',

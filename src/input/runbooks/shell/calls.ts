@@ -54,6 +54,7 @@ export function callFunction(state: State, { body, script }: { body: Executable;
       state.errorTrap = inheritedErrorTrap(state);
       const status = context.nested(state.at, () => execute(state, body));
       state.errorTrap ??= errorTrap;
+      if (state.isTested) state.session.provenance.addLastStatus();
       // The caller names the output, because another call of the function may print something else.
       const [local] = args.length > 0 ? (/^\uFDD0(\w+)\uFDD1\n?$/.exec(state.stdout.slice(stdout.length))?.slice(1) ?? []) : [];
       if (local !== undefined && state.shadowed.has(local.replace(/_\d+$/, ''))) state.stdout = `${stdout}${UNKNOWN_OUTPUT}\n`;

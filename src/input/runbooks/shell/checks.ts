@@ -8,9 +8,6 @@ import { report, type State, type Status } from './state.js';
 
 export const placeOf = ({ file, start }: FileSpan): string => `${file}:${start}`;
 
-/** Among the forced branches, marks a condition whose result is taken to be unknown. */
-export const DOUBTED = -1;
-
 /** Remembers a condition that has led to a failure, if it may have looked at something that the view lacks. */
 export function noteFailedCheck({ session, observations, actions, fails }: State, at: FileSpan | undefined): void {
   if (!at || fails || observations.every(({ condition }) => condition === 'host-up')) return;
@@ -20,8 +17,8 @@ export function noteFailedCheck({ session, observations, actions, fails }: State
 
 /** The status of a check, or undefined if it is doubted. */
 export function checkedStatus(state: State, status: Status, at: () => FileSpan): Status {
-  const { forced } = state.session;
-  if (forced.size === 0 || state.fails || status === undefined || forced.get(placeOf(at())) !== DOUBTED) return status;
+  const { doubted } = state.session;
+  if (doubted.size === 0 || state.fails || status === undefined || !doubted.has(placeOf(at()))) return status;
   const advice = 'make sure that it passes on the real cluster, because the script stops otherwise';
   report(state, 'warning', 'this check fails on what the inventory shows, but is simulated as passing', advice, at());
   return undefined;

@@ -9,6 +9,7 @@ import { runCommand } from './command.js';
 import { exitAfter } from './early-ends.js';
 import { afterWriting } from './effects.js';
 import { expandText } from './expand.js';
+import { joinJumps } from './joins.js';
 import { runLoop } from './loops.js';
 import { enterPart } from './pasted-lines.js';
 import { noteTraps } from './failures/recoveries.js';
@@ -29,11 +30,14 @@ import {
 } from './state.js';
 import { attemptSteps } from './failures/attempts.js';
 import { handleError } from './failures/errexit.js';
+import type { Frame } from './failures/history.js';
+import { reachableTexts } from './reachable-text.js';
 import { testExpression } from './tests.js';
 import { traceSyntax } from './trace.js';
 import { variableAdvice } from './unknowns.js';
 import { arrayOf, scalarOf } from './variables.js';
-import { isReadOnlyCommand } from '../commands/steps.js';
+import { isReadOnlyCommand, looksDisruptive } from '../commands/steps.js';
+import { isDoubt } from '../recovery/record.js';
 import { redirected } from './redirections.js';
 import { withInput, withPipe } from './streams.js';
 import type { RunbookStep, StepDocument } from '../runbook.js';
@@ -47,11 +51,14 @@ export function execute(state: State, node: Executable): Status {
   const reported = state.problems.length;
   const { length } = state.steps;
   const { frame, failure, script, processDepth, history } = state;
-  const own = { node, script, processDepth, parent: frame };
+  const own: Frame = { node, script, processDepth, parent: frame };
+  const printed = state.stdout.length;
   state.frame = own;
   state.status = run(state, node);
   followPossibleJumps(state, own, length);
-  if (state.history !== history && (node.type === 'Command' || node.type === 'Pipeline')) noteTraps(state, history);
+  if (own.arrivals) joinJumps(state, own, printed);
+  const mayFail = state.history !== history || state.status === undefined;
+  if (mayFail && (node.type === 'Command' || node.type === 'Pipeline')) noteTraps(state, history);
   state.frame = frame;
   if (state.jump?.cause) state.status ||= 1;
   if (node.type === 'Command' && state.isTested && state.steps.length === length && probesStoppedHost(state, observed))
@@ -104,7 +111,7 @@ function listCommand(state: State, node: Executable): void {
 function run(state: State, node: Executable): Status {
   switch (node.type) {
     case 'Statement':
-      return runStatement(state, node);
+      return state.session.provenance.inStatement(() => runStatement(state, node));
     case 'Command':
       return runCommand(state, node);
     case 'CompoundList':
@@ -147,7 +154,23 @@ function runStatement(state: State, node: Syntax.Statement): Status {
   const host = state.script.parts?.get(node);
   if (host !== undefined) enterPart(state, node, host);
   state.at = spanOf(state, node);
-  return node.background ? startJob(state, perform) : perform(state);
+  const { history } = state;
+  const reported = state.problems.length;
+  const status = node.background ? startJob(state, perform) : perform(state);
+  const { provenance } = state.session;
+  if (provenance.current.every(({ kind }) => kind === 'output') || state.fails) return status;
+  const matters = state.history !== history || state.problems.slice(reported).some(isDoubt) || maySkipWork(state, node);
+  if (matters) state.problems.push(...provenance.use());
+  return status;
+}
+
+/** Whether a default may be the reason why a statement has added no step. */
+function maySkipWork(state: State, node: Syntax.Statement): boolean {
+  const hasDefault = state.session.provenance.current.some(({ kind }) => kind === 'default' || kind === 'assumption');
+  const isLogged = /^(?:echo|printf)\b[^&|;]*$/.test(textOf(state, node));
+  // The value may be what makes the command harmless, as in `--dry-run=$MODE`.
+  const mayDisrupt = (text: string): boolean => [text, text.replaceAll(/\S*\$\S*/g, '')].some(looksDisruptive);
+  return hasDefault && !isLogged && reachableTexts(state, textOf(state, node)).some(mayDisrupt);
 }
 
 function runDirective(state: State, comment: Comment, replaced: Syntax.Statement): Status {
@@ -188,12 +211,11 @@ function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
   const statuses: string[] = [];
   for (const command of commands) {
     const input = piped === undefined ? { descriptors: state.descriptors } : withInput(state, piped);
-    const child = capture(state, (inner) => execute(inner, command), {
-      ...(command === commands.at(-1) ? input : withPipe(input)),
-      producer,
-      pipedFrom: state.script.text.slice(commands[0]!.pos, command.pos),
-      listsCommands: false,
-    });
+    const isLast = command === commands.at(-1);
+    const pipedFrom = state.script.text.slice(commands[0]!.pos, command.pos);
+    const overrides = { ...(isLast ? input : withPipe(input)), producer, pipedFrom, listsCommands: false };
+    const start = (): State => capture(state, (inner) => execute(inner, command), overrides);
+    const child = isLast ? start() : state.session.provenance.collect(start);
     // A download that is piped into a shell is one step.
     const [download, install] = state.steps.slice(-2).map(({ document }) => document.command);
     if (producer && download === producer && String(install).startsWith(`${producer} | `)) state.steps.splice(-2, 1);

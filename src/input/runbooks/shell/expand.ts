@@ -7,7 +7,7 @@ import { calculate } from './arithmetic.js';
 import { resolvedAddress } from './lookups.js';
 import { type Expander, expandParameter } from './parameters.js';
 import { capture, runStatements, runText } from './processes.js';
-import { bounded, spender, type State, UNKNOWN_OUTPUT } from './state.js';
+import { bounded, spender, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf, splitFields } from './variables.js';
 import { withInput, withPipe } from './streams.js';
 
@@ -28,11 +28,9 @@ const substitutionOptions = ({ options }: State): State['options'] =>
 function substitute(state: State, script: Syntax.ParsedScript | undefined, inherited: Pick<State, 'descriptors'> = state): string {
   if (!script) return UNKNOWN_OUTPUT;
   const { source, commands } = script;
-  const child = capture(state, (inner) => (source === undefined ? runStatements(inner, commands) : runText(inner, source)), {
-    ...withPipe(inherited),
-    isTested: true,
-    options: substitutionOptions(state),
-  });
+  const run = (inner: State): Status => (source === undefined ? runStatements(inner, commands) : runText(inner, source));
+  const overrides = { ...withPipe(inherited), isTested: true, options: substitutionOptions(state) };
+  const child = state.session.provenance.collect(() => capture(state, run, overrides));
   state.status = child.status;
   return child.stdout;
 }

@@ -1,6 +1,7 @@
 /** Records each command with all that decides what it does. */
 import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import { shellComments, type SimpleCommand, quoteWord, formatCommand, hasUnknown } from '../../../source/shell.js';
+import type { Invocation } from '../runbook.js';
 import type { Session, State, Script } from './state.js';
 import { inputOf } from './streams.js';
 import { scalarOf } from './variables.js';
@@ -47,14 +48,23 @@ export function recordInvocation(state: State, command: SimpleCommand): void {
     const environment = [...values].map(([name, value]) => `${name}=${quoteWord(value)}`);
     return [...own, ...environment, ...computed.flatMap((text) => linesComputing(script, text))];
   }
+  const sources = session.provenance.current;
+  function origins(): string[] {
+    const isUnknown = [...words, input, ...values.values()].some(hasUnknown);
+    const commands = sources.flatMap((source) => (source.kind === 'output' && source.invocation.shell) || []);
+    return isUnknown ? commands.map((one) => `${formatCommand(one.command)}\n${one.input ?? ''}`) : [];
+  }
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
-  session.context.invocations.push({
+  const invocation: Invocation = {
     at,
     hosts,
     texts,
+    origins,
     folders: [directory],
     directory,
     destination,
     shell: { command, input: inputOf(state), written },
-  });
+  };
+  session.context.invocations.push(invocation);
+  session.provenance.add([{ kind: 'output', invocation }]);
 }

@@ -3,7 +3,7 @@ import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js'
 import type { FileSpan } from '../runbook.js';
 import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
-import { FAILURES, runTested } from './branches.js';
+import { runTested } from './branches.js';
 import { expandText } from './expand.js';
 import { matchingFiles } from './globs.js';
 import { spanOf, type State, succeeded, textOf } from './state.js';
@@ -26,8 +26,7 @@ export interface Loop {
 }
 
 function noteEmptyLoop(state: State, node: LoopNode, list: string): void {
-  if (!state.fails && !FAILURES.test(list.replace(/^\W*in\W*/, '')))
-    state.session.emptyLoops.push({ at: spanOf(state, node), inputs: /\$\(|`/.test(list) ? [] : emptyInputs(state, list) });
+  if (!state.fails) state.session.emptyLoops.push({ at: spanOf(state, node), inputs: /\$\(|`/.test(list) ? [] : emptyInputs(state, list) });
 }
 
 export function loopOf(state: State, node: LoopNode): Loop {

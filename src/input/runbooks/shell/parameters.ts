@@ -1,6 +1,7 @@
 /** Parameter expansion: `${name}`, `${list[@]}`, `${name:-default}`, `${name#prefix}` and the like. */
 import { lookUp } from '../../../model/values.js';
 import { hasUnknown, quoteWord, type Syntax, unknownNames, unknownValue } from '../../../source/shell.js';
+import { markVariable } from '../secrets.js';
 import { attempt, giveUp, known } from '../text/evaluation.js';
 import { fromGlob, regexFor } from '../text/patterns.js';
 import { calculateText } from './arithmetic.js';
@@ -45,9 +46,11 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
   if (operation?.type === 'Default') {
     const isSet = operation.operator.startsWith(':') ? items.join('') !== '' : items.length > 0;
     const kind = operation.operator.at(-1);
+    if (value === undefined && kind === '+') noteDefault(state, name, '');
     if (kind === '+' && isList) return isSet ? expand.words(operation.operand) : [];
     if (kind === '+') return isSet ? expand.text(operation.operand) : '';
     if (!isSet) items = [kind === '?' ? unknownValue(name) : expand.text(operation.operand)];
+    if (value === undefined && kind !== '?') noteDefault(state, name, items[0]!);
     if (value === undefined && state.isTested && items[0] === '') state.session.foundUnset.add(name);
     if (!isSet && kind === '=') setVariable(state, name, items[0]!);
   } else if (value === undefined) {
@@ -64,6 +67,15 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
     ) ?? [unknownValue(unknownNames(before.join())[0] ?? 'output')];
   }
   return selector === '@' ? items : items.join(isList ? (scalarOf(state, 'IFS') ?? ' ').slice(0, 1) : '');
+}
+
+/** A variable or an argument that the caller of the script could have set. */
+function noteDefault(state: State, name: string, value: string): void {
+  const isOfFunction = state.shadowed.has(name) || (state.caller !== undefined && /^\d/.test(name));
+  if (isOfFunction || !/^\w+$/.test(name)) return;
+  markVariable(state.session.context, name, value);
+  const assignment = `${/^\d/.test(name) ? '$' : ''}${name}=${value === '' ? "''" : quoteWord(value)}`;
+  state.session.provenance.add([{ kind: 'default', assignment }]);
 }
 
 /** As in `${entry%%|*}`. */

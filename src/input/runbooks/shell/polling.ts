@@ -8,7 +8,7 @@ import { showUnknown, unknownValue } from '../../../source/shell.js';
 import type { Condition } from '../cluster/view.js';
 import { hasTarget, leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
-import { leavesWithSuccess } from './branches.js';
+import { leavesWithSuccess } from './explore.js';
 import { isRiskyWork } from './footprints.js';
 import { rebootJobGate } from './idioms.js';
 import { awaitBatch } from './processes.js';

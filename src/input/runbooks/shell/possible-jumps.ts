@@ -5,6 +5,7 @@
 import { isDrain, mayPrepare } from '../conditional-steps.js';
 import { leavesOf } from '../groups.js';
 import type { Frame, PossibleJump } from './failures/history.js';
+import type { Discarded } from './joins.js';
 import { report, type State } from './state.js';
 import { stopsHost } from './steps.js';
 
@@ -31,6 +32,12 @@ export function notePossibleJump(state: State, { jump, status }: State, possible
   if (status && (state.isTested || state.options.has('errexit'))) return;
   const target = targetOf(jump, frame);
   if (target) frame.possibleJumps = [...(frame.possibleJumps ?? []), { ...possible, target }];
+}
+
+/** The values of a discarded branch are joined with those of the simulated one where its jump ends. */
+export function noteArrival({ frame, fails }: State, discarded: Discarded): void {
+  const target = frame && !fails && targetOf(discarded.state.jump!, frame);
+  if (target && target.processDepth === frame.processDepth) target.arrivals = [...(target.arrivals ?? []), discarded];
 }
 
 function reportJump(state: State, { at, advice, skipped }: PossibleJump): void {

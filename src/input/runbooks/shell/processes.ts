@@ -15,6 +15,7 @@ import {
   type Script,
   type State,
   type Status,
+  stopsAtFailure,
 } from './state.js';
 import { mergeStreams } from './streams.js';
 
@@ -58,6 +59,7 @@ export function spawn(state: State, run: (child: State) => Status, overrides: Pa
     signalTrap: undefined,
     errorTrap: inheritedErrorTrap(state),
     processDepth: state.processDepth + 1,
+    endsRunbook: state.endsRunbook && (stopsAtFailure(state) || (state.isTyped && !state.isTested)),
     mayHaveExited: false,
     leavesLoop: false,
     ...overrides,

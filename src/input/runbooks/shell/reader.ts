@@ -7,12 +7,13 @@ import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } 
 import { isShellFile, shebangOptions } from './calls.js';
 import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';
-import { mostCompleteRun, type Run } from './search.js';
-import { initialState } from './shell.js';
+import { mostCompleteRun, type Run, type Start } from './search.js';
+import { initialState, reportDefaults } from './shell.js';
 import type { ShellProblem, State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor } from './unknowns.js';
 import { emptyLoopAround, leavesNodesOut } from './unreached.js';
+import { withFixedBranches } from './variants.js';
 import { withFailureFields } from '../failures.js';
 import { resolveFailures } from './failures/replay.js';
 
@@ -132,12 +133,14 @@ export const shellReader: RunbookReader = {
     if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
     const host = context.variables.get('HOSTNAME');
     const variables = new Map([['0', absolutePath(file)]]);
-    const run = mostCompleteRun(context, (own, forced, addedArguments) => {
-      const state = initialState(own, script, { isSupervised: false, variables, forced });
+    const start: Start = (own, options, addedArguments) => {
+      const state = initialState(own, script, { isSupervised: false, variables, ...options });
       state.session.scripts.set(file, script);
       const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
       return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
-    });
+    };
+    const run = withFixedBranches(mostCompleteRun(context, start), context, start);
+    reportDefaults(run.state, context);
     for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
     reportAddedArguments(run, context);
     const replayed = resolveFailures(run.initial, run.state);

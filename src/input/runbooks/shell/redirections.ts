@@ -5,6 +5,7 @@ import { resolveHost } from '../hosts.js';
 import { reportUnclosed } from './early-ends.js';
 import { expandText } from './expand.js';
 import { pathIn, readFile, displayPath } from './script.js';
+import { fileEntry } from './provenance.js';
 import { observe } from './observations.js';
 import { type State, type Status, UNKNOWN_OUTPUT } from './state.js';
 import type { Stream } from './streams.js';
@@ -91,6 +92,7 @@ export function redirected(
   if (!redirects.every((redirect) => connects(state, redirect))) return 1;
   const before = state.descriptors;
   const changed: number[] = [];
+  const files: string[] = [];
   const writes: string[] = [];
   for (const redirect of redirects) {
     state.session.context.spend(state.at, state.descriptors.size / 50);
@@ -100,11 +102,13 @@ export function redirected(
     for (const descriptor of descriptors) state.descriptors = new Map(state.descriptors).set(descriptor, stream);
     if (redirect.descriptor?.type !== 'FileDescriptorVariable') changed.push(...descriptors);
     if (stream?.path !== target || stream.text !== undefined) continue;
+    files.push(target);
     const directory = workingDirectory(state);
     const located = displayPath(directory !== undefined && /^[\w.]/.test(target) ? pathIn(directory, target) : target);
     if (isSystemPath(located) || (!located.startsWith('/dev/') && isRisky(state, { writes: [located] }))) writes.push(located);
   }
   const status = run(writes);
+  for (const path of files) state.session.provenance.store(...fileEntry(path));
   if (!isPermanent) restoreDescriptors(state, changed, before);
   return status;
 }

@@ -7,6 +7,7 @@ import type { Comment, SyntaxProblem } from '../../../source/source.js';
 import { procFile } from '../cluster/host.js';
 import { isDirective } from '../directive.js';
 import { RunbookError } from '../runbook.js';
+import { fileEntry } from './provenance.js';
 import { viewOf } from './observations.js';
 import { type Script, type State, hostName, report } from './state.js';
 
@@ -159,6 +160,7 @@ export function readFile(state: State, path: string): string | undefined {
   const [host] = state.hosts ?? [];
   if (/^\/(?:etc|proc\/sys\/kernel)\/hostname$/.test(path)) return `${hostName(state)}\n`;
   const generated = host !== undefined && path.startsWith('/proc/') ? procFile(viewOf(state), host, path) : undefined;
+  state.session.provenance.recall(...fileEntry(path));
   return generated ?? state.written.get(path) ?? findFile(state, path)?.text;
 }
 

@@ -1,15 +1,12 @@
-/**
- * The branch of an unknown condition is chosen by what it does itself, but it may also skip or select what follows. If disruptive
- * commands are left unreached, the script is interpreted again with one choice changed at a time.
- */
+/** Reads a script until it gets to its work: with the variables and arguments that it demands, and with checks that pass. */
 import { unknownValue } from '../../../source/shell.js';
 import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
 import { type FileSpan, type RunbookContext } from '../runbook.js';
-import { DOUBTED, placeOf } from './checks.js';
+import { placeOf } from './checks.js';
 import { runToEnd } from './shell.js';
 import type { Session, ShellProblem, State, Status } from './state.js';
-import { isDisruptive, stopsHost } from './steps.js';
+import { isDisruptive } from './steps.js';
 import { unreachedCommands } from './unreached.js';
 
 /** No further attempt starts beyond these. */
@@ -31,19 +28,8 @@ export interface Run {
   readonly unreached: readonly FileSpan[];
 }
 
-const hasFailed = ({ state, status }: Run): boolean => state.jump !== undefined && Boolean(status);
+export const hasFailed = ({ state, status }: Run): boolean => state.jump !== undefined && Boolean(status);
 const errorsOf = ({ problems }: Run): number => problems.filter(({ severity }) => severity === 'error').length;
-
-function isMoreComplete(run: Run, best: Run): boolean {
-  const [rank, bestRank] = [run, best].map(({ state }) =>
-    [stopsHost, isDisruptive].map((test) => leavesOf(state.steps).filter(test).length),
-  );
-  const gain = rank!.map((count, index) => count - bestRank![index]!).find(Boolean) ?? 0;
-  if (hasFailed(best)) return !hasFailed(run) && gain > 0;
-  if (hasFailed(run) || run.unreached.length >= best.unreached.length) return false;
-  // A run that skips all the work has no errors, but must not pass for the better one.
-  return getsToWork(best) ? gain > 0 && errorsOf(run) <= errorsOf(best) : getsToWork(run);
-}
 
 /** The variables from the environment or from options whose absence may have made a run fail. */
 function requiredVariables(run: Run, given: RunbookContext['variables']): string[] {
@@ -81,27 +67,30 @@ function lacksArguments(run: Run, { args, variables }: RunbookContext): boolean 
   return mayLack && run.unreached.length > 0 && !getsToWork(run) && /\$\{?[#@*1-9]/.test(run.state.script.text);
 }
 
-type Start = (context: RunbookContext, forced: Session['forced'], addedArguments: number) => State;
+export type Start = (context: RunbookContext, options: Pick<Session, 'doubted' | 'chosen'>, addedArguments: number) => State;
 
 /** Nothing is reported to the context. */
+export function runOnce(outer: RunbookContext, start: Start, inputs: Inputs, options: Pick<Session, 'doubted' | 'chosen'>): Run {
+  const context = createContext({ ...outer, variables: inputs.variables });
+  const state = start({ ...context, spend: outer.spend }, options, inputs.addedArguments);
+  const initial = { ...state, variables: new Map(state.variables) };
+  const { status } = runToEnd(state);
+  return { initial, state, status, inputs, problems: context.problems, unreached: unreachedCommands(state) };
+}
+
 export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
   let spent = 0;
-  const run = (inputs: Inputs, forced: Session['forced']): Run => {
-    const context = createContext({ ...outer, variables: inputs.variables });
-    const spend: RunbookContext['spend'] = (at, operations = 1) => {
-      spent += operations;
-      outer.spend(at, operations);
-    };
-    const state = start({ ...context, spend }, forced, inputs.addedArguments);
-    const initial = { ...state, variables: new Map(state.variables) };
-    const { status } = runToEnd(state);
-    return { initial, state, status, inputs, problems: context.problems, unreached: unreachedCommands(state) };
+  const spend: RunbookContext['spend'] = (at, operations = 1) => {
+    spent += operations;
+    outer.spend(at, operations);
   };
+  const run = (inputs: Inputs, doubted: Session['doubted']): Run =>
+    runOnce({ ...outer, spend }, start, inputs, { doubted, chosen: new Map() });
   const tried = new Set<string>();
   const mayGoOn = (): boolean => tried.size < MOST.attempts && spent < MOST.operations;
   // A script that refuses to run without a variable is run with it.
   const supplied = ({ variables, addedArguments }: Inputs): Run => {
-    const result = run({ variables, addedArguments }, new Map());
+    const result = run({ variables, addedArguments }, new Set());
     const names = requiredVariables(result, variables);
     if (names.length === 0 || !mayGoOn()) return result;
     tried.add([addedArguments, ...names].join());
@@ -112,7 +101,7 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
     for (const place of state.session.failedChecks.slice(-MOST.checks).map(placeOf)) {
       if (tried.has(place) || !mayGoOn()) continue;
       tried.add(place);
-      const other = unlessRefused(() => run(inputs, new Map(state.session.forced).set(place, DOUBTED)));
+      const other = unlessRefused(() => run(inputs, new Set(state.session.doubted).add(place)));
       if (other && (!hasFailed(other) || other.state.actions > state.actions)) return other;
     }
     return undefined;
@@ -127,16 +116,6 @@ export function mostCompleteRun(outer: RunbookContext, start: Start): Run {
     const passing = withPassingCheck(best);
     if (!passing) break;
     best = passing;
-  }
-  while (best.unreached.length > 0 && mayGoOn()) {
-    const { alternatives, forced } = best.state.session;
-    const choices = [...alternatives].flatMap(([place, branches]) => [...branches].map((branch) => [place, branch] as const));
-    const choice = choices.find((one) => !tried.has(one.join()));
-    if (!choice) break;
-    tried.add(choice.join());
-    const { inputs } = best;
-    const other = unlessRefused(() => run(inputs, new Map([...forced, choice])));
-    if (other && isMoreComplete(other, best)) best = other;
   }
   return best;
 }

@@ -7,6 +7,7 @@ import { reportEarlyEnd } from './early-ends.js';
 import { execute } from './execute.js';
 import { analyzePoll } from './polling.js';
 import { awaitJobs, runExitTrap, runScript } from './processes.js';
+import { Provenance } from './provenance.js';
 import { loadScript } from './script.js';
 import { folderOf } from '../../../source/paths.js';
 import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
@@ -22,7 +23,8 @@ export interface ShellOptions {
   readonly interactive?: boolean;
   /** False for a script or a task, which goes on after a failed command. The caller then applies `withFailureFields`. */
   readonly isSupervised?: boolean;
-  readonly forced?: Session['forced'];
+  readonly doubted?: Session['doubted'];
+  readonly chosen?: Session['chosen'];
 }
 
 export interface ShellFragment {
@@ -64,7 +66,7 @@ const scratchContextOf = memoize(scratchContext);
 export function initialState(
   context: RunbookContext,
   script: Script,
-  { variables, interactive = false, isSupervised = true, forced = new Map() }: ShellOptions = {},
+  { variables, interactive = false, isSupervised = true, doubted = new Set(), chosen = new Map() }: ShellOptions = {},
 ): State {
   const at = script.locate({ start: 0, end: 0 });
   return {
@@ -73,15 +75,16 @@ export function initialState(
       interactive,
       isSupervised,
       sites: new Map(),
-      recoveries: new Map(),
+      harmlessRecoveries: new Set(),
       scratchContext: () => scratchContextOf(context),
       execute,
       openShell,
       scripts: new Map(),
       copied: new Map(),
       visited: new Set(),
-      forced,
-      alternatives: new Map(),
+      doubted,
+      chosen,
+      provenance: new Provenance(),
       failedChecks: [],
       lookedUp: new Set(),
       foundUnset: new Set(),
@@ -119,6 +122,7 @@ export function initialState(
     signalTrap: undefined,
     frame: undefined,
     processDepth: 0,
+    endsRunbook: true,
     iteration: '',
     history: undefined,
     failure: undefined,
@@ -163,6 +167,10 @@ export function runToEnd(state: State): ShellResult {
   awaitJobs(state);
   for (const problem of state.problems) state.session.context.report(problem);
   return { steps: state.steps, stdout: state.stdout, status };
+}
+
+export function reportDefaults({ session }: State, context: RunbookContext): void {
+  for (const assignment of session.provenance.defaults) context.defaults.add(assignment);
 }
 
 /** Like `runToEnd`, and finds what follows the failure of each step. */
@@ -212,9 +220,11 @@ export function openShell(context: RunbookContext, options: ShellOptions = {}): 
         });
         for (const [name, value] of variables) state.variables.set(name, value);
         state.session.sites.clear();
-        state.session.recoveries.clear();
+        state.session.harmlessRecoveries.clear();
         previous = state;
-        return polled ? runPolled(state, fragment.until) : runWithFailures(state, consequences);
+        const result = polled ? runPolled(state, fragment.until) : runWithFailures(state, consequences);
+        reportDefaults(state, context);
+        return result;
       };
       if (!hosts || hosts.length < 2 || !/\bhostname\b/i.test(text)) return runOn(hosts);
       const results = hosts.map((host) => runOn([host]));

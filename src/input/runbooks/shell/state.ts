@@ -9,6 +9,7 @@ import type { Output, Spend } from '../text/evaluation.js';
 import type { Cause } from './early-ends.js';
 import type { Connection, ConnectionHistory } from '../commands/connections.js';
 import type { Observation } from './observations.js';
+import type { Provenance } from './provenance.js';
 import type { openShell } from './shell.js';
 import { type Stream, write } from './streams.js';
 import type { Event, Failure, Fault, Frame } from './failures/history.js';
@@ -41,8 +42,8 @@ export interface Session {
   readonly isSupervised: boolean;
   /** The commands that can fail, by their place and the calls that lead to them. */
   readonly sites: Map<string, FailureSite>;
-  /** The notes about what runs only after a failure, by the place of its condition and the calls that lead there. */
-  readonly recoveries: Map<string, readonly RunbookProblem[]>;
+  /** The recoveries that can harm nothing, by their place, the calls that lead there, and the values that they read. */
+  readonly harmlessRecoveries: Set<string>;
   /** Set in a replay. */
   readonly fault?: Fault | undefined;
   readonly scratchContext: () => RunbookContext;
@@ -53,10 +54,11 @@ export interface Session {
   /** The files of the repository that have been copied, by content. */
   readonly copied: Map<string, string>;
   readonly visited: Set<Executable>;
-  /** By the place of an unknown condition: the branch that is taken whatever it does. */
-  readonly forced: ReadonlyMap<string, number>;
-  /** By the place of an unknown condition: the discarded branches that would have changed what follows. */
-  readonly alternatives: Map<string, Set<number>>;
+  /** The places of the checks whose result is taken to be unknown. */
+  readonly doubted: ReadonlySet<string>;
+  /** By the place of an unknown condition, or by one of its executions: the branch that is taken. */
+  readonly chosen: ReadonlyMap<string, number>;
+  readonly provenance: Provenance;
   /** The conditions that have led to a failing `exit` or `return` since the last action. */
   readonly failedChecks: FileSpan[];
   /** The variables that `${!name}` has found unset, as in a check of the environment. */
@@ -130,6 +132,8 @@ export interface State {
   frame: Frame | undefined;
   /** The number of processes between the script and the current command. */
   processDepth: number;
+  /** A failure of the current process ends the runbook. */
+  endsRunbook: boolean;
   /** Identifies the items of the loops that are under way. The attempts of a retry share it. */
   iteration: string;
   history: Event | undefined;
@@ -252,6 +256,7 @@ export function bounded(state: State, text: string): string {
 
 export function print(state: State, text: string): 0 {
   write(state, state.descriptors.get(1), bounded(state, text));
+  if (text !== '') state.session.provenance.notePrinted();
   return 0;
 }
 
@@ -271,6 +276,8 @@ export function mergeEffects(state: State, child: State): void {
 
 /** Whether an injected failure has happened since `failure` was that of the state. */
 export const hasFailedSince = (state: State, failure: State['failure']): boolean => state.failure?.attempts !== failure?.attempts;
+
+export const stopsAtFailure = ({ options, suspendsErrexit }: State): boolean => options.has('errexit') && !suspendsErrexit;
 
 /** The ERR trap that a function or a subshell starts with. */
 export const inheritedErrorTrap = ({ options, errorTrap }: State): State['errorTrap'] => (options.has('errtrace') ? errorTrap : undefined);

@@ -5,7 +5,7 @@ import { markVariable } from '../secrets.js';
 import { inputName, listItems } from './input-names.js';
 import { isRecordLine } from './records.js';
 import { absolutePath } from './script.js';
-import { hostName, report, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
+import { hostName, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
 
 /** Among the shadowed variables, precedes the name of a reference. Its value is the name of the target. */
@@ -17,6 +17,12 @@ export const entriesOf = (value: Value | undefined): ReadonlyMap<string, string>
 
 /** Undefined if the variable is not set. */
 export function valueOf(state: State, name: string): Value | undefined {
+  const value = storedValue(state, name);
+  state.session.provenance.recall(name, value);
+  return value;
+}
+
+function storedValue(state: State, name: string): Value | undefined {
   if (/^[1-9]\d*$/.test(name)) return state.args[Number(name) - 1];
   switch (name) {
     case '@':
@@ -45,16 +51,29 @@ export function scalarOf(state: State, name: string): string | undefined {
 const programPattern = lazyRegex`^(KUBECTL|OC|${() => nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
 const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
-/** A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment. */
+/**
+ * A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment.
+ * If its name suggests a value, that is simulated, and a step that uses it is a doubt.
+ */
 export function unsetValue(state: State, name: string): string {
   const isEmpty = /^\d+$/.test(name)
     ? state.caller !== undefined || state.isTested || state.session.context.args.length > 0
     : state.script.assigned.has(name);
   if (isEmpty) return '';
   const assumed = programPattern().exec(name)?.[1]?.toLowerCase() ?? (OPTIONAL.test(name) ? '' : undefined);
-  if (assumed === undefined) return unknownValue(name);
-  report(state, 'info', `${name} is not set, and is assumed to be ${assumed || 'empty'}`, `pass --var ${name}=VALUE`);
+  if (assumed === undefined || isInCondition(state)) return unknownValue(name);
+  const message = `${name} is not set, and is assumed to be ${assumed || 'empty'}`;
+  const advice = `pass --var ${name}=VALUE`;
+  const doubt = { at: state.at, severity: 'warning', message, advice, missingVariables: [`${name}=VALUE`] } as const;
+  state.session.provenance.add([{ kind: 'assumption', doubt }]);
   return assumed;
+}
+
+function isInCondition({ frame }: State): boolean {
+  const node = frame?.node;
+  return (
+    node?.type === 'TestCommand' || node?.type === 'Case' || (node?.type === 'Command' && /^(?:test|\[)$/.test(node.name?.value ?? ''))
+  );
 }
 
 /** Whether an unknown value is not yet named after a variable. */
@@ -77,13 +96,18 @@ export const inputFor = (state: State, name: string, items: readonly string[]): 
 export function setVariable(state: State, name: string, value: Value): void {
   markVariable(state.session.context, name, value);
   if (typeof value !== 'string') spender(state)(value.size / 10);
-  if (![...entriesOf(value).values()].some((item) => isOpaque(state, item))) return void state.variables.set(name, value);
+  const stored = [...entriesOf(value).values()].some((item) => isOpaque(state, item)) ? givenOrNamed(state, name, value) : value;
+  state.variables.set(name, stored);
+  state.session.provenance.store(name, stored);
+}
+
+function givenOrNamed(state: State, name: string, value: Value): Value {
   const input = inputFor(state, name, [...entriesOf(value).values()]);
   const given = givenValue(state, input, value);
   const rename = (item: string): string =>
     replaceUnknown(item, (source) => unknownValue(isAnonymous(source) || /^\d+$/.test(source) ? input : source));
   const renamed = typeof value === 'string' ? rename(value) : new Map([...value].map(([key, item]) => [key, rename(item)]));
-  state.variables.set(name, given ?? renamed);
+  return given ?? renamed;
 }
 
 /** The value from `--var`, as an array if it replaces one. It may refer to other variables as `${name}`. */

@@ -1,7 +1,12 @@
-/** Reads the `rescue` of a block as a recovery, on a copy of the run. The block is taken to fail at its first task. */
+/** Reads the `rescue` of a block as a recovery, on a copy of the run. */
 import { createContext, unlessRefused } from '../../context.js';
+import { isControlPlane } from '../../../../model/inventory.js';
+import { isContainedByDrain } from '../../../../model/recovery.js';
+import { child, children, type Located, spanOf } from '../documents.js';
+import { isYes } from '../jinja/values.js';
+import { parseTask } from '../task.js';
 import { recoveryNotes } from '../../recovery/record.js';
-import type { FileSpan, RunbookProblem, RunbookStep } from '../../runbook.js';
+import type { RunbookProblem, RunbookStep } from '../../runbook.js';
 import { linearSteps } from '../batches.js';
 import { reportMinorTasks } from '../minor-tasks.js';
 import type { Batch, HostState, Run, TaskScope } from '../state.js';
@@ -39,8 +44,20 @@ function scratchRun(run: Run, context: Run['context']): Run {
   };
 }
 
-/** Call it before the tasks of the block. `runRescue` runs the tasks of its `rescue` in a scope. */
-export function rescueNotes(at: FileSpan, scope: TaskScope, runRescue: (scope: TaskScope) => void): RunbookProblem[] {
+/** Whether a `rescue` ends the play: its last task fails on every host, and no other batch follows a failure. */
+function endsPlay(rescue: Located, { batch, keywords }: TaskScope): boolean {
+  const last = children(rescue, 'tasks').at(-1);
+  if (!last || child(last, 'block').value !== undefined) return false;
+  const { module, args, fields } = parseTask(last);
+  if (['when', 'ignore_errors', 'failed_when'].some((keyword) => keyword in fields) || isYes(keywords['ignore_errors'])) return false;
+  const isFatal = batch.hosts.length === 1 || isYes(keywords['any_errors_fatal']) || 100 / batch.hosts.length > batch.maxFailPercentage;
+  return module === 'meta' ? args === 'end_play' : module === 'fail' && isFatal;
+}
+
+/** Reads the `rescue` for a failure of the next task. `runRescue` runs its tasks in a scope. */
+export function rescueNotes(rescue: Located, scope: TaskScope, runRescue: (scope: TaskScope) => void): RunbookProblem[] {
+  const at = spanOf(rescue, true);
+  const continues = !endsPlay(rescue, scope);
   const { context: outer } = scope.batch.run;
   const recorded = createContext({ ...outer, invocations: [], trace: undefined });
   const run = scratchRun(scope.batch.run, { ...recorded, spend: outer.spend, nested: outer.nested });
@@ -50,8 +67,9 @@ export function rescueNotes(at: FileSpan, scope: TaskScope, runRescue: (scope: T
     runRescue({ ...scope, batch });
     return true;
   });
-  // Tasks on drained nodes need no review.
-  for (const [key, { drains }] of run.minorTasks) if (!drains.has(undefined)) run.minorTasks.delete(key);
+  const onControlPlane = outer.inventory?.nodes.some((node) => isControlPlane(node) && run.drains.has(node.name)) === true;
+  for (const [key, { drains, risks }] of run.minorTasks)
+    if (!drains.has(undefined) && isContainedByDrain([...risks.values()], { onControlPlane, continues })) run.minorTasks.delete(key);
   reportMinorTasks(run);
   const unread = { at, severity: 'warning', message: 'these tasks cannot be read', advice: 'review them' } as const;
   return recoveryNotes({
@@ -60,6 +78,7 @@ export function rescueNotes(at: FileSpan, scope: TaskScope, runRescue: (scope: T
     steps: linearSteps(batch.tasks),
     problems: isRead ? recorded.problems : [unread],
     invocations: recorded.invocations,
+    continues,
     before: () => stepsSoFar(scope.batch),
   });
 }

@@ -1,5 +1,6 @@
 /** The commands that a script has run on its way to a state, and the failure that a replay injects among them. */
 import type { Consequence, FailureSite, RunbookStep, FileSpan } from '../../runbook.js';
+import type { Discarded } from '../joins.js';
 import type { Executable, Script, State } from '../state.js';
 
 /** A node of the syntax tree that is being executed. */
@@ -10,6 +11,8 @@ export interface Frame {
   readonly parent: Frame | undefined;
   /** The jumps that may skip the rest of this node. */
   possibleJumps?: readonly PossibleJump[];
+  /** The branches that are not simulated, and that jump to the end of this node. */
+  arrivals?: readonly Discarded[];
 }
 
 /** The jump of a branch that is not simulated. `at` is its condition. */

@@ -68,7 +68,7 @@ function replay(start: State, event: Event, events: readonly Event[], notes: Run
     const steps = mapLeaves(handled, (step) =>
       step.at.file === at.file || start.session.scripts.has(step.at.file) ? step : { ...step, at },
     );
-    const recovery = { at, condition: 'if a step fails', steps, problems: [], invocations: [] };
+    const recovery = { at, condition: 'if a step fails', steps, problems: [], invocations: [], continues: end !== 'exit' };
     notes.push(...recoveryNotes({ ...recovery, before: () => stepsUpTo(event.previous) }));
     return {
       kind: compare(event, events.slice(event.position + 1), aftermath),

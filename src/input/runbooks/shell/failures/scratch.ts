@@ -1,5 +1,6 @@
 import { createContext } from '../../context.js';
 import type { RunbookContext } from '../../runbook.js';
+import { Provenance } from '../provenance.js';
 import type { Session, State } from '../state.js';
 import type { Fault } from './history.js';
 
@@ -20,7 +21,7 @@ export function scratchState(state: State, fault?: Fault): State {
     scripts: new Map(original.scripts),
     sites: fault ? original.sites : new Map(),
     visited: new Set(),
-    alternatives: new Map(),
+    provenance: fault ? new Provenance() : original.provenance,
     failedChecks: [],
     lookedUp: new Set(),
     foundUnset: new Set(),

@@ -1,0 +1,55 @@
+/** The timeline shows one branch of each condition that is known only at run time. What another branch adds counts too. */
+import { ALWAYS, harmsOf } from '../../engine/decision/harms.js';
+import { isReached } from '../../engine/decision/doubt-scope.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import type { Harm } from '../../model/decision.js';
+import { type Finding, isMoreSevere } from '../../model/finding.js';
+import { samePlace } from '../../model/place.js';
+import type { Pair } from '../../model/plan.js';
+import { withCondition } from '../../model/recovery.js';
+import type { Timeline } from '../../model/timeline.js';
+import { omit, pick } from '../../model/values.js';
+import { compareHarms } from '../compare.js';
+import type { Linted } from '../mitigations/rechecked.js';
+
+const hasTargets = ({ impacts, harms }: Finding): boolean => (impacts ?? harms) !== undefined;
+const harmsIn = (finding: Finding, timeline: Timeline): Harm[] => harmsOf(finding, finding.severity, timeline, ALWAYS);
+
+/** Without its references to a timeline that no report shows. */
+function detached(finding: Finding): Finding {
+  const own = omit(finding, ['impacts', 'leadImpacts', 'steps', 'hiddenImpacts', 'explains']);
+  return own.doubt ? { ...own, doubt: pick(own.doubt, ['cause', 'content']) } : own;
+}
+
+/** The findings of a branch that say more than those known. A branch that ends early leaves things undone, so only its harms count. */
+function addedFindings(branch: Linted, known: readonly Finding[], knownHarms: readonly Harm[], endsEarly: boolean): Finding[] {
+  const isKnown = ({ rule, severity, evidence }: Finding): boolean =>
+    known.some(
+      (other) => other.rule === rule && !isMoreSevere(severity, other.severity) && samePlace(other.evidence[0].place, evidence[0].place),
+    );
+  return branch.findings.flatMap((finding) => {
+    const { severity, doubt } = finding;
+    if (doubt) return severity !== 'info' && isReached(doubt, branch.timeline) && !isKnown(finding) ? detached(finding) : [];
+    if (severity === 'info') return [];
+    if (!hasTargets(finding) || (!finding.rule.startsWith('outage/') && !finding.harms))
+      return endsEarly || isKnown(finding) ? [] : detached(finding);
+    const { added } = compareHarms(knownHarms, harmsIn(finding, branch.timeline));
+    return added.length === 0 ? [] : { ...detached(finding), harms: added };
+  });
+}
+
+export function* findingsOfOtherBranches(
+  { plan, inventory }: Pair,
+  written: Linted,
+  lint: (changed: Pair) => SimulationTask<Linted>,
+): SimulationTask<Finding[]> {
+  const { recoveries = [], ...planned } = omit(plan, ['course', 'endsEarly', 'outline', 'commands', 'typed']);
+  const found: Finding[] = [];
+  for (const { condition, steps, endsEarly = false } of recoveries.filter((one) => one.condition.isBranch)) {
+    const branch = yield* lint({ plan: { ...planned, steps, ...(endsEarly && { endsEarly }) }, inventory });
+    const known = [...written.findings, ...found];
+    const knownHarms = known.filter(hasTargets).flatMap((finding) => harmsIn(finding, written.timeline));
+    found.push(...addedFindings(branch, known, knownHarms, endsEarly).map((finding) => withCondition(finding, condition)));
+  }
+  return found;
+}

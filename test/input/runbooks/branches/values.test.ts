@@ -1,0 +1,159 @@
+/** A value is known, one of a few, or unknown, and a report says where the values of its steps come from. */
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { STRICT_TEXT_LINT } from '../../../pairs/concerns.js';
+import { lintPlan, runBuild, runOnPlan } from '../../../pairs/judge.js';
+import { filesOf } from '../../../procedures/files.js';
+
+const CLUSTER = filesOf('kubeadm');
+const planOf = (text, args = [], file = 'plan.sh', more = {}) => ({
+  name: file,
+  files: { ...CLUSTER, ...more, [file]: text },
+  args: [file, ...Object.keys(CLUSTER), ...args],
+});
+const script = (...lines) => ['#!/bin/bash', 'set -eu', ...lines, ''].join('\n');
+const lint = (...lines) => lintPlan(planOf(script(...lines)));
+const messagesOf = ({ concerns }) => concerns.map(({ message }) => message).join('\n');
+const printed = (plan, ...options) => runOnPlan(plan, [...STRICT_TEXT_LINT, ...options], runBuild).stdout;
+
+const WEEKDAY = '[ "$(date +%u)" -lt 6 ]';
+const either = (name, yes, no) => `if ${WEEKDAY}; then ${name}=${yes}; else ${name}=${no}; fi`;
+const DELETE = 'kubectl -n shop delete pod $pods';
+const maintain = (node) =>
+  [
+    `kubectl drain ${node} --ignore-daemonsets --timeout=10m`,
+    `ssh ${node} sudo systemctl reboot || true`,
+    `kubectl wait node/${node} --for=condition=Ready=Unknown --timeout=5m`,
+    `kubectl wait node/${node} --for=condition=Ready --timeout=20m`,
+    `kubectl uncordon ${node}`,
+  ].join('\n');
+
+test('a step is judged for each of its values, and a harm names the value', () => {
+  for (const choice of [either('pods', 'web-1', '--all'), either('pods', '--all', 'web-1')]) {
+    const outcome = lint(choice, DELETE);
+    assert.is(outcome.verdict, 'do-not-start');
+    assert.match(messagesOf(outcome), 'if pods is --all, all connections to shop/web fail');
+  }
+  assert.is(lint(either('pods', 'web-1', 'web-2'), DELETE).status, 0);
+});
+
+test('--var settles such a value, unless the script starts from it', () => {
+  const given = (...lines) => lintPlan(planOf(script(...lines), ['--var', 'pods=web-1'])).status;
+  assert.is(given(either('pods', 'web-1', '--all'), DELETE), 0);
+  assert.is(given('pods=${pods:-web-2}', `if ${WEEKDAY}; then pods=--all; fi`, DELETE), 1);
+});
+
+test('a warning of another branch is reported', () => {
+  const outcome = lint(either('flag', '--force', '--disable-eviction'), maintain('worker-1').replace('10m', '10m $flag'));
+  assert.ok(outcome.concerns.some(({ rule }) => rule === 'drain/ignores-budgets'));
+});
+
+test('unknown work in another branch is a doubt', () => {
+  assert.match(messagesOf(lint(either('program', 'true', '/opt/harden'), maintain('worker-1'), 'ssh worker-2 $program')), 'not simulated');
+});
+
+test('a branch that does the same work without its drain is judged too', () => {
+  const undrained = maintain('worker-1').split('\n').slice(1).join('\n');
+  assert.is(lint(`if ${WEEKDAY}; then`, maintain('worker-1'), 'else', undrained, 'fi').status, 1);
+});
+
+test('a value with too many sources stays unknown', () => {
+  const counts = Array.from({ length: 5 }, (_, index) => `if [ -f /run/zone-${index} ]; then count=$((count + 1)); fi`);
+  const outcome = lint('count=4', ...counts, 'kubectl -n shop scale deployment/web --replicas=$count');
+  assert.is(outcome.verdict, 'incomplete');
+});
+
+const NODES = 'worker-1 worker-2 worker-3 worker-4';
+const collected = (...work) => [
+  'todo=()',
+  `for n in ${NODES}; do`,
+  'if ssh $n test -f /run/reboot-required; then todo+=($n); fi',
+  'if ssh $n test -f /run/maintenance; then todo+=($n); fi',
+  'done',
+  ...work,
+];
+
+test('a collected list of nodes passes if they take turns, however many lists there can be', () => {
+  assert.is(messagesOf(lint(...collected('for n in "${todo[@]}"; do', maintain('$n'), 'done'))), '');
+});
+
+test('it is a doubt if the nodes of such a list are out of service together', () => {
+  const outcome = lint(...collected('for n in "${todo[@]}"; do kubectl drain $n --ignore-daemonsets --timeout=10m; done'));
+  assert.match(messagesOf(outcome), 'only some combinations of its branches are simulated');
+});
+
+test('in a code block or a task, a value that differs between branches is unknown', () => {
+  const text = `${either('pods', 'web-1', '--all')}; ${DELETE}`;
+  const task = `- hosts: localhost\n  tasks:\n    - shell: |\n        ${text}\n`;
+  assert.is(lintPlan(planOf(`# Plan\n\n\`\`\`sh\n${text}\n\`\`\`\n`, [], 'plan.md')).status, 1);
+  assert.is(lintPlan(planOf(task, [], 'plan.yml')).status, 1);
+});
+
+test('the name of a variable that is not set protects nothing', () => {
+  for (const name of ['EXTRA', 'EXTRA_ARGS', 'DRY_RUN']) assert.is(lint(`kubectl -n shop delete pod web-1 $${name}`).verdict, 'incomplete');
+});
+
+const WITH_DEFAULTS = script(
+  'echo "${GREETING:-hello}"',
+  'timeout=${TIMEOUT:-10m}',
+  maintain('worker-1').replace('10m', '$timeout'),
+  'kubectl -n shop delete pod --all --dry-run=${MODE:-client}',
+  'if [ "${PURGE:-no}" = yes ]; then kubectl -n shop delete pod --all; fi',
+);
+
+test('every format states the defaults that a step uses, and they are no doubt', () => {
+  const plan = planOf(WITH_DEFAULTS);
+  assert.match(printed(plan), /^Linted with its defaults: TIMEOUT=10m MODE=client PURGE=no$.*NO IMPACT PREDICTED/ms);
+  for (const format of ['markdown', 'html', 'ticket', 'json']) assert.match(printed(plan, '-f', format), 'MODE=client', format);
+  assert.match(printed(planOf(WITH_DEFAULTS, ['--var', 'MODE=server'])), /defaults: TIMEOUT=10m PURGE=no$/m);
+});
+
+test('a default that is a credential is not stated', () => {
+  const plan = planOf(script('TOKEN=${API_TOKEN:-Qz8xTr4mVb2n}', 'kubectl --token "$TOKEN" cordon worker-1', 'kubectl uncordon worker-1'));
+  for (const format of ['pretty', 'markdown', 'html', 'json']) assert.not.match(printed(plan, '-f', format), 'Qz8xTr4mVb2n', format);
+});
+
+function entriesFor(plan) {
+  return printed(plan, '--verbose')
+    .match(/^ *- \{ rule.*$/gm)
+    .map((entry) => entry.replace('REASON', 'reviewed'));
+}
+
+const withEntries = (entries) => ({ 'premortem.yaml': `ignores:\n${entries.join('\n')}\n` });
+const LOOKUP = `curl -fsS https://cmdb.example/members | awk '$3 == "cp-3" {print $1}'`;
+const LOOKUPS = {
+  'an assignment': ['plan.sh', script(`ID=$(${LOOKUP})`, 'etcdctl member remove "$ID"')],
+  'a substitution': ['plan.sh', script(`etcdctl member remove "$(${LOOKUP})"`)],
+  'a function': ['plan.sh', script('id_of() { curl -fsS "https://cmdb.example/$1"; }', 'ID=$(id_of cp-3)', 'etcdctl member remove "$ID"')],
+  'a loop over a pipe': ['plan.sh', script(`${LOOKUP} | while read -r id; do etcdctl member remove "$id"; done`)],
+  'a file': ['plan.sh', script(`${LOOKUP} >/tmp/id`, 'etcdctl member remove "$(cat /tmp/id)"')],
+  'a registered result': [
+    'plan.yml',
+    `- hosts: localhost
+  tasks:
+    - { command: curl -fsS https://cmdb.example/cp-3, register: found }
+    - set_fact: { id: "{{ found.stdout }}" }
+    - command: etcdctl member remove {{ id }}
+`,
+  ],
+};
+
+for (const [name, [file, text]] of Object.entries(LOOKUPS))
+  test(`an acceptance ends if the lookup in ${name} changes`, () => {
+    const accepted = withEntries(entriesFor(planOf(text, [], file)));
+    const statusOf = (edited) => lintPlan(planOf(edited, [], file, accepted)).status;
+    assert.equal([statusOf(`${text}# Reviewed\n`), statusOf(text.replace('cp-3', 'cp-2'))], [0, 1]);
+  });
+
+test('an entry of version 0.9.0 still applies, and the report shows its narrower form', () => {
+  const [file, text] = LOOKUPS['an assignment'];
+  const [current] = entriesFor(planOf(text));
+  const stored = current.replace(/doubt: '\w+'/, "doubt: '219cbf4415e730bbbfed0c13af550001'");
+  const plan = planOf(text, [], file, withEntries([stored]));
+  assert.is(lintPlan(plan).status, 0);
+  const report = printed(plan).replaceAll(/\s+/g, ' ');
+  assert.match(report, 'also accepts other sources of its unknown values');
+  assert.match(report, /doubt: '\w+'/.exec(current)[0]);
+});
+
+test.run();
