@@ -221,7 +221,10 @@ test('a preparation under an unknown condition protects only the steps of its ow
     expect(verdictOf(`[ -f /run/x ] || ${line}`, DRAIN), RELIED_ON);
   }
   const needsThree = [web([1, 2], { minAvailable: 2 })];
-  expect(judged(script(`if [ -f /run/x ]; then ${scale(3)}; else ${scale(2)}; fi`, WAIT, DRAIN), HALF, needsThree), RELIED_ON);
+  expect(
+    judged(script(`if [ -f /run/x ]; then ${scale(3)}; else ${scale(2)}; fi`, WAIT, DRAIN), HALF, needsThree),
+    /^do-not-start[^]*drain-blocked/,
+  );
   expect(verdictOf(`if [ -f /run/x ]; then ${APPLY}; else exit 1; fi`, DRAIN), PASSES);
   expect(verdictOf(`if [ -f /run/x ]; then ${APPLY}; else ${APPLY}; fi`, DRAIN), PASSES);
   expect(judged(script(DRAIN, `if [ -f /run/x ]; then ${APPLY}; fi`), HALF), PASSES);

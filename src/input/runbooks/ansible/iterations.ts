@@ -1,4 +1,5 @@
 /** Decides whether and how often a task runs on a host: tags, loops and conditions. */
+import { memoize } from '../../../model/memoize.js';
 import { isList } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { LIMITS } from '../context.js';
@@ -74,17 +75,27 @@ function loopTargetsOf(task: Task, scope: TaskScope, target: Target): Target[] {
   }));
 }
 
+/** The variables for whose absence a task provides. A fact that extends itself keeps its candidates. */
+const optionalNames = memoize(({ module, args, fields }: Task): string[] => {
+  const text = textOf([args, fields['vars']]);
+  const names = [...text.matchAll(/(\w+)(?: *\| *(?:default|d)\b| is (?:not |un)?defined)/g)].map((match) => match[1]!);
+  return module === 'set_fact' ? names.filter((name) => !(name in mappingOf(args))) : names;
+});
+
 /** The iterations that are not skipped. Each condition is evaluated after the previous iteration has run. */
 export function* iterationsOf(task: Task, scope: TaskScope, outer: Target): Generator<Iteration> {
   for (const target of loopTargetsOf(task, scope, outer)) {
     scope.batch.run.context.spend(task.at, 0.25);
-    const environment = environmentOf(scope, target, task.at);
+    const known = environmentOf(scope, target, task.at);
     const { tentative } = scope.batch.run.host(target.host);
     const isTentative = (name: string): boolean => tentative.has(name) && !Object.hasOwn(scope.batch.run.extraVariables, name);
-    const unknown = unknownConditions(scope.conditions, {
-      ...environment,
-      variable: (name) => (isTentative(name) ? unknownValue(name) : environment.variable(name)),
+    const hiding = (isHidden: (name: string) => boolean): typeof known => ({
+      ...known,
+      variable: (name) => (isHidden(name) ? unknownValue(name) : known.variable(name)),
     });
+    const unknown = unknownConditions(scope.conditions, hiding(isTentative));
+    const optional = tentative.size === 0 ? [] : optionalNames(task).filter(isTentative);
+    const environment = optional.length === 0 ? known : hiding((name) => optional.includes(name));
     if (unknown) yield { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...unknown] } };
   }
 }

@@ -3,7 +3,7 @@ import type { Syntax } from '../../../source/shell.js';
 import { checkedStatus } from './checks.js';
 import { expandText } from './expand.js';
 import { type Branch, explore } from './explore.js';
-import { noteSkippedBranch } from './failures/recoveries.js';
+import { type Check, connectsToHost, noteSkippedBranch } from './failures/recoveries.js';
 import { type Executable, scoped, spanOf, type State, type Status, succeeded, textOf } from './state.js';
 import { anyOf, matchesPattern } from './tests.js';
 
@@ -26,20 +26,28 @@ function guardedBy(state: State, condition: { readonly pos: number; readonly end
   return status;
 }
 
+const ASSIGNS = /(?:^|[\s;{(])\w+(?:\[[^\]]*\])?\+?=/;
+
+/** A host may refuse a connection although the cluster shows it as running. That matters here if the branch for it sets a variable. */
+const mayBeRefused = (state: State, check: Check): boolean =>
+  connectsToHost(state, check) && !state.fails && !state.leavesLoop && ASSIGNS.test(check.text);
+
 export function runIf(state: State, node: Syntax.If, index = 0): Status {
   const { execute } = state.session;
   const arm = index === 0 ? node : node.elif[index - 1];
   if (!arm) return node.else ? execute(state, node.else) : 0;
   const earlier = state.history;
+  const observed = state.observations.length;
   const holds = succeeded(checkedStatus(state, runTested(state, arm.clause), () => spanOf(state, arm.clause)));
   if (state.jump) return state.status;
   const consequent: Branch = (inner) => execute(inner, arm.then);
   const alternative: Branch = (inner) => runIf(inner, node, index + 1);
   return guardedBy(state, arm.clause, () => {
-    if (holds === undefined) return explore(state, [consequent, alternative], spanOf(state, arm.clause));
     const skipped = holds ? (node.elif[index] ?? node.else) : arm.then;
     const text = skipped ? textOf(state, { pos: skipped.pos, end: holds ? node.end : skipped.end }) : '';
-    noteSkippedBranch(state, { text, earlier, run: holds ? alternative : consequent });
+    const check = { text, earlier, observed };
+    if (holds === undefined || mayBeRefused(state, check)) return explore(state, [consequent, alternative], spanOf(state, arm.clause));
+    noteSkippedBranch(state, { ...check, run: holds ? alternative : consequent });
     return (holds ? consequent : alternative)(state);
   });
 }
@@ -50,6 +58,7 @@ export function runAndOr(state: State, node: Syntax.AndOr, index = 0): Status {
   const command = commands[index]!;
   if (index === operators.length) return state.session.execute(state, command);
   const earlier = state.history;
+  const observed = state.observations.length;
   state.status = runTested(state, command);
   if (state.jump) return state.status;
   state.status = checkedStatus(state, state.status, () => spanOf(state, command));
@@ -61,10 +70,12 @@ export function runAndOr(state: State, node: Syntax.AndOr, index = 0): Status {
     };
   return guardedBy(state, command, () => {
     const { status } = state;
-    if (status === undefined) return explore(state, [after(0), after(1)], spanOf(state, command), operators[index] === '&&');
     const skipped = operators.indexOf(status === 0 ? '||' : '&&', index);
     const text = skipped < 0 ? '' : textOf(state, { pos: commands[skipped + 1]!.pos, end: node.end });
-    noteSkippedBranch(state, { text, earlier, run: after(Number(status === 0)) });
+    const check = { text, earlier, observed };
+    if (status === undefined || mayBeRefused(state, check))
+      return explore(state, [after(0), after(1)], spanOf(state, command), operators[index] === '&&');
+    noteSkippedBranch(state, { ...check, run: after(Number(status === 0)) });
     return after(status)(state);
   });
 }

@@ -3,7 +3,7 @@ import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import type { Frame } from './failures/history.js';
 import { type Choice, fileEntry } from './provenance.js';
 import { type State, UNKNOWN_OUTPUT, type Value } from './state.js';
-import { arrayOf, entriesOf, givenValue } from './variables.js';
+import { arrayOf, entriesOf, givenValue, setVariable } from './variables.js';
 
 /** The state of a branch that is not simulated. */
 export interface Discarded {
@@ -95,6 +95,15 @@ export function joinJumps(state: State, { arrivals = [] }: Frame, start: number)
     joinFiles(state, discarded);
     // A function that fails without output has no result.
     if (!(isReturn && status && stdout === '')) joinOutput(state, discarded, start);
+  }
+}
+
+/** For a loop whose number of iterations is unknown. What it has assigned may have any number of values. */
+export function forgetAssignments(state: State, before: State['variables']): void {
+  for (const [name, value] of state.variables) {
+    const isKnown = ![...entriesOf(value).values()].some(hasUnknown);
+    if (isKnown && !TRANSIENT.has(name) && !isSameValue(value, before.get(name)))
+      setVariable(state, name, unknownOf(name, value, before.get(name)));
   }
 }
 

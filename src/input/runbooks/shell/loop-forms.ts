@@ -1,14 +1,14 @@
 /** One interface for `for`, `select`, `while` and `until`. */
 import { hasUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
 import type { FileSpan } from '../runbook.js';
-import { negate } from '../text/evaluation.js';
+import { negate, splitLines } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
 import { runTested } from './branches.js';
 import { expandText } from './expand.js';
 import { matchingFiles } from './globs.js';
 import { spanOf, type State, succeeded, textOf } from './state.js';
 import { emptyInputs, setItem } from './unknowns.js';
-import { entriesOf, givenValue, inputFor } from './variables.js';
+import { entriesOf, givenValue, inputFor, mayBeEmpty } from './variables.js';
 import { inputOf } from './streams.js';
 
 export type LoopNode = Syntax.For | Syntax.Select | Syntax.ArithmeticFor | Syntax.While;
@@ -20,6 +20,8 @@ export interface Loop {
   readonly enter: (state: State, index: number) => boolean | undefined;
   /** The number of its items, if it has a list. */
   readonly length?: number;
+  /** It reads a list or an input that is unknown, so it may run any number of times. */
+  readonly isOverUnknown?: boolean;
   readonly mayPoll: boolean;
   /** It counts attempts, and can be left early. */
   readonly mayRetry: boolean;
@@ -28,6 +30,9 @@ export interface Loop {
 function noteEmptyLoop(state: State, node: LoopNode, list: string): void {
   if (!state.fails) state.session.emptyLoops.push({ at: spanOf(state, node), inputs: /\$\(|`/.test(list) ? [] : emptyInputs(state, list) });
 }
+
+/** An item that is unknown as a whole stands for any number of items. */
+const isUnknownList = (items: readonly string[]): boolean => items.some(mayBeEmpty);
 
 export function loopOf(state: State, node: LoopNode): Loop {
   const text = textOf(state, node);
@@ -47,6 +52,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
       node,
       at,
       enter,
+      isOverUnknown: /\bread\s/.test(clause) && isUnknownList(splitLines(inputOf(state) ?? '')),
       mayPoll: !/\b(?:read|getopts)\s|\$#/.test(clause),
       mayRetry: canLeave && /attempt|retr[iy]|tries/i.test(clause),
     };
@@ -73,7 +79,8 @@ export function loopOf(state: State, node: LoopNode): Loop {
     return index < items.length;
   };
   const counts = items.length > 1 && items.every((item) => /^\d+$/.test(item));
-  return { node, at, enter, length: items.length, mayPoll: retries && counts, mayRetry: canLeave && counts };
+  const isOverUnknown = node.type === 'For' && isUnknownList(items);
+  return { node, at, enter, length: items.length, isOverUnknown, mayPoll: retries && counts, mayRetry: canLeave && counts };
 }
 
 /** Runs the body once, and says whether it leaves the loop. A `break` stays pending. */

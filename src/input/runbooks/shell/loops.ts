@@ -3,6 +3,7 @@ import { LIMITS } from '../context.js';
 import { inBatches, leavesOf, onlyWaits } from '../groups.js';
 import { RunbookError } from '../runbook.js';
 import { reportConsumedInput } from './early-ends.js';
+import { forgetAssignments } from './joins.js';
 import { type Loop, type LoopNode, loopOf, runBody } from './loop-forms.js';
 import { forgetOutcome, opaqueGate } from './polling.js';
 import { runAsGate } from './polling-loops.js';
@@ -121,10 +122,18 @@ export function runLoop(state: State, node: LoopNode): Status {
   const { failure, iteration } = state;
   const loop = loopOf(state, node);
   if (node.type === 'While' && watchesJob(state, node)) return 0;
-  if (loop.mayPoll && runAsGate(state, loop)) return leave(state, failure);
+  const before = loop.mayRetry || loop.isOverUnknown ? new Map(state.variables) : undefined;
+  const { length } = state.steps;
+  if (loop.mayPoll && runAsGate(state, loop)) {
+    // No replay shows what follows if a loop gives up on something that the simulation cannot observe.
+    const isOpaque = state.steps.slice(length).some(({ document }) => typeof document.gate === 'object');
+    if (before && isOpaque) forgetAssignments(state, before);
+    return leave(state, failure);
+  }
   const hadJobs = state.jobs.length > 0;
   const lastJob = state.variables.get('!');
   const starts = scoped(state, { iteration }, () => unroll(state, loop));
+  if (before && loop.isOverUnknown) forgetAssignments(state, before);
   if (starts.length > 1) state.session.context.loops.push({ at: loop.at, steps: state.steps.slice(starts[0]) });
   if (starts.length > 1 && !state.listsCommands && !hadJobs && state.jobs.length === 0 && state.variables.get('!') === lastJob) {
     const iterations = starts.map((start, index) => state.steps.slice(start, starts[index + 1]));

@@ -9,7 +9,7 @@ import { expandsUnset } from './early-ends.js';
 import { addressInTable } from './lookups.js';
 import { isRecordLine } from './records.js';
 import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
-import { entriesOf, givenValue, scalarOf, setVariable, unsetValue, valueOf } from './variables.js';
+import { entriesOf, givenValue, mayBeEmpty, scalarOf, setVariable, unsetValue, valueOf } from './variables.js';
 
 export interface Expander {
   readonly text: (word: Syntax.Word) => string;
@@ -47,6 +47,7 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
     const isSet = operation.operator.startsWith(':') ? items.join('') !== '' : items.length > 0;
     const kind = operation.operator.at(-1);
     if (value === undefined && kind === '+') noteDefault(state, name, '');
+    if (kind === '+' && isSet && mayBeEmpty(items.join(''))) return items.join('');
     if (kind === '+' && isList) return isSet ? expand.words(operation.operand) : [];
     if (kind === '+') return isSet ? expand.text(operation.operand) : '';
     if (!isSet) items = [kind === '?' ? unknownValue(name) : expand.text(operation.operand)];

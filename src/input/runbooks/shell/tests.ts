@@ -11,7 +11,7 @@ import { expandPattern, expandText } from './expand.js';
 import { readFile } from './script.js';
 import { viewOf } from './observations.js';
 import { report, spender, type State } from './state.js';
-import { arrayOf, entriesOf, valueOf } from './variables.js';
+import { arrayOf, entriesOf, mayBeEmpty, valueOf } from './variables.js';
 
 type Truth = boolean | undefined;
 
@@ -23,7 +23,7 @@ const allOf = (truths: readonly Truth[]): Truth => negate(anyOf(truths.map(negat
 
 function isSet(state: State, reference: string): Truth {
   const [name = '', key] = reference.split(/[[\]]/);
-  if (hasUnknown(reference)) return undefined;
+  if (hasUnknown(reference) || [...entriesOf(valueOf(state, name)).values()].some(mayBeEmpty)) return undefined;
   return key === undefined || key === '@' ? entriesOf(valueOf(state, name)).size > 0 : entriesOf(valueOf(state, name)).has(key);
 }
 

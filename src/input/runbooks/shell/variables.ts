@@ -15,6 +15,9 @@ export const arrayOf = (items: readonly string[]): Value => new Map(items.map((i
 export const entriesOf = (value: Value | undefined): ReadonlyMap<string, string> =>
   typeof value === 'string' ? new Map([['0', value]]) : (value ?? new Map());
 
+/** Whether a text is unknown as a whole. */
+export const mayBeEmpty = (text: string): boolean => text !== '' && replaceUnknown(text, () => '') === '';
+
 /** Undefined if the variable is not set. */
 export function valueOf(state: State, name: string): Value | undefined {
   const value = storedValue(state, name);

@@ -89,6 +89,33 @@ test('in a code block or a task, a value that differs between branches is unknow
   assert.is(lintPlan(planOf(task, [], 'plan.yml')).status, 1);
 });
 
+const MAY_BE_ALL = {
+  'a loop over unknown lines': ['pods=--all', 'while read -r line; do pods=web-1; done </etc/list', DELETE],
+  'a loop over an unknown list': ['pods=--all', 'for x in $(curl -s https://cmdb.example); do pods=web-1; done', DELETE],
+  'a poll that gives up': [
+    'pods=--all',
+    'for i in 1 2 3; do if curl -fs https://a.example; then pods=web-1; break; fi; sleep 5; done',
+    DELETE,
+  ],
+  'a refused connection': ['pods=web-1', 'ssh worker-1 true || pods=--all', DELETE],
+  'a handler of a refused connection': ['pods=web-1', 'ssh worker-1 true || kubectl -n shop delete pod --all', DELETE],
+  'an alternative value': [`${WEEKDAY} && dry=1`, 'kubectl -n shop delete pod --all ${dry:+--dry-run=client}', maintain('worker-1')],
+  'a test whether a variable is set': [`${WEEKDAY} && dry=1`, '[ -v dry ] || kubectl -n shop delete pod --all', maintain('worker-1')],
+};
+
+for (const [name, lines] of Object.entries(MAY_BE_ALL))
+  test(`${name} is not taken for its harmless outcome`, () => assert.is(lint(...lines).status, 1));
+
+test('a fact that may not have been set does not replace its default', () => {
+  const playbook = `- hosts: localhost
+  tasks:
+    - { command: date +%u, register: day }
+    - { set_fact: { pods: web-1 }, when: day.stdout | int < 6 }
+    - command: kubectl -n shop delete pod {{ pods | default('--all') }}
+`;
+  assert.is(lintPlan(planOf(playbook, [], 'plan.yml')).status, 1);
+});
+
 test('the name of a variable that is not set protects nothing', () => {
   for (const name of ['EXTRA', 'EXTRA_ARGS', 'DRY_RUN']) assert.is(lint(`kubectl -n shop delete pod web-1 $${name}`).verdict, 'incomplete');
 });

@@ -101,19 +101,28 @@ function testsStatus({ guard, script }: State): boolean {
   return READS_STATUS.test(guard) || names.some((name) => script.text.includes(`${name}=$?`));
 }
 
-export interface SkippedBranch {
+/** A condition with a known result. */
+export interface Check {
+  /** The branch that it skips. */
   readonly text: string;
-  readonly run: (scratch: State) => Status;
-  /** The last command before the condition. */
+  /** The last command before it. */
   readonly earlier: Event | undefined;
+  /** The number of observations before it. */
+  readonly observed: number;
 }
 
+/** Whether a check has reached a host, and has changed nothing there. */
+export const connectsToHost = ({ history, observations, changes }: State, { earlier, observed }: Check): boolean =>
+  history === earlier &&
+  observations.slice(observed).some(({ condition, node = '' }) => condition === 'host-up' && !changes.get(node)?.wasShutDown);
+
 /** Call it for a condition with a known result, while that is the state's `guard`. The result may rest on the success of a step. */
-export function noteSkippedBranch(state: State, { text, run, earlier }: SkippedBranch): void {
+export function noteSkippedBranch(state: State, check: Check & Pick<Attempt, 'run'>): void {
+  const { text, run, earlier } = check;
   if (!isOnPlannedPath(state) || /^(?:true|:|)$/.test(text)) return;
   const hasOwnSteps = state.history !== earlier;
   const followsStep = !hasOwnSteps && earlier !== undefined && testsStatus(state);
-  const mustFail = !hasOwnSteps && !followsStep;
+  const mustFail = !hasOwnSteps && !followsStep && !connectsToHost(state, check);
   if (mustFail && (state.actions === 0 || !reachableTexts(state, text).some((one) => LEAVES.test(one)))) return;
   const after = followsStep ? earlier.previous : earlier;
   noteRecovery(state, { at: state.guardAt!, condition: conditionOf(state.guard), after, run, mustFail, text });
