@@ -13,7 +13,7 @@ export interface Effects {
   readonly reads?: OneOrMore<string>;
   readonly writes?: OneOrMore<string>;
   readonly deletes?: OneOrMore<string>;
-  /** The destination of a copy, which counts if it is in a remote store. */
+  /** The destination of a copy, which counts if it is in a remote store. With `/**`, it gets the contents of a folder. */
   readonly uploads?: string;
   readonly changes?: HostPart;
   /** The modules, units or packages that `changes` is about. */
@@ -91,15 +91,26 @@ function expand(template: string, args: Arguments, values: readonly string[], ke
   return paths.flatMap((word) => expand(after, args, values).map((rest) => before + word + rest));
 }
 
-/** A store is named by a URL, or as in `REMOTE:PATH` and `ALIAS/PATH`. Below a folder, the objects have the names of their sources. */
+/** `REMOTE:PATH` and `:BACKEND:PATH` of rclone(1), and `ALIAS/PATH`. */
+const NAMED_STORE = /^:?\w[^/:]*:|^[\w-]+\//;
+/** A value that is known only at run time may be a URL. */
+const UNKNOWN_STORE = /^\uFDD0(?!HOME\uFDD1)/;
+const STORE_FOLDER = /[:/]$|^\w+:\/\/[^/]*$/;
+const CONTENTS = '/**';
+
+/** Below a folder, the objects have the names of their sources, unless the template says that the contents of a folder are copied. */
 function uploadedObjects(template: string, args: Arguments): string[] {
-  const targets = expand(template, args, [], true);
-  const sources = template.startsWith('<last') ? args.operands.slice(0, -1) : [];
-  const isRemote = (word: string): boolean => isUrl(word) || sources.length === 0 || (/^[\w-]+[:/]/.test(word) && !sources.some(isUrl));
-  const isFolder = (word: string): boolean => /[:/]$|^\w+:\/\/[^/]*$/.test(word) && sources.length > 0;
-  return targets
-    .filter((word) => isRemote(word.replace(/\/+$/, '')))
-    .flatMap((word) => (isFolder(word) ? sources.map((source) => `${word.replace(/\/+$/, '')}/${baseName(source)}`) : word));
+  const copiesContents = template.endsWith(CONTENTS);
+  const targets = expand(copiesContents ? template.slice(0, -CONTENTS.length) : template, args, [], true);
+  if (!template.startsWith('<last')) return targets;
+  const sources = args.operands.slice(0, -1);
+  return targets.flatMap((target) => {
+    const folder = target.replace(/\/+$/, '');
+    const isNamedStore = NAMED_STORE.test(folder) && !sources.some(isUrl);
+    if (!isUrl(target) && !UNKNOWN_STORE.test(target) && !isNamedStore && sources.length > 0) return [];
+    if (copiesContents) return folder + CONTENTS;
+    return STORE_FOLDER.test(target) && sources.length > 0 ? sources.map((source) => `${folder}/${baseName(source)}`) : target;
+  });
 }
 
 function footprintOf(effects: OptionRow, args: Arguments, values: readonly string[]): Footprint {
@@ -128,13 +139,17 @@ function isAmbiguous(rows: readonly Row[], words: readonly string[], args: Argum
   return rest.some((word) => /^-./.test(word) && !afterOperands.includes(word));
 }
 
+/** The option parsers of Go and MySQL accept a value after a switch. */
+const SWITCHED_OFF = /^(?:0|f|false|off)$/i;
+
 /** `rows` are the program and its subcommands, whose options and effects add up. */
 function applyRows(rows: readonly Row[], words: readonly string[]): RowMatch {
   const declared = rows.map(declarationsOf).join(' ');
   const args = parseArguments(words, declared);
   const options = rows.flatMap((row) => Object.entries(row.options ?? {})).map(([key, effects]) => ({ names: spellingsOf(key), effects }));
   const given = options.filter(({ names }) => args.has(names.at(-1)!));
-  const cancelled = Object.fromEntries(given.flatMap(({ effects }) => listOf(effects.cancels)).map((key) => [key, undefined]));
+  const switchedOn = given.filter(({ names }) => !SWITCHED_OFF.test(args.value(names.at(-1)!)!));
+  const cancelled = Object.fromEntries(switchedOn.flatMap(({ effects }) => listOf(effects.cancels)).map((key) => [key, undefined]));
   // getopt_long(3) accepts the start of a name.
   const abbreviatesOption = (flag: string): boolean =>
     flag.startsWith('--') && options.some(({ names }) => names.some((name) => name.startsWith(flag.slice(2))));

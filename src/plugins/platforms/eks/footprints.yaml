@@ -8,11 +8,18 @@ aws:
         --sse-kms-key-id= --content-type= --metadata= --expected-size= --size-only --exact-timestamps
       subcommands:
         ls, presign: { calls: query, ignores: --human-readable --summarize --page-size= --expires-in= }
-        cp, sync:
+        cp:
           slow: true
           calls: backup
           writes: <last>
           uploads: <last>
+          options:
+            --recursive: { cancels: uploads, uploads: <last>/** }
+        sync:
+          slow: true
+          calls: backup
+          writes: <last>
+          uploads: <last>/**
           options:
             --delete: { calls: data, deletes: <last>/** }
         mv: { slow: true, calls: data, writes: <last>, deletes: <first> }
@@ -37,7 +44,9 @@ aws:
     ec2 create-snapshot, ec2 create-snapshots, rds create-db-snapshot, rds create-db-cluster-snapshot, backup start-backup-job:
       calls: backup
       ignores: any
-    sns publish, ses send-email, ec2 create-tags: { calls: notice, ignores: any }
+    sns publish, ses send-email: { calls: notice, ignores: any }
+    # It "adds or overwrites" tags, by which controllers find subnets, security groups and instances.
+    ec2 create-tags: { calls: infrastructure, ignores: any }
     secretsmanager put-*, secretsmanager update-*, secretsmanager delete-*, ssm put-parameter, ssm delete-parameter*, s3api delete-*:
       calls: data
       ignores: any
@@ -45,7 +54,8 @@ aws:
     aws --region eu-west-1 ssm get-parameter --name a: { calls: [query] }
     aws s3 cp a.txt s3://backups/: { uploads: ['s3://backups/a.txt'], calls: [backup] }
     aws s3 cp s3://backups/a.txt out: { writes: [out], calls: [backup] }
-    aws s3 sync --delete dir s3://backups/: { uploads: ['s3://backups/dir'], calls: [backup, data] }
+    aws s3 sync --delete dir s3://backups/: { uploads: ['s3://backups/**'], calls: [backup, data] }
+    aws s3 cp --recursive dir s3://state/: { uploads: ['s3://state/**'], calls: [backup] }
     aws s3api put-object --bucket backups --key a.txt --body a.txt: { uploads: [backups/a.txt], calls: [backup] }
     aws s3api get-object --bucket backups --key a.txt out: { writes: [out], calls: [query] }
     aws s3api get-object-annotation --bucket backups --key a.txt out: unknown

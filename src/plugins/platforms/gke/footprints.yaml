@@ -25,10 +25,17 @@ gcloud:
       ignores: -r -R --recursive
       subcommands:
         ls, du, cat, buckets list, buckets describe, objects list, objects describe: { calls: query, ignores: -l --long -s }
-        cp, rsync:
+        cp:
           calls: backup
           writes: <last>
           uploads: <last>
+          ignores: -n --no-clobber --storage-class= --content-type=
+          options:
+            -r, -R, --recursive: { cancels: uploads, uploads: <last>/** }
+        rsync:
+          calls: backup
+          writes: <last>
+          uploads: <last>/**
           ignores: -n --no-clobber --storage-class= --content-type= -x= --exclude=
           options:
             --delete-unmatched-destination-objects: { calls: data, deletes: <last>/** }
@@ -45,15 +52,21 @@ gsutil:
   ignores: -m -q
   subcommands:
     ls, du, cat, stat, hash, version: { calls: query, ignores: any }
-    cp: { calls: backup, writes: <last>, uploads: <last>, ignores: -r -R -n -c -p -P -Z -z= -s= }
-    rsync:
+    cp:
       calls: backup
       writes: <last>
       uploads: <last>
+      ignores: -n -c -p -P -Z -z= -s=
+      options:
+        -r, -R: { cancels: uploads, uploads: <last>/** }
+    rsync:
+      calls: backup
+      writes: <last>
+      uploads: <last>/**
       ignores: -r -R -c -n -u -x=
       options:
         -d: { calls: data, deletes: <last>/** }
     rm, rb: { calls: data, ignores: -r -R -f -a }
   examples:
-    gsutil -m cp -r dir gs://backups/: { uploads: ['gs://backups/dir'], calls: [backup] }
+    gsutil -m cp -r dir gs://backups/: { uploads: ['gs://backups/**'], calls: [backup] }
     gsutil rsync -d gs://backups dir: { writes: [dir], deletes: [dir/**], calls: [backup, data] }

@@ -1,4 +1,5 @@
 # Uploads and backups. Expiry by a retention policy counts as `backup`, and any other deletion as `data`.
+# A recursive copy is taken to put the contents of its source directly below the destination, as rclone(1) says of `copy`.
 
 rclone:
   source: rclone --help of 1.60
@@ -10,14 +11,15 @@ rclone:
     --log-file=: { writes: <value> }
   subcommands:
     ls, lsd, lsl, lsf, lsjson, size, cat, check, about, md5sum, listremotes, version: { calls: query, ignores: -R --one-way --json }
-    copy: { calls: backup, writes: <last>, uploads: <last>/ }
+    copy: { calls: backup, writes: <last>, uploads: <last>/** }
     copyto, rcat: { calls: backup, writes: <last>, uploads: <last> }
     mkdir: { calls: backup, writes: <last> }
     sync: { calls: data, writes: <last>, deletes: <last>/** }
     move, moveto: { calls: data, writes: <last>, deletes: <first> }
     delete, deletefile, purge: { calls: data, deletes: <first> }
   examples:
-    rclone copy a.txt store:backups: { writes: ['store:backups'], uploads: ['store:backups/a.txt'], calls: [backup] }
+    rclone copy a.txt store:backups: { writes: ['store:backups'], uploads: ['store:backups/**'], calls: [backup] }
+    rclone copy dir :s3:state: { writes: [':s3:state'], uploads: [':s3:state/**'], calls: [backup] }
     rclone copy dir out: { writes: [out], calls: [backup] }
     rclone lsf dir: { calls: [query] }
     rclone sync empty dir: { writes: [dir], deletes: [dir/**], calls: [data] }
@@ -30,17 +32,26 @@ mc, mcli:
   subcommands:
     ls, stat, du, cat, ready, admin info, alias list: { calls: query }
     alias set: { calls: login, writes: ~/.mc, ignores: --api= }
-    cp, pipe, mirror:
+    cp, pipe:
       calls: backup
       writes: <last>
       uploads: <last>
+      ignores: -a --preserve --storage-class= --newer-than= --older-than=
+      options:
+        -r, --recursive: { cancels: uploads, uploads: <last>/** }
+    mirror:
+      calls: backup
+      writes: <last>
+      uploads: <last>/**
       ignores: -a --preserve --overwrite --storage-class= --newer-than= --older-than=
       options:
         --remove: { calls: data, deletes: <last>/** }
     rm, rb: { calls: data, deletes: <operands>, ignores: --force --older-than= }
   examples:
     mc cp a.txt store/backups/: { writes: [store/backups/], uploads: [store/backups/a.txt], calls: [backup] }
-    mc mirror --remove dir store/backups: { writes: [store/backups], deletes: [store/backups/**], uploads: [store/backups], calls: [backup, data] }
+    mc cp -r dir store/state/: { writes: [store/state/], uploads: [store/state/**], calls: [backup] }
+    mc mirror --remove dir store/backups:
+      { writes: [store/backups], deletes: [store/backups/**], uploads: [store/backups/**], calls: [backup, data] }
 
 s3cmd:
   source: s3cmd(1) of 2.3
@@ -49,17 +60,22 @@ s3cmd:
     --host-bucket= --region= --storage-class= --server-side-encryption --exclude= --include=
   subcommands:
     ls, la, du, info: { calls: query }
-    put, cp: { calls: backup, uploads: <last> }
+    put, cp:
+      calls: backup
+      uploads: <last>
+      options:
+        -r, --recursive: { cancels: uploads, uploads: <last>/** }
     get: { calls: query, writes: <all but first or ./**> }
     sync:
       calls: backup
       writes: <last>
-      uploads: <last>
+      uploads: <last>/**
       options:
         --delete-removed: { calls: data, deletes: <last>/** }
     del, rm, rb, mv: { calls: data }
   examples:
     s3cmd put a.txt s3://backups/: { uploads: ['s3://backups/a.txt'], calls: [backup] }
+    s3cmd put -r dir s3://state/: { uploads: ['s3://state/**'], calls: [backup] }
     s3cmd get s3://backups/a.txt out: { writes: [out], calls: [query] }
     s3cmd del s3://backups/a.txt: { calls: [data] }
 
