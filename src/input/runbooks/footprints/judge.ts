@@ -2,7 +2,7 @@
 import { type Footprint, HOST_PARTS, type PartChange, type Request, REQUESTS, type WorkRisk } from '../../../model/footprint.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { showUnknown } from '../../../source/shell.js';
-import { isFreePath, isStoredCopy, mayBeConfiguration, type Machine } from './free-paths.js';
+import { type Access, accessOfWriting, isFreePath, isSharedFolder, isStoredCopy, mayBeConfiguration, type Machine } from './free-paths.js';
 import { dataDirectories, effectOfLoss } from './needs.js';
 import { DISK, isNodePath, isStartupFile } from './node-paths.js';
 import { riskOfPart } from './parts.js';
@@ -21,8 +21,6 @@ export const ON_SOME_NODE: Surroundings = { hosts: [] };
 
 const ALLOWED_REQUESTS: ReadonlySet<Request> = new Set(['query', 'login', 'notice', 'backup']);
 
-const OVERWRITES = { kind: 'remote', action: 'may overwrite' } as const;
-
 const DEPENDENT_FAILS = 'a failure of what uses these files';
 
 function ownerOfData(pattern: string, inventory: Inventory | undefined, overlaps = mayOverlap): string | undefined {
@@ -40,10 +38,17 @@ function locate(written: string, own: Machine): { machine: Machine; pattern: str
   return { machine, pattern, shown };
 }
 
-function riskOfPath(written: string, access: 'write' | 'delete', own: Machine, surroundings: Surroundings): WorkRisk | undefined {
+/** `listedAs` is the access under which the allow list is asked. */
+function riskOfPath(
+  written: string,
+  access: 'write' | 'delete',
+  listedAs: Access,
+  own: Machine,
+  surroundings: Surroundings,
+): WorkRisk | undefined {
   const { machine, pattern, shown: path } = locate(written, own);
   const action = `${access}s`;
-  const isFree = isFreePath(pattern, access, machine);
+  const isFree = isFreePath(pattern, listedAs, machine);
   if (machine === 'container') return isFree ? undefined : { kind: 'remote', action, path: `${path} in a pod` };
   if (isStartupFile(pattern, access)) return { kind: 'routine', action, path, threat: 'node' };
   if (isNodePath(pattern))
@@ -59,18 +64,19 @@ function riskOfPath(written: string, access: 'write' | 'delete', own: Machine, s
 const OF_ATTRIBUTES = { action: 'changes the attributes of', damage: 'a program that is denied access' };
 
 function riskOfWrite(written: string, footprint: Footprint, own: Machine, surroundings: Surroundings): WorkRisk | undefined {
-  if (footprint.keepsAccess) {
-    const { pattern, shown } = locate(written, own);
+  const { pattern, shown } = locate(written, own);
+  // A whole tree may have keys that must stay private, and mode 755 closes a shared folder to its other users.
+  if (footprint.keepsAccess && !pattern.includes('**') && !isSharedFolder(pattern)) {
     const owner = own === 'container' ? undefined : ownerOfData(pattern, surroundings.inventory, mayLieIn);
     return owner === undefined ? undefined : { kind: 'unlisted', path: `${shown} (data of ${owner})`, ...OF_ATTRIBUTES };
   }
-  const risk = riskOfPath(written, 'write', own, surroundings);
-  if (!risk && !footprint.keepsContent) {
-    const { pattern, shown } = locate(written, own);
-    if (mayBeConfiguration(pattern)) return { kind: 'unlisted', action: 'writes', path: shown, damage: DEPENDENT_FAILS };
+  if (footprint.keepsContent) {
+    const risk = riskOfPath(written, 'write', 'attributes', own, surroundings);
+    return risk && { kind: risk.kind === 'remote' ? 'remote' : 'unlisted', path: risk.path!, ...OF_ATTRIBUTES };
   }
-  if (!risk || !footprint.keepsContent) return risk;
-  return { kind: risk.kind === 'remote' ? 'remote' : 'unlisted', path: risk.path!, ...OF_ATTRIBUTES };
+  const risk = riskOfPath(written, 'write', accessOfWriting(written), own, surroundings);
+  if (risk || !mayBeConfiguration(pattern)) return risk;
+  return { kind: 'unlisted', action: 'writes', path: shown, damage: DEPENDENT_FAILS };
 }
 
 function riskOfChange(change: PartChange, machine: Machine, { inventory, hosts = [] }: Surroundings): WorkRisk | undefined {
@@ -84,6 +90,11 @@ function riskOfChange(change: PartChange, machine: Machine, { inventory, hosts =
   return { ...risk, action: HOST_PARTS[part], name: showUnknown(name), ...harm };
 }
 
+function riskOfUpload(object: string): WorkRisk | undefined {
+  if (isStoredCopy(object)) return undefined;
+  return { kind: 'remote', action: 'may overwrite', path: showUnknown(object).replace(/^(.*)\/\*\*$/, 'objects below $1') };
+}
+
 /** Everything in a footprint that is not on an allow list. A call without risks changes nothing that the cluster or the plan relies on. */
 export function judgeFootprint(footprint: Footprint, surroundings: Surroundings): WorkRisk[] {
   const { writes = [], deletes = [], uploads = [], changes = [], calls = [], isUnknown, isInContainer } = footprint;
@@ -91,9 +102,9 @@ export function judgeFootprint(footprint: Footprint, surroundings: Surroundings)
   const machine = isInContainer ? 'container' : host;
   const requests = calls.filter((request) => !ALLOWED_REQUESTS.has(request));
   return [
-    ...deletes.flatMap((path) => riskOfPath(path, 'delete', machine, surroundings) ?? []),
+    ...deletes.flatMap((path) => riskOfPath(path, 'delete', 'delete', machine, surroundings) ?? []),
     ...writes.flatMap((path) => riskOfWrite(path, footprint, machine, surroundings) ?? []),
-    ...uploads.filter((name) => !isStoredCopy(name)).map((name): WorkRisk => ({ ...OVERWRITES, path: showUnknown(name) })),
+    ...uploads.flatMap((object) => riskOfUpload(object) ?? []),
     ...changes.flatMap((change) => riskOfChange(change, machine, surroundings) ?? []),
     ...requests.map((request): WorkRisk => ({ kind: 'remote', action: REQUESTS[request] })),
     ...(isUnknown ? [{ kind: 'unknown' } as const] : []),
