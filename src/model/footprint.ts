@@ -48,6 +48,7 @@ export const REQUESTS = {
   cluster: 'changes objects of the cluster',
   infrastructure: 'changes machines or cloud resources',
   data: 'changes data in a service',
+  lock: 'locks the tables of a database',
   unknown: 'may act beyond its host',
 } as const;
 export type Request = keyof typeof REQUESTS;

@@ -77,6 +77,8 @@ const nodePackage = lazyRegex`^(?:kubelet|kubernetes(?:-cni|-node)?|kube(?:rnete
 /** Undefined if the change is on the allow list. */
 export function riskOfPart({ part, name = '', value = '' }: PartChange): WorkRisk | undefined {
   if (part === 'sysctl') return riskOfSysctl(name, value);
+  // An upgrade installs a package that it names, as `-Su NAME` does in pacman(8).
+  if (part === 'package versions' && name !== '') return RISKS['new packages'];
   if (part === 'new modules' && isClusterModule(name.replaceAll('-', '_'))) return undefined;
   if ((part === 'modules' || part === 'blocked modules') && UNUSED_MODULE.test(name)) return undefined;
   if (part === 'modules' && NETWORK_MODULE.test(name)) return CUTS_NETWORK;

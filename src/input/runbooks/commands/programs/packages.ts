@@ -92,6 +92,10 @@ const remove: Subcommand = {
     }),
 };
 
+/** Only the host knows which packages were installed as dependencies. Pods and volumes may use them all the same. */
+const REMOVES_UNUSED: Reading = { ...touching(changing('removed packages')), looksDisruptive: false };
+const removeUnused: Subcommand = { ...remove, read: (args) => (args.operands.length > 0 ? remove.read(args) : REMOVES_UNUSED) };
+
 const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string, metadataVerbs: string): Program =>
   defineProgram({
     modelled: `${dryRun}|dry-run`,
@@ -105,20 +109,23 @@ const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string
       ...aliases('remove, purge, erase, rm, del', remove),
       ...aliases(upgradeVerbs, upgrade),
       ...aliases(metadataVerbs, always(INERT)),
-      ...aliases('autoremove, autopurge', { ...remove, read: (args) => (args.operands.length > 0 ? remove.read(args) : SLOW_INERT) }),
+      ...aliases('autoremove, autopurge', removeUnused),
     },
   });
 
 const readApt: Program = packageManager(
   's|simulate|d|download-only',
-  'yes assume-yes o|option= t|target-release= f|fix-broken allow-change-held-packages allow-downgrades allow-unauthenticated only-upgrade reinstall no-install-recommends force-yes allow-releaseinfo-change auto-remove autoremove with-new-pkgs m|fix-missing',
+  'yes assume-yes o|option= t|target-release= f|fix-broken allow-change-held-packages allow-downgrades allow-unauthenticated only-upgrade reinstall no-install-recommends force-yes allow-releaseinfo-change with-new-pkgs m|fix-missing',
   'upgrade, full-upgrade, dist-upgrade, safe-upgrade',
   'update, hold, unhold, clean, autoclean',
 );
 
-/** The settings of apt.conf(5) that run no command. Hooks such as `DPkg::Pre-Invoke` do. */
+/**
+ * The settings of apt-get(8) and apt.conf(5) that neither run a command, as `DPkg::Pre-Invoke` does, nor remove packages.
+ * `--force-confnew` of dpkg(1) replaces the configuration files of a host.
+ */
 const PLAIN_SETTING =
-  /^(?:DPkg::(?:Options::=--force-conf\w+$|Lock::|Use-Pty)|APT::(?:Get::|Install-)|Acquire::(?:Retries|ForceIPv|\w+::Timeout))/i;
+  /^(?:DPkg::(?:Options::=--force-conf(?:old|def)$|Lock::|Use-Pty)|APT::(?:Get::(?:Assume-Yes|Show-|Allow-?(?:downgrades|change-held|Unauth)|Fix-Missing|Upgrade-Allow-New)|Install-)|Acquire::(?:Retries|ForceIPv|\w+::Timeout))/i;
 
 /** apt installs the packages that `upgrade` names, whether or not the host has them (apt(8)). */
 export const apt: Program = (words, command) => {

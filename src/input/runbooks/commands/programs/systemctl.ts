@@ -125,8 +125,11 @@ const power = (action: 'reboot' | 'shutdown'): Subcommand => ({
   read: ({ all }) => hostStep({ action, ...(all('force').length > 1 && { mode: 'abrupt' }) }),
 });
 
+/** systemctl(1) supports `--dry-run` only with a few verbs. With any other, the call may take effect. */
+const withDryRun = (subcommand: Subcommand): Subcommand => ({ ...subcommand, modelled: `${subcommand.modelled} dry-run` });
+
 const read = defineProgram({
-  modelled: 'dry-run h|help',
+  modelled: 'h|help',
   irrelevant: 'q|quiet no-pager no-ask-password no-block no-legend no-warn system l|full',
   readOnly: `status, show, cat, is-active, is-enabled, is-failed, is-system-running, list-units, list-unit-files, list-timers, list-jobs,
     list-dependencies, list-sockets`,
@@ -148,13 +151,13 @@ const read = defineProgram({
     mask: disable(true),
     unmask: { read: ({ operands }) => toggling(INERT, bootToggles(operands, true)) },
     'daemon-reload': { read: () => INERT },
-    reboot: power('reboot'),
+    reboot: withDryRun(power('reboot')),
     'soft-reboot': power('reboot'),
-    kexec: power('reboot'),
+    kexec: withDryRun(power('reboot')),
     'isolate reboot': power('reboot'),
     'isolate reboot.target': power('reboot'),
-    poweroff: power('shutdown'),
-    halt: power('shutdown'),
+    poweroff: withDryRun(power('shutdown')),
+    halt: withDryRun(power('shutdown')),
   },
 });
 

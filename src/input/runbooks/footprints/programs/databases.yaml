@@ -69,18 +69,24 @@ mysql, mariadb:
     mysql -h 127.0.0.1 shop: { calls: [data] }
 
 # The password of -p is attached. A bare -p asks for it, and is read as if the next word were the password.
+# --opt is the default, and includes --lock-tables.
 mysqldump, mariadb-dump:
   source: mysqldump(1) of MariaDB 10.11, and client/mysqldump.cc of MySQL
   slow: true
-  calls: query
+  calls: lock
   ignores: -h= --host= -P= --port= -u= --user= -p= --password -S= --socket= --defaults-file= --defaults-extra-file= -A --all-databases
-    -B --databases --single-transaction -q --quick -R --routines -E --events --triggers -d --no-data --no-tablespaces --hex-blob --opt
-    --skip-lock-tables --add-drop-table --add-drop-database --ignore-table= --default-character-set= --max-allowed-packet= -C --compress
+    -B --databases -q --quick -R --routines -E --events --triggers -d --no-data --no-tablespaces --hex-blob
+    --add-drop-table --add-drop-database --ignore-table= --default-character-set= --max-allowed-packet= -C --compress
     --set-gtid-purged --column-statistics -v
   options:
     -r, --result-file=: { writes: <value> }
+    --single-transaction: { cancels: calls, calls: query }
+    --skip-lock-tables: { cancels: calls, calls: query }
   examples:
     mysqldump -h 127.0.0.1 --single-transaction -r out shop: { writes: [out], calls: [query] }
+    mysqldump -h 127.0.0.1 shop: { calls: [lock] }
+    mysqldump --single-transaction=0 shop: { calls: [lock, query] }
+    mysqldump --skip-lock-tables --opt shop: unknown
     mysqldump --delete-master-logs shop: unknown
     mysqldump -p --result-file=out shop: unknown
     mysqldump -p -r out shop: unknown
