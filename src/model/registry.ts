@@ -9,6 +9,8 @@ export interface ProgramSyntax {
   readonly kubectlSubcommands?: readonly string[];
   /** A pattern for the part of a command line that precedes a credential. source/secrets/programs.ts has its building blocks. */
   readonly credentialPrefix?: string;
+  /** A pattern for a command whose operands of the form `KEY=VALUE` are all credentials. */
+  readonly storesCredentials?: string;
   /** Matches a command that reads a credential from its standard input. */
   readonly credentialPrompt?: RegExp;
   /** The start of the lines that the program prints before its configuration. */

@@ -6,6 +6,7 @@ import { type Dialect, namedValues, sentenceValues } from './pairs.js';
 import { patchValues } from './patches.js';
 import { optionValues, promptAnswers } from './programs.js';
 import { randomWords, shapedValues } from './shapes.js';
+import { storedValues } from './stores.js';
 import { isInert, referencesIn } from './values.js';
 
 export interface Found {
@@ -24,7 +25,7 @@ export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]):
   const isText = dialects.some(({ syntax }) => syntax === 'text');
   const named = dialects.map((dialect) => namedValues(text, dialect));
   const finders = [...named, sentenceValues(text), optionValues(text), promptAnswers(text), shapedValues(text)];
-  finders.push(patchValues(text), corefileValues(text));
+  finders.push(patchValues(text), corefileValues(text), storedValues(text));
   if (isText && text.includes('\n')) finders.push(columnValues(text));
   if (isText) finders.push(randomWords(text));
   for (const finder of finders)

@@ -20,8 +20,9 @@ const oneOf = (words: string): RegExp => new RegExp(`^(?:${words.replaceAll(/\s+
 const ABBREVIATION = oneOf(
   '(?:ssh|db|pg|root|admin|user|bmc|ipmi|ilo|sudo|bind|require|store|key)?(?:pass|pw|pwd|pswd) passcode creds? psk pat jwt bearer community',
 );
-const LAST_WORD = oneOf('(?:master)?auth authorization cookie otp pin phrase (?:auth|master|license|routing)key');
-const KIND_OF_KEY = oneOf(`account admin app application auth certificate client encrypt(?:ion)? gossip hmac integration join licen[cs]e
+const LAST_WORD = oneOf('(?:master)?auth authorization cookie otp pin phrase (?:activation|auth|master|license|routing)keys? regcode');
+const KIND_OF_KEY =
+  oneOf(`account activation admin app application auth certificate client encrypt(?:ion)? gossip hmac integration join licen[cs]e
   master preshared recovery root routing service shared signing subscription unseal`);
 /** `TOKEN_FILE` and `--password-stdin` describe a credential, and `--ask-pass` and `rotate_token` are switches. */
 const DESCRIBES = oneOf(`files? path dir names? refs? ttl ur[il] endpoint length len type stdin users? username count enabled required

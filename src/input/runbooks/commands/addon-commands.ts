@@ -9,6 +9,8 @@ export interface AddonCommands extends Partial<KubectlPart> {
   readonly programs?: Readonly<Record<string, Program>>;
   /** The Ansible modules that only query the add-on. */
   readonly queryModules?: readonly string[];
+  /** The Ansible modules whose argument `data` has only credentials. */
+  readonly secretDataModules?: readonly string[];
   readonly delete?: (objects: Objects) => Reading | undefined;
 }
 

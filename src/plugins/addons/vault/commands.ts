@@ -3,6 +3,7 @@ import type { AddonCommands } from '../../../input/runbooks/commands/addon-comma
 
 export const commands: AddonCommands = {
   queryModules: ['vault_read', 'vault_kv1_get', 'vault_kv2_get'],
+  secretDataModules: ['vault_write', 'vault_kv2_write'],
   programs: {
     'vault bao': defineProgram({
       readOnly: 'status, operator raft list-peers',

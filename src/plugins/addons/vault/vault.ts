@@ -20,6 +20,9 @@ const CONFIG_KEY = 'extraconfig-from-values.hcl';
 const CONFIG_PATH = `data[${CONFIG_KEY}]`;
 const CONTAINERS = 'spec.template.spec.containers';
 
+/** These take `KEY=VALUE`, or read the data from their input with `-` (https://developer.hashicorp.com/vault/docs/commands/kv/put). */
+const WRITES_DATA = `(?:vault|bao)${GAP}(?:kv${GAP}(?:put|patch)|write|patch)`;
+
 const isVaultServer = (statefulSet: Json): boolean =>
   valuesAt(statefulSet, `${CONTAINERS}.image`).some((image) =>
     /(?:^|\/)(?:vault(?:-enterprise)?|openbao[\w-]*)(?:[:@]|$)/.test(String(image)),
@@ -59,7 +62,8 @@ export const vault: Addon = {
   requests: [CONFIG, SERVER],
   clients: ['vault', 'bao'],
   credentialPrefix: `(?:vault|bao)${GAP}(?:login|(?:operator${GAP})?unseal)${GAP}(?!-)`,
-  credentialPrompt: /\bvault login -/,
+  storesCredentials: WRITES_DATA,
+  credentialPrompt: new RegExp(String.raw`\bvault login -|\b${WRITES_DATA}\b[^\n;|&]{0,400}[ =]-(?![\w-])`),
   containerSettings: (container, image) => (/^(?:vault|openbao)/.test(image) ? sealSettings(container) : undefined),
   seal: { unsealedBy: unsealedByOf, statusCommand: 'kubectl exec <pod> -- vault status' },
   configMap: {

@@ -1,4 +1,5 @@
 import type { Platform, PoolTraits } from '../../../kubernetes/platforms/platform.js';
+import { GAP, option } from '../../../source/secrets/programs.js';
 import { refusalOf, SETTINGS, SPOT } from './settings.js';
 
 /**
@@ -26,6 +27,7 @@ export const AGENT_POOLS = {
 export const aks: Platform = {
   name: 'aks',
   title: 'AKS',
+  credentialPrefix: option(`keyvault${GAP}secret${GAP}set`, '-value'),
   isManaged: true,
   // AKS reserves the prefix of these labels.
   signs: { labels: ['kubernetes.azure.com/cluster', AGENT_POOLS.poolLabel] },

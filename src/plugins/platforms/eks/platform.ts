@@ -1,5 +1,6 @@
 import { stringOf } from '../../../model/values.js';
 import type { Platform, PoolTraits } from '../../../kubernetes/platforms/platform.js';
+import { GAP, option } from '../../../source/secrets/programs.js';
 import { EKSCTL_CONFIG, eksctlOptions } from './configuration.js';
 import { SETTINGS } from './settings.js';
 
@@ -32,6 +33,7 @@ const findAddon: Platform['findAddon'] = (labels, name) => {
 export const eks: Platform = {
   name: 'eks',
   title: 'EKS',
+  credentialPrefix: option(String.raw`ssm${GAP}put-parameter(?=(?:\\\n|[^\n]){0,800}?SecureString)`, '-value'),
   isManaged: true,
   signs: { version: '-eks-', labels: [NODE_GROUPS.poolLabel, 'eks.amazonaws.com/compute-type'] },
   pools: {

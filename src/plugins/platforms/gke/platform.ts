@@ -28,6 +28,7 @@ export const NODE_POOLS = {
 export const gke: Platform = {
   name: 'gke',
   title: 'GKE',
+  credentialPrompt: /\bgcloud secrets [^\n]{0,400}--data-file[= ]-/,
   isManaged: true,
   signs: { version: '-gke.', labels: [NODE_POOLS.poolLabel] },
   pools: { gke: NODE_POOLS },
