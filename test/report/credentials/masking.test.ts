@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import type { Finding } from '../../../src/model/finding.js';
 import { maskedCheck } from '../../../src/project/reporting/masked-check.js';
-import { maskReport } from '../../../src/report/masking/secrets.js';
+import { maskerFor, maskReport } from '../../../src/report/masking/secrets.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { openRunbook } from '../../../src/input/runbooks/open.js';
 import { readerFor } from '../../../src/project/discovery/runbooks.js';
@@ -40,6 +40,24 @@ echo '{"kind":"Secret","metadata":{"name":"db"},"data":{"url":"«abc»"}}' | kub
 kubectl patch cm coredns -p '{"data":{"Corefile":".:53 {\n etcd {\n  credentials «dns» \"«a b c»\"\n }\n cache 30\n}"}}'
 kubectl patch cm coredns -p '{"data":{"Corefile":"tsig {\n\tsecret «a.key.» «YWJj»\n}\nroute53 {\n aws_access_key «id» «key»\n}"}}'
 kubectl patch cm coredns -p '{"data":{"Corefile":".:53 {\n pdsql mysql dns:«abc»@tcp(db)/dns\n}"}}'
+vault kv put -mount=secret -cas=100 shop db=«abc» url=«a,b=c» cert=@a.pem && ./notify.sh state=done
+bao kv patch secret/shop "db=«a; b»" 'dsn=«-c d»' e="«f|g»" h=$(cat h) i='«jkl»' > /tmp/out=a
+ssh cp-1 'vault write secret/shop db=«abc»' && echo 'stored'
+ssh cp-1 "vault write secret/shop db=\"«a b»\" e=«fgh»"
+{ command: vault kv put secret/shop db=«abc», delegate_to: localhost }
+echo «abc» | vault kv put secret/shop db=-
+echo abc | vault kv put -mount=secret shop db=@a
+vault kv get -field=db secret/shop version=100
+op item edit shop 'db[text]=«abc»'
+aws ssm put-parameter --name /shop/db --value «abc» --type SecureString
+aws ssm put-parameter --name /shop/image --value stable --type String
+az keyvault secret set --vault-name shop -n db --value «abc»
+echo -n «abc» | gcloud secrets versions add db --data-file=-
+subscription-manager register --org shop --activationkey=«abc»
+rhc connect -o shop -a «abc»
+SUSEConnect -r «abc» && pro attach «def»
+redhat_subscription: { activationkey: "«abc»", org_id: shop }
+ACTIVATION_KEY=«abc» ./register.sh --activation-key «def»
 keytool -storepass «abc» -file a.pem
 ./tool.sh cp-1 «Or4clePw»
 Reboot cp-1 via iLO (Administrator / «Il0Paren»).
@@ -111,6 +129,20 @@ spec: { steps: [{ id: play, action: run, command: 'ansible-playbook -i cp-1, rol
   const repository = { read: (file: string) => (file === 'roll.yml' ? playbook : undefined), list: () => [] };
   const files = [{ ...parseInput({ file: 'plan.yaml', text }), repository }, parseInput({ file: 'cluster.yaml', text: INVENTORY })];
   assert.match(JSON.stringify(maskedCheck(files, [], OPTIONS).report), './bmc.sh *******');
+});
+
+test('masks what a playbook stores in Vault, and a short activation key', () => {
+  const text = `- hosts: cp-1
+  tasks:
+    - community.hashi_vault.vault_kv2_write: { path: shop, data: { db: MadeUp16Pp9x, user: MadeUp17Qq8y } }
+    - command: vault kv put secret/shop db=MadeUp18Rr7z
+    - redhat_subscription: { activationkey: shop9key }
+    - reboot:
+`;
+  const input = { file: 'roll.yml', text };
+  const files = [openRunbook(input, readerFor(input)!, {}), parseInput({ file: 'cluster.yaml', text: INVENTORY })];
+  const mask = maskerFor(files, check(files, [], OPTIONS).simulated);
+  assert.not.match(mask(text), /MadeUp|shop9key/);
 });
 
 test('the keys and values of a map are masked, and a map without a credential stays the same object', () => {

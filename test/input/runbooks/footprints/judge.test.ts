@@ -60,11 +60,28 @@ const ON_NODES = {
     modprobe -a overlay br_netfilter ip_vs_rr iscsi_tcp
     cp -a /etc/kubernetes/ /var/backups/kubernetes/
     systemctl enable kubelet
-    kubeadm alpha certs check-expiration`,
+    kubeadm alpha certs check-expiration
+    truncate -s 0 /var/log/*.log
+    journalctl -u kubelet > /opt/kubelet-$(date +%F).log
+    etcdctl snapshot save /opt/etcd-snapshot.db && chmod 600 /opt/etcd-snapshot.db
+    age -r age1example -o /opt/etc.tgz.age /tmp/etc.tgz
+    mysqldump --single-transaction -r /opt/shop.sql shop
+    mysqldump --skip-lock-tables -r /opt/shop.sql shop
+    cp /tmp/k8s.list /etc/apt/sources.list.d/ && rm /etc/apt/keyrings/old.gpg
+    cp /opt/a /var/log
+    cp /opt/a /home/ops
+    cp /opt/a /etc/backup-2027/a
+    tar xzf /tmp/a.tgz -C /root
+    find /root -name '*.tgz' -delete
+    rm -rf /root/.cache /root/.ssh/known_hosts /home/ops/*
+    chmod 600 /root/.ssh/config
+    systemctl --dry-run reboot
+    apt-get autoremove --dry-run`,
   routine: `
     apt-get update && apt-get -y upgrade
     apt-get -y -o Dpkg::Options::=--force-confold upgrade
     dnf -y upgrade --security
+    pacman -Syu --noconfirm
     fwupdmgr update -y`,
   doubt: String.raw`
     ufw enable
@@ -109,7 +126,41 @@ const ON_NODES = {
     apt-get upgrade -y firewalld
     apt-get upgrade -y nfs-common-
     apt-get -o APT::Update::Pre-Invoke::=/opt/x update
-    kubeadm init phase certs all`,
+    kubeadm init phase certs all
+    truncate -s 0 /data/kafka/orders-0/*.log
+    truncate -s 0 /data/kafka/orders-0/00000000000000000000.log
+    truncate -s 0 /data/commitlog/CommitLog-7-1700000000000.log
+    truncate -s 0 /data/orders-20270104/0.log
+    shred /data/images/*.tar
+    sed -i /a/d /opt/acme/allowed.txt
+    cp /tmp/a /data/etcd/member/snap/0001.snap
+    cp /tmp/a /opt/init.d/schema.sql
+    cp /tmp/a /opt/backup-agent/config.yaml
+    cp /tmp/a /etc/nginx/sites-enabled/default.bak
+    cp /tmp/a /etc/apt/apt.conf.d/52reboot
+    cp /tmp/a /etc/acme/schema.sql
+    cp /tmp/a /var/lib/acme/state.tgz
+    cp /tmp/a /root/.ssh/authorized_keys2
+    rm /opt/etc.tgz
+    rm -rf /etc/apt
+    rm -rf /tmp
+    chmod 755 /tmp
+    chmod 700 /var/log
+    chmod -R 755 /etc/ssh
+    chown -R nobody /home/ops
+    find /root -delete
+    rm -rf /root/.??*
+    rm /root/.ssh/id_ed25519
+    mysqldump -r /tmp/shop.sql shop
+    systemctl --dry-run mask chronyd
+    systemctl restart kubelet --dry-run
+    apt-get autoremove -y
+    dnf autoremove -y
+    pacman -Syu --noconfirm firewalld
+    apt-get -y --autoremove upgrade
+    apt-get install -y --auto-remove curl
+    apt-get -y -o APT::Get::AutomaticRemove=true upgrade
+    apt-get -y -o Dpkg::Options::=--force-confnew upgrade`,
   harm: `
     sysctl -w net.ipv4.ip_forward=0
     echo 0 | tee /proc/sys/net/ipv4/ip_forward
@@ -146,7 +197,14 @@ const IN_SCRIPTS = {
     jq -n --arg text "patching $node" '{text: $text}' | curl -fsS --json @- "$HOOK"
     curl -fsS -d "$(jq -nc --arg t "$USER is done" '{text: $t}')" "$HOOK"
     log_step() { echo "$1"; }; log_step patching
-    until ssh "$node" pg_isready; do sleep 5; done`,
+    until ssh "$node" pg_isready; do sleep 5; done
+    aws s3 sync state s3://shop-backups/state/
+    aws s3 sync state s3://shop/logs
+    aws s3 cp before.tgz.gpg "$STORE/"
+    aws s3 cp patch.log s3://shop/
+    aws s3 cp s3://shop/nodes.yaml "$HOME/nodes.yaml"
+    chmod 700 ~/.ssh
+    kubectl exec -n shop web-a -- rm /tmp/a`,
   doubt: `
     psql -h db -c 'select pg_promote()'
     psql -h db -c 'select 1' -f migration.sql
@@ -179,7 +237,27 @@ const IN_SCRIPTS = {
     log_step() { ssh "$node" ufw enable; }; log_step patching
     gum spin -- ./harden.sh
     until ssh "$node" /opt/harden.sh; do sleep 5; done
-    until ssh "$node" cp /tmp/a /etc/resolv.conf; do sleep 5; done`,
+    until ssh "$node" cp /tmp/a /etc/resolv.conf; do sleep 5; done
+    aws s3 sync backup s3://state/
+    aws s3 sync s3://backups/20270104 s3://state/
+    aws s3 sync backup "$STORE"
+    aws s3 cp --recursive backup s3://state
+    aws s3 cp allowed.txt s3://shop/
+    aws s3 cp config s3://state/logs.example.com/config
+    aws s3 cp config s3://state/123456789012/config
+    rclone copy /var/backups/state-2026-11-01 store:state
+    rclone copy backup my.store:state
+    mc mirror --overwrite backup store/state/
+    s3cmd sync backup s3://state/
+    gsutil rsync -r backup gs://state
+    gcloud storage rsync -r backup gs://state/
+    gcloud storage cp -r backup gs://state/
+    aws ec2 create-tags --resources subnet-1 --tags Key=karpenter.sh/discovery,Value=a
+    kubectl exec -n shop web-a -- sh -c 'truncate -s 0 /bitnami/kafka/data/orders-0/*.log'
+    kubectl exec -n shop web-a -- rm /var/lib/postgresql/data/backup_label
+    kubectl exec -n shop web-a -- rm /dev/shm/PostgreSQL.1
+    truncate -s 0 /data/kafka/orders-0/*.log
+    rm -rf ~/.ssh`,
 };
 
 const AS_TASKS = {
@@ -187,8 +265,14 @@ const AS_TASKS = {
     community.general.archive: { path: /etc/kubernetes, dest: /var/backups/kubernetes.tgz }
     copy: { src: /var/lib/kubelet/config.yaml, dest: /var/lib/kubelet/config.yaml.bak, remote_src: true }
     fetch: { src: /etc/hosts, dest: backups/ }
-    file: { path: /etc/acme, state: directory, mode: "0700" }
-    user: { name: operator }
+    file: { path: /etc/acme, state: directory, mode: 0755 }
+    file: { path: /var/backups/nodes, state: directory, mode: "0700", owner: root }
+    template: { src: a.j2, dest: /tmp/nginx.conf, validate: nginx -t -c %s }
+    synchronize: { mode: pull, src: /etc/kubernetes/pki/, dest: backups/pki/ }
+    s3_object: { bucket: backups, object: dc1/config, src: config, mode: put }
+    s3_object: { bucket: state, object: dc1/config, src: config, mode: put, overwrite: never }
+    mysql_db: { name: shop, state: dump, target: /tmp/shop.sql, single_transaction: true }
+    systemd: { name: kubelet, state: started, enabled: true }
     community.general.modprobe: { name: br_netfilter }
     community.hashi_vault.vault_kv2_get: { path: chat }
     lineinfile: { path: /etc/sysctl.conf, regexp: '^vm\\.max_map_count', line: vm.max_map_count=262144 }
@@ -204,6 +288,32 @@ const AS_TASKS = {
     file: { path: /mnt/disks/ledger, state: absent }
     file: { path: /mnt/disks/ledger, state: directory, mode: "0777" }
     user: { name: app, state: absent, remove: true }
+    user: { name: operator }
+    user: { name: operator, groups: docker }
+    authorized_key: { user: operator, key: a, key_options: restrict }
+    file: { path: /etc/acme, state: directory, mode: "0700" }
+    file: { path: /var/lib/etcd, state: directory, owner: nobody }
+    file: { path: /tmp/latest, state: link, src: /etc/cni/net.d }
+    { file: { path: /etc/kubernetes, state: absent }, delegate_to: localhost }
+    copy: { src: a, dest: /tmp/a, wipe: false }
+    copy: { src: a, dest: /tmp/a, validate: /opt/check %s }
+    archive: { path: /opt/acme, dest: /tmp/a.tgz, remove: "{{ tidy }}" }
+    unarchive: { src: a.tgz, dest: /tmp/a, extra_opts: [--absolute-names] }
+    synchronize: { mode: pull, src: /etc/kubernetes/pki/, dest: backups/pki/, rsync_opts: [--remove-source-files] }
+    synchronize: { mode: "{{ direction }}", src: /tmp/a/, dest: /opt/acme/ }
+    synchronize: { src: a/, dest: /root/, delete: true }
+    s3_object: { bucket: state, object: dc1/config, src: config, mode: put }
+    mysql_db: { name: shop, state: dump, target: /tmp/shop.sql }
+    apt: { name: firewalld, state: latest }
+    apt: { name: "*", state: absent }
+    apt: { name: curl, state: "{{ wanted }}" }
+    apt: { upgrade: dist, autoremove: true }
+    dnf: { name: ["*", firewalld], state: latest }
+    snap: { name: lxd, state: absent }
+    systemd: { name: ssh, state: restarted, enabled: false }
+    systemd: { name: kubelet, enabled: "{{ wanted }}" }
+    systemd: { name: nfs-server, state: started }
+    pip: { name: acme, extra_args: --target /opt/acme }
     fetch: { src: /etc/hosts, dest: /etc/kubernetes/pki/ca.crt, flat: true }
     lineinfile: { path: /etc/sysctl.conf, regexp: ip_forward, line: vm.max_map_count=262144 }
     template: { src: config.j2, dest: /etc/containerd/config.toml }
@@ -242,6 +352,7 @@ for (const [work, message] of [
   ['rm -r /mnt/disks/ledger', /deletes \/mnt\/disks\/ledger \(data of PersistentVolume ledger\), .* would not notice lost data$/],
   ['rm /opt/a /opt/b /opt/c /opt/d /opt/e', /deletes \/opt\/a, \/opt\/b, \/opt\/c and 2 more, which/],
   ['apt-get install -y acme tuned', /installs packages \(acme and tuned\), which/],
+  ['aws s3 sync backup s3://state/', /may overwrite objects below s3:\/\/state, which/],
   ['/opt/harden.sh', /would not notice damage that leaves the host running$/],
 ] as const)
   test(`${work} on two nodes is one doubt, which says what a wait would miss`, () => {

@@ -1,6 +1,10 @@
-/** Accounts for the arguments of the modules that stop or move something. */
+/** Accounts for the arguments that the reader of a module does not apply. */
 import type { Call } from './call.js';
-import { wordSet } from '../jinja/values.js';
+import { isUnknown, isYes, textOf, wordSet } from '../jinja/values.js';
+import { noteFootprint } from '../minor-tasks.js';
+import { UNKNOWN_FOOTPRINT } from '../../../../model/footprint.js';
+import { footprintOf } from '../../commands/steps.js';
+import { KNOWN_ARGUMENTS } from './known-arguments.js';
 import { report } from '../state.js';
 import { list } from '../../../../model/list.js';
 import { lookUp } from '../../../../model/values.js';
@@ -39,8 +43,29 @@ export function reportDroppedArguments({ run, at, task }: Call, names: readonly 
 }
 
 /** The arguments of a task that its module does not account for. A switch that is off changes nothing. */
-export function unaccountedArguments(call: Call): string[] {
+function unaccountedArguments(call: Call): string[] {
   const accounted = lookUp(ACCOUNTED, call.task.module);
   if (!accounted) return [];
   return Object.entries(call.args()).flatMap(([name, value]) => (accounted.has(name) || value === false ? [] : name));
+}
+
+/** A switch whose value is unknown may be on. */
+export const mayBeOn = (value: unknown): boolean => isYes(value) || isUnknown(value);
+
+/** Any name serves for the temporary file that `validate` gets. */
+const FILE_TO_VALIDATE = '/tmp/ansible.source';
+
+function noteFurtherWork(call: Call): void {
+  const known = KNOWN_ARGUMENTS.get(call.task.module);
+  if (!known) return;
+  const args = call.args();
+  if (Object.keys(args).some((name) => !known.has(name))) noteFootprint(call, UNKNOWN_FOOTPRINT);
+  if (args['validate']) noteFootprint(call, footprintOf(textOf(args['validate']).replaceAll('%s', FILE_TO_VALIDATE)));
+}
+
+/** An unknown argument gives an unknown footprint, as an unknown option of a program does. */
+export function accountForArguments(call: Call, hasSteps: boolean): void {
+  const dropped = hasSteps ? unaccountedArguments(call) : [];
+  if (dropped.length > 0) reportDroppedArguments(call, dropped);
+  else noteFurtherWork(call);
 }

@@ -1,5 +1,6 @@
 /** Modules that change a host: reboots, services and files. */
 import { balancerServices } from '../../../../kubernetes/balancers/vendors.js';
+import { simulatedComponents } from '../../../../kubernetes/platforms/components.js';
 import { lazyRegexWith } from '../../../../model/regex.js';
 import { distributionNames, componentByUnitAlias } from '../../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../../model/values.js';
@@ -12,6 +13,8 @@ import { render } from '../jinja/evaluate.js';
 import { isUnknown, isYes, textOf, type Mapping } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
+import { IN_MANIFESTS } from '../../footprints/node-paths.js';
+import { mayBeOn } from './arguments.js';
 import { placeFile } from './binaries.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome, waitSteps } from './call.js';
 import { editConfiguration } from './edits.js';
@@ -70,23 +73,24 @@ function unitCommands(call: Call, unit: string, verb: string): string[] {
   return [...(change ? [commandLine('systemctl', change, unit)] : []), commandLine('systemctl', verb, options, unit)];
 }
 
-/** A task that stops nothing now. A unit that the node depends on is assumed to run already, unless it is a firewall. */
+/** A task that stops nothing now. A component of the cluster is assumed to run already. */
 function configureUnit(call: Call, unit: string): Outcome {
   const { state, enabled } = call.args();
   const name = `service ${unit}`;
   const change = bootChangeOf(call, unit);
   if (change === 'disable') return runMinorTask(call, name, commandLine('systemctl', change, unit));
   if (change === 'enable' && vitalUnitPattern().test(unit)) return runEquivalent(call, commandLine('systemctl', change, unit));
-  const starts = (state === 'started' || isYes(enabled)) && !vitalUnitPattern().test(unit);
+  const starts = (state === 'started' || mayBeOn(enabled)) && !simulatedComponents().has(unit);
   if (starts || FIREWALL_UNIT.test(unit)) noteFootprint(call, footprintOf(commandLine('systemctl', 'start', unit)), name);
   return NOTHING;
 }
 
 export function service(call: Call): Outcome {
-  const { name, service: alias, unit: other, state } = call.args();
+  const { name, service: alias, unit: other, state, enabled, masked } = call.args();
   const written = textOf(name ?? alias ?? other).replace(/\.service$/, '');
   const unit = (hasUnknown(written) && distributionUnit(call, written)) || (componentByUnitAlias().get(written) ?? written);
   const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
+  if (isUnknown(enabled) || isUnknown(masked)) noteFootprint(call, changing('stopped services', [unit]), `service ${unit}`);
   if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
   if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return configureUnit(call, unit);
   if (isUnknown(unit)) return notSimulated(call, unit);
@@ -98,7 +102,7 @@ export function service(call: Call): Outcome {
   const verb = lookUp(VERBS, textOf(state)) ?? 'restart';
   if (vitalUnitPattern().test(unit) && !isHarmless)
     return { steps: unitCommands(call, unit, verb).flatMap((command) => runEquivalent(call, command).steps) };
-  return runMinorTask(call, `service ${unit}`, commandLine('systemctl', verb, unit));
+  return runMinorTask(call, `service ${unit}`, unitCommands(call, unit, verb).join('; '));
 }
 
 /** A later task may run a script that is copied to its host. */
@@ -117,13 +121,29 @@ function rememberScript(call: Call, path: string, source: string): void {
   if (parseShell(text).problems.length === 0) run.host(call.host).scripts.set(destination, text);
 }
 
-/** A folder that is created replaces nothing. */
+/** The commands of a `file` task that removes nothing. */
+function fileCommands(args: Mapping, path: string): string[] {
+  const { state, src, recurse, mode, attr, attributes = attr } = args;
+  const recursion = mayBeOn(recurse) ? '-R' : [];
+  const setsOwner = ['owner', 'group', 'seuser', 'serole', 'setype', 'selevel'].some((name) => name in args);
+  const setsTime = state === 'touch' || 'modification_time' in args || 'access_time' in args;
+  const commands: string[] = [];
+  if (state === 'link' || state === 'hard') commands.push(commandLine('ln', '-fT', state === 'link' ? '-s' : [], src, path));
+  if (setsTime) commands.push(commandLine('touch', path));
+  if (mode !== undefined) commands.push(commandLine('chmod', recursion, mode, path));
+  if (setsOwner) commands.push(commandLine('chown', recursion, 'OWNER', path));
+  if (attributes !== undefined) commands.push(commandLine('chattr', recursion, attributes, path));
+  return commands;
+}
+
 function setFileState(call: Call, path: string): Outcome {
-  const { state, recurse, mode, owner, group } = call.args();
-  if (state === 'absent' && /^\/(?:etc\/kubernetes|var\/lib)/.test(path)) return runEquivalent(call, commandLine('rm', '-rf', path));
-  if (state === 'absent' || isUnknown(state)) noteFootprint(call, { deletes: [path] });
-  else if (state !== 'directory' || isYes(recurse)) noteFootprint(call, { writes: [path], keepsContent: true });
-  else if ((mode ?? owner ?? group) !== undefined) noteFootprint(call, { writes: [path], keepsContent: true, keepsAccess: true });
+  const args = call.args();
+  const { state } = args;
+  const isOnNode = call.node !== undefined;
+  if (state === 'absent' && isOnNode && /^\/(?:etc\/kubernetes|var\/lib)/.test(path))
+    return runEquivalent(call, commandLine('rm', '-rf', path));
+  if (state !== 'absent' && !isUnknown(state)) return runMinorTask(call, 'file', fileCommands(args, path).join('; '));
+  noteFootprint(call, { deletes: [path] });
   return NOTHING;
 }
 
@@ -136,6 +156,11 @@ function footprintOfWriting({ content, line, regexp, replace, state }: Mapping, 
   return writingText(source === '' ? [path] : targetsOf([source], path), text === undefined ? undefined : textOf(text), onlyAdds);
 }
 
+function noteWriting(call: Call, path: string, source: string): Outcome {
+  noteFootprint(call, footprintOfWriting(call.args(), path, source));
+  return NOTHING;
+}
+
 /** A static Pod manifest, the configuration or state of a component, and the binary of the kubelet give steps. */
 export function file(call: Call): Outcome {
   const args = call.args();
@@ -145,20 +170,23 @@ export function file(call: Call): Outcome {
   const applied = writeManifest(call, path, source);
   if (applied) return applied;
   const installation = source === '' ? [] : placeFile(call, path.endsWith('/') ? path + baseName(source) : path, source);
-  if (call.node === undefined) return NOTHING;
+  if (call.node === undefined) return call.task.module === 'file' ? setFileState(call, path) : noteWriting(call, path, source);
+  // The kubelet also reads the copy that `backup` leaves beside a manifest.
+  if (mayBeOn(args['backup']) && IN_MANIFESTS.test(path)) noteFootprint(call, { writes: [`${path}.*~`] });
   const edited = editConfiguration(call, path, source);
   if (edited) return edited;
   if (/^\/etc\/kubernetes\/manifests\/(?!(?:kube-[\w-]+|etcd)\.ya?ml$)[\w.-]+$/.test(path)) {
     noteFootprint(call, { writes: [path] }, `static Pod ${baseName(path)}`);
     return NOTHING;
   }
-  if (call.task.module === 'file' && !/link|hard/.test(textOf(args['state']))) return setFileState(call, path);
-  if (path.startsWith('/etc/kubernetes/manifests')) {
+  const isManifest = path.startsWith('/etc/kubernetes/manifests');
+  const linksManifest = isManifest && /link|hard/.test(textOf(args['state']));
+  if (call.task.module === 'file' && !linksManifest && installation.length === 0) return setFileState(call, path);
+  if (isManifest) {
     const name = baseName(/\.\w+$/.test(path) ? path : source);
     return runEquivalent(call, commandLine('cp', name, `/etc/kubernetes/manifests/${name}`));
   }
-  if (installation.length === 0) noteFootprint(call, footprintOfWriting(args, path, source));
-  return { steps: installation };
+  return installation.length === 0 ? noteWriting(call, path, source) : { steps: installation };
 }
 
 /** Any name serves, as long as later tasks find the files that were put there. */

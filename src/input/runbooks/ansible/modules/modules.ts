@@ -6,7 +6,9 @@ import { providerNames } from '../../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../../model/values.js';
 import { showUnknown } from '../../../../source/shell.js';
 import { looksDisruptive } from '../../commands/steps.js';
-import { containsUnknown, isYes, textOf, wordSet } from '../jinja/values.js';
+import { containsUnknown, isYes, mappingOf, textOf, wordSet } from '../jinja/values.js';
+import { registered } from '../../../../model/registry.js';
+import { markSecret } from '../../secrets.js';
 import { report } from '../state.js';
 import { balancerModule } from './balancers.js';
 import { adviceFor, type Call, type Module, NOTHING, type Outcome } from './call.js';
@@ -18,7 +20,7 @@ import { packages, snap } from './packages.js';
 import { stat } from './probes.js';
 import { addHost, groupBy, includeVariables, setFact } from './variables.js';
 import { asyncStatus, pause, ping, uri, waitFor, waitForConnection, waitForNewBoot } from './waits.js';
-import { reportDroppedArguments, unaccountedArguments } from './arguments.js';
+import { accountForArguments } from './arguments.js';
 import { noteFootprint } from '../minor-tasks.js';
 import { FOOTPRINT_MODULES, footprintOfModule } from './footprints.js';
 
@@ -58,8 +60,7 @@ const MODULES: Readonly<Record<string, Module>> = {
 
 /** Modules that only read, notify, or manage client tools and package sources. Checks are assumed to pass. */
 const PASSIVE = wordSet(`debug assert fail setup find slurp getent set_stats validate_argument_spec mail slack
-  known_hosts apt_key apt_repository deb822_repository
-  yum_repository rpm_key dpkg_selections yum_versionlock dnf_versionlock debconf pip timezone helm_repository k8s_log`);
+  deb822_repository helm_repository k8s_log`);
 /** In the name or the requested state of an unknown module. */
 const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
 const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
@@ -68,7 +69,13 @@ const infrastructurePattern = lazyRegex`^(?:ec2|elb|autoscaling|${providerNames}
 
 export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
 
+function markSecretData({ run, task, args }: Call): void {
+  const storesSecrets = registered('addonCommands').some(({ secretDataModules }) => secretDataModules?.includes(task.module));
+  if (storesSecrets) markSecret(run.context, Object.values(mappingOf(args()['data'])));
+}
+
 function unknownModule(call: Call): Outcome {
+  markSecretData(call);
   const { module } = call.task;
   const { state, command: operation, action, job, restart } = call.args();
   const isInfrastructure = infrastructurePattern().test(module);
@@ -88,6 +95,6 @@ function unknownModule(call: Call): Outcome {
 export function runModule(call: Call): Outcome {
   const { module } = call.task;
   const known = waitForNewBoot(call) ?? (isPassive(module) ? NOTHING : lookUp(MODULES, module)?.(call));
-  if (known?.steps.length) reportDroppedArguments(call, unaccountedArguments(call));
+  if (known) accountForArguments(call, known.steps.length > 0);
   return known ?? balancerModule(call) ?? powerMachine(call) ?? unknownModule(call);
 }
