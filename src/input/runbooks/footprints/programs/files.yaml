@@ -38,22 +38,23 @@ rmdir, unlink:
     rmdir empty: { deletes: [empty] }
     unlink a.txt: { deletes: [a.txt] }
 
+# These destroy the content of a file, whatever its name, so they count as deletions too.
 shred:
   source: shred(1) of coreutils 9.1
   slow: true
   writes: <operands>
-  ignores: -f --force -v --verbose -x --exact -z --zero -n= --iterations= -s= --size=
-  options:
-    -u, --remove: { deletes: <operands> }
+  deletes: <operands>
+  ignores: -f --force -v --verbose -x --exact -z --zero -n= --iterations= -s= --size= -u --remove
   examples:
     shred -u a.txt: { writes: [a.txt], deletes: [a.txt] }
 
 truncate:
   source: truncate(1) of coreutils 9.1
   writes: <operands>
+  deletes: <operands>
   ignores: -c --no-create -s= --size= -r= --reference=
   examples:
-    truncate -s 0 a.txt: { writes: [a.txt] }
+    truncate -s 0 a.txt: { writes: [a.txt], deletes: [a.txt] }
 
 fallocate:
   source: fallocate(1) of util-linux 2.38
