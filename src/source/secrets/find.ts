@@ -7,7 +7,7 @@ import { patchValues } from './patches.js';
 import { optionValues, promptAnswers } from './programs.js';
 import { randomWords, shapedValues } from './shapes.js';
 import { storedValues } from './stores.js';
-import { isInert, referencesIn } from './values.js';
+import { isInert, referencesIn, revealsNothing } from './values.js';
 
 export interface Found {
   /** The values alone, without quotes. They may overlap. */
@@ -25,18 +25,20 @@ export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]):
   const isText = dialects.some(({ syntax }) => syntax === 'text');
   const named = dialects.map((dialect) => namedValues(text, dialect));
   const finders = [...named, sentenceValues(text), optionValues(text), promptAnswers(text), shapedValues(text)];
-  finders.push(patchValues(text), corefileValues(text), storedValues(text));
+  const stored = storedValues(text);
+  finders.push(patchValues(text), corefileValues(text), stored);
   if (isText && text.includes('\n')) finders.push(columnValues(text));
   if (isText) finders.push(randomWords(text));
   for (const finder of finders)
     for (const { start, end } of finder) {
       const value = text.slice(start, end);
+      const isHarmless = finder === stored ? revealsNothing : isInert;
       const references = text[start - 1] === "'" && /^\$[a-z]\w*\d/.test(value) ? undefined : referencesIn(value);
       const fallback = /^(\$\{\w+:?[-=])(.*)\}$/.exec(value);
       if (references) variables.push(...references);
-      else if (fallback && !isInert(fallback[2]!) && !referencesIn(fallback[2]!))
+      else if (fallback && !isHarmless(fallback[2]!) && !referencesIn(fallback[2]!))
         spans.push({ start: start + fallback[1]!.length, end: end - 1 });
-      else if (!fallback && !isInert(value) && start < end) spans.push({ start, end });
+      else if (!fallback && !isHarmless(value) && start < end) spans.push({ start, end });
     }
   return { spans, variables };
 }

@@ -57,9 +57,11 @@ const PLACEHOLDER = /^(?:\$$|\$\(|\{[{%]|<[^>]*>$|[*.…]+$|%s$|(?:VALUE|TOKEN|P
 const SETTING = /^(?:true|false|yes|no|on|off|null|none|enabled|disabled|required|optional|~|-|n\/a|\d{1,2})$/i;
 const PATH = /^(?:\.{1,2}|~|\$\{?[A-Z_]+\}?)?\/[a-z\d_./-]*$|\.(?:pem|key|crt|json|ya?ml|txt|html)$/;
 
-/** Whether a value is no credential wherever it stands: a placeholder, a switch or the name of a file. */
-export const isInert = (value: string): boolean =>
-  !/[\p{L}\d]/u.test(value) || PLACEHOLDER.test(value) || SETTING.test(value) || PATH.test(value);
+/** Whether a value is no credential even in a secret store: a placeholder or a switch. */
+export const revealsNothing = (value: string): boolean => !/[\p{L}\d]/u.test(value) || PLACEHOLDER.test(value) || SETTING.test(value);
+
+/** Whether a value is no credential in any other place, where it may also be the name of a file. */
+export const isInert = (value: string): boolean => revealsNothing(value) || PATH.test(value);
 
 /** Versions, addresses, ports, durations and sizes. */
 const QUANTITY = /^(?:v?\d+(?:\.\d+)+(?:[-+:/][\w.+-]*)?|\d{1,5}(?::\d+)?(?:[a-z]{1,3}|[KMGT]i?B?|%)?|(?:\d+[hms])+)$/;

@@ -45,6 +45,7 @@ bao kv patch secret/shop "db=«a; b»" 'dsn=«-c d»' e="«f|g»" h=$(cat h) i='
 ssh cp-1 'vault write secret/shop db=«abc»' && echo 'stored'
 ssh cp-1 "vault write secret/shop db=\"«a b»\" e=«fgh»"
 { command: vault kv put secret/shop db=«abc», delegate_to: localhost }
+vault kv put secret/shop a=«/abc» b=«abc.key» c=true d=$D
 echo «abc» | vault kv put secret/shop db=-
 echo abc | vault kv put -mount=secret shop db=@a
 vault kv get -field=db secret/shop version=100
