@@ -129,9 +129,11 @@ const ON_NODES = {
     kubeadm init phase certs all
     truncate -s 0 /data/kafka/orders-0/*.log
     truncate -s 0 /data/kafka/orders-0/00000000000000000000.log
-    truncate -s 0 /data/commitlog/CommitLog-7-1700000000000.log
-    truncate -s 0 /data/orders-20270104/0.log
-    shred /data/images/*.tar
+    shred /srv/db/dump.sql
+    truncate -s 0 /srv/images/pause.tar
+    cat /dev/null | tee /data/images/*.tar
+    echo > /data/commitlog/CommitLog-7-1700000000000.log
+    echo > /data/orders-20270104/0.log
     sed -i /a/d /opt/acme/allowed.txt
     cp /tmp/a /data/etcd/member/snap/0001.snap
     cp /tmp/a /opt/init.d/schema.sql
@@ -273,6 +275,8 @@ const AS_TASKS = {
     s3_object: { bucket: state, object: dc1/config, src: config, mode: put, overwrite: never }
     mysql_db: { name: shop, state: dump, target: /tmp/shop.sql, single_transaction: true }
     systemd: { name: kubelet, state: started, enabled: true }
+    lineinfile: { path: /etc/fstab, regexp: swap, state: absent }
+    shell: { cmd: uptime, executable: /bin/bash }
     community.general.modprobe: { name: br_netfilter }
     community.hashi_vault.vault_kv2_get: { path: chat }
     lineinfile: { path: /etc/sysctl.conf, regexp: '^vm\\.max_map_count', line: vm.max_map_count=262144 }
@@ -310,6 +314,9 @@ const AS_TASKS = {
     apt: { upgrade: dist, autoremove: true }
     dnf: { name: ["*", firewalld], state: latest }
     snap: { name: lxd, state: absent }
+    lineinfile: { path: /etc/fstab, regexp: 'swap|/data', state: absent }
+    shell: { cmd: uptime, executable: /opt/interpreter }
+    helm_repository: { name: acme, binary_path: /opt/helm }
     systemd: { name: ssh, state: restarted, enabled: false }
     systemd: { name: kubelet, enabled: "{{ wanted }}" }
     systemd: { name: nfs-server, state: started }

@@ -2,7 +2,9 @@
 import { registered } from '../../../../model/registry.js';
 import { findResult } from '../../../../model/collections.js';
 import { hasUnknown, simpleCommands } from '../../../../source/shell.js';
-import { isTool } from '../../commands/programs.js';
+import { UNKNOWN_FOOTPRINT } from '../../../../model/footprint.js';
+import { baseName } from '../../../../source/paths.js';
+import { isTool, traitsOf } from '../../commands/programs.js';
 import { gatesOf, inParallel, onlyWaits } from '../../groups.js';
 import type { RunbookStep } from '../../runbook.js';
 import { joinPath } from '../documents.js';
@@ -120,10 +122,12 @@ function impliedGates(call: Call, text: string, steps: readonly RunbookStep[]): 
 }
 
 export function command(call: Call): Outcome {
-  const { stdin, creates, chdir } = call.args();
+  const { stdin, creates, chdir, executable = 'sh' } = call.args();
   const line = commandTextOf(call);
   traceCommandTask(call, line);
   if (isKnownToExist(call, creates)) return NOTHING;
+  // The text is read as a shell script, which another interpreter would not do.
+  if (!traitsOf(baseName(textOf(executable))).isShell) noteFootprint(call, UNKNOWN_FOOTPRINT);
   const substituted = registered('platformAnsible').reduce(
     (own, { substitute }) => substitute?.(call, own) ?? own,
     inFolder(call, line, chdir),

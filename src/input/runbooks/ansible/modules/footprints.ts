@@ -130,6 +130,7 @@ export const FOOTPRINT_MODULES: Readonly<Record<string, Module>> = {
   apt_key: onFiles(inFileOf('keyring')),
   yum_repository: onFiles(inFileOf('reposdir', '/**')),
   'apt_repository rpm_key dpkg_selections yum_versionlock dnf_versionlock': onFiles(() => changing('package sources')),
+  helm_repository: onFiles(() => changing('client tools')),
   timezone: asCommand(({ name }) => commandLine('timedatectl', 'set-timezone', name)),
   // Its answers configure a package at its next upgrade.
   debconf: touching(() => UNKNOWN_FOOTPRINT),

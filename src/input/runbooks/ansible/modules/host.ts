@@ -147,9 +147,12 @@ function setFileState(call: Call, path: string): Outcome {
   return NOTHING;
 }
 
+/** An alternative or a negative lookahead may match the lines of other file systems. */
+const matchesOnlySwap = (pattern: string): boolean => pattern.includes('swap') && !/\||\(\?<?!/.test(pattern);
+
 function footprintOfWriting({ content, line, regexp, replace, state }: Mapping, path: string, source: string): Footprint {
   const removesLines = state === 'absent' || textOf(replace ?? line).startsWith('#');
-  if (path === '/etc/fstab' && removesLines && textOf(regexp).includes('swap')) return changing('capacity');
+  if (path === '/etc/fstab' && removesLines && matchesOnlySwap(textOf(regexp))) return changing('capacity');
   // A line replaces the one that its pattern matches, which may set something else.
   const onlyAdds = line !== undefined && textOf(line).includes(textOf(regexp ?? '').replaceAll(/\\s|[\\^$#*?+= ]/g, ''));
   const text = state === 'absent' ? undefined : (content ?? line);

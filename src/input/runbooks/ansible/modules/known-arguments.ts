@@ -20,6 +20,8 @@ const DNF = `name pkg list state use_backend enablerepo disablerepo disable_gpg_
 
 /** Keyed by space-separated names. */
 const ARGUMENTS: Readonly<Record<string, string>> = {
+  'command shell raw script': '_raw cmd argv creates removes chdir executable stdin stdin_add_newline strip_empty_ends warn',
+  expect: 'command creates removes chdir responses timeout echo',
   file: `${ATTRIBUTES} path dest name state src recurse force follow modification_time modification_time_format access_time
     access_time_format`,
   copy: `${ATTRIBUTES} src content dest backup force directory_mode remote_src follow local_follow checksum decrypt validate`,
@@ -76,6 +78,8 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   rpm_key: 'key state validate_certs fingerprint',
   dpkg_selections: 'name selection',
   'yum_versionlock dnf_versionlock': 'name raw state',
+  helm_repository: `repo_name name repo_url url repo_username username repo_password password repo_state state pass_credentials host api_key
+    validate_certs verify_ssl ca_cert ssl_ca_cert context kube_context kubeconfig kubeconfig_path force_update force`,
   known_hosts: 'name host key path hash_host state',
   'service systemd systemd_service sysvinit': `name service unit state enabled masked force daemon_reload daemon-reload daemon_reexec
     daemon-reexec scope no_block use pattern sleep runlevel runlevels daemonize`,

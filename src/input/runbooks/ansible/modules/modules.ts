@@ -60,7 +60,7 @@ const MODULES: Readonly<Record<string, Module>> = {
 
 /** Modules that only read, notify, or manage client tools and package sources. Checks are assumed to pass. */
 const PASSIVE = wordSet(`debug assert fail setup find slurp getent set_stats validate_argument_spec mail slack
-  deb822_repository helm_repository k8s_log`);
+  deb822_repository k8s_log`);
 /** In the name or the requested state of an unknown module. */
 const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
 const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
