@@ -20,6 +20,17 @@ export const AREAS: Readonly<Record<string, Area>> = {
   dependencies: { sources: ['src/kubernetes/dependencies'], tests: ['kubernetes/dependencies/'] },
   gate: { sources: ['src/maintenance/gate'], tests: ['maintenance/gate/'] },
   merge: { sources: ['src/gitops/merge'], tests: ['gitops/merge/'] },
+  footprints: {
+    sources: ['src/input/runbooks/footprints', 'src/input/runbooks/ansible/modules/footprints.ts'],
+    tests: [
+      'input/runbooks/footprints/',
+      'input/runbooks/equivalence/modules.',
+      'cli/footprints.',
+      'input/runbooks/commands/',
+      'input/runbooks/ansible/modules.',
+      'input/runbooks/doubts.',
+    ],
+  },
   policy: { sources: ['src/engine/policy'], tests: DECISION_TESTS },
   decision: { sources: ['src/engine/decision'], tests: DECISION_TESTS },
 };

@@ -34,7 +34,7 @@ function locate(written: string, own: Machine): { machine: Machine; pattern: str
   const { host, path } = splitHost(written);
   const machine = host === undefined ? own : 'node';
   const pattern = asPattern(absolutePath(path || '.', machine === 'node' ? '~' : undefined));
-  const shown = showUnknown(path).replace(/^(.*?)\/\*\*.*/, (_, folder: string) => `files below ${folder || '/'}`);
+  const shown = showUnknown(path || '.').replace(/^(.*?)\/\*\*.*/, (_, folder: string) => `files below ${folder || '/'}`);
   return { machine, pattern, shown };
 }
 
