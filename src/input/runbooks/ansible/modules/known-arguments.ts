@@ -56,7 +56,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   's3_object aws_s3': `access_key aws_access_key_id aws_access_key ec2_access_key secret_key aws_secret_access_key aws_secret_key ec2_secret_key
     session_token aws_session_token security_token aws_security_token access_token profile aws_profile endpoint_url ec2_url aws_endpoint_url
     s3_url aws_ca_bundle validate_certs aws_config region aws_region ec2_region bucket dest encrypt encryption_mode expiry expiration headers
-    marker max_keys metadata mode object sig_v4 permission prefix version overwrite force retries retry dualstack ceph rgw src content
+    marker max_keys metadata mode object sig_v4 permission prefix version overwrite force retries retry dualstack rgw src content
     content_base64 ignore_nonexistent_bucket encryption_kms_key_id copy_src validate_bucket_name`,
   apt: APT,
   'yum dnf dnf5': DNF,
