@@ -24,6 +24,8 @@ const ON_NODE = `
   synchronize: { src: /opt/a/, dest: "db:/opt/b/", delete: true } -> deletes files below /opt/b and writes files below /opt/b
   synchronize: { src: /opt/a, dest: /opt/b } -> writes /opt/b
   synchronize: { src: /opt/a, dest: /opt/b, mode: pull } -> nothing
+  synchronize: { src: out/, dest: /tmp/a/, rsync_opts: [--remove-source-files] } -> nothing
+  synchronize: { src: /opt/a/, dest: /tmp/a/, mode: pull, rsync_opts: [--remove-source-files] } -> deletes /opt/a/
   synchronize: { src: /opt/a, dest: /tmp/b, rsync_path: /opt/wrapper } -> unknown
   synchronize: { src: /opt/a, dest: /tmp/b, rsync_path: sudo rsync } -> nothing
   { synchronize: { src: /opt/a, dest: /opt/b, mode: pull }, delegate_to: worker-2 } -> writes /opt/b
@@ -32,6 +34,7 @@ const ON_NODE = `
   sysctl: { key: net.ipv4.ip_forward, val: true } -> nothing
   sysctl: { name: vm.max_map_count, value: 262144, sysctl_file: /etc/sysctl.d/a.conf } -> nothing
   sysctl: { name: vm.max_map_count, value: 262144, sysctl_file: /opt/a } -> writes /opt/a
+  sysctl: { name: vm.max_map_count, value: many } -> changes kernel parameters (vm.max_map_count)
   sysctl: { name: vm.max_map_count, value: 262144, state: absent } -> changes kernel parameters (vm.max_map_count)
   sysctl: { name: vm.max_map_count, value: 262144, state: "{{ wanted }}" } -> changes kernel parameters (vm.max_map_count)
   modprobe: { name: overlay, persistent: present } -> nothing
@@ -76,6 +79,21 @@ for (const [hosts, table] of Object.entries({ 'worker-1': ON_NODE, localhost: ON
     .split(/\n */)
     .map((line) => line.split(' -> ')))
     test(`${hosts}: ${task}: ${expected}`, () => assert.is(workOf(task, hosts), expected));
+
+test('a stored acceptance may include a task that only grants access, but none that was never a doubt', () => {
+  const tasks = [
+    'file: { path: /opt/a, mode: "0755" }',
+    'file: { path: /tmp/a, mode: "0755" }',
+    'file: { path: /opt/b, state: directory }',
+  ];
+  const lines = ['- hosts: worker-1', '  tasks:', ...[...tasks, 'pip: { name: a }', 'user: { name: a }'].map((task) => `    - ${task}`)];
+  const text = lines.join('\n');
+  const { clearedMembers } = stepsOf('plan.yml', text).problems.find(({ members }) => members);
+  assert.equal(
+    clearedMembers.map(({ start }) => start),
+    [text.indexOf(tasks[0])],
+  );
+});
 
 test('a module whose arguments are not read has the footprint of its kind', () => {
   const expected = [{ calls: ['query'] }, { changes: [{ part: 'storage' }] }, { isUnknown: true }];

@@ -8,7 +8,7 @@ import { writingText } from '../../commands/programs/kernel.js';
 import { splitHost } from '../../footprints/paths.js';
 import { mayBeOn } from './arguments.js';
 import { type Module, NOTHING } from './call.js';
-import { commandLine, runMinorTask } from './shell.js';
+import { commandLine, noteCommand, runMinorTask } from './shell.js';
 
 const pathOf = ({ dest, path = dest, name = path }: Mapping): string => textOf(path ?? name);
 
@@ -28,8 +28,10 @@ const touching =
 
 const asCommand =
   (commandOf: (args: Mapping) => string): Module =>
-  (call) =>
-    runMinorTask(call, call.task.module, commandOf(call.args()));
+  (call) => {
+    noteCommand(call, commandOf(call.args()));
+    return NOTHING;
+  };
 
 /** Without `dest`, the archive lies beside its only file. */
 function archive({ path, dest, remove }: Mapping): Footprint {
@@ -47,9 +49,7 @@ const synchronize: Module = (call) => {
     isLocal || splitHost(textOf(path)).host !== undefined ? textOf(path) : `${call.target.host}:${textOf(path)}`;
   const flags = [...(mayBeOn(deletes) ? ['--delete'] : []), ...(program ? [`--rsync-path=${textOf(program)}`] : []), ...listOf(options)];
   const runner = isDelegated ? call : { ...call, node: undefined };
-  const copy = (source: string, target: string): void => {
-    runMinorTask(runner, 'synchronize', commandLine('rsync', '-a', flags, source, target));
-  };
+  const copy = (source: string, target: string): void => noteCommand(runner, commandLine('rsync', '-a', flags, source, target));
   if (mode !== 'pull') copy(textOf(src), onHost(dest));
   if (mode !== 'push') copy(onHost(src), textOf(dest));
   return NOTHING;
@@ -116,7 +116,7 @@ export const FOOTPRINT_MODULES: Readonly<Record<string, Module>> = {
   acl: onFiles((args) => ({ writes: [pathOf(args)], keepsContent: true })),
   // They also change an account that exists. Without `append`, `groups` removes it from all others.
   'user group': touching(() => changing('security')),
-  authorized_key: touching(({ user, path = `~${textOf(user)}/.ssh/authorized_keys` }) => ({ writes: [textOf(path)] })),
+  authorized_key: onFiles(({ user, path = `~${textOf(user)}/.ssh/authorized_keys` }) => ({ writes: [textOf(path)] })),
   fetch,
   sysctl,
   modprobe,

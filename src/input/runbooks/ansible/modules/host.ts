@@ -13,6 +13,7 @@ import { render } from '../jinja/evaluate.js';
 import { isUnknown, isYes, textOf, type Mapping } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
+import { judgeFootprint } from '../../footprints/judge.js';
 import { IN_MANIFESTS } from '../../footprints/node-paths.js';
 import { mayBeOn } from './arguments.js';
 import { placeFile } from './binaries.js';
@@ -20,8 +21,8 @@ import { adviceFor, type Call, NOTHING, notSimulated, type Outcome, waitSteps } 
 import { editConfiguration } from './edits.js';
 import { writeManifest } from './manifests.js';
 import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
-import { commandLine, runEquivalent, runShell, runMinorTask } from './shell.js';
-import { noteFootprint } from '../minor-tasks.js';
+import { commandLine, noteCommand, runEquivalent, runShell, runMinorTask } from './shell.js';
+import { noteFootprint, noteMinorTask, surroundingsOf } from '../minor-tasks.js';
 import { changing, type Footprint } from '../../../../model/footprint.js';
 import { footprintOf } from '../../commands/steps.js';
 import { FIREWALL_UNIT } from '../../../../kubernetes/boot/units.js';
@@ -142,8 +143,11 @@ function setFileState(call: Call, path: string): Outcome {
   const isOnNode = call.node !== undefined;
   if (state === 'absent' && isOnNode && /^\/(?:etc\/kubernetes|var\/lib)/.test(path))
     return runEquivalent(call, commandLine('rm', '-rf', path));
-  if (state !== 'absent' && !isUnknown(state)) return runMinorTask(call, 'file', fileCommands(args, path).join('; '));
-  noteFootprint(call, { deletes: [path] });
+  if (state === 'absent' || isUnknown(state)) noteFootprint(call, { deletes: [path] });
+  else noteCommand(call, fileCommands(args, path).join('; '));
+  // An acceptance of version 0.9.0 lists such a task even if it only grants access.
+  const wasListed = isOnNode && state !== 'absent' && state !== 'directory';
+  if (wasListed && judgeFootprint({ writes: [path], keepsContent: true }, surroundingsOf(call)).length > 0) noteMinorTask(call, 'file', []);
   return NOTHING;
 }
 

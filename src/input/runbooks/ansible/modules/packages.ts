@@ -4,7 +4,7 @@ import { containsUnknown, isUnknown, isWhollyUnknown, isYes, type Mapping, names
 import { report } from '../state.js';
 import { adviceFor, type Call, NOTHING, notSimulated, type Outcome } from './call.js';
 import { vitalUnitPattern } from './host.js';
-import { commandLine, runEquivalent, runMinorTask } from './shell.js';
+import { commandLine, noteCommand, runEquivalent } from './shell.js';
 import { noteFootprint } from '../minor-tasks.js';
 import { parseCommand } from '../../commands/parse.js';
 import { mayBeOn } from './arguments.js';
@@ -84,7 +84,7 @@ export function snap(call: Call): Outcome {
   if (containsUnknown([name, state])) return notSimulated(call, [name, state]);
   const verb = state === 'present' ? 'refresh' : state === 'absent' ? 'remove' : textOf(state).replace(/d$/, '');
   const others = namesOf(name).filter((entry) => entry !== unit);
-  if (others.length > 0) runMinorTask(call, 'snap', commandLine('snap', state === 'present' ? 'install' : verb, others));
+  if (others.length > 0) noteCommand(call, commandLine('snap', state === 'present' ? 'install' : verb, others));
   if (unit === undefined || (state === 'present' && channel === undefined)) return NOTHING;
   return runEquivalent(call, commandLine('snap', verb, unit, verb === 'refresh' ? `--channel=${textOf(channel)}` : []));
 }

@@ -215,3 +215,9 @@ export function runMinorTask(call: Call, name: string, command: string): Outcome
   noteMinorTask(call, name, risks);
   return NOTHING;
 }
+
+/** Records a task whose equivalent command has a risk. Unlike `runMinorTask`, it adds no other task to those that a stored id may include. */
+export function noteCommand(call: Call, command: string): void {
+  const risks = risksOfCommand(command, surroundingsOf(call));
+  if (risks.length > 0) noteMinorTask(call, call.task.module, risks);
+}
