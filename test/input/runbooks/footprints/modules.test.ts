@@ -63,6 +63,7 @@ const ON_NODE = `
   pip: { name: a, state: "{{ wanted }}" } -> unknown
   pip: { name: a, virtualenv: /opt/a } -> writes files below /opt/a
   known_hosts: { name: db } -> nothing
+  yum_repository: { name: a } -> nothing
   apt_key: { id: a, keyring: /opt/a } -> writes /opt/a
   yum_repository: { name: a, reposdir: /opt/a } -> writes files below /opt/a
   timezone: { name: UTC } -> writes /etc/localtime

@@ -39,7 +39,7 @@ for (const [machine, access, free, others] of [
   [
     'node',
     'delete',
-    '/tmp/a ~/a ~/* ~/.cache ~/**/*.tgz ~/.ssh/known_hosts.old /etc/apt/keyrings/a /usr/bin/kubectl',
+    '/tmp/a ~/a ~/* ~/.cache ~/**/*.tgz ~/.ssh/known_hosts2 /etc/apt/keyrings/a /usr/bin/kubectl',
     '/tmp /root ~/** ~/**/* ~/.* ~/.ssh ~/.ssh/config /opt/a.tgz /etc/a.tgz',
   ],
   ['workstation', 'write', 'a /opt/a ?*/a ?*/**/a.tgz ?*/**/a.log ~/.ssh', '/etc/a /opt/** ?*/**'],

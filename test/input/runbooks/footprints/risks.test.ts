@@ -76,7 +76,7 @@ for (const [footprint, expected, surroundings] of [
   [{ changes: [{ part: 'caches' }], ...IN_POD }, ''],
   [{ changes: [{ part: 'firmware' }], ...IN_POD }, 'remote: upgrades firmware in a pod'],
   [{ changes: [{ part: 'firmware' }] }, 'routine: upgrades firmware'],
-  [{ changes: [{ part: 'modules', name: 'overlay' }] }, 'hidden at-once: unloads kernel modules (overlay)', { hosts: [] }],
+  [{ changes: [{ part: 'modules', name: 'overlay' }] }, 'hidden at-once: unloads kernel modules (overlay)', { hosts: ['worker-1'] }],
   [{ changes: [{ part: 'modules', name: 'overlay' }] }, 'hidden at-once: unloads kernel modules (overlay)', { inventory, hosts: ['db'] }],
 ] as const)
   test(`${JSON.stringify(footprint)}: ${expected || 'nothing'}`, () => assert.is(summaryOf(footprint, surroundings), expected));
@@ -92,6 +92,9 @@ for (const [part, name, value, expected] of [
   ['sysctl', 'vm.swappiness', '999999', 'hidden'],
   ['sysctl', 'vm.max_map_count', '262144', ''],
   ['sysctl', 'vm.max_map_count', '262143', 'hidden'],
+  ['sysctl', 'net.ipv4.conf.all.forwarding', '0', 'hidden at-once harm'],
+  ['package versions', undefined, undefined, 'routine'],
+  ['stopped services', 'firewalld', undefined, 'hidden node'],
   ['package versions', 'firewalld', undefined, 'unlisted'],
   ['new modules', 'br-netfilter', undefined, ''],
   ['new modules', 'dccp', undefined, 'unlisted'],
@@ -134,7 +137,7 @@ test('a workload keeps no data in the folders of the system or of the node', () 
 });
 
 test('SQL may change data if it has an unknown part, or calls any other function', () => {
-  const others = [withUnknowns('select $COLUMN'), 'select now(), pg_promote()'];
+  const others = [withUnknowns('select $COLUMN'), 'select now(), pg_promote()', 'select 1 into copy', 'select 1; drop table t'];
   assert.equal([...others, 'select NOW(); '].filter(isSqlQuery), ['select NOW(); ']);
 });
 

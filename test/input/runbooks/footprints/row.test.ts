@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { matchRow, type Row } from '../../../../src/input/runbooks/footprints/row.js';
+import { lookUpFootprint } from '../../../../src/input/runbooks/footprints/table.js';
 import { asExample, withUnknowns } from './examples.js';
 
 const test = suite('a row of the table of programs');
@@ -12,6 +13,7 @@ const ROW: Row = {
   options: { '-o, --output=': { writes: '<value>' }, '-k, --keep': { cancels: 'deletes' }, '-e=': { sql: true } },
   subcommands: {
     rm: { deletes: '<operands>' },
+    mv: { writes: '<last>', deletes: '<all but last>' },
     edit: { writes: '<files>' },
     cp: { uploads: '<last>', slow: true },
     sync: { uploads: '<last>/**' },
@@ -29,6 +31,7 @@ for (const [call, expected] of Object.entries({
   '--other rm a': 'unknown',
   'rm --other a': 'unknown',
   'rm a - https://a/b': { deletes: ['a'] },
+  'mv a b c': { writes: ['c'], deletes: ['a', 'b'] },
   'rm -k a': {},
   'rm --keep=off a': { deletes: ['a'] },
   'rm -k -o 0 a': { writes: ['0'] },
@@ -53,6 +56,7 @@ for (const [call, expected] of Object.entries({
   'cp a $HOME/b': {},
   'sync backup store/state/': { uploads: ['store/state/**'] },
   'put --bucket state': { uploads: ['state/*'] },
+  'put --bucket my.state a b': { uploads: ['my.state/*'] },
   'put --bucket state a b': { uploads: ['state/*'] },
 }))
   test(`acme ${call}`, () => assert.equal(asExample(match(call)?.footprint), expected));
@@ -65,6 +69,11 @@ test('only the listed options may follow an operand', () => {
     ['-b x -a', 'x -b'].map((call) => asExample(match(call, row)?.footprint)),
     [{}, 'unknown'],
   );
+});
+
+test('the table has a row by each name of a program', () => {
+  assert.equal(lookUpFootprint('unlink', ['a'])?.footprint, { deletes: ['a'] });
+  assert.is(lookUpFootprint('acme', ['a']), undefined);
 });
 
 test.run();
