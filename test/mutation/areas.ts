@@ -31,6 +31,22 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'input/runbooks/doubts.',
     ],
   },
-  policy: { sources: ['src/engine/policy'], tests: DECISION_TESTS },
+  recoveries: {
+    sources: [
+      'src/input/runbooks/recovery',
+      'src/input/runbooks/shell/failures/recoveries.ts',
+      'src/input/runbooks/ansible/failures/rescue.ts',
+      'src/input/runbooks/markdown/recoveries.ts',
+      'src/input/load/recoveries.ts',
+      'src/advice/hidden-harms/recoveries.ts',
+      'src/advice/hidden-harms/other-branches.ts',
+      'src/model/recovery.ts',
+    ],
+    tests: ['input/runbooks/recoveries.', 'input/runbooks/branches/values.', 'input/runbooks/failures/readers.'],
+  },
+  policy: {
+    sources: ['src/engine/policy'],
+    tests: [...DECISION_TESTS, 'approval/excuses.', 'approval/routine.', 'input/runbooks/branches/values.'],
+  },
   decision: { sources: ['src/engine/decision'], tests: DECISION_TESTS },
 };

@@ -71,6 +71,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       command: `unshare --mount --net --pid --fork --kill-child --mount-proc sh -c '"$@"; exit' sh tsx test/lab/footprints/run.ts`,
     },
     generators: { purpose: 'Expands the ApplicationSets of the tests of Argo CD', command: 'tsx test/lab/generators/run.ts' },
+    modules: {
+      purpose: 'Compares the verdict on an Ansible module with that on its command',
+      command: 'tsx test/input/runbooks/equivalence/run-modules.ts',
+    },
     procedures: { purpose: 'Counts the concerns about public maintenance procedures', command: 'tsx test/pairs/run-procedures.ts' },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
