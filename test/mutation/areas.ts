@@ -46,7 +46,16 @@ export const AREAS: Readonly<Record<string, Area>> = {
   },
   policy: {
     sources: ['src/engine/policy'],
-    tests: [...DECISION_TESTS, 'approval/excuses.', 'approval/routine.', 'input/runbooks/branches/values.'],
+    tests: [
+      ...DECISION_TESTS,
+      ...['excuses.', 'routine.', 'wording.'].map((name) => `approval/${name}`),
+      ...['baseline.', 'ignored.', 'diff-accepted.'].map((name) => `cli/${name}`),
+      'advice/mistakes/report.',
+      'engine/decision/fail-on-doubt.',
+      'gitops/baseline.',
+      'input/runbooks/branches/values.',
+      'released/stored-project.',
+    ],
   },
   decision: { sources: ['src/engine/decision'], tests: DECISION_TESTS },
 };
