@@ -681,7 +681,10 @@ test('moving the manifest of a static pod stops or starts its component, and cop
   };
   const there = '/etc/kubernetes/manifests';
   assert.is(done(`mv ${there}/kube-apiserver.yaml /root/`), 'restart kube-apiserver stop');
-  assert.is(done(`sudo mv /root/kube-apiserver.yaml ${there}/`), 'restart kube-apiserver start');
+  const moves = [`mv ${there}/kube-apiserver.yaml /root/`, `sudo mv /root/kube-apiserver.yaml ${there}/`];
+  const back = plan(moves.map((command) => `- { action: run, command: "${command}", node: cp-a }\n`).join(''));
+  assert.equal([back.steps[1].action, back.steps[1].component, back.steps[1].operation], ['restart', 'kube-apiserver', 'start']);
+  assert.equal(back.found, []);
   assert.is(done(`rm ${there}/etcd.yaml`), 'restart etcd stop');
   for (const [command, component] of [
     [`sed -i s/x/y/ ${there}/kube-apiserver.yaml`, 'kube-apiserver'],

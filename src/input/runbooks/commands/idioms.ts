@@ -2,6 +2,7 @@
 import { isDocker, isRuntime } from '../../../kubernetes/platforms/components.js';
 import { type Call, risksOf } from '../../../model/effects.js';
 import type { StepDraft } from '../../../model/step-document.js';
+import { parkedBy, returnedBy } from './parked-manifests.js';
 import { traitsOf } from './programs.js';
 
 /** The downtime of a component that is started again right after it has stopped. */
@@ -45,7 +46,8 @@ export const temporaryStop = (calls: readonly Call[]): StepDraft | undefined => 
 function movedManifests(calls: readonly Call[]): StepDraft | undefined {
   const [away, pause, back] = calls.map(({ effect }) => effect);
   if (calls.length !== 3 || away?.kind !== 'manifests' || pause?.kind !== 'sleep' || back?.kind !== 'manifests') return undefined;
-  if (away.operation !== 'stop' || back.operation !== 'start' || (back.component ?? away.component) !== away.component) return undefined;
+  const parked = parkedBy(calls[0]!);
+  if (parked.length === 0 || returnedBy(calls[2]!, parked).length < parked.length) return undefined;
   return {
     affects: { components: away.component === undefined ? ['etcd', 'kube-apiserver'] : [away.component] },
     duration: pause.duration,

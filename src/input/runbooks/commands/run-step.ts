@@ -91,8 +91,9 @@ function onHost(document: StepDraft, calls: readonly Call[], flow: CommandEffect
   // A host that goes down drops the connection, so scripts ignore the result.
   const stopsHost = step?.action === 'reboot' || step?.action === 'shutdown';
   if (flow === 'complex' || (flow === 'unchecked' && !stopsHost)) return undefined;
-  // An edit is applied once the inventory is known.
-  const own = calls.at(-1)?.edit ? document : withoutCommand(document);
+  // An edit is applied once the inventory is known, and a manifest is followed from one move to the next.
+  const last = calls.at(-1);
+  const own = last?.edit || last?.effect.kind === 'manifests' ? document : withoutCommand(document);
   if (step) return { ...own, ...step, ...definedFields({ mode: document.mode, async: document.async }) };
   const needsHost = ({ effect, installs }: Call): boolean =>
     installs !== undefined || NEEDS_HOST.has(effect.kind) || (effect.kind === 'install-packages' && effect.kubelet !== undefined);

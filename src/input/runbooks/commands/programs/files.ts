@@ -13,7 +13,8 @@ import { type Arguments, parseArguments } from '../flags.js';
 import { type Program, type Reading, tagged, touching, UNKNOWN } from '../program.js';
 import { writingText } from './kernel.js';
 
-const ALL_MANIFESTS = /^\/etc\/kubernetes\/manifests(?:\/(?:\*(?:\.ya?ml)?)?)?$/;
+/** kubeadm names each manifest after its component, with the suffix `.yaml` (`GetStaticPodFilepath` of its constants). */
+const ALL_MANIFESTS = /^\/etc\/kubernetes\/manifests(?:\/(?:\*(?:\.yaml)?)?)?$/;
 const MANIFEST = /^(kube-apiserver|kube-controller-manager|kube-scheduler|etcd)\.ya?ml$/;
 /** The datastore of a k3s server (https://docs.k3s.io/datastore/backup-restore), or the data directory of etcd. */
 export const DATASTORE = /\/server\/db\b|^\/var\/lib\/etcd(?:\/|$)/;
@@ -77,7 +78,8 @@ function moveEffect(sources: readonly string[], target: string): Effect {
   if (sources.length !== 1 || leaves === IN_MANIFESTS.test(target)) return UNKNOWN.effect;
   if (leaves) return ALL_MANIFESTS.test(source) ? { kind: 'manifests', operation: 'stop' } : onManifest('stop', sources);
   if (!ALL_MANIFESTS.test(target)) return onManifest('start', [target]);
-  return /\w\.ya?ml$/.test(source) ? onManifest('start', sources) : { kind: 'manifests', operation: 'start' };
+  // What a pattern or a folder brings back depends on what was moved away.
+  return /^[\w.-]+\.ya?ml$/.test(baseName(source)) ? onManifest('start', sources) : { kind: 'manifests', operation: 'start' };
 }
 
 export const move: Program = (words, command) => {

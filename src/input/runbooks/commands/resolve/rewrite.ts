@@ -1,7 +1,11 @@
 /** Helpers for replacing `run` steps once the inventory is known. */
 import type { CommandEffects } from '../../../../model/effects.js';
-import type { ActionStep, NodeTarget, Plan, Step } from '../../../../model/plan.js';
+import { findNode, type Inventory } from '../../../../model/inventory.js';
+import type { ActionStep, Caveat, NodeTarget, Plan, Step } from '../../../../model/plan.js';
+import { targetMatchesNode } from '../../../../model/targets.js';
+import { matchesGlob } from '../../../../source/glob.js';
 import { hasUnknown } from '../../../../source/shell.js';
+import { nodesOf, resolveHost } from '../../hosts.js';
 import { isNodeVariable } from '../parse.js';
 import { definedFields } from '../../../../model/values.js';
 
@@ -17,6 +21,21 @@ export function inferredEffects({ affects, effects = NO_EFFECTS }: ActionStep): 
 export function simulatedAs({ command: _command, effects: _effects, ...step }: ActionStep, fields: Partial<ActionStep>): ActionStep {
   const positions = Object.fromEntries(Object.keys(fields).map((field) => [field, 'command']));
   return { ...step, ...fields, at: { ...step.at, fields: { ...step.at.fields, ...positions } } };
+}
+
+export const withCaveat = (step: ActionStep, caveat: Caveat): ActionStep => ({ ...step, caveats: [...(step.caveats ?? []), caveat] });
+
+/** The names of the hosts that a target selects, with groups expanded. A name that is not in the inventory stays as it is. */
+export function hostsOf(target: NodeTarget | undefined, inventory: Inventory): string[] {
+  if (!target) return [];
+  const named = target.names.flatMap((written) => {
+    const mayBeGroup = written.includes('*') || findNode(inventory, written)?.count !== undefined;
+    const members = mayBeGroup ? nodesOf(inventory).filter(({ name, node }) => node.name === written || matchesGlob(name, written)) : [];
+    return members.length > 0 ? members.map(({ name }) => name) : (resolveHost(inventory, written) ?? written);
+  });
+  const isSelector = target.role !== undefined || target.labels !== undefined;
+  const selected = isSelector ? nodesOf(inventory).filter(({ node }) => targetMatchesNode(target, node)) : [];
+  return [...new Set([...named, ...selected.map(({ name }) => name)])];
 }
 
 /**

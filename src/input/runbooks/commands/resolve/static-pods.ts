@@ -1,33 +1,73 @@
 import { hasTrait } from '../../../../model/actions.js';
 import { NO_TIME } from '../../../../model/duration.js';
-import { callsOf, type CommandEffects } from '../../../../model/effects.js';
-import { type ActionStep, actionsOf, type Plan } from '../../../../model/plan.js';
+import { type Call, callsOf, type CommandEffects } from '../../../../model/effects.js';
+import type { Inventory } from '../../../../model/inventory.js';
+import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../../model/plan.js';
 import { CONTROLLERS, distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { platformOfService } from '../../../../kubernetes/platforms/detect.js';
+import { afterCall, afterCreating, foldersCreatedBy, type ParkedManifest, parkedBy, returnedBy, STATIC_PODS } from '../parked-manifests.js';
 import { soleEffect } from '../run-step.js';
-import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { hostsOf, inferredEffects, rewriteActions, simulatedAs, withCaveat } from './rewrite.js';
 
-/** `stop` or `start` if a command moves all static Pod manifests away or back. */
+/** `stop` or `start` if a command moves all static Pod manifests away, or moves a pattern or a folder back. */
 export function manifestsOperation({ calls, flow }: CommandEffects): string | undefined {
   const effect = soleEffect({ calls: calls.filter(({ program }) => program !== 'mkdir'), flow });
   return effect?.kind === 'manifests' && effect.component === undefined ? effect.operation : undefined;
 }
 
-/** Moving all manifests, as for an etcd restore or new certificates, stops or starts the whole control plane of a host. */
-export function withManifests(plan: Plan): Plan {
-  /** The controllers that an earlier step has stopped on some host. The others keep running when manifests come back. */
-  const stopped = new Set<string>();
-  return rewriteActions(plan, (step) => {
-    if (step.action === 'restart' && step.operation === 'stop') stopped.add(step.component ?? '');
-    const operation = manifestsOperation(inferredEffects(step));
-    if (operation === undefined) return undefined;
-    if (operation === 'stop') for (const controller of CONTROLLERS) stopped.add(controller);
-    const controllers = CONTROLLERS.filter((controller) => stopped.has(controller));
-    const [first, last] = operation === 'stop' ? (['kube-apiserver', 'etcd'] as const) : (['etcd', 'kube-apiserver'] as const);
-    const restart = simulatedAs(step, { action: 'restart', operation, component: last, async: step.async ?? true });
-    const { wait: _wait, caveats: _caveats, ...before } = restart;
-    const implied = { ...before, gates: [], duration: NO_TIME, unwritten: true as const };
-    return [...[first, ...controllers].map((component) => ({ ...implied, id: `${step.id}/${component}`, component })), restart];
+const STOP_ORDER = ['kube-apiserver', ...CONTROLLERS, 'etcd'];
+
+const UNKNOWN_MANIFEST: Caveat = {
+  key: 'unknown manifest',
+  severity: 'warning',
+  message: 'the start is simulated, but this may not be the manifest that the plan has moved away, and its content is unknown',
+  advice: 'move the same file back unchanged, or review the manifest and suppress this finding with a reason',
+  incomplete: true,
+};
+
+/** One step for each component. The last stands for the command. */
+function onStaticPods(step: ActionStep, operation: string, components: readonly string[]): ActionStep[] {
+  const restart = simulatedAs(step, { action: 'restart', operation, component: components.at(-1)!, async: step.async ?? true });
+  const { wait: _wait, caveats: _caveats, ...before } = restart;
+  const implied = { ...before, gates: [], duration: NO_TIME, unwritten: true as const };
+  return [...components.slice(0, -1).map((component) => ({ ...implied, id: `${step.id}/${component}`, component })), restart];
+}
+
+/**
+ * Moving all manifests, as for an etcd restore or new certificates, stops the whole control plane of a host. A move in the other direction
+ * starts the components whose manifests it matches. If it matches none, it is a doubt.
+ */
+export function withManifests(plan: Plan, inventory: Inventory): Plan {
+  /** By host. */
+  const parked = new Map<string, ParkedManifest[]>();
+  const folders: string[] = [];
+
+  /** The manifests that a call brings back to the host. */
+  function follow(host: string, call: Call, created: readonly string[]): ParkedManifest[] {
+    const before = (parked.get(host) ?? []).map((one) => afterCreating(one, created));
+    const returned = returnedBy(call, before);
+    const left = before.filter((one) => !returned.includes(one));
+    parked.set(host, call.effect.kind === 'manifests' ? [...left, ...parkedBy(call, folders)] : left.map((one) => afterCall(one, call)));
+    return returned;
+  }
+
+  return rewriteActions(plan, (step, batch) => {
+    const calls = callsOf(step);
+    const created = foldersCreatedBy(step.command ?? '');
+    folders.push(...created);
+    const move = calls.findLast(({ effect }) => effect.kind === 'manifests');
+    if (!move && (parked.size === 0 || calls.length === 0)) return undefined;
+    const returned = hostsOf(step.nodes ?? batch, inventory).map((host) => calls.flatMap((call) => follow(host, call, created)));
+    const operation = step.action === 'restart' ? step.operation : manifestsOperation(inferredEffects(step));
+    if (!move || operation === undefined) return undefined;
+    if (operation === 'stop') return step.action === 'run' ? onStaticPods(step, operation, STOP_ORDER) : undefined;
+    const components = STATIC_PODS.filter((name) => returned.flat().some(({ component }) => component === name));
+    const isUnchanged = (own: readonly ParkedManifest[]): boolean => own.filter(({ isChanged }) => !isChanged).length === components.length;
+    const isExact = components.length > 0 && returned.every(isUnchanged);
+    // The edit of a manifest is judged by its content.
+    const start = isExact || move.edit ? step : withCaveat(step, UNKNOWN_MANIFEST);
+    if (step.action === 'restart') return [start];
+    return onStaticPods(start, operation, components.length > 0 ? components : STATIC_PODS);
   });
 }
 
