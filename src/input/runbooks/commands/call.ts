@@ -13,7 +13,7 @@ import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
 import { INERT, READ_ONLY, type Reading, tagged, UNKNOWN, QUICK_CHANGE, touching } from './program.js';
 import { isTool, programOf, programReaders, traitsOf } from './programs.js';
 import { containerCommand } from './programs/kubectl/containers.js';
-import { withoutUnknownVersion } from './versions.js';
+import { withoutUnknownVersion, withUnpinnedKubelet } from './versions.js';
 import { type Footprint, joinFootprints, onlyReads, UNKNOWN_FOOTPRINT } from '../../../model/footprint.js';
 import { judged, withFootprint } from './footprint.js';
 import { output } from './programs/files.js';
@@ -63,7 +63,8 @@ function readingOf(program: string, command: SimpleCommand, readNested: NestedRe
   if (onBalancer) return { footprint: onBalancer.effect.kind === 'unknown' ? UNKNOWN_FOOTPRINT : {}, ...onBalancer };
   const readWords = (words: readonly string[]): readonly Call[] => readNested({ words, environment: {}, writes: [] });
   if (program === 'find') return { ...QUICK_CHANGE, footprint: findFootprint(args, (words) => nestedFootprint(readWords(words))) };
-  const known = withoutUnknownVersion(reader?.(args, command) ?? unknownProgram(program, command));
+  const read = reader?.(args, command) ?? unknownProgram(program, command);
+  const known = traitsOf(program).managesPackages ? withUnpinnedKubelet(read, args) : withoutUnknownVersion(read);
   const container = known.effect.kind === 'unknown' ? containerCommand(program, args) : undefined;
   return container ? inContainer(readWords(container.words), container.namespace) : known;
 }

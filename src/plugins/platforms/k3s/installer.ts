@@ -32,6 +32,15 @@ function serviceSettings(args: readonly string[], environment: SimpleCommand['en
   return [...new Set([...options, ...variables])].filter((name) => !REGISTRATION.test(name)).concat(others ? 'those in a variable' : []);
 }
 
+/** Settings that are read, or that do not choose what is installed. Others do, such as `COMMIT` and `SKIP_DOWNLOAD`. */
+const READ_SETTING = /^(?:VERSION|CHANNEL|TYPE|EXEC|SKIP_START|SKIP_ENABLE|FORCE_RESTART|SYMLINK|SELINUX_WARN|SKIP_SELINUX_RPM)$/;
+
+function unreadSettings(name: string, environment: SimpleCommand['environment']): string[] {
+  const prefix = `INSTALL_${name.toUpperCase()}_`;
+  const given = Object.keys(environment).filter((key) => key.startsWith(prefix) && !/^(?:false)?$/.test(environment[key]!));
+  return given.filter((key) => !READ_SETTING.test(key.slice(prefix.length)));
+}
+
 /** The shell that a downloaded installer is piped into. */
 function readRun(name: string, { words, environment }: SimpleCommand): Reading {
   const setting = (suffix: string): string => environment[`${name === 'k0s' ? '' : 'INSTALL_'}${name.toUpperCase()}_${suffix}`] ?? '';
@@ -40,14 +49,14 @@ function readRun(name: string, { words, environment }: SimpleCommand): Reading {
   const isAgent = args.includes('agent') || ('K3S_URL' in environment && !isServer);
   const starts = name === 'k3s' && setting('SKIP_START') !== 'true' && setting('SKIP_ENABLE') !== 'true';
   const requested = setting('VERSION');
-  const version = /^v[\w.+-]+$/.exec(requested)?.[0] ?? (requested === '' ? /^v\d+\.\d+$/.exec(setting('CHANNEL'))?.[0] : undefined);
-  const settings = name === 'k3s' ? serviceSettings(args, environment) : [];
+  const version = requested === '' ? /^v\d+\.\d+$/.exec(setting('CHANNEL'))?.[0] : /^v\d[\w.+-]+$/.exec(requested)?.[0];
+  const settings = [...(name === 'k3s' ? serviceSettings(args, environment) : []), ...unreadSettings(name, environment)];
   return {
     ...(settings.length > 0 && { unreadContent: `the installer's settings (${settings.join(', ')})` }),
     effect: { kind: 'install', version, starts, role: isAgent ? 'worker' : 'control-plane' },
     looksDisruptive: starts,
     immediate: !starts,
-    ...(hasUnknown(requested) && { unknownVersion: requested }),
+    ...(version === undefined && { unknownVersion: hasUnknown(requested) ? requested : '' }),
   };
 }
 

@@ -57,7 +57,11 @@ const refresh: Subcommand = {
     const channel = value('channel') ?? '';
     const to = versionIn(channel.replace(/[/-].*/, ''));
     const step = hostStep({ action: 'upgrade', component: SNAP, ...(to !== undefined && { to }) });
-    return to === undefined && hasUnknown(channel) ? { ...step, unknownVersion: channel } : step;
+    return {
+      ...step,
+      ...(to === undefined && { unknownVersion: hasUnknown(channel) ? channel : '' }),
+      ...(operands.length > 1 && { unreadContent: 'the other snaps' }),
+    };
   },
 };
 

@@ -7,7 +7,7 @@ function readPackages(names: readonly string[]): Reading | undefined {
   if (!names.some((name) => /^rke2-(?:server|agent)/.test(name)) || !names.every((name) => name.startsWith('rke2-'))) return undefined;
   const [version] = names.flatMap((name) => versionIn(name.replace(/^rke2-[a-z]+-/, '')) ?? []);
   const role = names.some((name) => name.startsWith('rke2-server')) ? 'control-plane' : 'worker';
-  return { effect: { kind: 'install', version, starts: false, role } };
+  return { effect: { kind: 'install', version, starts: false, role }, ...(version === undefined && { unknownVersion: '' }) };
 }
 
 export const installer: InstallerPart = { readPackages };

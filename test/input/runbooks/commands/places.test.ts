@@ -178,7 +178,8 @@ test('an unrecognized command on a drained node is an error if it affects the cl
 });
 
 test('the k3s installer needs the options of an agent on a worker', () => {
-  const findings = (options, node) => readSteps(run(`curl -sfL https://get.k3s.io | ${options} sh -`, { node })).findings;
+  const findings = (options, node) =>
+    readSteps(run(`curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.31.5+k3s1 ${options} sh -`, { node })).findings;
   assert.match(findings('', 'w-1').join(), /^warning: .*without K3S_URL/);
   assert.equal([...findings('K3S_URL=https://a:6443', 'w-1'), ...findings('', 'cp-1')], []);
 });

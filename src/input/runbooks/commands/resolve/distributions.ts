@@ -1,14 +1,16 @@
 import { distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { registered } from '../../../../model/registry.js';
+import { NO_TIME } from '../../../../model/duration.js';
 import { callsOf, type CommandEffects, type Install } from '../../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../../model/inventory.js';
 import { type Place, placeOf } from '../../../../model/place.js';
-import type { ActionStep, NodeTarget, Plan } from '../../../../model/plan.js';
+import type { ActionStep, Caveat, NodeTarget, Plan } from '../../../../model/plan.js';
 import { targetMatchesNode } from '../../../../model/targets.js';
 import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { soleEffect } from '../run-step.js';
-import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { differsInMinor } from '../versions.js';
+import { hostsOf, inferredEffects, rewriteActions, simulatedAs, withCaveat } from './rewrite.js';
 
 /** Undefined if a command installs neither k3s nor RKE2, or does more than that. */
 export function installOf({ calls, flow }: CommandEffects): Install | undefined {
@@ -46,8 +48,8 @@ interface Installed {
 }
 
 /**
- * After an installation, the next start of a distribution is an upgrade. A host that is not in the inventory, or was uninstalled, joins the
- * cluster.
+ * After an installation, the next start of a distribution or reboot of its host is an upgrade. A host that is not in the inventory, or was
+ * uninstalled, joins the cluster.
  */
 export function withDistributions(plan: Plan, inventory: Inventory): Plan {
   const uninstalled = new Set<string>();
@@ -55,11 +57,23 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     nodes !== undefined &&
     nodes.names.length > 0 &&
     nodes.names.every((name) => uninstalled.has(name) || findNode(inventory, name) === undefined);
-  const join = (step: ActionStep, target: NodeTarget, role: Install['role']): ActionStep => {
+  const join = (step: ActionStep, target: NodeTarget, role: Install['role'], { version }: Installed): ActionStep => {
     for (const name of target.names) uninstalled.delete(name);
-    return asJoin(step, role);
+    const differs = version !== undefined && differsInMinor(version, inventory.kubernetesVersion);
+    return asJoin(differs ? withCaveat(step, joinsWithVersion(version)) : step, role);
   };
-  let pending: Installed | undefined;
+  /** By host: the installation that no start has applied yet. */
+  const pending = new Map<string, Installed>();
+
+  /** Removes the installation that all these hosts have, and returns it. */
+  function take(target: NodeTarget | undefined): Installed | undefined {
+    const hosts = pending.size > 0 ? hostsOf(target, inventory) : [];
+    const installed = pending.get(hosts[0]!);
+    if (!installed || !hosts.every((host) => pending.has(host) && pending.get(host)!.version === installed.version)) return undefined;
+    for (const host of hosts) pending.delete(host);
+    return installed;
+  }
+
   return rewriteActions(plan, (step, batch) => {
     const target = step.nodes ?? batch;
     const effect = soleEffect(inferredEffects(step));
@@ -69,19 +83,46 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     const install = installOf(inferredEffects(step));
     if (install && target) {
       const installed = { version: install.version, place: placeOf(step, 'command') };
-      if (install.starts && isNew(target)) return [join(step, target, install.role)];
+      if (install.starts && isNew(target)) return [join(step, target, install.role, installed)];
       const caveats = [...(step.caveats ?? []), ...registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
+      for (const host of hostsOf(target, inventory))
+        if (install.starts) pending.delete(host);
+        else pending.set(host, installed);
       if (install.starts)
         return [asUpgrade(installsServer(step) && reachesWorker(inventory, target) ? { ...step, caveats } : step, installed)];
-      pending = installed;
       return [{ ...step, affects: {} }];
     }
-    const runsOn = step.action === 'restart' ? distributionOn(step.component) : undefined;
-    if (runsOn === undefined || pending === undefined || step.operation === 'stop') return undefined;
-    if (target && isNew(target)) return [join(step, target, runsOn === 'agents' ? 'worker' : 'control-plane')];
-    return [{ ...asUpgrade(step, pending), onlyRestarts: true }];
+    const booted = step.action === 'reboot' && !isNew(target) ? take(target) : undefined;
+    // The upgrade comes first, so that the gates and the wait stay with the reboot.
+    if (booted) return [asUpgrade(restartAtBoot(step, 'upgrade'), booted), step];
+    const runsOn = step.action === 'restart' && step.operation !== 'stop' ? distributionOn(step.component) : undefined;
+    const started = runsOn === undefined ? undefined : take(target);
+    if (!started) return undefined;
+    if (isNew(target)) return [join(step, target!, runsOn === 'agents' ? 'worker' : 'control-plane', started)];
+    return [{ ...asUpgrade(step, started), onlyRestarts: true }];
   });
 }
+
+/** The start of a service during a reboot, which takes no time of its own. */
+export const restartAtBoot = ({ id, at, nodes }: ActionStep, name: string): ActionStep => ({
+  kind: 'action',
+  action: 'restart',
+  id: `${id}/${name}`,
+  at,
+  gates: [],
+  unwritten: true,
+  onlyRestarts: true,
+  duration: NO_TIME,
+  ...(nodes && { nodes }),
+});
+
+const joinsWithVersion = (version: string): Caveat => ({
+  key: 'version of a new node',
+  severity: 'warning',
+  message: `the node joins with ${version}, but is simulated with the version of the cluster`,
+  advice: 'install the minor version that the cluster runs',
+  incomplete: true,
+});
 
 function asUpgrade({ operation, ...step }: ActionStep, { version, place }: Installed): ActionStep {
   // A stopped service stays down for the whole step, and the new version is already installed.

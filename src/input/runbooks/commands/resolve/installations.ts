@@ -8,14 +8,14 @@ import { isDocker, isSameService, OCI_RUNTIMES } from '../../../../kubernetes/pl
 import { selectNodes } from '../../../read/pools/groups.js';
 import { resolveHost } from '../../hosts.js';
 import { significantCalls } from '../parse.js';
-import { SERVICE_START } from './distributions.js';
+import { restartAtBoot, SERVICE_START } from './distributions.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
-const UNKNOWN_VERSION: Caveat = {
+export const UNKNOWN_VERSION: Caveat = {
   key: 'runtime version',
   severity: 'warning',
   message: 'the target version is unknown, so the changes in that version are not checked',
-  advice: 'write the version of the package in the command',
+  advice: 'write the version in the command',
 };
 
 function soleCall(step: ActionStep): Call | undefined {
@@ -141,18 +141,8 @@ export function withReplacedBinaries(plan: Plan, inventory: Inventory): Plan {
     const started = take(keysOf(target), () => true);
     for (const { steps } of started) used.add(steps.at(-1)!);
     // The upgrade comes first, so that the gates and the wait stay with the reboot.
-    const bare = {
-      kind: 'action',
-      action: 'restart',
-      at: step.at,
-      gates: [],
-      unwritten: true,
-      duration: NO_TIME,
-      ...(step.nodes && { nodes: step.nodes }),
-    } as const;
-    return started.length > 0
-      ? [...started.map((one) => asUpgrade({ ...bare, id: `${step.id}/${one.component}`, component: one.component }, one)), step]
-      : undefined;
+    const upgrades = started.map((one) => asUpgrade({ ...restartAtBoot(step, one.component), component: one.component }, one));
+    return upgrades.length > 0 ? [...upgrades, step] : undefined;
   });
   return rewriteActions(upgraded, (step) => (used.has(step) ? [{ ...step, affects: {} }] : undefined));
 }

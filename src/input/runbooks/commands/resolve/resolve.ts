@@ -25,6 +25,7 @@ import { withClusterUpgrades, withRolloutTargets } from './rollout-targets.js';
 import { withAddonWaits, withRollouts } from './rollouts.js';
 import { withBalancerCommands } from './balancers.js';
 import { withOwnResumptions } from './toggles.js';
+import { withUncheckedVersions } from './unchecked-versions.js';
 import { withJudgedFootprints } from './footprints.js';
 
 /** Finds the installations whose setting a command changes. */
@@ -108,6 +109,7 @@ const planRewrites = lazy((): readonly PlanRewrite[] => [
   withMemberChanges,
   withRemovedNodes,
   withKubeletPackages,
+  withUncheckedVersions,
   withSelectedWorkloads,
   withReleases,
   withScriptedReboots,
