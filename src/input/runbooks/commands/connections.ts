@@ -2,8 +2,8 @@
 import { platformFolders } from '../../../kubernetes/platforms/names.js';
 import { isHarmlessCall } from '../../../model/effects.js';
 import { lazyRegex } from '../../../model/regex.js';
-import { formatCommand, type SimpleCommand, unknownValue } from '../../../source/shell.js';
-import { kubectlOptions } from '../cluster/kubectl-get.js';
+import { formatCommand, type SimpleCommand, unknownNames, unknownValue } from '../../../source/shell.js';
+import { selectsAccount, type Switch, switchOf } from './logins.js';
 import { parseCommand } from './parse.js';
 import { traitsOf } from './programs.js';
 
@@ -16,6 +16,8 @@ export interface Connection {
 export interface ConnectionHistory {
   /** The context that a command has made current. */
   readonly current?: string;
+  /** The commands that have selected an account or a project, with the latest last. */
+  readonly accounts?: readonly string[];
   /** That of the first command that acted on a cluster. */
   readonly first?: Connection;
   /** The commands that name no connection have been reported. */
@@ -25,6 +27,8 @@ export interface ConnectionHistory {
 export interface Surroundings {
   /** What the environment or a task sets. */
   readonly defaults: Connection;
+  /** The variables that select the account of a login, each as `NAME=VALUE`. */
+  readonly accountSettings?: readonly string[];
   /** The name of the simulated cluster. A context of that name is taken for it. */
   readonly cluster: string | undefined;
   /** The command runs on a node, whose own kubeconfig reaches its cluster. */
@@ -44,15 +48,6 @@ export const describeOtherCluster = (other: string): string =>
 
 /** The files in which a node keeps the credentials for its own cluster. */
 const nodeFilePattern = lazyRegex`^(?:/etc/kubernetes|${platformFolders})/`;
-
-function switchedContext([program = '', ...args]: readonly string[]): string | undefined {
-  if (program === 'kubectx') return args.find((arg) => !/^-./.test(arg));
-  if (!traitsOf(program).isKubectl) return undefined;
-  const { operands, value } = kubectlOptions(args);
-  // Installers write the kubeconfig files of components in this way.
-  const isOwnFile = value('kubeconfig') === undefined;
-  return isOwnFile && operands[0] === 'config' && /^use(?:-context)?$/.test(operands[1] ?? '') ? operands[2] : undefined;
-}
 
 function valueOfFlag(words: readonly string[], flag: RegExp): string | undefined {
   const own = words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
@@ -75,10 +70,29 @@ const acts = (command: SimpleCommand): boolean =>
       !isHarmlessCall(call) || call.waits || call.toggles || call.addonSetting || /^(?:workloads|cluster-step)$/.test(call.effect.kind),
   );
 
-function afterSwitch(history: ConnectionHistory, name: string, cluster: string | undefined): ConnectionResult {
+/** The output of a program may differ each time. */
+const isSameContext = (earlier: string | undefined, name: string): boolean => earlier === name && !unknownNames(name).includes('output');
+
+function afterSwitch(history: ConnectionHistory, name: string, other: string, cluster: string | undefined): ConnectionResult {
   const { first } = history;
-  if (!first || (first.context ?? cluster) === name) return { history: { ...history, current: name } };
-  return { history: { ...history, current: name, isDefaultReported: true }, other: `context ${name}` };
+  if (!first || isSameContext(first.context ?? cluster, name)) return { history: { ...history, current: name } };
+  return { history: { ...history, current: name, isDefaultReported: true }, other };
+}
+
+/** Installers write the kubeconfig files of components, and a host has a file of its own. */
+function reachesSteps({ files, isPlainWrite }: Switch, { first }: ConnectionHistory, { defaults, isOnNode }: Surroundings): boolean {
+  if (isPlainWrite && isOnNode) return false;
+  const inUse = [undefined, normalizedFile(defaults.kubeconfig), first?.kubeconfig];
+  return files.some((file) => inUse.includes(normalizedFile(file)));
+}
+
+/** Stands for the context that a command selects without naming it. Only the same command in the same account selects it again. */
+const contextSelectedBy = (command: SimpleCommand, { accounts = [] }: ConnectionHistory, { accountSettings = [] }: Surroundings): string =>
+  JSON.stringify([accounts, accountSettings, command.environment, command.words]);
+
+function afterSelectingAccount(history: ConnectionHistory, command: SimpleCommand): ConnectionHistory {
+  const text = command.words.join(' ');
+  return { ...history, accounts: [...(history.accounts ?? []).filter((earlier) => earlier !== text), text] };
 }
 
 /** For a step that acts on the cluster through the given connection. */
@@ -96,8 +110,12 @@ export function afterConnecting(history: ConnectionHistory, named: Connection, c
 export function afterCommand(history: ConnectionHistory, command: SimpleCommand, around: Surroundings): ConnectionResult {
   const { words, environment } = command;
   const [program = ''] = words;
-  const switched = switchedContext(words);
-  if (switched !== undefined) return afterSwitch(history, switched, around.cluster);
+  const switched = switchOf(command);
+  if (switched && reachesSteps(switched, history, around)) {
+    const other = switched.context === undefined ? 'context that this command selects' : `context ${switched.context}`;
+    return afterSwitch(history, switched.context ?? contextSelectedBy(command, history, around), other, around.cluster);
+  }
+  if (selectsAccount(command)) return { history: afterSelectingAccount(history, command) };
   // argocd has a server of its own.
   if (!traitsOf(program).callsApi || program === 'argocd' || words.includes('config')) return { history };
   const server = traitsOf(program).isKubectl ? valueOfFlag(words, /^(?:--server|-s|--cluster)$/) : undefined;

@@ -70,6 +70,8 @@ export interface ProgramDefinition extends DeclaredFlags {
   readonly simulatesDespiteUnknownFlags?: true;
 }
 
+export const DEFAULT_KUBECONFIG = '~/.kube/config';
+
 export const UNKNOWN: Reading = { effect: { kind: 'unknown' } };
 export const READ_ONLY: Reading = { effect: { kind: 'read-only' }, immediate: true };
 export const INERT: Reading = { effect: { kind: 'inert' }, immediate: true };
@@ -91,6 +93,8 @@ export const described = (description: string, looksDisruptive?: boolean): Readi
   description,
   ...(looksDisruptive !== undefined && { looksDisruptive }),
 });
+/** A call that writes the credentials of a cluster to a kubeconfig, and makes their context current. */
+export const clusterLogin = (file = DEFAULT_KUBECONFIG): Reading => ({ ...INERT, footprint: { calls: ['login'], writes: [file] } });
 /** A subcommand whose arguments do not matter. */
 export const always = (reading: Reading): Subcommand => ({ ignoresFlags: true, read: () => reading });
 /** Entries of `subcommands` for several comma-separated names. */
@@ -161,6 +165,8 @@ export interface ProgramGroup {
   readonly programs: Readonly<Record<string, Program | undefined>>;
   /** URLs at which curl changes nothing, whatever it sends. */
   readonly queryUrls?: readonly string[];
+  /** Matches the environment variables that select the account or the cluster of a login. */
+  readonly accountVariables?: RegExp;
   /** The subcommand that runs the value of `--command` in a pod of the cluster. */
   readonly runsInCluster?: string;
   /** Finds the new pools that a call takes from a configuration file. `caveat` is the warning if the inputs have none. */

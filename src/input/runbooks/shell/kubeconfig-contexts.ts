@@ -3,6 +3,8 @@ import { lazyRegex } from '../../../model/regex.js';
 import { fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { afterCommand, describeOtherCluster } from '../commands/connections.js';
+import { isAccountVariable } from '../commands/logins.js';
+import { traitsOf } from '../commands/programs.js';
 import { displayPath } from './script.js';
 import { report, type State } from './state.js';
 import { scalarOf } from './variables.js';
@@ -11,6 +13,9 @@ function reportOtherCluster(state: State, what: string): void {
   const advice = 'name one context in all commands, or mark the lines for another cluster with "premortem: skip" and lint them separately';
   report(state, 'warning', describeOtherCluster(what), advice);
 }
+
+const accountSettingsOf = (state: State): string[] =>
+  [...state.variables.keys()].filter(isAccountVariable).map((name) => `${name}=${scalarOf(state, name)}`);
 
 export function noteConnection(state: State, command: SimpleCommand): void {
   const { taskConnection, session, hosts, fails } = state;
@@ -21,6 +26,7 @@ export function noteConnection(state: State, command: SimpleCommand): void {
       context: taskConnection?.context ?? context,
       kubeconfig: taskConnection?.kubeconfig ?? (variable && displayPath(variable)),
     },
+    accountSettings: traitsOf(command.words[0]!).actsRemotely ? accountSettingsOf(state) : [],
     cluster: session.context.inventory?.name,
     isOnNode: hosts !== undefined,
     isAwaited: fails !== undefined,

@@ -201,6 +201,8 @@ const az: Program = withWaitGates(
 export const programs: readonly ProgramGroup[] = [
   {
     ...programGroup({ actsRemotely: true, managesCloud: true }, { az }),
+    // `get_config_dir` of Azure CLI
+    accountVariables: /^AZURE_CONFIG_DIR$/,
     runsInCluster: 'aks command invoke',
   },
 ];

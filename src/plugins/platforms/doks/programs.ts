@@ -1,6 +1,8 @@
 /** https://docs.digitalocean.com/reference/doctl/reference/kubernetes/cluster/upgrade */
 import {
   aliases,
+  always,
+  clusterLogin,
   defineProgram,
   type Program,
   type ProgramGroup,
@@ -29,7 +31,11 @@ const doctl: Program = defineProgram({
   irrelevant: 't|access-token= u|api-url= c|config= context=',
   readOnly: inBothSpellings('cluster get, cluster list, cluster get-upgrades, cluster node-pool list, options'),
   inert: `auth, ${inBothSpellings('cluster kubeconfig')}`,
-  subcommands: aliases(inBothSpellings('cluster upgrade'), upgrade),
+  subcommands: {
+    ...aliases(inBothSpellings('cluster upgrade'), upgrade),
+    // `--set-current-context` is on by default (digitalocean/doctl, `RunKubernetesKubeconfigSave`).
+    ...aliases(inBothSpellings('cluster kubeconfig save'), always(clusterLogin())),
+  },
 });
 
 export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { doctl })];

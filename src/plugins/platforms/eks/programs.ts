@@ -6,6 +6,8 @@ import { eksctl } from './eksctl.js';
 export const programs: readonly ProgramGroup[] = [
   {
     ...programGroup({ actsRemotely: true, managesCloud: true }, { aws, eksctl }),
+    // aws/aws-cli `awscli/customizations/eks/update_kubeconfig.py`
+    accountVariables: /^AWS_(?:DEFAULT_)?(?:PROFILE|REGION)$/,
     configuredPools: { find: configuredPools, caveat: NO_CONFIGURATION },
   },
 ];

@@ -93,5 +93,7 @@ const gcloud: Program = withWaitGates((args, command) => read(args[0] === 'alpha
 export const programs: readonly ProgramGroup[] = [
   {
     ...programGroup({ actsRemotely: true, managesCloud: true }, { gcloud }),
+    // https://cloud.google.com/sdk/docs/properties
+    accountVariables: /^CLOUDSDK_/,
   },
 ];

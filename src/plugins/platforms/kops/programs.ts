@@ -99,4 +99,7 @@ const kops: Program = defineProgram({
   },
 });
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsRemotely: true }, { kops })];
+export const programs: readonly ProgramGroup[] = [
+  // `kops --help`
+  { ...programGroup({ actsRemotely: true }, { kops }), accountVariables: /^KOPS_(?:CLUSTER_NAME|STATE_STORE)$/ },
+];

@@ -5,6 +5,7 @@ import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown, type SimpleCommand, simpleCommands, unknownValue } from '../../../source/shell.js';
 import {
   aliases,
+  clusterLogin,
   defineProgram,
   described,
   INERT,
@@ -98,7 +99,7 @@ const talosctl: Program = defineProgram({
   readOnly: `get, version, dmesg, logs, events, containers, processes, stats, memory, disks, mounts, time, read, list, ls, dashboard,
     etcd members, etcd status, etcd alarm list, image list, image ls, config info, config contexts, cgroups, netstat, usage, diskfree, df,
     inspect, validate, cluster show`,
-  inert: 'config, kubeconfig, gen, machineconfig, support, copy, cp, image pull, etcd alarm disarm, etcd forfeit-leadership',
+  inert: 'config, gen, machineconfig, support, copy, cp, image pull, etcd alarm disarm, etcd forfeit-leadership',
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     reboot: call('reboot', 'm|mode= drain drain-timeout='),
@@ -115,6 +116,12 @@ const talosctl: Program = defineProgram({
     service,
     services: service,
     'etcd snapshot': { read: () => tagged({ effect: { kind: 'inert' } }, { 'backs-up-etcd': true }) },
+    // `Merger.Merge` activates the new context.
+    kubeconfig: {
+      ignoresFlags: true,
+      irrelevant: 'n|nodes= f|force m|merge force-context-name=',
+      read: ({ operands }) => clusterLogin(operands[0]),
+    },
     rollback: call('rollback'),
     ...aliases('apply-config, apply, patch, edit', configure),
     'etcd defrag': call('defrag'),
