@@ -1,5 +1,6 @@
 /** Reads a code block. */
 import { upTo } from '../../../model/collections.js';
+import { memoize } from '../../../model/memoize.js';
 import { FAILURE, type Reason } from './accounting/labels.js';
 import type { Block } from './blocks.js';
 import { runCommands } from './commands.js';
@@ -21,6 +22,15 @@ import { says } from './words/words.js';
 
 const SCRIPT = /^(?:(?:ba|z|k)?sh|shell(?:-?script)?|azurecli(?:-interactive)?)$/;
 const TRANSCRIPT = /^(?:|console|terminal|(?:shell|sh|bash)-?session|text|txt|plain(?:text)?|none|cmd|cli|powershell)$/;
+
+const mayBeShell = (language: string, lines: readonly Excerpt[]): boolean =>
+  SCRIPT.test(language) || TRANSCRIPT.test(language) || lines.some(hasPrompt);
+
+/** The lines of a code block that are commands. */
+export const typedIn = memoize(({ language, lines }: Block): readonly Excerpt[] => {
+  const typed = mayBeShell(language, lines) ? splitTranscript(lines, SCRIPT.test(language)).typed : [];
+  return typed.flatMap((group) => group.lines).filter((line) => !isComment(line) || line.text.includes('premortem:'));
+});
 
 /** A comment such as "# If the drain hangs:". One that goes on to say more may describe its command. */
 const isHandler = (label: Excerpt): boolean =>
@@ -65,7 +75,7 @@ export function readCode(outline: Outline, block: Block, survey: Survey): void {
   for (const { parts } of passages) addFailureLines(outline, block, parts);
   const handlers = new Set(passages.flatMap(({ parts }) => parts));
   const lines = block.lines.filter((line) => !handlers.has(line));
-  const isShell = SCRIPT.test(language) || TRANSCRIPT.test(language) || lines.some(hasPrompt);
+  const isShell = mayBeShell(language, lines);
   const { typed = [], output = [], other = [] } = isShell ? splitTranscript(lines, SCRIPT.test(language)) : {};
   label(block, 'output or data');
   for (const line of output) label(line, 'sample output');

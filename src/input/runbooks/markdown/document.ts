@@ -3,6 +3,7 @@ import { directiveSteps } from '../directive.js';
 import type { FileSpan } from '../runbook.js';
 import { readTable } from '../tables/table.js';
 import type { Reason } from './accounting/labels.js';
+import { noteData, noteRequests } from './accounting/requests.js';
 import { type Declined, declinedAlternatives, isDeclined } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { readCode } from './code.js';
@@ -74,11 +75,14 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     const isRemark = kind === 'table' && isRemarkTable(session, block, frame.role);
     const aside = frame.role === 'background' && kind !== 'code' ? 'background' : isRemark ? 'description' : undefined;
     const skipped = frame.skipped ?? excluded.get(block) ?? exclusionBy(session, block, aside);
+    const isRead = (other: Block): boolean => (excluded.get(other)?.reason ?? REPLACED) === REPLACED;
+    if (skipped && skipped.reason === aside && !session.isRecovery) noteRequests(session, block, [], frame, frame.role !== undefined);
     if (skipped) addFailureBlock(outline, blocks, block, skipped);
     if (skipped) setAside(session, at, skipped.reason, { ...skipped, isExcluded: true, isCode: kind === 'code' });
     else if (!isDeclined(session, declined, block)) {
       simulated.push(block);
       setAside(session, at, 'description');
+      if (kind === 'code' && !session.isRecovery) noteData(session, block, blocks[index - 1]);
       if (kind === 'code')
         readCode(outline, { ...block, lines: block.lines.filter((line) => !isDeclined(session, declined, line)) }, survey);
       else if (kind === 'table' && session.isRecovery && !namedTarget(block.text, session.inventory)) readCells(outline, block, survey);
@@ -86,7 +90,8 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
       else if (kind === 'paragraph' && /^\s*\|.*\n\s*\|/m.test(block.text))
         setAside(session, at, 'not understood', { problem: BROKEN_TABLE });
       else if (isProse) {
-        const around = surroundingsOf(blocks, index, survey, frame, (other) => (excluded.get(other)?.reason ?? REPLACED) !== REPLACED);
+        const around = surroundingsOf(blocks, index, survey, frame, (other) => !isRead(other));
+        if (!session.isRecovery) noteRequests(session, block, around.introduced ?? [], frame, around.isSummary);
         for (const [position, sentence] of sentences.entries()) {
           const line = sentences[position + 1];
           if (isFailureSentence(session, sentence)) addFailureSentence(outline, block, sentence);

@@ -15,7 +15,7 @@ import { batchOf, clauseSteps, definiteTarget } from './prose/steps.js';
 import { namedTarget, nodeNamed, paceOf, targetOf, unknownHost, withoutPace } from './prose/targets.js';
 import { isFiller, isImperative, isStatement, namesSoftware } from './prose/vocabulary.js';
 import { doNotAwait, NO_WAIT, startIfImplied, startsWithWait } from './reboots.js';
-import { applyRepeat, isRepeat } from './repeat.js';
+import { applyRepeat, isRepeat, looksAhead } from './repeat.js';
 import type { Instruction } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import { infer, keyOf, report, type Session, setAside, spendOnPhrase, textOf } from './session.js';
@@ -141,11 +141,12 @@ export function readSentence(outline: Outline, original: Sentence, around: Surro
   const stated = doesNotWait ? { ...written, words: written.words.replace(NO_WAIT, '') } : written;
   const sentence = permittedPart(stated);
   const { words, at, commands } = sentence;
-  const repeats = isRepeat(words) && (!around.details || says(words, 'above', 'range'));
+  const governsNext = isRepeat(words) && looksAhead(outline, words, around);
+  const repeats = isRepeat(words) && !governsNext && (!around.details || says(words, 'above', 'range'));
   const clauses = clausesOf(repeats ? words.split(pattern('repeat'), 1)[0]! : words, session.inventory, visited);
   const details = `${textOf(commands)}\n${around.details}`;
   const onlyChecks = clauses.some(({ verb }) => verb) && !clauses.some(changesCluster) && !/^(?:on|for)\b/i.test(words);
-  const introduces = details.trim() !== '' || /^(?:on|for each)\b/i.test(words) || says(words, 'login', 'following');
+  const introduces = governsNext || details.trim() !== '' || /^(?:on|for each)\b/i.test(words) || says(words, 'login', 'following');
   const isHeading = around.kind === 'title' || around.kind === 'heading';
   const place = clauses.some(changesCluster) || words.length < 30 || /^for [^,]*:$/i.test(words) ? 'action' : 'place';
   // kubectl does the same wherever it is typed, so its place says nothing about its nodes.
@@ -155,7 +156,8 @@ export function readSentence(outline: Outline, original: Sentence, around: Surro
   const earlier = { scope: frame.scope, host: frame.host };
   if (!repeats && !onlyChecks && !isPlaceOfKubectl && introduces) applyLeadIn(outline, sentence, isHeading ? 'heading' : place, around.end);
   // A node that is named in passing is that of the commands below the sentence, and of no later ones.
-  const isInPassing = !isHeading && place === 'place' && !/^(?:on|for)\b/i.test(words) && !says(words, 'login', 'following');
+  const isInPassing =
+    !isHeading && !governsNext && place === 'place' && !/^(?:on|for)\b/i.test(words) && !says(words, 'login', 'following');
   if (
     isInPassing &&
     around.end !== undefined &&

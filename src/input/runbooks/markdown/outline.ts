@@ -169,6 +169,7 @@ export function applyLeadIn(
       at,
       batch: pace,
       hasStatedPace: pace !== undefined,
+      paceSentence: batch === undefined && pace !== undefined ? frame.pace : undefined,
       statedUntil: isStated ? end : undefined,
     };
   }
@@ -183,6 +184,7 @@ export function applyPace(outline: Outline, { words, at }: Sentence): void {
   const frame = frameOf(outline);
   const batch = paceOf(words, frame.scope?.nodes.length ?? 1);
   if (batch === undefined || (batch > 1 && CONSEQUENCE.test(words))) return;
+  if (frame.scope && frame.scope.batch === undefined && frame.scope.at !== at) frame.scope.paceSentence = words;
   if (!frame.scope) frame.pace = words;
   else if ((frame.scope.batch ??= batch) === batch) {
     frame.scope.hasStatedPace = true;
@@ -199,6 +201,7 @@ export function openOutline(context: RunbookContext, file: string, decisions: Se
     variables.get('HOSTNAME') ??
     [...variables].find(([name, value]) => /^node_?name$/i.test(name) && value.includes(','))?.[1];
   const nodes = given?.match(/[^\s,]+/g)?.map((name) => nodeNamed(session.inventory, name) ?? name);
+  session.givenNodes = nodes;
   const scope: InstructionScope | undefined = nodes && { nodes, kind: 'each', at: { file, start: 0, end: 0 } };
   return { session, frames: [{ level: 0, start: 0, scope }], instructions: [], visited: [], deferred: [], failurePassages: [] };
 }

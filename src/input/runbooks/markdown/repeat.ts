@@ -7,6 +7,7 @@ import { DISRUPTION } from './prose/vocabulary.js';
 import { type Instruction, nodesIn, type InstructionScope } from './schedule.js';
 import { COMMAND, type Sentence } from './sentences.js';
 import { report } from './session.js';
+import type { Surroundings } from './surroundings.js';
 import { hasDisruptiveLine } from './transcript.js';
 import { pattern, says } from './words/words.js';
 
@@ -37,6 +38,14 @@ function repeated({ instructions, frames }: Outline, words: string): readonly In
       return first || isSplit ? found : fromDrain(instructions, own);
     }
   return [];
+}
+
+/** Whether a sentence such as "Do this for cp-1 and cp-2" is about the steps below it, since its section has none above it to repeat. */
+export function looksAhead(outline: Outline, words: string, { precedesWork }: Surroundings): boolean {
+  const looksBack = /\bsame\b/i.test(withoutPace(words)) || AS_EARLIER.test(words) || says(words, 'above', 'range');
+  if (looksBack || !/\b(?:this|these|the (?:steps|procedure|process))\b/i.test(words)) return false;
+  const above = outline.instructions.slice(frameOf(outline).start);
+  return !above.some(({ text }) => isDisruptiveText(text) || /cordon/i.test(text)) && precedesWork?.() === true;
 }
 
 /** Names the steps to repeat, and not the nodes to repeat them for. */

@@ -14,6 +14,7 @@ import { isGiven } from './outline.js';
 import { type Binding, hasNodePlaceholder } from './placeholders.js';
 import { HOST_WORD, namedTarget, nodeNamed, type Target } from './prose/targets.js';
 import { DISRUPTION } from './prose/vocabulary.js';
+import { COMMAND } from './sentences.js';
 import { infer, keyOf, remember, report, type Session, setAside, textOf } from './session.js';
 import { hasDisruptiveLine, headOf } from './transcript.js';
 
@@ -28,6 +29,8 @@ export interface InstructionScope extends Pick<Target, 'nodes' | 'kind'> {
   /** For the text up to this offset, nothing about the nodes is assumed. */
   readonly statedUntil?: number | undefined;
   hasStatedPace?: boolean;
+  /** The words that state its pace, if they are not those that name its nodes. */
+  paceSentence?: string | undefined;
   /** Its node is what "the node" means, but not where commands are typed. */
   readonly isOnlyMeant?: boolean;
   /** All control plane nodes, if the text does not say which one it means. */
@@ -105,12 +108,13 @@ function runLoop(session: Session, instructions: readonly Instruction[], scope: 
     report(session, at, 'warning', 'the commands below act on only some of these nodes, and are simulated as written');
   const assumed =
     kind === 'any' ? '; nodes assumed' : scope.batch === undefined && kind !== 'each' && nodes.length > 1 ? '; pace assumed' : '';
+  const paced = scope.paceSentence === undefined ? '' : `; pace from "${scope.paceSentence.replaceAll(COMMAND, '...')}"`;
   const isPaceKnown = scope.hasStatedPace === true || (kind === 'named' && nodes.length === 1);
   const isStated = session.hasCommands && isPaceKnown && instructions.every((one) => one.at.end <= (scope.statedUntil ?? 0));
   const variable = instructions.some(({ text }) => hasNodePlaceholder(text)) ? 'NODE' : undefined;
   infer(session, {
     at,
-    reason: `nodes from the text${assumed}`,
+    reason: `nodes from the text${assumed}${paced}`,
     actions: actionsOf(disruptive),
     nodes: reached,
     batch,

@@ -7,6 +7,7 @@ import { openShell, type Shell } from '../shell/shell.js';
 import { isDisruptive } from '../shell/steps.js';
 import type { Decision, Reading } from './accounting/guesses.js';
 import { type Label, type Reason, SKIPS } from './accounting/labels.js';
+import type { Request } from './accounting/requests.js';
 import { disruptionsOf } from './disruptions.js';
 
 /** A piece of the file. */
@@ -41,6 +42,12 @@ export interface Session {
   readonly labels: Map<string, Label>;
   readonly inferred: Map<string, Reading>;
   readonly decisions: Map<string, Decision>;
+  /** The sentences that may ask for work. */
+  readonly requests: Request[];
+  /** The blocks of data that may be edits, each with the sentence before it. */
+  readonly data: FileSpan[];
+  /** The nodes of `--var NODE`. */
+  givenNodes?: readonly string[] | undefined;
 }
 
 export const DESCRIBE = 'write the command, or describe the step in a premortem: comment';
@@ -61,6 +68,8 @@ export const openSession = (context: RunbookContext, decisions: Session['decisio
   labels: new Map(),
   inferred: new Map(),
   decisions,
+  requests: [],
+  data: [],
 });
 
 export const slice = ({ text, at }: Excerpt, start: number, end = text.length): Excerpt => ({

@@ -32,6 +32,10 @@ export interface Surroundings extends Survey {
   readonly isSummary: boolean;
   /** The commands or nested steps that the sentence introduces. */
   readonly details: string;
+  /** The blocks that hold the details. */
+  readonly introduced?: readonly Block[];
+  /** Whether the rest of its section has work. */
+  readonly precedesWork?: () => boolean;
   /** The offset at which the details end. */
   readonly end: number | undefined;
 }
@@ -94,6 +98,9 @@ function isOutline(above: readonly Block[], below: readonly Block[]): boolean {
   return !textOf(list).includes('`') && kindsNamed(textOf(list)).filter((kind) => code.includes(kind)).length > 1;
 }
 
+const hasWork = (block: Block): boolean =>
+  commandsIn(block).some(({ text }) => acts(text)) || (block.items.length > 0 && DISRUPTION.test(block.text));
+
 /** `omits`: whether a block is left out, as sample output is. */
 export function surroundingsOf(
   blocks: readonly Block[],
@@ -107,7 +114,15 @@ export function surroundingsOf(
   const [above, below] = [blocks.slice(Math.max(0, index - LOOKAHEAD), index), blocks.slice(index, index + LOOKAHEAD)];
   const sameItem = below.filter((next) => next.kind === 'code' && next.items.includes(item!));
   const introduced = [...new Set([...introducedBy(blocks, index), ...sameItem])].filter((other) => !omits(other));
-  const common = { ...survey, details: introduced.map(survey.detailsOf).join('\n'), end: introduced.at(-1)?.at.end };
+  const rest = upTo(below.slice(1), (next) => next.kind === 'heading' && next.level <= frame.level);
+  const precedesWork = (): boolean => rest.some(hasWork);
+  const common = {
+    ...survey,
+    introduced,
+    precedesWork,
+    details: introduced.map(survey.detailsOf).join('\n'),
+    end: introduced.at(-1)?.at.end,
+  };
   if (block.kind === 'heading') return { ...common, kind: index === 0 ? 'title' : 'heading', isSummary: frame.role !== undefined };
   const heading = above.findLast((other) => other.kind === 'heading');
   const leadIn = (item && above.findLast((other) => other.items.length === 0)?.text) ?? /^\W*\w+\W{0,3}:/.exec(block.text)?.[0] ?? '';

@@ -22,6 +22,7 @@ import { type Ledger, openLedger } from './ledger.js';
 import { reportLeftover } from './leftovers.js';
 import { LINE, scanLine, type Scanned } from './scan.js';
 import { simulatedBy } from './simulated.js';
+import { askAboutUnmet } from './unmet.js';
 
 type Leftover = { readonly label: Label; readonly lines: Scanned[]; readonly details: Set<string> };
 
@@ -99,12 +100,14 @@ function account(
   const simulated = simulatedBy(session, source, steps);
   const interpreted = [...ledger.interpreted.values()];
   const isFollowed = (at: FileSpan): boolean => interpreted.some((command) => overlaps(command, at));
-  return leftovers.flatMap(({ label, lines, details }) => {
+  const answered = leftovers.flatMap(({ label, lines, details }) => {
     const isInterpreted =
       label.reason === 'command without a step' && lines.every(({ at, commands }) => commands.length === 0 || isFollowed(at));
     const isAnswered = reportLeftover(session, source, simulated, { ...label, isInterpreted, details: [...details].join('\n') }, lines);
     return isAnswered ? spanOf(lines) : [];
   });
+  if (!session.isRecovery) askAboutUnmet(session, source, simulated, ledger.asked);
+  return answered;
 }
 
 /** Reads a passage that applies after a failure, and takes what that reports out of the ledger. */

@@ -25,7 +25,7 @@ export const ORDER = regexWith(
 )`${[en.reboot, en.restart, en.shutdown, en.drain].map((verbs) => new RegExp(sourceIn(verbs)))} (?:the|it|all|[a-z-]+\d+)\b`;
 
 /** The words of such text order nothing. */
-const COMMENTARY: ReadonlySet<Reason> = new Set(['sample output', 'prohibition', 'background']);
+export const COMMENTARY: ReadonlySet<Reason> = new Set(['sample output', 'prohibition', 'background']);
 
 const stopsHost = (kind: Kind): boolean => kind === 'reboot' || kind === 'shutdown';
 

@@ -26,6 +26,7 @@ export const SKIPS = {
   background: 'repeated',
   'rollback or failure handling': 'nothing',
   'not understood': 'nothing',
+  'order without a step': 'nothing',
 } as const;
 
 export type Reason = keyof typeof SKIPS;

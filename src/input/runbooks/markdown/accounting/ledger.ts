@@ -7,6 +7,8 @@ export interface Ledger {
   readonly context: RunbookContext;
   /** The text that a problem, a guess or a skip stands for. */
   readonly claims: FileSpan[];
+  /** The text that a problem or a question shows to the user. */
+  readonly asked: FileSpan[];
   /** The commands that the shell has followed. It answers for them as it does in a script. */
   readonly interpreted: Map<string, FileSpan>;
   readonly problems: RunbookProblem[];
@@ -22,6 +24,7 @@ export function openLedger(outer: RunbookContext, text: string): Ledger {
       const { at, severity } = problem;
       // A problem is shown at its first line, so it does not stand for the others.
       if (severity !== 'info') ledger.claims.push({ ...at, end: at.start + text.slice(at.start, at.end).search(/[\r\n]|$/) });
+      if (severity !== 'info') ledger.asked.push(at);
       ledger.claims.push(...leavesOf(problem.recovery?.steps ?? []).map((step) => step.at));
       ledger.problems.push(problem);
     },
@@ -35,9 +38,11 @@ export function openLedger(outer: RunbookContext, text: string): Ledger {
     },
     guess(guess) {
       if (!guess.isOptional) ledger.claims.push(guess.at);
-      return ledger.ignoresGuesses ? undefined : outer.guess(guess);
+      const answer = ledger.ignoresGuesses ? undefined : outer.guess(guess);
+      if (!guess.isOptional || answer) ledger.asked.push(guess.at);
+      return answer;
     },
   };
-  const ledger: Ledger = { context, claims: [], interpreted: new Map(), problems: [], skipped: [], ignoresGuesses: false };
+  const ledger: Ledger = { context, claims: [], asked: [], interpreted: new Map(), problems: [], skipped: [], ignoresGuesses: false };
   return ledger;
 }

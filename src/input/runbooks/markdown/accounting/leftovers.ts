@@ -48,8 +48,8 @@ function judge(session: Session, simulated: Simulated, mention: Mention): { asks
 
 const namesOthers = ({ inventory }: Session, text: string): boolean => (targetOf(withoutPace(text), inventory)?.kind ?? 'any') !== 'any';
 
-/** Returns whether the user has settled it. A question that `isOptional` is not asked. */
-function ask(session: Session, mention: Mention, isOptional: boolean): boolean {
+/** Returns whether the user has settled it. A question that `isOptional` is not asked. `unknownAction` names an action that is not understood. */
+export function ask(session: Session, mention: Mention, isOptional: boolean, unknownAction: string): boolean {
   const { context, decisions, inventory } = session;
   const { label, text, at, commands, kinds, isStep } = mention;
   const component = text.match(componentPattern())?.[0].toLowerCase();
@@ -60,7 +60,7 @@ function ask(session: Session, mention: Mention, isOptional: boolean): boolean {
   const reading = { at, reason: label.reason, actions: [...commands.map((command) => headOf(command.text)), ...actions], nodes, batch };
   const answer = context.guess({
     ...guessOf(reading),
-    ...(reading.actions.length === 0 && { action: 'unknown' }),
+    ...(reading.actions.length === 0 && { action: unknownAction }),
     setAside: true,
     isOptional,
   });
@@ -92,7 +92,7 @@ export function reportLeftover(session: Session, source: Excerpt, simulated: Sim
   const { asks, problem } = judge(session, simulated, mention);
   if (!asks) return false;
   const isOptional = session.hasCommands && problem !== UNREAD && !label.problem && !addsToCommands(session, simulated, mention);
-  if (ask(session, mention, isOptional)) return true;
+  if (ask(session, mention, isOptional, 'unknown')) return true;
   if (isOptional || !problem || (session.isRecovery && problem === MENTIONED && !namesOthers(session, text))) return false;
   const lost = problem === UNREAD && !label.isSentence ? disruptive.filter((line) => line.commands.length > 0) : [mention];
   for (const line of lost) report(session, line.at, problem.severity, problem.message);

@@ -1,0 +1,77 @@
+/** Records the text that may ask for work, so that the accounting can compare it with the steps. */
+import type { FileSpan } from '../../runbook.js';
+import type { Block } from '../blocks.js';
+import { typedIn } from '../code.js';
+import type { Frame } from '../outline.js';
+import { ordersIn, type SentenceClauses } from '../prose/orders.js';
+import { commandsIn } from '../sections.js';
+import { type Sentence, sentenceOf, sentencesOf } from '../sentences.js';
+import { type Excerpt, type Session, spanOf, spendOnPhrase } from '../session.js';
+import { acts } from '../surroundings.js';
+import { says } from '../words/words.js';
+
+export interface Request extends SentenceClauses {
+  readonly sentence: Sentence;
+  /** The sentence, and the data that it introduces. */
+  readonly at: FileSpan;
+  /** The commands in and below it. */
+  readonly commands: readonly Excerpt[];
+  /** Its last order stands for those commands, or for a list of further steps. */
+  readonly introduces: boolean;
+  /** It stands among remarks, or in an overview of all commands. */
+  readonly isSummary: boolean;
+  /** The nodes of the enclosing heading or lead-in. */
+  readonly scope: readonly string[];
+}
+
+/** The names that fences give to what a program prints, and to drawings. */
+const SHOWN = /^(?:|text|txt|plain(?:text)?|none|console|terminal|out(?:put)?|logs?|mermaid|plantuml|dot)$/;
+
+/** The title of another document. */
+const LINK = /^\[[^\]]*\]\([^()]*\)\W*$/;
+
+const isData = (block: Block): boolean => block.kind === 'code' && typedIn(block).length === 0;
+const commandsOf = (block: Block): readonly Excerpt[] => (block.kind === 'code' ? typedIn(block) : commandsIn(block));
+
+/** `introduced`: the blocks that a heading or paragraph introduces. */
+export function noteRequests(session: Session, block: Block, introduced: readonly Block[], frame: Frame, isSummary: boolean): void {
+  const isTitle = block.kind !== 'paragraph';
+  const all =
+    block.kind === 'table' ? block.rows.slice(1).flatMap(({ cells }) => cells.map((cell) => sentenceOf(cell))) : sentencesOf(block);
+  const sentences = all.filter(({ text }) => !LINK.test(text));
+  for (const sentence of sentences) spendOnPhrase(session, sentence);
+  const clauses = sentences.map(({ words }) => ordersIn(words, session.inventory, isTitle));
+  const last = clauses.findLastIndex(({ orders }) => orders.length > 0);
+  const below = introduced.flatMap(commandsOf);
+  const hasSteps = below.some(({ text }) => acts(text)) || introduced.some(({ kind }) => kind === 'paragraph' || kind === 'comment');
+  // Commands that change nothing stand only for the words right before them.
+  const endsWithOrder = last === clauses.length - 1 && clauses[last]?.orders.at(-1) === clauses[last]?.permitted.at(-1);
+  const isDetailed = hasSteps || (below.length > 0 && endsWithOrder);
+  const data = isTitle || isDetailed ? [] : introduced.filter(isData);
+  for (const [index, sentence] of sentences.entries()) {
+    const next = sentences[index + 1]?.commands ?? [];
+    session.requests.push({
+      ...clauses[index]!,
+      sentence,
+      at: index === last ? spanOf([sentence, ...data]) : sentence.at,
+      commands: [...sentence.commands, ...next, ...below],
+      introduces: index === last && (isDetailed || next.length > 0),
+      isSummary,
+      scope: frame.scope?.nodes ?? [],
+    });
+  }
+}
+
+/** Records a block that is neither commands nor output, since it may be the new content of a file or an object. */
+export function noteData(session: Session, block: Block, previous: Block | undefined): void {
+  const leadIn = previous?.kind === 'paragraph' ? sentencesOf(previous).at(-1) : undefined;
+  const words = leadIn?.words ?? '';
+  const query = previous?.kind === 'code' ? typedIn(previous).at(-1) : undefined;
+  const isPrinted = query !== undefined && !acts(query.text);
+  const isChecked = says(words.split(' ', 2).join(' '), 'check', 'wait');
+  const file = /(?<![\w/:.])\/\w[\w.-]*(?:\/[\w.-]*\w)+/.exec(leadIn?.text ?? '')?.[0];
+  const hasOnlySettings = typedIn(block).every(({ text }) => /^\s*(?:export )?\w+=/.test(text));
+  const isContent = file !== undefined && hasOnlySettings && !block.text.includes(file);
+  const mayBeEdit = isContent || (isData(block) && !SHOWN.test(block.language));
+  if (mayBeEdit && !isPrinted && !isChecked && block.lines.length > 0) session.data.push(spanOf(leadIn ? [leadIn, block] : [block]));
+}
