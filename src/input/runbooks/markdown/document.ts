@@ -3,7 +3,7 @@ import { directiveSteps } from '../directive.js';
 import type { FileSpan } from '../runbook.js';
 import { readTable } from '../tables/table.js';
 import type { Reason } from './accounting/labels.js';
-import { noteData, noteRequests } from './accounting/requests.js';
+import { noteData, noteLastComments, noteRequests } from './accounting/requests.js';
 import { type Declined, declinedAlternatives, isDeclined } from './alternatives.js';
 import type { Block } from './blocks.js';
 import { readCode } from './code.js';
@@ -82,7 +82,10 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
     else if (!isDeclined(session, declined, block)) {
       simulated.push(block);
       setAside(session, at, 'description');
-      if (kind === 'code' && !session.isRecovery) noteData(session, block, blocks[index - 1]);
+      if (kind === 'code' && !session.isRecovery) {
+        noteData(session, block, blocks[index - 1]);
+        noteLastComments(session, block, frame);
+      }
       if (kind === 'code')
         readCode(outline, { ...block, lines: block.lines.filter((line) => !isDeclined(session, declined, line)) }, survey);
       else if (kind === 'table' && session.isRecovery && !namedTarget(block.text, session.inventory)) readCells(outline, block, survey);

@@ -7,7 +7,7 @@ import { openShell, type Shell } from '../shell/shell.js';
 import { isDisruptive } from '../shell/steps.js';
 import type { Decision, Reading } from './accounting/guesses.js';
 import { type Label, type Reason, SKIPS } from './accounting/labels.js';
-import type { Request } from './accounting/requests.js';
+import type { DataBlock, Request } from './accounting/requests.js';
 import { disruptionsOf } from './disruptions.js';
 
 /** A piece of the file. */
@@ -44,8 +44,8 @@ export interface Session {
   readonly decisions: Map<string, Decision>;
   /** The sentences that may ask for work. */
   readonly requests: Request[];
-  /** The blocks of data that may be edits, each with the sentence before it. */
-  readonly data: FileSpan[];
+  /** The blocks of data that may be edits. */
+  readonly data: DataBlock[];
   /** The nodes of `--var NODE`. */
   givenNodes?: readonly string[] | undefined;
 }

@@ -20,6 +20,7 @@ for (const sentence of [
   'Flush iptables on all nodes.',
   'Purge old kernels.',
   'Wipe worker-2.',
+  'Wait 5 minutes, then flush the firewall.',
   'You must then rotate the cluster CA.',
   'It is necessary to flush the firewall.',
   'The firewall must be enabled on all nodes.',
@@ -41,6 +42,10 @@ for (const [text, order] of [
   ['|Step|Action|\n|-|-|\n|1|Disable the firewall|', 'Disable the firewall'],
   [`Disable the firewall. Then mark the node:${fence('kubectl cordon worker-1')}`, 'Disable the firewall.'],
   [`Disable the firewall, then check the node:${fence('kubectl get nodes')}`, 'Disable the firewall'],
+  ['Delete these namespaces:\n- shop\n- blog', 'Delete these namespaces:'],
+  [`Add this line:${fence('a = 0', 'text')}${fence('ssh worker-1 systemctl restart kubelet')}`, 'a = 0'],
+  [fence('kubectl get nodes\n# now enable the firewall by hand'), 'enable the firewall'],
+  [`The kubelet needs:${fence('maxPods: 5', '')}`, 'maxPods'],
   [`## Workers${fence('ssh worker-1 reboot')}`, '## Workers'],
 ])
   test(`asks about ${order} in ${JSON.stringify(text)}`, () => assert.match(shownBy(STEPS + text).join(), order));

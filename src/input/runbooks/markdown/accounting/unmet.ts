@@ -39,6 +39,7 @@ function isCarriedOut(session: Session, simulated: Simulated, request: Request, 
   if (order.includes(COMMAND) || (introduces && order === orders.at(-1))) return true;
   const kinds = kindsNamed(order);
   const verb = VERBS.find(({ words }) => order.search(words) === 0);
+  if (verb && session.inferred.get(keyOf(sentence.at))?.actions.includes(verb.action)) return true;
   const label = { at: sentence.at, reason: 'description', nodes: scope } as const;
   if (kinds.length > 0 && verb && verb.action !== 'other') {
     const phrase = /\bthem\b/i.test(order) ? sentence.words : order;
@@ -103,10 +104,9 @@ export function askAboutUnmet(session: Session, source: Excerpt, simulated: Simu
     const reason = reasonOf(session, request);
     if (reason === FAILURE || SKIPS[reason] === 'all' || isShown(sentence.at)) continue;
     const commands = unmetCommands(session, simulated, request);
-    const hasStep = simulated.spans.some(({ start, end }) => start === sentence.at.start && end === sentence.at.end);
-    const isOpen = !hasStep && orders.some((order) => !isCarriedOut(session, simulated, request, order));
+    const isOpen = orders.some((order) => !isCarriedOut(session, simulated, request, order));
     if (commands.length > 0 || isOpen || leavesNodeOut(session, simulated, request)) askAt(at, 'order without a step', 'work', commands);
   }
-  for (const at of session.data)
-    if (!isShown(at) && !simulated.spans.some((step) => overlaps(step, at))) askAt(at, 'output or data', 'an edit', []);
+  for (const { block, at } of session.data)
+    if (!isShown(block) && !simulated.spans.some((step) => overlaps(step, at))) askAt(at, 'output or data', 'an edit', []);
 }

@@ -24,7 +24,7 @@ export function selectedNodes(phrase: string, inventory: Inventory): Target | un
   return target?.kind === 'any' ? undefined : target;
 }
 
-const startsWithVerb = (clause: string): boolean =>
+export const startsWithVerb = (clause: string): boolean =>
   isImperative(clause) || (VERBS.some(({ words }) => clause.search(words) === 0) && !isStatement(clause));
 
 /** A word before an article, a path or a node is a verb, unless it has the form of another part of speech. */
@@ -51,7 +51,7 @@ function placesWork(clause: string, inventory: Inventory): boolean {
 
 /** A whole sentence without a subject or a finite verb, as in "Purge old kernels.", is an order too. */
 const lacksSubject = (clause: string): boolean =>
-  /^[a-z]+ [^:]*\.$/i.test(clause) && !NO_VERB.test(clause) && !isStatement(clause) && !/\w(?:[^s]s|ed) |^no /i.test(clause);
+  /^[a-z]+ [^:]*\.$/i.test(clause) && !NO_VERB.test(clause) && !isStatement(clause) && !/\w(?:[^s]s|ed) |^(?:no|done) /i.test(clause);
 
 /** As in "Do two at a time". */
 const statesOnlyPace = (clause: string): boolean =>
