@@ -3,6 +3,7 @@ import { NO_TIME } from '../../../../model/duration.js';
 import { type Call, callsOf, type CommandEffects } from '../../../../model/effects.js';
 import type { Inventory } from '../../../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../../model/plan.js';
+import { omit } from '../../../../model/values.js';
 import { CONTROLLERS, distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { platformOfService } from '../../../../kubernetes/platforms/detect.js';
 import { afterCall, afterCreating, foldersCreatedBy, type ParkedManifest, parkedBy, returnedBy, STATIC_PODS } from '../parked-manifests.js';
@@ -60,12 +61,14 @@ export function withManifests(plan: Plan, inventory: Inventory): Plan {
     const returned = hostsOf(step.nodes ?? batch, inventory).map((host) => calls.flatMap((call) => follow(host, call, created)));
     const operation = step.action === 'restart' ? step.operation : manifestsOperation(inferredEffects(step));
     if (!move || operation === undefined) return undefined;
-    if (operation === 'stop') return step.action === 'run' ? onStaticPods(step, operation, STOP_ORDER) : undefined;
+    // Without its command, the move of one manifest says nothing about the other static Pods.
+    const own = step.action === 'restart' && !move.edit ? omit(step, ['command', 'effects']) : step;
+    if (operation === 'stop') return step.action === 'run' ? onStaticPods(step, operation, STOP_ORDER) : [own];
     const components = STATIC_PODS.filter((name) => returned.flat().some(({ component }) => component === name));
     const isUnchanged = (own: readonly ParkedManifest[]): boolean => own.filter(({ isChanged }) => !isChanged).length === components.length;
     const isExact = components.length > 0 && returned.every(isUnchanged);
     // The edit of a manifest is judged by its content.
-    const start = isExact || move.edit ? step : withCaveat(step, UNKNOWN_MANIFEST);
+    const start = isExact || move.edit ? own : withCaveat(own, UNKNOWN_MANIFEST);
     if (step.action === 'restart') return [start];
     return onStaticPods(start, operation, components.length > 0 ? components : STATIC_PODS);
   });
