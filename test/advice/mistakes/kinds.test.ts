@@ -69,6 +69,18 @@ const FAULTY = {
 for (const [name, files] of Object.entries(CAREFUL))
   test(`${name} that is careful has no mistake`, () => assert.equal(mistakesOf(files), []));
 
+test('a start of the unit undoes the stop of its whole distribution', () => {
+  const restart = '    - command: k3s-killall.sh\n    - systemd: { name: k3s-agent, state: started }\n';
+  assert.equal(mistakesOf({ ...playbook(ONE, drain, restart, ready, uncordon), ...K3S }), []);
+});
+
+test('a lead-in for one role does not end the turn of a node', () => {
+  const block = (...lines) => `\n\n\`\`\`bash\n${lines.join('\n')}\n\`\`\`\n\n`;
+  const check = 'ssh "$node" "until curl -fsk https://127.0.0.1:6443/readyz; do sleep 5; done"';
+  const text = `# Patch\n\n## Steps for each node${block(DRAIN, ...WORK)}On control-plane nodes, also wait for the API server:${block(check)}Then:${block(UNCORDON)}`;
+  assert.equal(mistakesOf({ 'plan.md': text }), []);
+});
+
 test('Helm keeps the values with --reuse-values or a values file', () => {
   for (const option of ['--reuse-values', '-f values.yaml'])
     assert.equal(mistakesOf({ 'plan.sh': `#!/bin/bash\n${HELM} ${option}\n` }), []);

@@ -1,4 +1,5 @@
 /** A cordon, a disabled member or a stopped service is not undone before the plan turns to the next host, or never. */
+import { isSameService } from '../../../kubernetes/platforms/components.js';
 import { hasTrait } from '../../../model/actions.js';
 import { NOT_UNDONE } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
@@ -37,7 +38,8 @@ const HOLDS: readonly Hold[] = [
   {
     begins: ({ action, operation }) => action === 'restart' && operation === 'stop',
     ends: (later, { component, survivesBoot, toggles }) =>
-      (later.component === component && later.operation !== 'stop') || (hasTrait(later.action, 'bootsHost') && !survivesBoot && !toggles),
+      (isSameService(later.component, component) && later.operation !== 'stop') ||
+      (hasTrait(later.action, 'bootsHost') && !survivesBoot && !toggles),
     undo: (step) => ({
       action: 'restart',
       operation: 'start',

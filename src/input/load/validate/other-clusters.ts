@@ -19,7 +19,7 @@ const ADVICE = 'use one context for all steps, or move those for another cluster
 /** Reports the steps of a ChangePlan whose commands may reach another cluster. The reader of a runbook does that itself. */
 export function otherClusterProblems(plan: Plan, { name: cluster }: Inventory): Finding[] {
   const { typed } = plan;
-  if (!typed || ![...typed.values()].some(({ text }) => /context|kubectx|kubeconfig|--server|--cluster/i.test(text))) return [];
+  if (!typed) return [];
   const findings: Finding[] = [];
   let history: ConnectionHistory = {};
   for (const step of actionsOf(plan.steps)) {

@@ -22,6 +22,8 @@ export interface Frame {
   inherited?: InstructionScope | undefined;
   scope?: InstructionScope | undefined;
   host?: string | undefined;
+  /** The nodes of its scope to which a lead-in limits the commands below it. */
+  only?: readonly string[] | undefined;
   /** A sentence that states a pace before any nodes are named. */
   pace?: string;
   /** What its text is, if not steps. */
@@ -66,9 +68,9 @@ export function enter(outline: Outline, { kind, level, items, text }: Block): vo
 }
 
 export function addInstruction(outline: Outline, { text, at }: Excerpt, run: Instruction['run'], own: Partial<Instruction> = {}): void {
-  const { scope, host, number, start: section } = frameOf(outline);
+  const { scope, host, only, number, start: section } = frameOf(outline);
   const listed = outline.frames.find(({ item }) => item?.number !== undefined)?.item?.number;
-  outline.instructions.push({ text, at, scope, host, section, numbers: [listed, number], run, together: outline.together, ...own });
+  outline.instructions.push({ text, at, scope, host, only, section, numbers: [listed, number], run, together: outline.together, ...own });
 }
 
 /** Adds the deferred instructions whose place the reader has passed. */
@@ -155,6 +157,13 @@ export function applyLeadIn(
     frame.scope = frame.inherited;
     frame.host = target.nodes[0];
     return;
+  }
+  // Under a heading for each node, a lead-in for one role does not end the turn of a node.
+  const isWithinTurn = kind !== 'heading' && enclosing?.kind === 'each' && enclosing === frame.inherited && target.kind === 'plural';
+  const isPart = !isInside && target.nodes.every((node) => enclosing?.nodes.includes(node));
+  if (isWithinTurn && isPart && batch === undefined && end !== undefined) {
+    frame.only = target.nodes;
+    return void outline.deferred.push({ after: end, add: () => void (frame.only = undefined) });
   }
   const refersToEnclosing =
     isSameNodes(enclosing, target) || (isInside && enclosing!.nodes.length > 1 && target.kind !== 'named' && kind !== 'heading');

@@ -17,6 +17,9 @@ function reportOtherCluster(state: State, what: string): void {
 const accountSettingsOf = (state: State): string[] =>
   [...state.variables.keys()].filter(isAccountVariable).map((name) => `${name}=${scalarOf(state, name)}`);
 
+export const isKubeconfig = (state: State, path: string): boolean =>
+  path.endsWith('/.kube/config') || path === displayPath(scalarOf(state, 'KUBECONFIG') ?? '');
+
 export function noteConnection(state: State, command: SimpleCommand): void {
   const { taskConnection, session, hosts, fails } = state;
   const variable = scalarOf(state, 'KUBECONFIG');

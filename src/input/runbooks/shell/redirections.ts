@@ -5,6 +5,7 @@ import { resolveHost } from '../hosts.js';
 import { reportUnclosed } from './early-ends.js';
 import { expandText } from './expand.js';
 import { pathIn, readFile, displayPath } from './script.js';
+import { isKubeconfig, noteConnection } from './kubeconfig-contexts.js';
 import { fileEntry } from './provenance.js';
 import { observe } from './observations.js';
 import { type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -105,6 +106,7 @@ export function redirected(
     files.push(target);
     const directory = workingDirectory(state);
     const located = displayPath(directory !== undefined && /^[\w.]/.test(target) ? pathIn(directory, target) : target);
+    if (isKubeconfig(state, located)) noteConnection(state, { words: ['tee', located], environment: {}, writes: [] });
     if (isSystemPath(located) || (!located.startsWith('/dev/') && isRisky(state, { writes: [located] }))) writes.push(located);
   }
   const status = run(writes);

@@ -36,6 +36,9 @@ test('a login whose cluster a program prints may differ each time', () => {
   assert.match(between(login, login), OTHER);
 });
 
+test('a redirection into the kubeconfig may select another cluster', () =>
+  assert.match(between(':', 'cat staging.conf >~/.kube/config'), OTHER));
+
 test('a change of another file, or of the namespace, selects no cluster', () => {
   for (const command of [
     'az aks get-credentials -g shop -n other -f /tmp/other',

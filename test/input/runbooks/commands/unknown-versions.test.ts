@@ -79,4 +79,11 @@ test('a pool without a version is a doubt only if the control plane has another 
   assert.match(resolved(['eksctl upgrade cluster --name shop --version 1.35 --approve', pool], MANAGED).doubts, UNKNOWN);
 });
 
+test('a full upgrade is a doubt while the kubelet is not held', () => {
+  const doubtsOf = (...commands) => resolved(on('worker-1', ...commands)).doubts;
+  assert.match(doubtsOf('apt-mark unhold kubeadm kubelet', 'apt-get -y upgrade'), UNKNOWN);
+  assert.match(doubtsOf('dnf -y upgrade --disableexcludes=kubernetes'), UNKNOWN);
+  assert.not.match(doubtsOf('apt-mark unhold kubelet', 'apt-mark hold kubelet', 'apt-get -y upgrade'), UNKNOWN);
+});
+
 test.run();

@@ -93,7 +93,8 @@ export function service(call: Call): Outcome {
   const isPowerTarget = /^(?:reboot|poweroff|halt)\.target$/.test(unit);
   if (isUnknown(enabled) || isUnknown(masked)) noteFootprint(call, changing('stopped services', [unit]), `service ${unit}`);
   if (isPowerTarget && state !== undefined) return runEquivalent(call, `systemctl ${unit.split('.')[0]}`);
-  if (state === undefined || (state === 'started' && !call.run.stopped.has(`${call.node}/${unit}`))) return configureUnit(call, unit);
+  const isStopped = [unit, unit.split('-', 1)[0]].some((one) => call.run.stopped.has(`${call.node}/${one}`));
+  if (state === undefined || (state === 'started' && !isStopped)) return configureUnit(call, unit);
   if (isUnknown(unit)) return notSimulated(call, unit);
   if (isUnitOfOtherRole(call, unit)) return NOTHING;
   if (isUnknown(state))

@@ -154,6 +154,15 @@ function connectionOf({ task, args }: Call): Connection | undefined {
   return { context: textOf(context ?? helmContext ?? host) || undefined, kubeconfig: textOf(kubeconfig ?? helmFile) || undefined };
 }
 
+/** A later task that starts a unit changes something only if that unit, or its whole distribution, was stopped. */
+function recordStops({ stopped }: Call['run'], { document }: RunbookStep): void {
+  const calls = document.action === 'run' ? parseCommand(textOf(document.command)).calls : [];
+  for (const name of namedNodes(document)) {
+    if (document.action === 'restart') stopped[document.operation === 'stop' ? 'add' : 'delete'](`${name}/${textOf(document.component)}`);
+    for (const { effect } of calls) if (effect.kind === 'kill-all') stopped.add(`${name}/${effect.component}`);
+  }
+}
+
 /** `toResult` gives the module's result for an attempt, which `until` is evaluated on. */
 export function runShell(call: Call, written: string, toResult = outputOf): Outcome {
   const polled = isRetried(call) && isCheck(showUnknown(written));
@@ -185,9 +194,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
     }),
   });
-  for (const { document } of leavesOf(output.steps))
-    for (const name of document.action === 'restart' ? namedNodes(document) : [])
-      run.stopped[document.operation === 'stop' ? 'add' : 'delete'](`${name}/${textOf(document.component)}`);
+  for (const step of leavesOf(output.steps)) recordStops(run, step);
   for (const { record } of registered('platformAnsible')) record?.(call, text);
   const steps = output.steps.flatMap((step) =>
     isRelevant(call, step)
