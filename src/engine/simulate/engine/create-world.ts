@@ -185,6 +185,7 @@ export function createWorld(inventory: Inventory, population: Population, choice
     apiWorks: api.takesWrites,
     apiAnswers: api.answers,
     restarts: new Set(),
+    triggeredStops: new Set(),
     busiestApiServer: reconnects.busiest,
     assumed,
     assume,

@@ -97,6 +97,12 @@ export const MANIFEST_NOTICE_TIME: Range = { least: 0, likely: 0, most: 20 * s }
 /** From then until the new kube-apiserver is ready. The old one can use its whole grace period. Measured with `npm run lab -- restarts`. */
 export const APISERVER_REPLACEMENT_TIME: Range = { least: 5 * s, likely: 55 * s, most: 80 * s };
 
+/**
+ * From a reboot command until the host and its servers stop answering. The command returns once its job is queued (systemctl(1), `reboot`).
+ * An estimate: the longest is the likely duration of a `shutdown` step.
+ */
+export const REBOOT_NOTICE_TIME: Range = { least: 0, likely: 5 * s, most: 30 * s };
+
 /** etcd's `--election-timeout`. Followers start an election after one to two timeouts, at random (etcd tuning guide). */
 export const ETCD_ELECTION_TIMEOUT = 1 * s;
 

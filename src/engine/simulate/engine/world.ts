@@ -2,6 +2,7 @@ import type { ActionStep } from '../../../model/plan.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Assumption, Cause, BusiestApiServer } from '../../../model/timeline.js';
 import type { BackgroundRestart } from '../control-plane/background-restarts.js';
+import type { TriggeredStop } from '../control-plane/old-processes.js';
 import type { Workloads } from '../workload/pod-set.js';
 import type { RunAssumptions } from './run-assumptions.js';
 import type { DownNodes } from '../nodes/down-nodes.js';
@@ -85,6 +86,8 @@ export interface World {
   readonly apiAnswers: () => boolean;
   /** The restarts of static Pods that are under way while the plan continues. */
   readonly restarts: Set<BackgroundRestart>;
+  /** The stops that a check may not see yet. */
+  readonly triggeredStops: Set<TriggeredStop>;
   readonly busiestApiServer: () => BusiestApiServer | undefined;
   readonly assume: RunAssumptions['assume'];
   readonly assumed: readonly Assumption[];

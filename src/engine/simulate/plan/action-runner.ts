@@ -7,6 +7,7 @@ import { ACTION_HANDLERS, ACTION_ACCOUNTS } from '../actions/handlers.js';
 import type { OngoingAction } from '../actions/handler.js';
 import { configuresSingleInstances } from '../balancer/instance-names.js';
 import { restartsStaticPod } from '../control-plane/background-restarts.js';
+import { forgetTriggeredStop, noticeTimeOf } from '../control-plane/old-processes.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { type Batch, batchesOf, batchWithout } from './batches.js';
 import { DEFAULT_ACTION_DURATIONS } from '../engine/timing.js';
@@ -140,9 +141,12 @@ export function createActionRunner(world: World, { course, isHurried }: Plan, bl
     const proceed = () => blockers.afterStep(step, batch, id, 1, done);
     const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);
     if (isAsync) clock.schedule(from, EVENT_RANK.plan, proceed);
-    const restart = isAsync && restartsStaticPod(step) ? { step, hosts: batch.hosts, from } : undefined;
+    const restart = isAsync && restartsStaticPod(step) ? { step, hosts: batch.hosts } : undefined;
     if (restart) world.restarts.add(restart);
+    if (isAsync && noticeTimeOf(step)) world.triggeredStops.add({ step, id, batch, from });
     const end = () => {
+      // The old Pod of a removed manifest can outlast this step, and the one that puts the manifest back.
+      if (!step.survivesBoot) forgetTriggeredStop(world, id);
       if (restart) world.restarts.delete(restart);
       if (typeof begun === 'object' && begun.failedNodes) failures.afterDrain(step, begun.failedNodes());
       if (typeof begun === 'object') ongoing.delete(begun);

@@ -4,6 +4,7 @@ import type { Step } from '../../../model/plan.js';
 import { type Worded, identified } from '../../../model/wording.js';
 import { simulatedBalancers } from '../balancer/administration.js';
 import type { Balancer } from '../balancer/balancers.js';
+import { hostsWithOldProcess } from '../control-plane/old-processes.js';
 import type { World } from '../engine/world.js';
 import { balancerNamed } from '../nodes/population.js';
 
@@ -42,9 +43,11 @@ export function membersDraining(world: World, step: Step, own: readonly string[]
   return undefined;
 }
 
-export function instancesDown({ machines, before }: World, own: readonly string[]): Worded | undefined {
+export function instancesDown(world: World, own: readonly string[]): Worded | undefined {
+  const { machines, before } = world;
+  const stale = hostsWithOldProcess(world, own);
   const instances = before.loadBalancers.flatMap(({ hosts = [] }) => hosts);
-  const down = own.find((host) => instances.includes(host) && machines.get(host)?.up === false);
+  const down = own.find((host) => instances.includes(host) && !stale.includes(host) && machines.get(host)?.up === false);
   return down === undefined
     ? undefined
     : identified(`${down} is down, and no step starts it while the plan waits`, 'host-stays-down', down);

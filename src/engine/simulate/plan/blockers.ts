@@ -62,7 +62,7 @@ export function createBlockers(world: World, course: Plan['course'], stop: () =>
           const wait = isPast ? 0 : waitTime(world, course, step, id) * rounds;
           return clock.schedule(clock.now + wait, EVENT_RANK.plan, id === course?.until ? stop : done);
         }
-        const test = () => (clock.now >= deadline ? undefined : unmetGateReason(world, gate, step, batch));
+        const test = () => (clock.now >= deadline ? undefined : unmetGateReason(world, gate, step, batch, deadline));
         add({ test, then: nextGate, step, gate: typeof gate === 'string' ? gate : gate.command, place: placeOf(step, 'gate') });
         // The gate is tested after the other events of this instant, so that it sees the effects of its own step.
         clock.schedule(clock.now, EVENT_RANK.plan, () => {});

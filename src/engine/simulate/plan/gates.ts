@@ -7,8 +7,10 @@ import { type ActionStep, actionsOf, type Gate, type Step } from '../../../model
 import { definedFields } from '../../../model/values.js';
 import { isRollingOut } from '../actions/workload-controller.js';
 import { identified, type Worded } from '../../../model/wording.js';
-import { hostsWithOldProcess, isApiserverRestarting } from '../control-plane/background-restarts.js';
+import { isApiserverRestarting } from '../control-plane/background-restarts.js';
+import { hostsWithOldProcess } from '../control-plane/old-processes.js';
 import { usesLocalEtcd } from '../control-plane/local-apiserver.js';
+import { APISERVER_START_TIME } from '../engine/timing.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { membersDown, membersDraining, instancesDown } from './balancer-gates.js';
 import { type Batch, EMPTY_BATCH } from './batches.js';
@@ -29,12 +31,13 @@ const API_GATES: ReadonlySet<Gate> = new Set([
 /**
  * Why a gate does not hold now, as a clause, or undefined if it does. A gate sees only what its command would: the API's view, or a node's
  * rules. It checks its step's nodes, or all if there are none. A custom command is assumed to pass, unless it checks an add-on,
- * polls the API, or is `premortem gate`.
+ * polls the API, or is `premortem gate`. `deadline` is when the plan goes on without it.
  */
-export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Batch): Worded | undefined {
+export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Batch, deadline: number): Worded | undefined {
   if (typeof gate === 'object' && pollsApi(gate.command) && !world.apiAnswers())
     return identified('the API is unavailable', 'api-unavailable');
-  if (typeof gate === 'object') return clusterNotRecovered(world, gate.command, step) ?? operatorsOf(world)?.unmetGateReason(gate);
+  if (typeof gate === 'object')
+    return clusterNotRecovered(world, gate.command, step, deadline) ?? operatorsOf(world)?.unmetGateReason(gate);
   // Removed hosts, and those that have not joined yet, are not checked.
   const all = () => world.machines.all.filter(({ up, stop }) => up || stop?.gone === false).map(({ host }) => host.name);
   const own = batch.count === 0 && gate !== 'pods-ready' ? all() : batch.hosts;
@@ -48,7 +51,7 @@ export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Bat
     case 'host-up':
       return unmetHostGateReason(world, gate, step, batch, own);
     case 'apiserver-ready':
-      return apiserversNotReady(world, own);
+      return apiserversNotReady(world, own, deadline);
     case 'etcd-healthy':
       return etcdNotHealthy(world, step);
     case 'endpoints-in-api':
@@ -67,11 +70,11 @@ export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Bat
 }
 
 /** What `premortem gate --since` waits for, on all nodes. It misses a host that just stopped unless it settles for the grace period. */
-function clusterNotRecovered(world: World, command: string, step: Step): Worded | undefined {
+function clusterNotRecovered(world: World, command: string, step: Step, deadline: number): Worded | undefined {
   const settle = clusterGateSettleTime(command);
   if (settle === undefined) return undefined;
   const firstUnmet = (...gates: Gate[]): Worded | undefined =>
-    gates.reduce<Worded | undefined>((reason, gate) => reason ?? unmetGateReason(world, gate, step, EMPTY_BATCH), undefined);
+    gates.reduce<Worded | undefined>((reason, gate) => reason ?? unmetGateReason(world, gate, step, EMPTY_BATCH, deadline), undefined);
   if (settle < world.grace) return firstUnmet('node-ready', 'endpoints-in-api');
   const down =
     world.machines.down().find(({ stop }) => stop?.gone === false)?.host.name ??
@@ -125,18 +128,19 @@ function nodesNotReady(world: World, step: Step, batch: Batch, own: readonly str
     : identified(`${kubelets} through their dead connection to ${stale.backend}`, 'kubelets-on-dead-connection', stale.backend);
 }
 
-function apiserversNotReady(world: World, own: readonly string[]): Worded | undefined {
+function apiserversNotReady(world: World, own: readonly string[], deadline: number): Worded | undefined {
   const serves = new Set(world.rotation.balancers().flatMap(({ members: names }) => names));
-  const stale = hostsWithOldProcess(world);
+  const stale = hostsWithOldProcess(world, own);
   const isDown = (host: string): boolean => world.machines.get(host)?.serving === false || isApiserverRestarting(world, host);
   const down = own.find((host) => serves.has(host) && !stale.includes(host) && isDown(host));
   if (down !== undefined) return identified(`kube-apiserver on ${down} is not serving`, 'api-server-down', down);
   if (stale.length > 0) return undefined;
   if (!world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
-  // These API servers are now known to have started.
-  for (const host of own) world.readySince.delete(host);
+  // These API servers are now known to have started, unless the wait can give up first.
+  const started = own.filter((host) => (world.readySince.get(host) ?? -Infinity) + APISERVER_START_TIME.most <= deadline);
+  for (const host of started) world.readySince.delete(host);
   // The health endpoints of an API server fail while its etcd does not answer.
-  if (usesLocalEtcd(world.inventory())) for (const host of own) world.etcd?.confirmRejoined(host);
+  if (usesLocalEtcd(world.inventory())) for (const host of started) world.etcd?.confirmRejoined(host);
   return undefined;
 }
 
@@ -151,7 +155,7 @@ function etcdNotHealthy(world: World, step: Step): Worded | undefined {
     });
     return undefined;
   }
-  if (hostsWithOldProcess(world).length > 0) return undefined;
+  if (hostsWithOldProcess(world, world.etcd.members()).length > 0) return undefined;
   const at = world.etcd.allRejoinedAt();
   const [dead] = world.etcd.dead();
   if (dead !== undefined)

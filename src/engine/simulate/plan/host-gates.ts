@@ -3,6 +3,7 @@ import { NodeSet } from '../../../model/node-set.js';
 import { placeOf } from '../../../model/place.js';
 import type { Step } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
+import { forgetTriggeredStop, isRebootPending } from '../control-plane/old-processes.js';
 import { estimateRebootDowntime } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import type { DownBatch } from '../nodes/down-nodes.js';
@@ -12,6 +13,8 @@ type HostGate = 'node-not-ready' | 'host-down' | 'host-up' | 'node-rebooted';
 
 interface Stopped {
   readonly name: string;
+  /** The execution that has stopped it. */
+  readonly id: string;
   readonly since: number;
   /** When the kernel answers again; undefined if no step starts the host. */
   readonly answersFrom: () => number | undefined;
@@ -20,8 +23,13 @@ interface Stopped {
 /** Why the gate does not hold now; undefined if it does. */
 export function unmetHostGateReason(world: World, gate: HostGate, step: Step, batch: Batch, hosts: readonly string[]): Worded | undefined {
   if (gate !== 'host-up') assumeStopped(world, gate, step, batch);
-  if (gate === 'host-down') return undefined;
-  for (const { name, since, answersFrom } of stoppedHosts(world, batch, hosts)) {
+  const stopped = stoppedHosts(world, batch, hosts);
+  if (gate === 'host-down') {
+    for (const { id } of stopped) forgetTriggeredStop(world, id);
+    return undefined;
+  }
+  for (const { name, id, since, answersFrom } of stopped) {
+    if (gate === 'host-up' && isRebootPending(world, id)) continue;
     // The kubelet reports the new boot ID with the Node's status.
     if (gate === 'node-rebooted') return identified(`${name} has not reported a new boot ID`, 'boot-id-unchanged', name);
     const holdsFrom = gate === 'host-up' ? answersFrom() : since + world.grace;
@@ -47,12 +55,13 @@ export function checksAnyOf(batch: Batch, { parts }: DownBatch): boolean {
 function stoppedHosts(world: World, batch: Batch, hosts: readonly string[]): Stopped[] {
   const named = hosts.flatMap((name) => {
     const machine = world.machines.get(name);
-    return machine?.stop && !machine.up ? [{ name, since: machine.stop.at, answersFrom: machine.answersFrom }] : [];
+    return machine?.stop && !machine.up ? [{ name, id: machine.stop.step, since: machine.stop.at, answersFrom: machine.answersFrom }] : [];
   });
   const grouped = world.downNodes.all
     .filter((down) => checksAnyOf(batch, down))
     .map(({ step, at, downtime, isCut }) => ({
       name: `a node that ${step} stops`,
+      id: step,
       since: at,
       answersFrom: () => (downtime === undefined ? undefined : at + (isCut ? downtime : estimateRebootDowntime(downtime).likely)),
     }));
