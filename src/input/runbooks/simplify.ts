@@ -18,6 +18,15 @@ export function simplify(steps: readonly RunbookStep[]): RunbookStep[] {
   return result;
 }
 
+/** Whether two gates are the conditions of one wait, whose limit is for both together. */
+function sharesDeadline({ at, document }: RunbookStep, next: RunbookStep): boolean {
+  const isSameWait = at.file === next.at.file && at.start === next.at.start && document.continueAfter === next.document.continueAfter;
+  const isFurther = gatesOf(next.document).every((gate) => typeof gate === 'string' && !gatesOf(document).includes(gate));
+  return (
+    isSameWait && isFurther && 'continueAfter' in document && hasOnly(next.document, 'action', 'gate', 'node', 'nodes', 'continueAfter')
+  );
+}
+
 function attach(previous: RunbookStep, next: RunbookStep): RunbookStep | undefined {
   const { document } = previous;
   // A step's gates come before its wait, and both are repeated for every batch.
@@ -32,6 +41,7 @@ function attach(previous: RunbookStep, next: RunbookStep): RunbookStep | undefin
     return next.document.duration && hasOnly(next.document, 'action', 'duration') ? extend('wait', next.document.duration) : undefined;
   const gates = gatesOf(next.document);
   const isSameScope = targetOf(document) === targetOf(next.document) || (gates.every(isClusterGate) && !hasTarget(next.document));
+  if (isSameScope && sharesDeadline(previous, next)) return extend('gate', [...gatesOf(document), ...gates]);
   // The timeout of a step would also end the gates that are added to it.
   return isSameScope && !('continueAfter' in document) && hasOnly(next.document, 'action', 'gate', 'node', 'nodes')
     ? extend('gate', [...gatesOf(document), ...gates])

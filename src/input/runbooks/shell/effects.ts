@@ -8,7 +8,7 @@ import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/s
 import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { parseCommand } from '../commands/parse.js';
 import { isTool, traitsOf } from '../commands/programs.js';
-import { commandSteps, downloadsBinary, risksOfCommand, gateTimeout, isRefused, footprintOf } from '../commands/steps.js';
+import { commandSteps, downloadsBinary, risksOfCommand, isRefused, footprintOf } from '../commands/steps.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
 import type { StepDocument } from '../runbook.js';
 import { HYPERVISOR } from './aliases.js';
@@ -28,6 +28,7 @@ import { attemptSteps } from './failures/attempts.js';
 import { evidentConsequence } from './failures/evident.js';
 import { withTimeout } from '../failures.js';
 import { isRisky } from './footprints.js';
+import { timeoutOf } from './time-limits.js';
 import { variableAdvice } from './unknowns.js';
 
 /** Programs that are run for their effect and not as a test, and so are assumed to succeed. */
@@ -184,7 +185,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   const text = state.producer;
   const steps = documents
     .flatMap((document) => scripted(state, document, command.words))
-    .map((document) => withTimeout({ at, document }, gateTimeout(text, document)));
+    .map((document) => withTimeout({ at, document }, timeoutOf(state, text, document)));
   if (!attemptSteps(state, steps)) return 1;
   const isKnown =
     documents.some((document) => !isUnrecognized(document) || isDisruptive({ document })) ||

@@ -22,6 +22,7 @@ import { viewOf } from './observations.js';
 import { report, spender, type State, type Status } from './state.js';
 import { addSteps } from './steps.js';
 import { inputOf } from './streams.js';
+import { asLimit } from './time-limits.js';
 import type { StepDocument } from '../../../model/step-document.js';
 
 /** Replaces a selector by the nodes that it matches, if it is set-based or the script has changed labels. */
@@ -63,8 +64,7 @@ export function awaitStaticPods(state: State, program: string, args: readonly st
     inventory,
   );
   if (pods.length === 0 || pods.some(([, node]) => hasStaleStatus(state.changes, node))) return undefined;
-  const timeout = value('timeout') ?? DEFAULT_WAIT_TIMEOUT;
-  const limit = /^(?:\d+[hms])+$/.test(timeout) ? timeout : undefined;
+  const limit = asLimit(state, value('timeout') ?? DEFAULT_WAIT_TIMEOUT);
   const nodes = pods.filter(([component]) => component !== 'etcd').map(([, node]) => node);
   const gates: StepDocument[] = [];
   if (nodes.length > 0) gates.push({ action: 'gate', gate: 'apiserver-ready', nodes });

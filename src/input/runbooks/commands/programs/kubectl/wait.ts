@@ -1,6 +1,7 @@
 /** kubectl subcommands that are gates. */
 import type { WorkloadQuery } from '../../../../../model/effects.js';
 import type { ActionStep } from '../../../../../model/plan.js';
+import { hasUnknown } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, READ_ONLY, type Reading, type Subcommand } from '../../program.js';
 import { onNodes } from './nodes.js';
@@ -66,7 +67,7 @@ export const rolloutStatus: Subcommand = {
     const given = args.value('timeout') ?? '0';
     const objects = objectsOf(args.operands);
     const deadline = objects.kinds.includes('Deployment') ? PROGRESS_DEADLINE : undefined;
-    const timeout = /[1-9]/.test(given) ? given : deadline;
+    const timeout = /[1-9]/.test(given) || hasUnknown(given) ? given : deadline;
     return { ...podsReady(queryOf(objects, args, true)), ...(timeout && { timeout }) };
   },
 };
