@@ -12,6 +12,14 @@ export function settleTimeOf(words: readonly string[]): number | undefined {
   return args.includes('--settle') ? (milliseconds(args[args.indexOf('--settle') + 1] ?? '') ?? 0) : SETTLE_TIME;
 }
 
+/** The commands that stand for a polling loop which ends before what it watches is healthy, by the state in which it ends. */
+export const EARLY_POLLS = {
+  silent: 'polling loop that ends without an answer',
+  failing: 'polling loop that ends on a failure',
+} as const;
+
+export const isEarlyPoll = (command: string): boolean => command === EARLY_POLLS.silent || command === EARLY_POLLS.failing;
+
 const POLLS_API =
   /^(?:until|while +!) +(?:ssh \S+ )?(?:sudo )?(?:(?:kubectl|oc) |curl (?=.*:6443\/(?:ready|health|live)z)(?:.* )?-(?:\w*f|-fail))/;
 

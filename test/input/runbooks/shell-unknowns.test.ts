@@ -98,7 +98,7 @@ const CASES = {
     ['ssh cp-1 reboot; until [ "$(ssh cp-1 cut -d. -f1 /proc/uptime)" -lt 300 ]; do sleep 5; done', 'reboot& cp-1 [node-rebooted]'],
     [
       't=$(date +%s); ssh cp-1 reboot; until (( $(date -d "$(ssh cp-1 uptime -s)" +%s) > t )); do sleep 5; done',
-      'reboot& cp-1 [node-rebooted]',
+      'reboot& cp-1 [host-up] [node-rebooted]',
     ],
     [
       `ssh cp-1 reboot; down=0; while :; do if ! ${IS_READY}; then down=1; elif ((down)); then break; fi; sleep 1; done`,

@@ -21,6 +21,7 @@ import { type Call, type Outcome, resultOf, SKIPPED, waitSteps } from './modules
 import { isPassive, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
+import { withinTaskLimit } from './modules/waits.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
 import { type HostState, report, type TaskScope, type Target, type Run } from './state.js';
@@ -102,7 +103,7 @@ function perform(call: Call, failures: Failure[]): Outcome {
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');
   const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
-  const steps = withFailures(call, withoutOtherHosts(call, outcome.steps), failures);
+  const steps = withFailures(call, withinTaskLimit(call, withoutOtherHosts(call, outcome.steps)), failures);
   for (const step of leavesOf(steps)) recordNodeState(run, step);
   if (!isDetached) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);

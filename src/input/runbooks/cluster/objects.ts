@@ -5,7 +5,7 @@ import { distributionOf } from '../../../kubernetes/platforms/detect.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
-import { bootIdOf, type ClusterView, hasInitialVersions } from './view.js';
+import { bootIdOf, type ClusterView, hasInitialVersions, healthOf } from './view.js';
 
 type Strings = Readonly<Record<string, string>>;
 
@@ -49,9 +49,19 @@ function nodeLabels(name: string, node: Node, { changes, inventory, query = '', 
   return Object.fromEntries(labels);
 }
 
+/** A kubelet that has started reports `False` at first (`ReadyCondition` in kubernetes `pkg/kubelet/nodestatus/setters.go`). */
+const READY_CONDITIONS = {
+  silent: { status: 'Unknown', reason: 'NodeStatusUnknown' },
+  failing: { status: 'False', reason: 'KubeletNotReady' },
+  healthy: { status: 'True', reason: 'KubeletReady' },
+};
+
 function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterView): ReturnType<Listed['details']> {
   const change = view.changes.get(name);
-  const isReady = view.observe('node-ready', name) && (node.ready !== false || change?.reboots !== undefined);
+  const observed = healthOf(view, 'node-ready', name);
+  const health = observed === 'healthy' && node.ready === false && change?.reboots === undefined ? 'silent' : observed;
+  const isReady = health === 'healthy';
+  const pressure = health === 'silent' ? 'Unknown' : 'False';
   const isCordoned = change?.cordoned ?? node.unschedulable ?? false;
   const reported: Partial<Node> = hasInitialVersions(view, name)
     ? { kubeletVersion: view.inventory?.kubernetesVersion ?? UNKNOWN_FIELD, ...node }
@@ -75,8 +85,8 @@ function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterVie
         { type: 'Hostname', address: name },
       ],
       conditions: [
-        ...['MemoryPressure', 'DiskPressure', 'PIDPressure'].map((type) => ({ type, status: isReady ? 'False' : 'Unknown', reason: '' })),
-        { type: 'Ready', status: isReady ? 'True' : 'Unknown', reason: isReady ? 'KubeletReady' : 'NodeStatusUnknown' },
+        ...['MemoryPressure', 'DiskPressure', 'PIDPressure'].map((type) => ({ type, status: pressure, reason: '' })),
+        { type: 'Ready', ...READY_CONDITIONS[health] },
       ],
       nodeInfo: { bootID: bootIdOf(view, name), kubeletVersion: version, kernelVersion, osImage, containerRuntimeVersion },
     },

@@ -14,9 +14,8 @@ import { OMITTED_LINES } from '../text/fields.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
 import { type Listed, listNodes } from './objects.js';
-import { etcdMember } from './etcd-member.js';
-import { type ClusterView, outcome } from './view.js';
-import { curl, nodeAt, wget } from './health-endpoints.js';
+import { type ClusterView, outcome, type ProbeOutput } from './view.js';
+import { curl, KUBECTL_REFUSED, kubectlRaw, nodeOfServer, wget } from './health-endpoints.js';
 
 const controlPlaneOf = memoize((inventory: Inventory) =>
   nodesOf(inventory).flatMap(({ name, node }) => (isControlPlane(node) ? name : [])),
@@ -51,23 +50,29 @@ function describeNodes([, kind = '', ...names]: readonly string[], view: Cluster
     .join('');
 }
 
-function kubectl(args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
+/** Whether a request goes to one API server that a step has touched, and that does not answer. An answer does not show that it is ready. */
+function asksSilentServer(server: string | undefined, view: ClusterView, host: string | undefined): boolean {
+  const node = nodeOfServer(server ?? view.inventory?.controlPlane?.endpoint ?? '', view, host);
+  return node !== undefined && view.changes.get(node)?.upgrades !== undefined && !view.answers('apiserver-ready', node);
+}
+
+function kubectl(args: readonly string[], view: ClusterView, host: string | undefined): ProbeOutput | undefined {
   const options = kubectlOptions(args);
   const [verb = ''] = options.operands;
   if (!['get', 'describe', 'version', 'cluster-info', 'whoami'].includes(verb)) return undefined;
+  if (options.has('client')) return outcome(true);
+  if (!view.reachesApi()) return KUBECTL_REFUSED;
   const server = options.value('s', 'server');
-  const showsReadiness = !options.has('client') && !options.value('raw')?.startsWith('/livez');
-  const sole = server === undefined && showsReadiness ? soleApiServer(view, host) : undefined;
-  if (sole !== undefined && !view.observe('apiserver-ready', sole)) return outcome(false);
+  const path = options.value('raw');
+  if (server !== undefined && path !== undefined) return kubectlRaw(server, path, view, host);
+  const sole = server === undefined && !path?.startsWith('/livez') ? soleApiServer(view, host) : undefined;
+  if (sole !== undefined && /^\/(?:readyz|healthz)$/.test(path ?? '')) return kubectlRaw('https://localhost:6443', path!, view, sole);
+  if (sole === undefined ? asksSilentServer(server, view, host) : !view.observe('apiserver-ready', sole)) return KUBECTL_REFUSED;
   if (verb === 'describe')
     return options.given.length > 0 ? undefined : attempt(() => outcome(true, describeNodes(options.operands, view)));
   if (verb !== 'get') return outcome(true);
-  if (!options.has('raw')) return attempt(() => outcome(true, kubectlGet(options, view)));
-  if (server !== undefined && options.value('raw') === '/readyz/etcd')
-    return etcdMember(nodeAt(/^https:\/\/([^/]+):6443$/.exec(server)?.[1] ?? '', view, host), view);
-  if (server !== undefined) return curl(['-f', server + options.value('raw')], view, host);
   // A request through the load balancer says nothing about any one API server.
-  return sole !== undefined && /^\/(?:readyz|healthz)$/.test(options.value('raw')!) ? outcome(true, 'ok') : undefined;
+  return path === undefined ? attempt(() => outcome(true, kubectlGet(options, view))) : undefined;
 }
 
 function reachability(args: readonly string[], view: ClusterView): Output | undefined {
@@ -76,7 +81,7 @@ function reachability(args: readonly string[], view: ClusterView): Output | unde
 }
 
 /** Undefined if the command is no probe, or if its result cannot be computed. `host` is where it runs. */
-export function probe(program: string, args: readonly string[], view: ClusterView, host: string | undefined): Output | undefined {
+export function probe(program: string, args: readonly string[], view: ClusterView, host: string | undefined): ProbeOutput | undefined {
   if (traitsOf(program).isKubectl) return kubectl(args, { ...view, query: [program, ...args].join(' ') }, host);
   if (kubectlSubcommandsOf(program)?.includes(args[0]!)) return probe('kubectl', args.slice(1), view, host);
   if (program === 'curl') return curl(args, view, host);

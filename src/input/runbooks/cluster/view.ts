@@ -46,6 +46,10 @@ export interface ClusterView {
   readonly changes: ReadonlyMap<string, NodeChange>;
   /** Whether a condition holds. It always does, except while a polling loop is analyzed. `objects` stands for any query. */
   readonly observe: (condition: Condition | 'objects', node?: string, pods?: ObservedPods) => boolean;
+  /** Whether the server or kubelet behind a condition answers at all. If it does while the condition fails, it reports that failure. */
+  readonly answers: (condition: Condition, node?: string) => boolean;
+  /** Whether a request reaches some API server. It fails only while the limit of a loop on the API is measured. */
+  readonly reachesApi: () => boolean;
   readonly spend: Spend;
   /** Whether the script contains a text. That shows what its author's cluster has, where the inventory is silent. */
   readonly mentions?: (text: string) => boolean;
@@ -110,6 +114,14 @@ export function afterStep({ changes, inventory }: Pick<ClusterView, 'changes' | 
   return result;
 }
 
+/** The states of a server whose old process is gone. A `silent` one refuses the connection. */
+export type Health = 'silent' | 'failing' | 'healthy';
+
+export function healthOf(view: ClusterView, condition: Condition, node?: string): Health {
+  if (view.observe(condition, node)) return 'healthy';
+  return view.answers(condition, node) ? 'failing' : 'silent';
+}
+
 /** How many of its reboots a node has completed. */
 export function bootsOf({ changes, observe }: ClusterView, node: string): number {
   const reboots = changes.get(node)?.reboots ?? 0;
@@ -127,6 +139,11 @@ export function hasInitialVersions(view: ClusterView, node: string): boolean {
 
 /** Whether the API may still show a node and its pods as they were before a reboot. */
 export const hasStaleStatus = (changes: ClusterView['changes'], node: string): boolean => changes.get(node)?.isStale === true;
+
+/** The output of a command that looks at the cluster, with the part of its standard error that is the same in all releases. */
+export interface ProbeOutput extends Output {
+  readonly error?: string;
+}
 
 /** What a platform's `queries.ts` exports: the output of a call, by program. Undefined if it cannot be computed. */
 export type Queries = Readonly<Record<string, (args: readonly string[], view: ClusterView, host?: string) => Output | undefined>>;

@@ -57,7 +57,7 @@ export const hasDisruptiveGate = ({ gates }: Step): boolean =>
   gates.some((gate) => typeof gate === 'object' && doesMoreThanCheck(gate.command));
 
 /** The readers of runbooks judge the commands of a wait themselves, and only describe the wait in its gate, as `import` then does. */
-const DESCRIBED_WAIT = /^(?:polling loop$|wait_for |(?:until|while|for) (?![^]*\bdone\b))/;
+const DESCRIBED_WAIT = /^(?:polling loop(?: that ends [a-z ]+)?$|wait_for |(?:until|while|for) (?![^]*\bdone\b))/;
 
 /** The commands that a ChangePlan declares as gates of a step, and whose footprint is unknown. */
 export function unknownGateCommands(step: Step, inventory: Inventory): string[] {

@@ -4,6 +4,7 @@ import { retriedSeconds } from '../cluster/health-endpoints.js';
 import type { StepDocument } from '../runbook.js';
 import { attemptSteps } from './failures/attempts.js';
 import { evidentConsequence } from './failures/evident.js';
+import { failing, whileAnswering } from './poll-states.js';
 import { query } from './queries.js';
 import { fork, type State } from './state.js';
 
@@ -13,7 +14,8 @@ export function attemptCheck(state: State, program: string, args: readonly strin
   const isDisrupted = condition === 'etcd-healthy' || (condition === 'apiserver-ready' && state.changes.get(node!)?.upgrades);
   // Any query of a sole API server observes it, but only a request for its health shows that it is ready.
   if (state.fails || !isDisrupted || !/\/(?:readyz|healthz?)\b|\bendpoint health\b/.test(args.join(' '))) return true;
-  if (!query(fork(state, { fails: () => true }), program, args)?.status) return true;
+  // A client that fails on an answer also fails without one.
+  if (!query(fork(state, { fails: whileAnswering(failing(condition)) }), program, args)?.status) return true;
   const seconds = program === 'curl' ? retriedSeconds(args) : 0;
   const consequence = evidentConsequence(state);
   if (seconds === 0 && consequence?.kind === 'continue' && !consequence.fails) return true;

@@ -1,9 +1,10 @@
 /**
  * Turns polling loops into gates. One iteration is tried on a healthy cluster, and again with each condition that it looks at failing.
- * The loop waits for the conditions that change whether it ends. So `grep Ready`, which also matches NotReady, is no gate.
+ * The loop waits for a condition only if it goes on in every state in which that fails. So `grep Ready`, which also matches NotReady, is
+ * no gate. Whether the old process still answers is left to the simulation.
  */
 import { groupBy } from '../../../model/collections.js';
-import { pollsApi } from '../../../model/gate-command.js';
+import { EARLY_POLLS, pollsApi } from '../../../model/gate-command.js';
 import { showUnknown, unknownValue } from '../../../source/shell.js';
 import type { Condition } from '../cluster/view.js';
 import { hasTarget, leavesOf, namedNodes, onlyWaits } from '../groups.js';
@@ -11,6 +12,7 @@ import type { FileSpan, RunbookStep } from '../runbook.js';
 import { leavesWithSuccess } from './explore.js';
 import { isRiskyWork } from './footprints.js';
 import { rebootJobGate } from './idioms.js';
+import { type Failures, failing, furtherStates } from './poll-states.js';
 import { awaitBatch } from './processes.js';
 import { type Observation } from './observations.js';
 import { fork, report, type State } from './state.js';
@@ -45,16 +47,25 @@ const OPPOSITES = [
   ['node-ready', 'node-not-ready'],
 ] as const;
 
-function trial(state: State, iterate: Iteration, fails: NonNullable<State['fails']>): { ends: boolean | undefined; final: State } {
-  const final = fork(state, { fails, guesses: 0 });
-  const ends = iterate(final);
-  return { ends: ends === false && final.guesses > 0 ? undefined : ends, final };
+interface Trial {
+  readonly ends: boolean | undefined;
+  /** It goes on in the simulated branch, and another branch may leave it. */
+  readonly mayLeave: boolean;
+  readonly final: State;
 }
 
-const failing =
-  (condition: string, nodes?: ReadonlySet<string | undefined>) =>
-  (observation: Observation): boolean =>
-    observation.condition === condition && (nodes?.has(observation.node) ?? true);
+function trial(state: State, iterate: Iteration, fails: Failures): Trial {
+  const final = fork(state, { fails, guesses: 0 });
+  const ends = iterate(final);
+  const mayLeave = ends === false && final.guesses > 0;
+  return { ends: mayLeave ? undefined : ends, mayLeave, final };
+}
+
+/** The outcome in each state in which these conditions fail. In the first, nothing answers for them. */
+function trialsOf(state: State, iterate: Iteration, fails: Failures): Trial[] {
+  const first = trial(state, iterate, fails);
+  return [first, ...furtherStates(state, fails, first.final.observations).map((further) => trial(state, iterate, further))];
+}
 
 /** The nodes or workloads whose failure alone has an effect, found by bisection. */
 function decisive(nodes: readonly string[], hasEffect: (nodes: ReadonlySet<string>) => boolean): readonly string[] {
@@ -66,7 +77,7 @@ function decisive(nodes: readonly string[], hasEffect: (nodes: ReadonlySet<strin
 }
 
 /** The gate for the workloads that hold a loop even while one of their pods is ready. `holds` tries the loop with some failures. */
-function podsGate(seen: readonly Observation[], holds: (fails: NonNullable<State['fails']>) => boolean, at: FileSpan): RunbookStep[] {
+function podsGate(seen: readonly Observation[], holds: (fails: Failures) => boolean, at: FileSpan): RunbookStep[] {
   const listed = seen.filter(({ workload }) => workload !== undefined);
   const podsOf = new Map(
     [...groupBy(listed, ({ workload }) => workload!)].map(([name, own]) => [name, [...new Set(own.map(({ pod }) => pod))]]),
@@ -107,7 +118,7 @@ export function analyzePoll(
   iterate: Iteration,
   text: string,
   at: FileSpan,
-  healthy = trial(state, iterate, () => false),
+  healthy: Omit<Trial, 'mayLeave'> = trial(state, iterate, () => false),
 ): Poll | undefined {
   const { observations, steps, problems, jobs } = healthy.final;
   if (jobs.length > state.jobs.length || problems.some(({ severity }) => severity === 'error')) return undefined;
@@ -121,9 +132,9 @@ export function analyzePoll(
     // A loop that waits for nodes to go away may look at the second only when the first is gone.
     const looked = ends && observations.some(failing(condition)) ? trial(state, iterate, failing(condition)).final : healthy.final;
     const seen = looked.observations.filter(failing(condition));
-    const holds = (fails: NonNullable<State['fails']>): boolean => {
-      const outcome = trial(state, iterate, fails);
-      return outcome.ends === ends && !leavesOf(outcome.final.steps).some(acts);
+    const holds = (fails: Failures): boolean => {
+      const outcomes = ends ? [trial(state, iterate, fails)] : trialsOf(state, iterate, fails);
+      return outcomes.every((outcome) => outcome.ends === ends && !leavesOf(outcome.final.steps).some(acts));
     };
     const hasEffect = (nodes?: ReadonlySet<string>): boolean => holds(failing(condition, nodes));
     if (seen.length === 0) return [];
@@ -160,14 +171,11 @@ export function analyzePoll(
       ? []
       : [...rest.filter(onlyWaits), opaqueGate(state, text, at)];
     const work = rest.filter((step) => isRiskyWork(state, step) && !actions.some(({ at: { start } }) => start === step.at.start));
-    return { steps: [...work, ...gates, ...remainder, ...actions], final };
+    return { steps: [...work, ...gates, ...remainder, ...actions], final, waitsWhile: lastConditionOf(gates, text) };
   }
-  const last = gates.at(-1)?.document;
-  if (last) {
-    const nodes = hasTarget(last) ? new Set(namedNodes(last)) : undefined;
-    return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: failing(String(last.gate), nodes) };
-  }
-  if (/\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
+  if (gates.length > 0) return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: lastConditionOf(gates, text) };
+  const partial = partialWait(state, iterate, observations, text, at);
+  if (!partial && /\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
     report(
       state,
       'warning',
@@ -175,10 +183,42 @@ export function analyzePoll(
       'check one node, and match the whole word, as in grep -w Ready',
       at,
     );
-  const awaitsApi = state.actions > 0 && pollsApi(text) && !text.includes('|');
-  return awaitsApi
-    ? { steps: [...rest.filter((step) => isRiskyWork(state, step)), opaqueGate(state, text, at)], final: healthy.final }
-    : undefined;
+  const work = rest.filter((step) => isRiskyWork(state, step));
+  if (state.actions > 0 && pollsApi(text) && !text.includes('|'))
+    return { steps: [...work, opaqueGate(state, text, at)], final: healthy.final, waitsWhile: failing('api') };
+  return partial && { steps: [partial, ...rest], final: healthy.final, ...(partial.document.nodes && { waitsWhile: () => false }) };
+}
+
+/** The state in which a loop with these gates goes on for longest. Undefined if it waits for nothing that is simulated. */
+function lastConditionOf(gates: readonly RunbookStep[], text: string): Failures | undefined {
+  const last = gates.at(-1)?.document;
+  if (!last) return pollsApi(text) ? failing('api') : undefined;
+  return failing(last.gate as Condition, hasTarget(last) ? new Set(namedNodes(last)) : undefined);
+}
+
+/** Whether an observation concerns a server that the script has disrupted. */
+const isOfDisruptedServer = ({ changes }: State, { condition, node = '' }: Observation): boolean =>
+  condition === 'etcd-healthy' || (condition === 'apiserver-ready' && changes.get(node)?.upgrades !== undefined);
+
+/** The gate for a loop that watches a node or a disrupted server, and that ends, or may end, before that is healthy. */
+function partialWait(state: State, iterate: Iteration, seen: readonly Observation[], text: string, at: FileSpan): RunbookStep | undefined {
+  for (const condition of ['apiserver-ready', 'etcd-healthy', 'node-rebooted', 'node-ready'] as const) {
+    const own = seen.filter(failing(condition));
+    if (own.length === 0) continue;
+    const outcomes = trialsOf(state, iterate, failing(condition));
+    const isWatched = outcomes.some(({ ends }) => ends === false) || own.some((one) => isOfDisruptedServer(state, one));
+    if (!isWatched || outcomes.every(({ ends, mayLeave }) => ends === false || mayLeave)) continue;
+    const early = outcomes.find(({ ends }) => ends);
+    if (!early) return opaqueGate(state, text, at);
+    const { observations, fails } = early.final;
+    const lost = observations.find((one) => one.condition === 'host-up' && fails!(one))?.node;
+    // A loop that goes on while a host shows its old boot ID lasts until that host is down.
+    if (condition === 'node-rebooted' && lost !== undefined) return { at, document: { action: 'gate', gate: 'host-down', nodes: [lost] } };
+    const getsAnswer = observations.some((one) => one.isOfAnswer && !fails!(one));
+    const command = getsAnswer ? EARLY_POLLS.failing : EARLY_POLLS.silent;
+    return { at, document: { action: 'gate', gate: { command }, continueAfter: '0s' } };
+  }
+  return undefined;
 }
 
 /** After a wait that cannot be evaluated, the following lines must not conclude that it has given up. */

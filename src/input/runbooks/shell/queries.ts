@@ -17,7 +17,7 @@ import { bounded, spender, type State, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf } from './variables.js';
 import { consumeInput } from './early-ends.js';
 import { listMembers, searchesOneMember } from './etcd-members.js';
-import { inputOf } from './streams.js';
+import { inputOf, write } from './streams.js';
 import { etcdctl } from '../cluster/health-endpoints.js';
 import { traitsOf } from '../commands/programs.js';
 import { unwrap } from '../commands/wrappers.js';
@@ -58,6 +58,9 @@ const buildsObject = (args: readonly string[]): boolean =>
   /^\s*\{[^|=<>]*$/.test(args.at(-1)!) &&
   args.every((arg, index) => !hasUnknown(arg) || args[index - 2] === '--arg');
 
+/** With this option and no input, jq 1.6 succeeds, although jq(1) promises the status 4. */
+const JQ_EXIT_STATUS = /^-[a-z]*e|^--exit-status$/;
+
 function filter(state: State, program: string, args: readonly string[]): Output | undefined {
   if (program === 'jq' && buildsObject(args)) return run(state, program, args, '');
   if (args.some((arg) => hasUnknown(arg) && !state.written.has(arg))) return undefined;
@@ -68,6 +71,7 @@ function filter(state: State, program: string, args: readonly string[]): Output 
   const input = program === 'tac' && stream?.path !== undefined ? stream.text : inputOf(state);
   const needsOnlyKnownLines =
     program === 'yq' || (!args.some((arg) => /^-[a-z]*[vABC]/.test(arg)) && args.some((arg) => searchesKnownLines(arg, input)));
+  if (program === 'jq' && input === '' && args.some((arg) => JQ_EXIT_STATUS.test(arg))) return undefined;
   const output = run(state, program, args, needsOnlyKnownLines ? input?.replaceAll(OMITTED_LINES, '') : input);
   if (output && !mayLeaveInput(program, args)) consumeInput(state, program);
   return output ?? run(state, program, args.slice(0, -1), readFile(state, args.at(-1) ?? ''));
@@ -97,7 +101,8 @@ export function query(state: State, program: string, args: readonly string[]): O
   if (typeof inPod?.runs === 'object' && inPod.runs.words[0] === 'etcdctl')
     return etcdctl(inPod.runs.words.slice(1), viewOf(state), inPod.host);
   const output = probe(program, args, viewOf(state), state.hosts?.[0]);
-  if (output && args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)/.test(arg)) && !nodeApiClients().includes(program))
-    state.producer = WORKLOAD_LIST;
+  if (output?.error) write(state, state.descriptors.get(2), output.error);
+  const listsWorkloads = args.includes('get') && !args.some((arg) => /^(?:no|nodes?)(?:\/|$)|^--raw\b/.test(arg));
+  if (output && listsWorkloads && !nodeApiClients().includes(program)) state.producer = WORKLOAD_LIST;
   return output;
 }

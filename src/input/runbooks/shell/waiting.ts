@@ -42,6 +42,8 @@ export const date: Builtin = (state, args) => {
   const format = args.join();
   const given = /^(?:-u,)?(?:-d,|--date[=,])(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d),\+%s$/.exec(format)?.[1];
   if (given) return print(state, `${Date.parse(`${given.replace(' ', 'T')}Z`) / 1000 || UNKNOWN_OUTPUT}\n`);
+  // The empty output of a failed command means the beginning of the day (date(1), DATE STRING).
+  if (/^(?:-u,)?(?:-d,|--date[=,]),\+%s$/.test(format)) return print(state, `${EPOCH - (EPOCH % UNIT_SECONDS['d']!)}\n`);
   // A full timestamp, as in the value of a label, only has to be the same when it is used again.
   const isTimestamp = /^(?:-u,)?\+(?:%s$|%[YF].*%[MT])/.test(format);
   return print(state, `${isTimestamp ? EPOCH + Math.floor(state.seconds) : UNKNOWN_OUTPUT}\n`);

@@ -3,6 +3,7 @@ import { afterSteps } from '../../recovery/record.js';
 import { stepsSoFar } from '../failures/rescue.js';
 import type { Connection } from '../../commands/connections.js';
 import { clusterGateSettleTime } from '../../../../kubernetes/addons/recovery.js';
+import { isEarlyPoll } from '../../../../model/gate-command.js';
 import { registered } from '../../../../model/registry.js';
 import { jsonOrUndefined } from '../../../../model/values.js';
 import { lazyRegex } from '../../../../model/regex.js';
@@ -86,7 +87,7 @@ function risksOfStep(call: Call, { document }: RunbookStep): WorkRisk[] {
 function isRelevant(call: Call, step: RunbookStep): boolean {
   const { document } = step;
   const { action, command, affects, gate } = document;
-  if (action === 'gate') return !isMapping(gate) || isRecoveryGate(gate);
+  if (action === 'gate') return !isMapping(gate) || isRecoveryGate(gate) || isEarlyPoll(textOf(gate['command']));
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return true;
   const editsObjects = call.task.module.startsWith('k8s') || parseCommand(command).calls.some(({ policy }) => policy);
   if (editsObjects && call.run.context.inventory?.objects?.size) return true;
@@ -190,7 +191,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     hosts: node === undefined || (hasUnknown(node) && onlyCallsApi(text)) ? undefined : [node],
     variables: readsEnvironmentPattern().test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
-    ...(('until' in task.fields || 'failed_when' in task.fields) && {
+    ...(('until' in task.fields || 'failed_when' in task.fields || task.module === 'uri') && {
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
     }),
   });

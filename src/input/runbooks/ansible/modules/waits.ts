@@ -3,29 +3,58 @@ import type { LoadBalancer } from '../../../../model/inventory.js';
 import { isBalancerMachine } from '../../../../model/machines.js';
 import { showUnknown } from '../../../../source/shell.js';
 import { installerScriptAt } from '../../commands/installers.js';
-import { inParallel } from '../../groups.js';
+import { inParallel, onlyWaits } from '../../groups.js';
 import { resolveKnownHost } from '../../hosts.js';
 import { isLocalhost } from '../inventory.js';
-import { listOf, textOf } from '../jinja/values.js';
+import { keywordOf } from '../iterations.js';
+import { isUnknown, listOf, type Mapping, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { nodeOf } from '../variables.js';
-import { type Call, gateSteps, NOTHING, type Outcome, waitSteps } from './call.js';
+import { adviceFor, type Call, gateSteps, NOTHING, type Outcome, waitSteps } from './call.js';
 import { commandLine, isRetried, runEquivalent, runShell } from './shell.js';
-import { canTimeOut, withTimeout } from '../../failures.js';
+import { canTimeOut, consequenceOf, timeoutSeconds, withTimeout } from '../../failures.js';
 import type { RunbookStep } from '../../runbook.js';
+import type { ShellResult } from '../../shell/shell.js';
+import { UNKNOWN_LIMIT, withShorterPauses } from '../../shell/time-limits.js';
 import { requestOf } from '../../commands/http-requests.js';
 import { noteFootprint } from '../minor-tasks.js';
 import type { GateName } from '../../../../model/step-document.js';
-import { isHealthEndpoint } from '../../cluster/health-endpoints.js';
+import { CURL_STATUS, failureCodeOf, isHealthEndpoint } from '../../cluster/health-endpoints.js';
 
 /** The default timeout of wait_for, from its documentation in ansible-core. */
 const WAIT_FOR_SECONDS = 300;
 /** Likewise for wait_for_connection. */
 const CONNECTION_SECONDS = 600;
 
+/** Undefined if there is no limit. An unknown one may be over at once. */
+function secondsOfLimit({ run, at }: Call, limit: unknown): number | undefined {
+  if (!isUnknown(limit)) return Number(textOf(limit)) || undefined;
+  report(run, 'info', at, UNKNOWN_LIMIT, adviceFor(limit));
+  return 0;
+}
+
+/** Whether a gate gives up within some seconds by itself. A retried task checks only once in each attempt. */
+function givesUpWithin(call: Call, step: RunbookStep, seconds: number): boolean {
+  if (!canTimeOut(step)) return isRetried(call);
+  const consequence = consequenceOf(step);
+  return consequence?.kind !== 'retry' && (consequence?.seconds ?? timeoutSeconds(step)) <= seconds;
+}
+
+/** The keywords `timeout` and `async` end a task after some seconds, and with it the waits inside it (ansible-core's keyword_desc.yml). */
+export function withinTaskLimit(call: Call, steps: readonly RunbookStep[]): readonly RunbookStep[] {
+  if (!steps.some(onlyWaits)) return steps;
+  const limits = ['timeout', 'async'].map((keyword) => secondsOfLimit(call, keywordOf(call, keyword)) ?? Infinity);
+  const seconds = Math.min(...limits);
+  if (seconds === Infinity) return steps;
+  const limited = (step: RunbookStep): RunbookStep =>
+    step.document.action === 'gate' && !givesUpWithin(call, step, seconds) ? withTimeout(step, `${seconds}s`) : step;
+  // A pause before an action is its delay, which protects nothing.
+  return (steps.every(onlyWaits) ? withShorterPauses(steps, seconds) : steps).map(limited);
+}
+
 /** A gate on a host that fails after the `timeout` of its module. */
 function hostGate(call: Call, gate: GateName, node: string, defaultSeconds: number): RunbookStep[] {
-  const seconds = Number(textOf(call.args()['timeout'])) || defaultSeconds;
+  const seconds = secondsOfLimit(call, call.args()['timeout']) ?? defaultSeconds;
   return gateSteps(call, gate, node).map((step) => withTimeout(step, `${seconds}s`));
 }
 
@@ -87,6 +116,19 @@ export function waitFor(call: Call): Outcome {
   return { steps: [...before, ...reachable, ...gateSteps(call, { command: showUnknown(commandLine('wait_for', port ?? path)) })] };
 }
 
+/** The status of a request that gets no answer (`fetch_url` in ansible-core's module_utils/urls.py). */
+const NO_STATUS = -1;
+
+/** The result of `uri` for that of curl. A task that does not accept 200 expects another answer of a healthy server, such as 401. */
+function uriResult(url: string, accepted: readonly number[], { status, stdout }: Omit<ShellResult, 'steps'>): Mapping {
+  if (status === undefined) return {};
+  const healthy = accepted.includes(200) ? 200 : accepted[0]!;
+  const unhealthy = status === CURL_STATUS.silent ? NO_STATUS : failureCodeOf(url);
+  const code = status === 0 ? healthy : unhealthy;
+  const health = code === NO_STATUS ? '' : String(status === 0);
+  return { status: code, failed: !accepted.includes(code), content: stdout, ...(url.endsWith('/health') && { json: { health } }) };
+}
+
 export function uri(call: Call): Outcome {
   const { url, body, dest, method = 'GET', status_code: accepted = 200 } = call.args();
   if (dest !== undefined) noteFootprint(call, { writes: [textOf(dest)] });
@@ -97,13 +139,11 @@ export function uri(call: Call): Outcome {
   if (installerScriptAt(textOf(url))) return { steps: [], result: { content: url } };
   if (!isRetried(call) && !isHealthEndpoint(textOf(url))) return NOTHING;
   const codes = listOf(accepted).flatMap((code) => textOf(code).split(',').map(Number));
+  const { steps } = runShell(call, commandLine('curl', '--fail-with-body', '-sk', url), (attempt) =>
+    uriResult(textOf(url), codes, attempt),
+  );
   // The module succeeds on a server that is not healthy if it accepts the error.
-  const toleratesError = codes.some((code) => code >= 500);
-  const { steps } = runShell(call, commandLine('curl', '-fsk', url), ({ status, stdout }) => {
-    if (status === undefined) return {};
-    const json = textOf(url).endsWith('/health') && { json: { health: String(status === 0) } };
-    return { status: status === 0 ? codes[0] : 500, failed: status !== 0 && !toleratesError, content: stdout, ...json };
-  });
+  const toleratesError = codes.some((code) => code >= 500 || code === NO_STATUS);
   return { steps: steps.filter((step) => !(toleratesError && canTimeOut(step))) };
 }
 
