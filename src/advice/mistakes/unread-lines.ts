@@ -1,7 +1,7 @@
 /** Finds a line that was not understood, and that may be the step which a plan seems to lack. */
 import { isSimulatedGate } from '../../kubernetes/addons/recovery.js';
 import { runsUnknownProgram } from '../../model/effects.js';
-import { pollsApi } from '../../model/gate-command.js';
+import { isEarlyPoll, pollsApi } from '../../model/gate-command.js';
 import type { OmittedLine } from '../../model/outline.js';
 import { type Place, placeOf, samePlace } from '../../model/place.js';
 import type { Situation } from './suspect.js';
@@ -34,7 +34,8 @@ export const unreadStep = (
 export function unreadWait(situation: Situation, turns: readonly Turn[]): Place | undefined {
   const polls = turns.flatMap(({ waits }) => waits);
   const unknown = polls.find(
-    ({ gate }) => typeof gate === 'object' && !isSimulatedGate(situation.inventory, gate) && !pollsApi(gate.command),
+    ({ gate }) =>
+      typeof gate === 'object' && !isSimulatedGate(situation.inventory, gate) && !pollsApi(gate.command) && !isEarlyPoll(gate.command),
   );
   return unknown?.place ?? omittedAfter(situation, turns, 'wait');
 }

@@ -1,9 +1,11 @@
 /** Nothing waits for a node or for the control plane, or the wait passes at once or watches something else. */
 import { restartsStaticPod } from '../../../engine/simulate/control-plane/background-restarts.js';
+import { REBOOT_NOTICE_TIME } from '../../../engine/simulate/engine/timing.js';
 import { notReadyDelay } from '../../../engine/simulate/nodes/eviction-policy.js';
 import { hasTrait } from '../../../model/actions.js';
 import { sumOf } from '../../../model/collections.js';
 import { describeDuration } from '../../../model/duration.js';
+import { EARLY_POLLS, isEarlyPoll } from '../../../model/gate-command.js';
 import { findNode } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { NO_WAIT, WRONG_WAIT } from '../../../model/mistake-rules.js';
@@ -47,6 +49,31 @@ const wrongWait = (situation: Situation, stretch: readonly Turn[], { place }: Wa
   unread: unreadWait(situation, stretch),
 });
 
+/** Why a wait ends before what it watches is healthy. Undefined if it does not. */
+function whyEarly({ gate, step }: Wait): string | undefined {
+  if (typeof gate === 'object' && isEarlyPoll(gate.command))
+    return gate.command === EARLY_POLLS.silent
+      ? 'this wait also ends if nothing answers, so it does not wait for a server that is down'
+      : 'this wait also ends on an answer that reports a failure';
+  if (typeof gate !== 'string' || step.kind !== 'action' || step.continueAfter === undefined) return undefined;
+  return step.continueAfter === 0
+    ? 'the plan goes on even if this check fails'
+    : `this wait gives up after ${describeDuration(step.continueAfter)}, and the plan goes on`;
+}
+
+/** Points at the last of the waits that ends too early. */
+function earlyWait(situation: Situation, stretch: readonly Turn[], waits: readonly Wait[], fault: string): Diagnosis | undefined {
+  const early = waits.findLast(whyEarly);
+  return early && wrongWait(situation, stretch, early, whyEarly(early)!, fault);
+}
+
+const isEarlyLoop = ({ gate }: Wait): boolean => typeof gate === 'object' && isEarlyPoll(gate.command);
+
+function mayReachOldHost(waits: readonly Wait[], check: Wait): boolean {
+  const earlier = waits.slice(0, waits.indexOf(check));
+  return pauseOf(earlier) < REBOOT_NOTICE_TIME.most && !earlier.some(({ gate }) => SEES_STOP.includes(gate));
+}
+
 /** Undefined if the plan waits until the node has rebooted. */
 function rebootDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagnosis | undefined {
   const turn = stretch[0]!;
@@ -65,10 +92,20 @@ function rebootDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagno
     // An earlier wait, such as one for SSH, may last long enough.
     return { ...wrongWait(situation, stretch, early, message, fault), isEvident: early === waits.find(({ gate }) => gate) };
   }
+  const loop = earlyWait(situation, stretch, waits.filter(isEarlyLoop), fault);
+  if (loop) return loop;
   const astray = waits.find((wait) => SEES_NODE.includes(wait.gate) && !watches(wait, turn));
   if (astray)
     return wrongWait(situation, stretch, astray, `this wait watches ${firstOf(astray.nodes, 2)}, and not the node that reboots`, fault);
   const other = waits.findLast(({ gate }) => typeof gate === 'string' && !SEES_STOP.includes(gate));
+  if (other && SEES_CONTROL_PLANE.includes(other.gate) && mayReachOldHost(waits, other))
+    return wrongWait(
+      situation,
+      stretch,
+      other,
+      'this wait can pass at once, because the old server still answers after the reboot command',
+      fault,
+    );
   if (other) return wrongWait(situation, stretch, other, 'this wait does not show that the node has rebooted and is Ready', fault);
   return missingWait(situation, stretch, 'the node to return');
 }
@@ -77,7 +114,8 @@ function rebootDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagno
 function controlPlaneDiagnosis(situation: Situation, stretch: readonly Turn[]): Diagnosis | undefined {
   const { step } = stretch[0]!;
   const waits = waitsIn(stretch);
-  const check = waits.findLast((wait) => wait.gate === 'etcd-healthy' || (wait.gate === 'apiserver-ready' && watches(wait, stretch[0]!)));
+  const checks = waits.filter((wait) => wait.gate === 'etcd-healthy' || (wait.gate === 'apiserver-ready' && watches(wait, stretch[0]!)));
+  const check = checks.findLast((wait) => !whyEarly(wait));
   const fault = 'does not wait for the control plane of this node';
   if (check) {
     const isEarly = step.async === true && restartsStaticPod(step) && pauseOf(waits.slice(0, waits.indexOf(check))) === 0;
@@ -85,6 +123,8 @@ function controlPlaneDiagnosis(situation: Situation, stretch: readonly Turn[]): 
       ? wrongWait(situation, stretch, check, 'this wait passes at once, because the old static Pod still answers', fault)
       : undefined;
   }
+  const early = earlyWait(situation, stretch, [...waits.filter(isEarlyLoop), ...checks], fault);
+  if (early) return early;
   const astray = waits.find(({ gate }) => SEES_CONTROL_PLANE.includes(gate));
   if (astray)
     return wrongWait(situation, stretch, astray, `this wait watches ${firstOf(astray.nodes, 2)}, and not the node that restarts`, fault);
