@@ -252,7 +252,9 @@ test('continues after a check whose result the cluster data cannot determine', (
   const gone = 'kubectl get nodes | grep -q $1 && return 1';
   const script = `set -e; retire() { kubectl delete node $1; ${gone}; ssh $1 poweroff; }; for n in worker-1 worker-2; do retire $n || exit 1; done`;
   assert.is(outline(script), 'run; shutdown& worker-1; run; shutdown& worker-2');
-  assert.match(problemsOf(script), /^warning: this check fails on what the inventory shows/m);
+  assert.not.match(problemsOf(script), /error|warning/);
+  const unseen = 'kubectl drain cp-1; kubectl get nodes | grep -q NotReady || exit 1; ssh cp-1 reboot';
+  assert.match(problemsOf(unseen), /^warning: this check fails on what the inventory shows/m);
   assert.is(outline('[ $(kubectl get po -A | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), 'drain cp-1');
   assert.match(problemsOf('[ $(kubectl get no | wc -l) -gt 9 ] || exit 1; kubectl drain cp-1'), /^error: the script exits/);
   assert.match(problemsOf('kubectl drain cp-1; ssh cp-1 true; [ a = b ] || exit 1; ssh cp-1 reboot'), /^error: the script exits/);

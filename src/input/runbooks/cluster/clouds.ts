@@ -5,6 +5,7 @@ import { attempt, giveUp, joinLines, known } from '../text/evaluation.js';
 import { asText } from '../text/fields.js';
 import { valuesAt } from '../text/jsonpath.js';
 import { parseArguments } from '../commands/flags.js';
+import { EVERY, hasNodeChanges, isOutdated } from './outdated.js';
 import { outcome, type Queries } from './view.js';
 
 export function poolNames({ nodes }: Inventory, labels: readonly string[]): string[] {
@@ -32,9 +33,9 @@ export const cloudQuery =
   (args, { inventory, changes }) => {
     const { operands, value, has } = parseArguments(args, FLAGS);
     const answer = lookUp(answers, operands.join(' '));
-    // A step may have upgraded the cluster. The pools are listed as they were at the start.
-    const isOutdated = changes.size > 0 && /describe|show/.test(operands.join());
-    if (!answer || !inventory || isOutdated || has('filter', ...filters)) return undefined;
+    // Any step on nodes may have upgraded the cluster.
+    const mayHaveChanged = /describe|show/.test(operands.join()) && hasNodeChanges(changes);
+    if (!answer || !inventory || mayHaveChanged || isOutdated(changes, 'pools', EVERY) || has('filter', ...filters)) return undefined;
     return attempt(() => {
       const field = /^value\((\w+)\)$/.exec(value('format') ?? '')?.[1];
       const query = field === undefined ? value('query') : `[].${field}`;

@@ -5,6 +5,7 @@ import { isBalancerMachine } from '../../../model/machines.js';
 import type { Output } from '../text/evaluation.js';
 import { OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { parseArguments } from '../commands/flags.js';
+import { isOutdated } from './outdated.js';
 import { distributionUnitOf, hasFile, isInstalledByRole, roleOf, runsUnit } from './roles.js';
 import { bootIdOf, bootsOf, type ClusterView, EPOCH, outcome } from './view.js';
 
@@ -26,17 +27,20 @@ export function procFile(view: ClusterView, host: string, path: string): string 
   return `${seconds}.00 ${seconds}.00\n`;
 }
 
+/** Whether the files and units of a host still follow from its role. */
+const isAsInstalled = ({ changes }: ClusterView, host: string): boolean =>
+  !changes.get(host)?.hasStopped && !isOutdated(changes, 'host', host);
+
 /** Whether a file exists, if that follows from the role of the node. */
 export const hostHasFile = (view: ClusterView, host: string, path: string): boolean | undefined =>
-  view.changes.get(host)?.hasStopped ? undefined : hasFile(roleOf(view.inventory, host), path);
+  isAsInstalled(view, host) ? hasFile(roleOf(view.inventory, host), path) : undefined;
 
 export const UNIT_HEADING = 'UNIT\n';
 
 /** Of a list of units, only the lines for the units of distributions are known. */
 function listUnits(verb: string, view: ClusterView, host: string): Output | undefined {
   const role = roleOf(view.inventory, host);
-  if (!role?.distribution || view.changes.get(host)?.hasStopped || (verb === 'list-unit-files' && !role.distribution.hasOneUnit))
-    return undefined;
+  if (!role?.distribution || !isAsInstalled(view, host) || (verb === 'list-unit-files' && !role.distribution.hasOneUnit)) return undefined;
   const unit = distributionUnitOf(role);
   return outcome(true, UNIT_HEADING + (unit ? `${unit}.service ${UNKNOWN_FIELD}\n` : '') + OMITTED_LINES);
 }
@@ -58,11 +62,11 @@ function systemctl(args: readonly string[], view: ClusterView, host: string): Ou
     const lines = (state: string): string => (has('q', 'quiet') ? '' : `${state}\n`.repeat(operands.length - 1));
     return outcome(view.observe('lb-ready', host), lines('active'), lines('inactive'));
   }
-  const { hasStopped, upgrades } = view.changes.get(host) ?? {};
+  const { upgrades } = view.changes.get(host) ?? {};
   // Steps are assumed to succeed, so a check after a restart finds the unit running.
   const isBack =
     upgrades !== undefined && verb !== 'cat' && verb !== 'is-enabled' && /^(?:kubelet|containerd|crio)(?:\.service)?$/.test(unit);
-  const runs = operands.length === 2 && !hasStopped ? isBack || runsUnit(roleOf(view.inventory, host), unit) : undefined;
+  const runs = operands.length === 2 && isAsInstalled(view, host) ? isBack || runsUnit(roleOf(view.inventory, host), unit) : undefined;
   if (runs === undefined) return undefined;
   if (verb === 'is-active') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'active\n', 'inactive\n');
   if (verb === 'is-enabled') return has('q', 'quiet') ? outcome(runs, '') : outcome(runs, 'enabled\n', 'disabled\n');
@@ -75,7 +79,7 @@ export function probeHost(program: string, args: readonly string[], view: Cluste
   if (/^(?:pgrep|pidof) (?:-[fx] )?kube-apiserver$/.test(line)) {
     const role = roleOf(view.inventory, host);
     if (role?.isServer === false) return outcome(false);
-    return role && !unitsOf(role.distribution)?.embedsControlPlane && !view.changes.get(host)?.hasStopped ? outcome(true) : undefined;
+    return role && !unitsOf(role.distribution)?.embedsControlPlane && isAsInstalled(view, host) ? outcome(true) : undefined;
   }
   if (line === 'stat -c %Y /proc/1') return outcome(true, `${bootTime(view, host)}\n`);
   if (!/^(?:uptime (?:-s|--since)|who -b)$/.test(line)) return undefined;

@@ -5,8 +5,9 @@ import { asText, OMITTED_LINES, UNKNOWN_FIELD } from '../text/fields.js';
 import { renderGoTemplate } from '../text/go-template/kubectl.js';
 import { renderJsonPath, valuesAt } from '../text/jsonpath.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
-import { type Listed, listNamespaces, listNodes, listPods, listWorkloads } from './objects.js';
+import { type Details, type Listed, listNodes } from './objects.js';
 import type { ClusterView } from './view.js';
+import { listNamespaces, listPods, listWorkloads } from './workloads.js';
 import { refuseSelector } from '../commands/programs/kubectl/selectors.js';
 
 const FLAGS = `n= namespace= l= selector= o= output= field-selector= sort-by= template= L= label-columns= context= kubeconfig= request-timeout=
@@ -22,7 +23,7 @@ const RESOURCES: readonly (readonly [RegExp, string, (view: ClusterView, names: 
   [/^(?:ds|daemonsets?)(?:\.apps)?$/i, 'daemonset.apps', (view) => listWorkloads(view, 'DaemonSet')],
 ];
 
-type Item = Listed & ReturnType<Listed['details']>;
+type Item = Listed & Details;
 
 const objectOf = ({ name, namespace, labels, spec, status }: Item): object => ({
   metadata: { name, namespace: namespace ?? null, labels: labels ?? UNKNOWN_FIELD },
@@ -76,7 +77,7 @@ function defaultColumns({ name, namespace, columns, wide, labels }: Item, option
   return Object.entries({
     ...(namespace !== undefined && options.has('A', 'all-namespaces') && { NAMESPACE: namespace }),
     NAME: name,
-    ...columns,
+    ...(columns ?? giveUp()),
     ...(options.has('o', 'output') && (wide ?? giveUp())),
     ...Object.fromEntries(labelKeys.map((key) => [key.split('/').at(-1)!.toUpperCase(), String((labels ?? giveUp())[key] ?? '')])),
     ...(options.has('show-labels') && {

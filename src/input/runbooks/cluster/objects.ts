@@ -1,10 +1,12 @@
-/** Nodes, pods and workloads as kubectl would list them. */
-import { referenceOf } from '../commands/resolve/workloads.js';
-import { findNode, type Inventory, isControlPlane, isDns, type Node, ROLE_LABEL, type Workload } from '../../../model/inventory.js';
+/** Objects as kubectl would list them, and the nodes among them. */
+import { findNode, isControlPlane, type Node, ROLE_LABEL } from '../../../model/inventory.js';
+import { CONTROLLERS } from '../../../kubernetes/platforms/components.js';
 import { distributionOf } from '../../../kubernetes/platforms/detect.js';
+import { poolLabels } from '../../../kubernetes/platforms/rollouts.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
+import { EVERY, hasUpdates, isOutdated } from './outdated.js';
 import { bootIdOf, type ClusterView, hasInitialVersions, healthOf } from './view.js';
 
 type Strings = Readonly<Record<string, string>>;
@@ -14,7 +16,15 @@ export interface Listed {
   readonly namespace?: string;
   readonly labels: Strings | undefined;
   /** Built only for the objects that a query selects, because it observes their health. */
-  readonly details: () => { readonly spec: object; readonly status: object; readonly columns: Strings; readonly wide?: Strings };
+  readonly details: () => Details;
+}
+
+/** A table cannot be printed without its columns. */
+export interface Details {
+  readonly spec: object;
+  readonly status: object;
+  readonly columns: Strings | undefined;
+  readonly wide?: Strings;
 }
 
 const UNSCHEDULABLE = { key: 'node.kubernetes.io/unschedulable', value: undefined, effect: 'NoSchedule' };
@@ -56,7 +66,7 @@ const READY_CONDITIONS = {
   healthy: { status: 'True', reason: 'KubeletReady' },
 };
 
-function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterView): ReturnType<Listed['details']> {
+function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterView): Details {
   const change = view.changes.get(name);
   const observed = healthOf(view, 'node-ready', name);
   const health = observed === 'healthy' && node.ready === false && change?.reboots === undefined ? 'silent' : observed;
@@ -106,85 +116,45 @@ function nodeDetails(name: string, node: Node, labels: Strings, view: ClusterVie
   };
 }
 
+/** A Node stays Ready without these. */
+const STATIC_PODS: readonly unknown[] = ['etcd', 'kube-apiserver', ...CONTROLLERS];
+
+/** Leaves out what earlier steps have changed in an unknown way. */
+function withoutOutdated(details: Details, name: string, { changes, isPolled }: ClusterView): Details {
+  const { isOff, stoppedUnits = [] } = changes.get(name) ?? {};
+  const mayBeNotReady = !isPolled && (isOff === true || stoppedUnits.some((unit) => !STATIC_PODS.includes(unit)));
+  const hasUnknownCordon = isOutdated(changes, 'cordon', name);
+  const hasUnknownTaints = mayBeNotReady || hasUnknownCordon || isOutdated(changes, 'taints', name);
+  const hasUnknownColumns = mayBeNotReady || (!isPolled && (hasUnknownCordon || isOutdated(changes, 'labels', name)));
+  return {
+    ...details,
+    spec: {
+      ...details.spec,
+      ...(hasUnknownTaints && { taints: UNKNOWN_FIELD }),
+      ...(hasUnknownCordon && { unschedulable: UNKNOWN_FIELD }),
+    },
+    status: { ...details.status, ...(mayBeNotReady && { conditions: UNKNOWN_FIELD }) },
+    columns: hasUnknownColumns ? undefined : details.columns,
+  };
+}
+
+/** Whether a query may select nodes that steps have added. One that names a node pool sees only the changes of that pool. */
+function mayListNewNodes({ changes, query = '' }: ClusterView): boolean {
+  const selected = [...query.matchAll(/[ =,]([\w./-]+)==?([\w.-]+)/g)].find(([, key]) => poolLabels().includes(key!));
+  if (isOutdated(changes, 'nodes', EVERY)) return true;
+  return selected ? isOutdated(changes, 'pool', selected[2]!) : hasUpdates(changes, 'pool');
+}
+
 export function listNodes(view: ClusterView, names: readonly string[]): Listed[] {
+  const { changes, isPolled } = view;
   const inventory = view.inventory ?? giveUp();
-  if (names.some((name) => view.changes.get(name)?.wasDeleted)) giveUp();
+  if (names.some((name) => changes.get(name)?.wasDeleted)) giveUp();
+  if (names.length === 0 && !isPolled && mayListNewNodes(view)) giveUp();
   const nodes = names.length === 0 ? nodesOf(inventory) : names.map((name) => ({ name, node: findNode(inventory, name) ?? giveUp() }));
   return nodes.map(({ name, node }) => {
     const labels = nodeLabels(name, node, view);
-    return { name, labels, details: () => nodeDetails(name, node, labels, view) };
+    const details = (): Details =>
+      changes.get(name)?.wasDeleted && !isPolled ? giveUp() : withoutOutdated(nodeDetails(name, node, labels, view), name, view);
+    return { name, labels: isOutdated(changes, 'labels', name) ? undefined : labels, details };
   });
-}
-
-function workloadsOf({ workloads, dns }: Inventory): readonly Workload[] {
-  if (!dns?.pods || workloads.some((workload) => isDns(workload, dns))) return workloads;
-  return [
-    ...workloads,
-    { at: dns.at, name: 'coredns', namespace: 'kube-system', kind: 'Deployment', labels: { 'k8s-app': 'kube-dns' }, pods: dns.pods },
-  ];
-}
-
-export function listPods(view: ClusterView): Listed[] {
-  return workloadsOf(view.inventory ?? giveUp()).flatMap((workload): Listed[] => {
-    const { pods, namespace = 'default', labels, kind } = workload;
-    if (!pods) return [{ name: UNKNOWN_FIELD, namespace, labels, details: giveUp }];
-    return pods.map(({ name, node = UNKNOWN_FIELD, ip = UNKNOWN_FIELD, ...pod }) => ({
-      name,
-      namespace,
-      labels,
-      details() {
-        const isSettled = view.observe('pods-ready', undefined, { workload: referenceOf(workload), pod: name });
-        const ready = isSettled && pod.ready !== false;
-        const phase = isSettled ? (pod.phase ?? 'Running') : 'Pending';
-        const nodeName = kind !== 'DaemonSet' && view.changes.get(node)?.drained ? '<rescheduled>' : node;
-        return {
-          spec: { nodeName },
-          status: { phase, podIP: ip, containerStatuses: [{ ready }], conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
-          columns: { READY: `${Number(ready)}/1`, STATUS: phase, RESTARTS: UNKNOWN_FIELD, AGE: UNKNOWN_FIELD },
-          wide: { IP: ip, NODE: nodeName },
-        };
-      },
-    }));
-  });
-}
-
-export function listWorkloads(view: ClusterView, kind: string): Listed[] {
-  const workloads = workloadsOf(view.inventory ?? giveUp()).filter((workload) => (workload.kind ?? 'Deployment') === kind);
-  return workloads.map(({ name, namespace = 'default', labels, pods, replicas = pods?.length ?? UNKNOWN_FIELD }, index) => ({
-    name,
-    namespace,
-    labels,
-    details() {
-      // One pod that is not ready must hold a loop that waits for all of them.
-      const isSettled = view.observe('pods-ready', undefined, { workload: referenceOf(workloads[index]!) });
-      const ready = isSettled ? replicas : Math.max(0, Number(replicas) - 1 || 0);
-      const missing = { unavailableReplicas: ready === replicas ? null : 1 };
-      return {
-        spec: { replicas },
-        status: {
-          replicas,
-          readyReplicas: ready,
-          availableReplicas: ready,
-          desiredNumberScheduled: replicas,
-          numberReady: ready,
-          ...missing,
-        },
-        columns:
-          kind === 'DaemonSet'
-            ? { DESIRED: `${replicas}`, CURRENT: `${replicas}`, READY: `${ready}` }
-            : {
-                READY: `${ready}/${replicas}`,
-                ...(kind === 'Deployment' && { 'UP-TO-DATE': `${replicas}`, AVAILABLE: `${ready}` }),
-                AGE: UNKNOWN_FIELD,
-              },
-      };
-    },
-  }));
-}
-
-/** Only the namespaces that have workloads. */
-export function listNamespaces(view: ClusterView): Listed[] {
-  const names = new Set(workloadsOf(view.inventory ?? giveUp()).map(({ namespace = 'default' }) => namespace));
-  const details = () => ({ spec: {}, status: { phase: 'Active' }, columns: { STATUS: 'Active', AGE: UNKNOWN_FIELD } });
-  return [...names].map((name) => ({ name, labels: undefined, details }));
 }

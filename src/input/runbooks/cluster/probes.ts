@@ -30,8 +30,8 @@ function soleApiServer({ inventory, changes }: ClusterView, host: string | undef
   return changes.get(server)?.upgrades ? server : undefined;
 }
 
-function describe({ name, labels = {}, details }: Listed): string {
-  const { columns, wide } = details();
+function describe({ name, labels = giveUp(), details }: Listed): string {
+  const { columns = giveUp(), wide } = details();
   return joinLines([
     `Name:               ${name}`,
     `Roles:              ${columns['ROLES']}`,

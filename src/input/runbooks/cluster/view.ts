@@ -6,6 +6,8 @@ import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
 import type { StepDocument } from '../runbook.js';
 import type { Output, Spend } from '../text/evaluation.js';
+import { type Updates, withUpdates } from './outdated.js';
+import { updatesOf } from './step-updates.js';
 
 /** When a script starts. Any fixed time will do: scripts use `date +%s` to measure how long they have waited. */
 export const EPOCH = 2_000_000_000;
@@ -30,6 +32,10 @@ export interface NodeChange {
   readonly isStale?: boolean;
   /** As given to `kubectl label`, in order. */
   readonly labels?: readonly string[];
+  /** Its host has been shut down, and not started again. */
+  readonly isOff?: boolean;
+  /** Only in the entry that `withUpdates` keeps. */
+  readonly updates?: Updates;
 }
 
 /** A condition that a command has looked at, named after the gate that waits for it. */
@@ -50,6 +56,8 @@ export interface ClusterView {
   readonly answers: (condition: Condition, node?: string) => boolean;
   /** Whether a request reaches some API server. It fails only while the limit of a loop on the API is measured. */
   readonly reachesApi: () => boolean;
+  /** A polling loop is analyzed. It waits for the objects that have taken the place of those in the inventory, so these stand for them. */
+  readonly isPolled: boolean;
   readonly spend: Spend;
   /** Whether the script contains a text. That shows what its author's cluster has, where the inventory is silent. */
   readonly mentions?: (text: string) => boolean;
@@ -64,7 +72,8 @@ function changeOf({ action, label, gate, async, operation, component }: StepDocu
   if (action === 'restart' && operation === 'stop') return { ...before, hasStopped: true, stoppedUnits: [...stoppedUnits, component] };
   if (action === 'restart') return { ...before, stoppedUnits: stoppedUnits.filter((unit) => unit !== component) };
   if (gate === 'node-not-ready' || gate === 'node-rebooted') return { ...before, isStale: false };
-  if (action === 'shutdown') return { ...before, wasShutDown: true };
+  if (action === 'shutdown') return { ...before, wasShutDown: true, isOff: true };
+  if (action === 'start') return { ...before, isOff: false };
   if (action === 'drain') return { ...before, cordoned: true, drained: true };
   if (action === 'cordon' || action === 'uncordon') return { ...before, cordoned: action === 'cordon' };
   if (action === 'reboot') return { ...before, reboots: (before.reboots ?? 0) + 1, isStale: async === true, stoppedUnits: [] };
@@ -95,7 +104,9 @@ function deletedBy(step: StepDocument): readonly string[] {
   return effect?.kind === 'delete-nodes' ? effect.nodes.names : [];
 }
 
-export function afterStep({ changes, inventory }: Pick<ClusterView, 'changes' | 'inventory'>, step: StepDocument): ClusterView['changes'] {
+type Store = Pick<ClusterView, 'changes' | 'inventory'>;
+
+function withNodeChanges({ changes, inventory }: Store, step: StepDocument): ClusterView['changes'] {
   const replaced = replacedBy(step, inventory);
   const isChange = changeOf(step) !== undefined;
   const deleted = deletedBy(step);
@@ -112,6 +123,12 @@ export function afterStep({ changes, inventory }: Pick<ClusterView, 'changes' | 
     });
   }
   return result;
+}
+
+/** What a query sees after a step that is no group. */
+export function afterStep(store: Store, step: StepDocument): ClusterView['changes'] {
+  const changes = withNodeChanges(store, step);
+  return store.inventory ? withUpdates(changes, updatesOf(step, store.inventory, true)) : changes;
 }
 
 /** The states of a server whose old process is gone. A `silent` one refuses the connection. */

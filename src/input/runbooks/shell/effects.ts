@@ -22,7 +22,7 @@ import { isSevere, missingInput } from './missing-inputs.js';
 import { displayPath } from './script.js';
 import { observe } from './observations.js';
 import { print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
-import { addSteps, isDisruptive, isUnrecognized } from './steps.js';
+import { addSteps, forgetFactsOf, isDisruptive, isUnrecognized } from './steps.js';
 import { scalarOf } from './variables.js';
 import { attemptSteps } from './failures/attempts.js';
 import { evidentConsequence } from './failures/evident.js';
@@ -173,6 +173,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   }
   if (missing) {
     state.actions++;
+    forgetFactsOf(state, documents);
     report(state, isSevere(command, documents) ? 'error' : 'warning', `${missing[0]} and is not simulated`, missing[1]);
     return 0;
   }

@@ -25,6 +25,7 @@ export const viewOf = (state: State): ClusterView => ({
   observe: (condition, node, pods) => observe(state, condition, node, pods),
   answers: (condition, node) => record(state, { condition, node, isOfAnswer: true }),
   reachesApi: () => holds(state, { condition: 'api', node: undefined }),
+  isPolled: (state.fails ?? state.failure?.unmet) !== undefined,
   spend: spender(state),
   mentions: (text) => state.script.text.includes(text),
   missLabel: (key) => state.fails ?? state.session.absentLabels.add(key),

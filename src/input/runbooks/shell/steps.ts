@@ -3,6 +3,8 @@ import { baseName } from '../../../source/paths.js';
 import { actionsWith } from '../../../model/actions.js';
 import { isKnownCommand, looksDisruptive } from '../commands/steps.js';
 import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
+import { withUpdates } from '../cluster/outdated.js';
+import { ADDS_NODES, updatesOf } from '../cluster/step-updates.js';
 import { afterStep } from '../cluster/view.js';
 import { hasTarget, onlyWaits } from '../groups.js';
 import type { FailureSite, RunbookStep, StepDocument } from '../runbook.js';
@@ -26,12 +28,16 @@ function withNodeNames(state: State, document: StepDocument): StepDocument {
   const labels = String(nodes) === '*' ? {} : typeof nodes === 'object' && 'labels' in nodes ? nodes.labels : undefined;
   if (!labels) return document;
   const selector = Object.entries(labels).map(([key, value]) => (value === '' ? key : `${key}=${value}`));
-  const view = { ...viewOf(state), observe: () => true, missLabel: () => undefined };
+  const view = { ...viewOf(state), observe: () => true, isPolled: true, missLabel: () => undefined };
   const names = attempt(() => kubectlGet(kubectlOptions(['get', 'nodes', '-o', 'name', '-l', selector.join()]), view));
-  return { ...document, nodes: splitLines(names ?? '').map(baseName) };
+  return names === undefined ? document : { ...document, nodes: splitLines(names).map(baseName) };
 }
 
-const ADDS_NODES = / (?:create[ -]nodegroup|nodepool add|node-pools create|update-nodegroup-config)\b/;
+/** The steps inside a group, such as those of a playbook that the script runs, each with its nodes. */
+function documentsIn({ document, steps }: RunbookStep, batch: StepDocument['nodes']): StepDocument[] {
+  if (steps) return steps.flatMap((step) => documentsIn(step, document.each?.nodes ?? batch));
+  return [batch === undefined || hasTarget(document) ? document : { ...document, nodes: batch }];
+}
 
 const changesCluster = (step: RunbookStep): boolean =>
   step.document.action === 'run' ? isDisruptive(step) || ADDS_NODES.test(String(step.document.command)) : !onlyWaits(step);
@@ -40,13 +46,22 @@ export function addSteps(state: State, steps: readonly RunbookStep[], site?: Fai
   if (steps.length > 0) record(state, steps, site);
   for (const step of steps) {
     state.steps.push(step);
-    state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, step.document));
+    for (const document of documentsIn(step, undefined))
+      state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, document));
     if (changesCluster(step)) {
       state.actions++;
       state.session.failedChecks.length = 0;
     }
     if (!onlyWaits(step) && !state.fails) state.observations = [];
   }
+}
+
+/** Makes unknown what some steps would change that cannot be simulated. */
+export function forgetFactsOf(state: State, documents: readonly StepDocument[]): void {
+  const { inventory } = state.session.context;
+  if (!inventory) return;
+  const updates = documents.flatMap((document) => updatesOf(document, inventory, false));
+  state.changes = withUpdates(state.changes, updates);
 }
 
 export const isUnrecognized = (document: StepDocument): boolean =>
