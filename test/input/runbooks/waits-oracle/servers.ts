@@ -31,7 +31,7 @@ export async function startServers() {
   await once(connection, 'connect');
   return {
     ports: { PORT_healthy: healthy.address().port, PORT_failing: failing.address().port, PORT_refused: connection.localPort },
-    stop() {
+    stop: () => {
       connection.destroy();
       healthy.close();
       failing.close();
