@@ -12,6 +12,10 @@ export const PROGRAMS = ['bash', 'curl', 'wget', 'kubectl'];
 
 const CLUSTER = readFileSync(join(import.meta.dirname, 'cluster.yaml'), 'utf8');
 
+/** etcd loses its quorum with two nodes down. The API does the same only if no third API server takes its requests. */
+const clusterFor = (script) =>
+  script.includes('kube-apiserver.yaml') ? CLUSTER.replace('members: [cp-1, cp-2, cp-3]', 'members: [cp-1, cp-2]') : CLUSTER;
+
 /** The seconds in each state, within the ranges that the simulation explores. Only a reboot has the state DOWN. */
 const PACES = [
   { OLD: 0, DOWN: 100, REFUSED: 10, FAILING: 10 },
@@ -51,7 +55,7 @@ export async function judgeScripts(scripts) {
         executions.push(await execute(script, { ...environment, ...pace }));
         if (kindOf(executions) === 'harmful') break;
       }
-      const files = { 'plan.sh': script, 'cluster.yaml': CLUSTER };
+      const files = { 'plan.sh': script, 'cluster.yaml': clusterFor(script) };
       const { status, concerns } = lintPlan({ name: 'plan.sh', files, args: Object.keys(files) });
       results.push({ script, executions, kind: kindOf(executions), passes: status === 0, concerns });
     }
