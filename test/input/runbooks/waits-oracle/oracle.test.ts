@@ -5,7 +5,7 @@ import { pollingScript } from './generate.js';
 import { judgeScripts, PROGRAMS } from './oracle.js';
 
 requiresPrograms(test, ...PROGRAMS)('no script passes that Bash runs on to the next node too early', async () => {
-  const results = await judgeScripts(Array.from({ length: 30 }, (_, seed) => pollingScript(seed)));
+  const results = await judgeScripts(Array.from({ length: 60 }, (_, seed) => pollingScript(seed)));
   const harmful = results.filter(({ kind }) => kind === 'harmful');
   const sound = results.filter(({ kind }) => kind === 'sound');
   assert.equal(
