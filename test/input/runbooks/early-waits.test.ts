@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { lintPlan } from '../../pairs/judge.js';
+import { reportOf, STRICT_LINT } from '../../pairs/concerns.js';
+import { lintPlan, runBuild, runOnPlan } from '../../pairs/judge.js';
 
 const CLUSTER = readFileSync(join(import.meta.dirname, 'waits-oracle/cluster.yaml'), 'utf8');
 
@@ -16,7 +17,7 @@ const NODE_IS_BACK = ['NotReady', 'Ready'].map((status) => until(`kubectl get no
 const attempts = (count) => `for i in $(seq ${count}); do ${READY} && break; sleep 5; done`;
 
 /** The wait is in line 4. */
-function lint(step, wait) {
+function planOf(step, wait) {
   const script = [
     'set -e',
     'for n in cp-1 cp-2 cp-3; do',
@@ -27,8 +28,10 @@ function lint(step, wait) {
     '',
   ].join('\n');
   const files = { 'plan.sh': script, 'cluster.yaml': CLUSTER };
-  return lintPlan({ name: 'plan.sh', files, args: Object.keys(files) });
+  return { name: 'plan.sh', files, args: Object.keys(files) };
 }
+
+const lint = (step, wait) => lintPlan(planOf(step, wait));
 
 for (const [step, wait, message] of [
   [REBOOT, until(READY), 'the old server still answers'],
@@ -54,5 +57,11 @@ for (const [step, wait] of [
   [restart(20), until(READY)],
 ])
   test(`${wait} is enough after ${step}`, () => assert.equal(lint(step, wait).concerns, []));
+
+test('a loop that ends too early is advice if the other servers make up for it', () => {
+  const plan = planOf(`${restart(30)}; sleep 30`, until('curl -sk https://$n:6443/readyz'));
+  const { findings } = reportOf(runOnPlan(plan, STRICT_LINT, runBuild));
+  assert.is(findings.find(({ rule }) => rule === 'plan/wrong-wait')?.meaning, 'advice');
+});
 
 test.run();

@@ -124,7 +124,7 @@ function controlPlaneDiagnosis(situation: Situation, stretch: readonly Turn[]): 
       : undefined;
   }
   const early = earlyWait(situation, stretch, [...waits.filter(isEarlyLoop), ...checks], fault);
-  if (early) return early;
+  if (early) return { ...early, isEvident: checks.length === 0 };
   const astray = waits.find(({ gate }) => SEES_CONTROL_PLANE.includes(gate));
   if (astray)
     return wrongWait(situation, stretch, astray, `this wait watches ${firstOf(astray.nodes, 2)}, and not the node that restarts`, fault);
