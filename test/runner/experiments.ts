@@ -80,5 +80,9 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       purpose: 'Runs each rule case under every threshold and command',
       command: 'STRIDE=1 tsx test/run.ts approval/thresholds',
     },
+    waits: {
+      purpose: 'Runs polling scripts in Bash against servers in every state',
+      command: 'tsx test/input/runbooks/waits-oracle/run.ts',
+    },
   },
 };

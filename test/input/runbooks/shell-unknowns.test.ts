@@ -95,7 +95,10 @@ const CASES = {
       `ssh cp-1 reboot; until ssh cp-1 cat /proc/uptime | awk '{ ok = $1 < 300 } END { exit !ok }'; do sleep 5; done`,
       'reboot& cp-1 [host-up] [node-rebooted]',
     ],
-    ['ssh cp-1 reboot; until [ "$(ssh cp-1 cut -d. -f1 /proc/uptime)" -lt 300 ]; do sleep 5; done', 'reboot& cp-1 [node-rebooted]'],
+    [
+      'ssh cp-1 reboot; until [ "$(ssh cp-1 cut -d. -f1 /proc/uptime)" -lt 300 ]; do sleep 5; done',
+      'reboot& cp-1 [host-up] [node-rebooted]',
+    ],
     [
       't=$(date +%s); ssh cp-1 reboot; until (( $(date -d "$(ssh cp-1 uptime -s)" +%s) > t )); do sleep 5; done',
       'reboot& cp-1 [host-up] [node-rebooted]',

@@ -44,6 +44,8 @@ for (const [wait, expected] of [
   [until(`[ -n "$(curl -fsSk ${READY} 2>&1)" ]`), 'ends if silent'],
   [until(`[ -n "$(curl -fsk ${READY} 2>&1)" ]`), 'apiserver-ready'],
   [until(`${RAW} 2>&1 | grep -q ok`), 'ends if failing'],
+  [until(`ssh cp-2 ${RAW} 2>&1 | grep -q ok`), 'host-up'],
+  [until(`curl -fsk ${READY} || ! let 'i++ < 3'`), 'apiserver-ready for 15s'],
   [until(`${RAW} | grep -q ok`), 'apiserver-ready'],
   [loopWhile(`${RAW} 2>&1 | grep -q failed`), 'ends if silent'],
   [until(`curl -s ${HEALTH} | jq -e '.health == "true"'`), 'unknown'],
@@ -92,6 +94,7 @@ for (const [task, expected] of [
   [`shell: "${POLL}", async: 20, poll: 5, ignore_errors: true`, 'apiserver-ready for 20s'],
   [`shell: "${POLL}", timeout: 20`, 'apiserver-ready'],
   ['wait_for_connection: { timeout: "{{ limit }}" }, ignore_errors: true', 'host-up for 0s'],
+  ['k8s_info: { kind: Deployment, namespace: shop, name: web, wait: true, wait_timeout: 7 }, ignore_errors: true', 'pods-ready for 7s'],
   ['pause: { seconds: 600 }, timeout: 20, ignore_errors: true', '20s'],
 ])
   test(`in a playbook, ${task} is read as: ${expected}`, () =>

@@ -38,7 +38,7 @@ export function onHost(state: State, destination: string, run: (remote: State) =
   const written = filesOn(state, host);
   const outer = state.written;
   const { status, stdout } = capture(state, run, {
-    ...withPipe(withInput({ descriptors: new Map() }, inputOf(state))),
+    ...withPipe(withInput({ descriptors: new Map([[2, state.descriptors.get(2)]]) }, inputOf(state))),
     ...NEW_SHELL,
     hosts,
     // A session starts in the home directory.

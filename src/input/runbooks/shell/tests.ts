@@ -70,6 +70,8 @@ export function testWords(state: State, words: readonly string[]): Truth {
   if (words.length <= 1) return unary(state, '-n', first);
   if (first === '!') return negate(testWords(state, words.slice(1)));
   if (words.length === 2) return /^-\w$/.test(first) || hasUnknown(first) ? unary(state, first, second) : false;
+  // Unlike `[[`, `test` fails if an operand of a numeric comparison is empty.
+  if (words.length === 3 && lookUp(NUMERIC, second) && (first === '' || third === '')) return false;
   return words.length === 3 ? binary(state, first, second, third) : undefined;
 }
 

@@ -200,7 +200,8 @@ export function info(call: Call): Outcome {
       words.length > 0 ? words : '--all',
       `--timeout=${textOf(args['wait_timeout'] ?? WAIT_SECONDS)}s`,
     );
-  if (isYes(args['wait']) && /^(?:deployment|statefulset|daemonset)$/.test(kind)) return kubectl(call, 'rollout', 'status', kind, words);
+  if (isYes(args['wait']) && /^(?:deployment|statefulset|daemonset)$/.test(kind))
+    return kubectl(call, 'rollout', 'status', kind, words, `--timeout=${textOf(args['wait_timeout'] ?? WAIT_SECONDS)}s`);
   if (!isRetried(call) && kind !== 'node') return NOTHING;
   return runShell(call, commandLine('kubectl', 'get', kind, words, '-o', 'json'), ({ stdout }) => {
     const found = jsonOrUndefined(withoutNulls(stdout));

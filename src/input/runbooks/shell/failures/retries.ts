@@ -8,7 +8,7 @@ import { UNKNOWN_LIMIT_SECONDS } from '../../failures.js';
 
 /** The most attempts that a replay makes one by one. */
 const MAX_ATTEMPTS = 400;
-const COMPARES = /\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
+const COMPARES = /\blet |\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
 const READS_CLOCK = /SECONDS\b|%s/;
 
 const changedVariables = ({ variables }: State, before: State['variables']): number =>
