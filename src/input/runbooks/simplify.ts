@@ -55,7 +55,8 @@ function asAwaited(step: RunbookStep): RunbookStep {
   const gates = gatesOf(document);
   const gone = gates.findIndex((gate) => gate === 'node-not-ready' || gate === 'node-rebooted');
   const back = gates.indexOf('node-ready', gone);
-  return gone >= 0 && back >= 0 && !gates.slice(0, back).some(isClusterGate)
-    ? { ...step, document: { ...document, gate: gates.slice(back) } }
-    : step;
+  if (gone < 0 || back < 0 || gates.slice(0, back).some(isClusterGate)) return step;
+  // A Ready node says nothing about its API server.
+  const ofServer = gates.slice(gone, back).filter((gate) => gate === 'apiserver-ready');
+  return { ...step, document: { ...document, gate: [...ofServer, ...gates.slice(back)] } };
 }

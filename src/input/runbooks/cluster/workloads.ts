@@ -44,7 +44,8 @@ function podDetails(workload: Workload, pod: Pod, view: ClusterView): Details {
   if (!view.isPolled && (hasOtherPods || mayBeReplaced(workload, pod, view)))
     return workload.kind === 'StatefulSet' && !hasOtherPods ? { spec: {}, status: {}, columns: undefined } : giveUp();
   const ready = isSettled && pod.ready !== false;
-  const phase = isSettled ? (pod.phase ?? 'Running') : 'Pending';
+  // A new pod is Pending at first, and then runs before it is ready.
+  const phase = isSettled || view.answers('pods-ready') ? (pod.phase ?? 'Running') : 'Pending';
   const nodeName = workload.kind !== 'DaemonSet' && view.changes.get(node)?.drained ? '<rescheduled>' : node;
   return {
     spec: { nodeName },

@@ -6,10 +6,11 @@ import { negate } from '../text/evaluation.js';
 import { withSite, withTimeout } from '../failures.js';
 import { isFaulty, siteOf } from './failures/attempts.js';
 import { eventsFrom, nextPosition, record } from './failures/history.js';
-import { givesUpByFailing, mayGiveUp, pollInVain } from './failures/retries.js';
+import { givesUpByFailing, mayGiveUp, pollInVain, unknownLimits } from './failures/retries.js';
 import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, hasFailedSince, report, type State, textOf } from './state.js';
+import { askFor } from './unknowns.js';
 import { mergeStreams } from './streams.js';
 
 /** A loop that waits for more pods than this is analyzed once, and not again for every node. */
@@ -36,8 +37,11 @@ function pollOf(state: State, loop: Loop): Poll | undefined {
     return runBody(trial, loop) || (hasUnknownLimit ? false : negate(loop.enter(trial, 1)));
   };
   const poll = analyzePoll(state, iterate, textOf(state, loop.node), loop.at, endsAtOnce ? { ends: true, final: entered } : undefined);
-  if (poll?.waitsWhile && hasUnknownLimit)
-    report(state, 'info', 'when this loop gives up is unknown: it is simulated as waiting', 'set its limit with --var NAME=VALUE', loop.at);
+  const limits = poll?.waitsWhile ? unknownLimits(state, loop) : [];
+  if (poll?.waitsWhile && (hasUnknownLimit || limits.length > 0)) {
+    const advice = askFor(limits, (options) => `set its limit with ${options || '--var NAME=VALUE'}`);
+    report(state, 'info', 'when this loop gives up is unknown: it is simulated as waiting', { ...advice, isDoubt: true }, loop.at);
+  }
   return poll;
 }
 

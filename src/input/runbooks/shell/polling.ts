@@ -173,7 +173,10 @@ export function analyzePoll(
     const work = rest.filter((step) => isRiskyWork(state, step) && !actions.some(({ at: { start } }) => start === step.at.start));
     return { steps: [...work, ...gates, ...remainder, ...actions], final, waitsWhile: lastConditionOf(gates, text) };
   }
-  if (gates.length > 0) return { steps: [...gates, ...rest], final: healthy.final, waitsWhile: lastConditionOf(gates, text) };
+  if (gates.length > 0) {
+    const waitsWhile = stateThatCounts(state, iterate, lastConditionOf(gates, text)!, text);
+    return { steps: [...gates, ...rest], final: healthy.final, waitsWhile };
+  }
   const partial = partialWait(state, iterate, observations, text, at);
   if (!partial && /\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
     report(
@@ -194,6 +197,16 @@ function lastConditionOf(gates: readonly RunbookStep[], text: string): Failures 
   const last = gates.at(-1)?.document;
   if (!last) return pollsApi(text) ? failing('api') : undefined;
   return failing(last.gate as Condition, hasTarget(last) ? new Set(namedNodes(last)) : undefined);
+}
+
+const COUNTS = /\+\+|--\W|[+-]=|\(\([^)]*[+-]|\b(?:let|expr) /;
+
+/** A loop may count only some kinds of failure towards its limit. It gives up first in the state in which it changes most variables. */
+function stateThatCounts(state: State, iterate: Iteration, fails: Failures, text: string): Failures {
+  if (!COUNTS.test(text)) return fails;
+  const changesIn = ({ final }: Trial): number =>
+    [...final.variables].filter(([name, value]) => state.variables.get(name) !== value).length;
+  return trialsOf(state, iterate, fails).reduce((most, one) => (changesIn(one) > changesIn(most) ? one : most)).final.fails!;
 }
 
 /** Whether an observation concerns a server that the script has disrupted. */

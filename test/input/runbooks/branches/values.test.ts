@@ -1,6 +1,7 @@
 /** A value is known, one of a few, or unknown, and a report says where the values of its steps come from. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { premortem } from '../../../cli/premortem.js';
 import { STRICT_TEXT_LINT } from '../../../pairs/concerns.js';
 import { lintPlan, runBuild, runOnPlan } from '../../../pairs/judge.js';
 import { filesOf } from '../../../procedures/files.js';
@@ -105,6 +106,39 @@ const MAY_BE_ALL = {
 
 for (const [name, lines] of Object.entries(MAY_BE_ALL))
   test(`${name} is not taken for its harmless outcome`, () => assert.is(lint(...lines).status, 1));
+
+const onServers = (...waits) => [
+  'for n in cp-1 cp-2 cp-3; do',
+  'kubectl drain $n --ignore-daemonsets',
+  'ssh $n sudo reboot || true',
+  ...waits,
+  'kubectl uncordon $n',
+  'done',
+];
+const READYZ = 'https://$n:6443/readyz';
+
+test('a wait with an unknown limit is a doubt if the script goes on after it', () => {
+  const loop = (leave) => `i=0; until curl -fsk ${READYZ}; do i=$((i + 1)); [ $i -lt $MAX ] || ${leave}; sleep 5; done`;
+  assert.match(messagesOf(lint(...onServers('sleep 60', loop('break')))), 'when this loop gives up is unknown');
+  assert.is(lint(...onServers('sleep 60', loop('exit 1'))).status, 0);
+});
+
+test('a wait gives up in the state in which it counts', () => {
+  const code = `code=$(curl -sk -o /dev/null -w '%{http_code}' ${READYZ} || true)`;
+  const loop = `i=0; while true; do ${code}; [ $code = 200 ] && break; [ $code = 500 ] && i=$((i + 1)); [ $i -gt 1 ] && break; sleep 5; done`;
+  assert.is(lint(...onServers('sleep 60', loop)).verdict, 'do-not-start');
+});
+
+test('a wait for the API server counts although one for the Node follows it', () => {
+  const wait = (condition) => `kubectl wait node/$n --for=condition=${condition} --timeout=20m`;
+  const plan = planOf(script(...onServers(wait('Ready=Unknown'), `until curl -fsk ${READYZ}; do sleep 5; done`, wait('Ready'))));
+  assert.match(runOnPlan(plan, ['import'], premortem).stdout, 'gate: [apiserver-ready, node-ready]');
+});
+
+test('a pod that has left Pending need not be ready', () => {
+  const wait = 'while kubectl -n shop get pods | grep -q Pending; do sleep 2; done';
+  assert.is(lint('for pods in api-0 api-1; do', DELETE, wait, 'done').status, 1);
+});
 
 test('a fact that may not have been set does not replace its default', () => {
   const playbook = `- hosts: localhost

@@ -1,5 +1,7 @@
 /** Follows a loop that repeats a failing command or check until the loop gives up. */
 import { type Loop, runBody } from '../loop-forms.js';
+import { reachableTexts } from '../reachable-text.js';
+import { unknownInputs } from '../unknowns.js';
 import { type Executable, fork, scoped, type State, textOf } from '../state.js';
 import { noteFailure } from './attempts.js';
 import { ReplayEnd } from './history.js';
@@ -9,21 +11,13 @@ import { UNKNOWN_LIMIT_SECONDS } from '../../failures.js';
 /** The most attempts that a replay makes one by one. */
 const MAX_ATTEMPTS = 400;
 const COMPARES = /\blet |\s-(?:[lg][te]|eq|ne)\s|\(\([^)]*[<>=]|\(\( *(?:--\w+|\w+--)/;
+const LIMIT = /\s-[lg][te] +"?\$\{?(\w+)|\(\([^)]*[<>]=? *\$?\{?([A-Za-z_]\w*)/g;
 const READS_CLOCK = /SECONDS\b|%s/;
 
 const changedVariables = ({ variables }: State, before: State['variables']): number =>
   [...variables].filter(([name, value]) => before.get(name) !== value).length;
 
-/** The text of a node, and of the functions that it calls. */
-function reachableText(state: State, node: Executable): string {
-  const texts = new Set([textOf(state, node)]);
-  for (const text of texts)
-    for (const word of text.match(/[\w:-]+/g) ?? []) {
-      const called = state.functions.get(word);
-      if (called) texts.add(called.script.text.slice(called.body.pos, called.body.end));
-    }
-  return [...texts].join('\n');
-}
+const reachableText = (state: State, node: Executable): string => reachableTexts(state, textOf(state, node)).join('\n');
 
 /** Whether the shell may get past a loop whose check never succeeds. */
 function mayBeLeft(state: State, { node }: Loop): boolean {
@@ -37,6 +31,12 @@ function mayBeLeft(state: State, { node }: Loop): boolean {
 export function mayGiveUp(state: State, loop: Loop): boolean {
   const text = reachableText(state, loop.node);
   return COMPARES.test(text) || /\bexit\b/.test(text) || mayBeLeft(state, loop);
+}
+
+/** The variables that would say after how many attempts the shell gets past a loop. */
+export function unknownLimits(state: State, loop: Loop): string[] {
+  const limits = [...reachableText(state, loop.node).matchAll(LIMIT)].map(([, inTest, inArithmetic]) => `$${inTest ?? inArithmetic}`);
+  return limits.length > 0 && mayBeLeft(state, loop) ? unknownInputs(state, limits.join(' ')) : [];
 }
 
 /** Whether a loop can give up only by making a whole script fail. The caller of a fragment also needs to know when. */
