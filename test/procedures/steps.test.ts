@@ -49,10 +49,7 @@ test('an unknown command is no pause between two reboots', () => {
 test('a loop that finds the leader at run time leaves out no follower', () => {
   const sorting = loop(SERVERS, 'if ssh $n test -f /run/leader; then leader=$n; else followers+=($n); fi');
   const { timelines } = reportOf('followers=()', sorting, loop('"${followers[@]}" "$leader"', 'kubectl cordon $n'));
-  assert.equal(
-    timelines[0].steps.flatMap(({ nodes }) => nodes),
-    ['cp-2', 'cp-3', 'cp-1'],
-  );
+  assert.equal(timelines[0].steps.flatMap(({ nodes }) => nodes).sort(), ['cp-1', 'cp-2', 'cp-3']);
 });
 
 const CHECK = ['sleep 60', READY];

@@ -13,7 +13,7 @@ const cluster = parseInput({
 });
 
 function doubtsIn(file, text) {
-  const options = { files: { 'hosts.ini': '[workers]\nworker-[1:4]' } };
+  const options = { files: { 'hosts.ini': '[workers]\nworker-[1:4]\n[servers]\ncp-1' } };
   const { findings } = check([runbook(file, text, options), cluster], catalogueRules, { changes: false, answers: false, runs: 1 }).report;
   return findings.filter(({ doubt, rule }) => doubt && /^input\/(?:plan|guess|reference)$/.test(rule)).map(({ message }) => message);
 }
@@ -83,6 +83,7 @@ for (const [name, [file, text]] of Object.entries(FORMS)) {
     assert.match(doubtsWith('ssh worker-3 sudo /opt/repair').join('\n'), new RegExp(`^${condition}, .*not simulated`)));
 }
 
+const afterCheck = (plan, handler) => doubtsIn('plan.sh', `set -e\n${plan}\n${CHECK} || { ${handler}; exit 1; }`);
 const REPAIR = 'ssh worker-2 sudo /opt/repair';
 const block = (rescue, tasks = `{ command: ssh worker-2 sudo systemctl restart kubelet }`) => [
   'plan.yml',
@@ -104,6 +105,64 @@ const GOES_ON = {
 
 for (const [name, [file, text]] of Object.entries(GOES_ON))
   test(`a drain does not contain the work of ${name}`, () => assert.match(doubtsIn(file, text).join(), /^if .*not simulated/));
+
+const onHosts = (hosts, header, rescue) => `- hosts: ${hosts}\n${header}  tasks:
+    - { command: 'kubectl drain {{ inventory_hostname }} --ignore-daemonsets', delegate_to: localhost }
+    - block: [{ command: systemctl restart kubelet, register: restarted }]
+      rescue: [${rescue}, { fail: { msg: Stopped } }]
+`;
+const ONE = '  serial: 1\n';
+
+test('a rescue that fails stops the play only if no other host goes on', () => {
+  const doubtsWith = (header) => doubtsIn('plan.yml', onHosts('worker-1,worker-2', header, '{ shell: /opt/repair }')).length;
+  assert.equal([ONE, '  any_errors_fatal: true\n', '  max_fail_percentage: 0\n', ''].map(doubtsWith), [0, 0, 0, 1]);
+});
+
+test('a drain contains a change of files by a module only on a worker', () => {
+  const doubtsOn = (host) => doubtsIn('plan.yml', onHosts(host, ONE, '{ file: { path: /srv/data, state: absent } }')).join();
+  assert.is(doubtsOn('worker-2'), '');
+  assert.match(doubtsOn('cp-1'), '/srv/data');
+});
+
+test('a rescue is also read with the results of its block', () => {
+  const rescue = '{ shell: ssh worker-3 /opt/repair, when: restarted is defined }';
+  assert.match(doubtsIn('plan.yml', onHosts('worker-2', ONE, rescue)).join(), 'not simulated');
+});
+
+test('a child process that exits with success does not stop the script', () => {
+  const doubtsAfter = (status) => doubtsIn(...script(DRAIN, `(ssh worker-2 sudo apt-get -y upgrade || { ${REPAIR}; exit ${status}; })`));
+  assert.equal([doubtsAfter(1).length, doubtsAfter(0).length], [0, 1]);
+});
+
+test('a handler that exits is read even if its check passes on the input', () => {
+  const check = `kubectl get node worker-1 | grep -qw Ready || { ${ALL}; exit 1; }`;
+  assert.match(doubtsIn(...script(DRAIN, check)).join(), 'more harm');
+});
+
+test('a handler that was harmful only later is not taken for harmless', () => {
+  const undo = `trap 'ssh worker-1 /opt/repair; exit 1' ERR`;
+  const loop = `for n in worker-1 worker-2; do eval "kubectl drain $n --ignore-daemonsets"; ${undo}; ${CHECK}; trap - ERR; kubectl uncordon $n; done`;
+  assert.match(doubtsIn('plan.sh', `set -e\n${loop}`).join(), 'not simulated');
+});
+
+test('a handler that is too long to be read is a doubt', () => {
+  const endless = 'for a in {1..400}; do for b in {1..400}; do :; done; done';
+  assert.match(doubtsIn(...script(DRAIN, `trap '${endless}' ERR`, READY, 'trap - ERR')).join(), 'too many to be read');
+});
+
+test('an assumption in a handler is a doubt there too', () => {
+  const handler = 'if [ -f /run/busy ]; then kubectl drain worker-3 --ignore-daemonsets; fi';
+  assert.match(doubtsIn(...script(DRAIN, `${CHECK} || { ${handler}; exit 1; }`)).join(), 'known only at run time');
+});
+
+test('unknown work is not contained because the plan has other unknown work', () => {
+  const doubts = afterCheck('ssh worker-2 sudo /opt/harden', 'ssh worker-3 sudo /opt/repair');
+  assert.match(doubts.join('\n'), /^if curl fails/m);
+});
+
+test('the work of a handler is a doubt beside another rule at its line, and in a plan without findings', () => {
+  assert.match(afterCheck('kubectl -n shop get pods\nkubectl cordon worker-2', 'ssh worker-3 $TOOL').join(), 'if curl fails');
+});
 
 test('a drain does not contain work on the data of etcd, even if the script then stops', () => {
   const after = (node) =>
@@ -128,7 +187,6 @@ test('a trap is read where a query fails and where a branch exits, with the valu
   assert.equal(doubtsIn('plan.sh', around('echo start')), []);
 });
 
-const afterCheck = (plan, handler) => doubtsIn('plan.sh', `set -e\n${plan}\n${CHECK} || { ${handler}; exit 1; }`);
 const RELEASE = 'kubectl -n shop rollout restart deploy/web\nkubectl -n shop rollout status deploy/web';
 const UNDO = 'kubectl -n shop rollout undo deploy/web';
 

@@ -34,11 +34,17 @@ const stepsFor = (platform) => [
   { action: 'scale', workload: 'web', replicas: 3 },
 ];
 
+/** A manifest can only come back if it was moved away. */
+function parking(lines) {
+  const [, host, parked, manifest] = / (cp-\d) .*\bmv (\S+) (\/etc\/kubernetes\/manifests\/[\w.-]+)/.exec(lines[0]) ?? [];
+  return host ? [`ssh ${host} sudo mv ${manifest} ${parked}`] : [];
+}
+
 /** Fails with the texts for which `holds` is false or a doubt is reported. Instructions for the operator are comments. */
 function expectAll(cases) {
   const printed = cases.filter(({ lines }) => lines.some((line) => !line.startsWith('#')));
   const failures = printed.flatMap(({ before = [], lines, cluster, holds, mayDoubt }) => {
-    const { actions, doubts } = understood(script([...before, ...lines].join('\n')), cluster);
+    const { actions, doubts } = understood(script([...(before.length > 0 ? before : parking(lines)), ...lines].join('\n')), cluster);
     return holds(actions) && (mayDoubt || doubts.length === 0)
       ? []
       : `${lines.join('; ')} => ${actions.map(({ action }) => action).join()} ${doubts.join()}`;

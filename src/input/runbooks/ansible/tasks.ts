@@ -1,5 +1,5 @@
 /** Runs task lists on a batch of hosts: blocks, includes, roles and handlers. */
-import { rescueNotes } from './failures/rescue.js';
+import { mayDifferLater, rescueNotes } from './failures/rescue.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { runAction } from './action.js';
@@ -17,8 +17,6 @@ import { type Batch, report, type TaskScope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task.js';
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
-import { leavesOf } from '../groups.js';
-import { linearSteps } from './batches.js';
 import { RunbookError, type RunbookProblem } from '../runbook.js';
 import { beforeTask } from './failures/following.js';
 import { followBlock } from './failures/handling.js';
@@ -74,10 +72,7 @@ function runBlockTasks(node: Located, scope: TaskScope, targets: readonly Target
     rescue.value === undefined ? [] : rescueNotes(rescue, scope, (copy) => runTasks(rescue, copy, targets));
   const notes = readRescue();
   runTasks(block, scope, targets);
-  // A task after the uncordon can fail too.
-  const actions =
-    rescue.value === undefined ? [] : leavesOf(linearSteps(scope.batch.tasks.slice(before))).map(({ document }) => document.action);
-  if (actions.includes('uncordon') && actions.at(-1) !== 'uncordon') notes.push(...readRescue());
+  if (rescue.value !== undefined && mayDifferLater(block, rescue, scope.batch.tasks.slice(before))) notes.push(...readRescue());
   if (rescue.value !== undefined && scope.batch.tasks.length === before && REBOOT_CHECK.test(textOf(block.value)))
     runTasks(
       rescue,

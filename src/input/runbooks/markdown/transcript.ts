@@ -92,7 +92,7 @@ function isMostlyOutput(lines: readonly Excerpt[], isScript: boolean): boolean {
     lines.filter((line, index) => !isComment(line) && !(isScript && DECORATION.test(line.text)) && !lines[index - 1]?.text.endsWith('\\')),
   );
   const isCall = (text: string): boolean =>
-    isCommand(text) || (isScript && /^\s*[a-z_{}()]\S*(?: |$)(?! )/.test(text) && !OUTPUT.test(text));
+    isCommand(text) || (isScript && /^\s*(?:[a-z_{}()]|"?\$[\w{])\S*(?: |$)(?! )/.test(text) && !OUTPUT.test(text));
   return commands.filter(([first]) => !isCall(first!.text)).length * 2 > commands.length;
 }
 

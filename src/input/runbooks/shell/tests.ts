@@ -36,11 +36,14 @@ function isOtherHost(state: State, left: string, right: string): boolean {
   return true;
 }
 
+/** The script of `waves` records in this file what it would start again. Those entries are not simulated, so the file stays empty. */
+const isRecordOfAbort = ({ functions }: State, path: string): boolean => path.endsWith('/on-abort') && functions.has('steps_on_abort');
+
 function unary(state: State, operator: string, operand: string): Truth {
   if (operator === '-z') return negate(unary(state, '-n', operand));
   if (operator === '-n') return operand !== '' && (replaceUnknown(operand, () => '') !== '' || undefined);
   if (operator === '-v') return isSet(state, operand);
-  if (operand === '') return false;
+  if (operand === '' || (operator === '-s' && isRecordOfAbort(state, operand))) return false;
   const byRole =
     state.hosts?.length === 1 && /^-[defrs]$/.test(operator) ? hostHasFile(viewOf(state), state.hosts[0]!, operand) : undefined;
   if (byRole !== undefined) return byRole;

@@ -4,7 +4,7 @@ import { lazy } from '../../../model/memoize.js';
 import { withConditionDoubts } from '../conditional-steps.js';
 import { createContext, LIMITS, unlessRefused } from '../context.js';
 import { withFailureFields } from '../failures.js';
-import { leavesOf, namedNodes } from '../groups.js';
+import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import { isDoubt } from '../recovery/record.js';
 import type { FileSpan, Invocation, RunbookContext, RunbookProblem, RunbookStep } from '../runbook.js';
 import { placeOf } from './checks.js';
@@ -26,7 +26,7 @@ function ranked(variant: Variant<Recorded>): RankedVariant {
   const { state } = variant.run;
   const steps = leavesOf(eventsFrom(state.history, 0).flatMap((event) => event.steps));
   const size = (test: (step: RunbookStep) => boolean): number => sumOf(steps.filter(test), (step) => namedNodes(step.document).length || 1);
-  const rank = [Number(!hasFailed(variant.run)), size(stopsHost), size(isDisruptive), Number(steps.length > 0)];
+  const rank = [Number(!hasFailed(variant.run)), size(stopsHost), size(isDisruptive), size((step) => !onlyWaits(step))];
   return { ...variant, rank, signature: lazy(() => state.steps.map(signatureOf).join()) };
 }
 

@@ -44,9 +44,44 @@ test('--var settles such a value, unless the script starts from it', () => {
   assert.is(given('pods=${pods:-web-2}', `if ${WEEKDAY}; then pods=--all; fi`, DELETE), 1);
 });
 
-test('a warning of another branch is reported', () => {
-  const outcome = lint(either('flag', '--force', '--disable-eviction'), maintain('worker-1').replace('10m', '10m $flag'));
-  assert.ok(outcome.concerns.some(({ rule }) => rule === 'drain/ignores-budgets'));
+const rulesOf = ({ concerns }) => concerns.map(({ rule }) => rule);
+/** The second branch also maintains another node, which makes it the plan. */
+const besidePlan = (own, shared) => [
+  `if ${WEEKDAY}; then flag=${own}; more=; else flag=${shared}; more=worker-3; fi`,
+  'for n in worker-1 $more; do',
+];
+const withFlag = maintain('$n').replace('10m', '10m $flag');
+
+test('a warning of another branch is reported once, also beside another warning at its line', () => {
+  for (const shared of ['--force', '--grace-period=0', '--disable-eviction']) {
+    const rules = rulesOf(lint(...besidePlan('--disable-eviction', shared), withFlag, 'done'));
+    assert.is(rules.filter((rule) => rule === 'drain/ignores-budgets').length, 1, shared);
+  }
+});
+
+test('another branch that leaves a node cordoned is reported, unless it exits with a failure', () => {
+  const reportOf = (...lines) =>
+    printed(planOf(script(either('node', 'worker-1', 'worker-2'), 'kubectl cordon $node', ...lines)), '-f', 'json');
+  assert.match(reportOf('kubectl uncordon worker-1'), 'plan/left-cordoned');
+  assert.not.match(reportOf('[ $node = worker-1 ] || exit 1', 'kubectl uncordon $node'), 'plan/left-cordoned');
+});
+
+test('an upgrade in another branch is judged by the rules about versions', () => {
+  const upgrade = 'ssh worker-1 "sudo apt-get install -y kubelet=$version && sudo systemctl restart kubelet"';
+  const outcome = lint(either('version', '1.35.6-1.1', '1.37.0-1.1'), maintain('worker-1').replace(/^ssh.*/m, `${upgrade}\n$&`));
+  assert.match(messagesOf(outcome), /^if version is 1\.37\.0/m);
+  assert.ok(rulesOf(outcome).includes('kubelet/newer-than-apiserver'));
+});
+
+test('a harm of another branch counts although the plan has a milder one', () => {
+  const choice = `if ${WEEKDAY}; then pods=--all; more=; else pods='-l app=api'; more=worker-3; fi`;
+  assert.match(messagesOf(lint(choice, DELETE, 'for n in $more; do', maintain('$n'), 'done')), 'all connections to shop/web fail');
+});
+
+test('routine work in the plan does not cover other work of a branch at its line', () => {
+  const choice = `if ${WEEKDAY}; then verb='remove nfs-common'; more=; else verb=upgrade; more=worker-3; fi`;
+  const work = maintain('$n').replace('\nssh', '\nssh $n sudo apt-get -y $verb\nssh');
+  assert.is(lint(choice, 'for n in worker-1 $more; do', work, 'done').verdict, 'incomplete');
 });
 
 test('unknown work in another branch is a doubt', () => {

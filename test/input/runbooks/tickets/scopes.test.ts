@@ -153,6 +153,7 @@ const CASES = {
     ]),
     [`# Plan\n## Secondary CPs${REBOOT}`, 'cp-2,cp-3 by 1 (reboot)'],
   ],
+  'commands that start with a variable': [[fence('K=kubectl\n$K cordon worker-1\n$K drain worker-1', 'bash'), 'cordon w1; drain w1']],
   languages: [
     ...[
       'En cada nodo trabajador',

@@ -3,7 +3,8 @@ import { createContext, unlessRefused } from '../../context.js';
 import { isControlPlane } from '../../../../model/inventory.js';
 import { isContainedByDrain } from '../../../../model/recovery.js';
 import { child, children, type Located, spanOf } from '../documents.js';
-import { isYes } from '../jinja/values.js';
+import { leavesOf } from '../../groups.js';
+import { isYes, mappingOf, textOf } from '../jinja/values.js';
 import { parseTask } from '../task.js';
 import { recoveryNotes } from '../../recovery/record.js';
 import type { RunbookProblem, RunbookStep } from '../../runbook.js';
@@ -52,6 +53,21 @@ function endsPlay(rescue: Located, { batch, keywords }: TaskScope): boolean {
   if (['when', 'ignore_errors', 'failed_when'].some((keyword) => keyword in fields) || isYes(keywords['ignore_errors'])) return false;
   const isFatal = batch.hosts.length === 1 || isYes(keywords['any_errors_fatal']) || 100 / batch.hosts.length > batch.maxFailPercentage;
   return module === 'meta' ? args === 'end_play' : module === 'fail' && isFatal;
+}
+
+function variablesSetIn(block: Located): string[] {
+  return children(block, 'tasks').flatMap((node) => {
+    if (child(node, 'block').value !== undefined) return variablesSetIn(child(node, 'block'));
+    const { module, args, fields } = parseTask(node);
+    return module === 'set_fact' ? Object.keys(mappingOf(args)) : [fields['register'] ?? []].flat().map(textOf);
+  });
+}
+
+/** Whether a `rescue` may do more at the end of its block: it reads what the block sets, or a task follows an uncordon. */
+export function mayDifferLater(block: Located, rescue: Located, tasks: Batch['tasks']): boolean {
+  const actions = leavesOf(linearSteps(tasks)).map(({ document }) => document.action);
+  const words = new Set(textOf(rescue.value).match(/\w+/g));
+  return (actions.includes('uncordon') && actions.at(-1) !== 'uncordon') || variablesSetIn(block).some((name) => words.has(name));
 }
 
 /** Reads the `rescue` for a failure of the next task. `runRescue` runs its tasks in a scope. */
