@@ -54,6 +54,7 @@ export function createContext(
     aliases: given.aliases ?? new Map(),
     trace: given.trace,
     invocations: given.invocations ?? [],
+    otherInvocations: [],
     loops: [],
     defaults: new Set(),
     problems,

@@ -25,6 +25,7 @@ interface Expanded {
   readonly findings: readonly Finding[];
   readonly reading?: RunbookReading;
   readonly invocations?: readonly Invocation[];
+  readonly otherInvocations?: readonly Invocation[];
   readonly recoveries?: readonly WrittenRecovery[];
 }
 
@@ -48,7 +49,7 @@ function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
     const interpreted = runbookSteps(parsed, runbook, inventory);
-    const { steps, problems, reading, invocations, defaults } = interpreted;
+    const { steps, problems, reading, invocations, otherInvocations, defaults } = interpreted;
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
     const about = { plan: planName(parsed.file), cluster: inventory.name };
     const unconfirmed = unconfirmedFindings(reading.guesses, problems);
@@ -59,6 +60,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
     return {
       reading,
       invocations,
+      otherInvocations,
       recoveries: recoveriesOf(problems, parsed, inventory),
       ...(plan && {
         plan: {
@@ -120,8 +122,8 @@ export function expandRunbooks(
     const parsed = byFile.get(pair.plan.at.file);
     if (!parsed) return pair;
     const result = parsed.runbook ? expand(parsed, parsed.runbook, pair.inventory) : completeNative(pair, parsed);
-    const { plan = pair.plan, invocations = [], recoveries = [] } = result;
-    const source = { parsed, invocations };
+    const { plan = pair.plan, invocations = [], otherInvocations = [], recoveries = [] } = result;
+    const source = { parsed, invocations, otherInvocations };
     const own = withWorkContent(result.findings, { ...pair, plan }, source).map((finding) =>
       cached(findings, JSON.stringify(finding), () => finding),
     );

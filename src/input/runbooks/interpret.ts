@@ -38,6 +38,7 @@ export interface Interpreted {
   readonly problems: readonly RunbookProblem[];
   readonly reading: RunbookReading;
   readonly invocations: readonly Invocation[];
+  readonly otherInvocations: readonly Invocation[];
   readonly loops: readonly RunbookLoop[];
   readonly defaults: readonly string[];
 }
@@ -132,6 +133,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       problems: withConditionDoubts(problems, leaves),
       reading,
       invocations: context.invocations,
+      otherInvocations: context.otherInvocations,
       loops: context.loops,
       defaults: [...context.defaults].map(showUnknown),
     };

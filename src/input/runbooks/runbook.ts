@@ -180,6 +180,8 @@ export interface RunbookContext {
   readonly invocations: Invocation[];
   /** Readers add the defaults on which a step depends, each as `NAME=VALUE`. */
   readonly defaults: Set<string>;
+  /** The same for the branches that are simulated apart from the plan. */
+  readonly otherInvocations: Invocation[];
   /** Set while a translation of the runbook is checked. */
   readonly trace?: ((entry: Traced) => void) | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */

@@ -26,6 +26,8 @@ import { type StepUse, useOfHosts, stepUses, usesAt, stepContent, drainStateAfte
 export interface PlanSource {
   readonly parsed: Parsed;
   readonly invocations: readonly Invocation[];
+  /** Those of the branches that are simulated apart from the plan. An acceptance is bound to them too. */
+  readonly otherInvocations?: readonly Invocation[];
 }
 
 type Work = Required<Pick<DoubtContent, 'subject' | 'texts' | 'use' | 'files' | 'origins'>> & {
@@ -117,7 +119,7 @@ const WRAPPERS = /^(?:sudo|ssh|env|(?:ba)?sh|python3?|command|shell|-.*|.*[=<$].
 function workAt(place: Place, pair: Pair, source: PlanSource, repository: RepositoryFiles): Work {
   const { plan, inventory } = pair;
   const steps = usesAt(place, pair);
-  const own = invocationsAt(place, source);
+  const own = [source, { ...source, invocations: source.otherInvocations ?? [] }].flatMap((one) => invocationsAt(place, one));
   const invocations = withCopies(own, source);
   const checks = steps.flatMap(([step]) => (samePlace(placeOf(step, 'gate'), place) ? unknownGateCommands(step, inventory) : []));
   const textsWith = (all: readonly Invocation[]): string[] => {

@@ -50,6 +50,9 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
     if (kind === '+' && isSet && mayBeEmpty(items.join(''))) return items.join('');
     if (kind === '+' && isList) return isSet ? expand.words(operation.operand) : [];
     if (kind === '+') return isSet ? expand.text(operation.operand) : '';
+    // With fixed branches, a variable that the script has left empty is no input that the caller forgot.
+    if (!isSet && kind === '?' && state.variables.has(name) && state.session.chosen.size > 0)
+      state.jump ??= { kind: 'exit', levels: 1, at: state.at, cause: { clause: `${name} is empty`, advice: 'give it a value' } };
     if (!isSet) items = [kind === '?' ? unknownValue(name) : expand.text(operation.operand)];
     if (value === undefined && kind !== '?') noteDefault(state, name, items[0]!);
     if (value === undefined && state.isTested && items[0] === '') state.session.foundUnset.add(name);

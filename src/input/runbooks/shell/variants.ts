@@ -46,8 +46,8 @@ function conditionOf({ branches }: RankedVariant, main: RankedVariant): { at: Fi
 }
 
 /** The doubts and recoveries of a variant, and a note that carries its steps. */
-function notesOf(variant: RankedVariant, main: RankedVariant, invocations: readonly Invocation[]): RunbookProblem[] {
-  const { initial, state, problems } = variant.run;
+function notesOf(variant: RankedVariant, main: RankedVariant): RunbookProblem[] {
+  const { initial, state, problems, invocations } = variant.run;
   const own = withConditionDoubts(problems, leavesOf(state.steps)).filter((problem) => isDoubt(problem) || problem.recovery);
   const doubts = own.filter(({ at }) => at !== state.jump?.at);
   const { at, condition } = conditionOf(variant, main);
@@ -78,9 +78,11 @@ export function withFixedBranches(root: Run, context: RunbookContext, start: Sta
   const [main, ...others] = variants?.all.map(ranked).sort(compareRanked) ?? [];
   if (!variants || !main || (hasFailed(main.run) && !hasFailed(root))) return root;
   const runs = [main, ...others].map(({ run }) => run);
-  context.invocations.splice(0, Infinity, ...runs.flatMap(({ invocations }) => invocations));
+  context.invocations.length = 0;
+  for (const invocation of main.run.invocations) context.invocations.push(invocation);
+  for (const invocation of others.flatMap(({ run }) => run.invocations)) context.otherInvocations.push(invocation);
   for (const { state } of runs) reportDefaults(state, context);
-  const notes = others.flatMap((other) => notesOf(other, main, context.invocations));
+  const notes = others.flatMap((other) => notesOf(other, main));
   const sampled = variants.sampled ? [{ ...SAMPLED, at: variants.sampled.at }] : [];
   const unreached = main.run.unreached.filter((at) => runs.every((run) => run.unreached.some((other) => placeOf(other) === placeOf(at))));
   return { ...main.run, unreached, problems: [...main.run.problems, ...notes, ...sampled] };

@@ -93,6 +93,18 @@ test('a branch that does the same work without its drain is judged too', () => {
   assert.is(lint(`if ${WEEKDAY}; then`, maintain('worker-1'), 'else', undrained, 'fi').status, 1);
 });
 
+test('an acceptance of unknown work covers the value of each branch', () => {
+  const text = script(either('level', 'basic', 'strict'), 'ssh worker-1 /opt/harden $level');
+  const accepted = withEntries(entriesFor(planOf(text)));
+  const statusOf = (edited) => lintPlan(planOf(edited, [], 'plan.sh', accepted)).status;
+  assert.equal([text, text.replace('basic', 'wipe'), text.replace('strict', 'wipe')].map(statusOf), [0, 1, 1]);
+});
+
+test('a branch ends where a required value is empty, and its commands do not follow those of the plan', () => {
+  const backup = ['ssh cp-1 tar czf /tmp/etc.tgz /etc', 'ssh cp-1 mv /tmp/etc.tgz /var/backups/'];
+  assert.is(messagesOf(lint(...backup, either('node', 'worker-1', "''"), ': "${node:?}"', maintain('"$node"'))), '');
+});
+
 test('a value with too many sources stays unknown', () => {
   const counts = Array.from({ length: 5 }, (_, index) => `if [ -f /run/zone-${index} ]; then count=$((count + 1)); fi`);
   const outcome = lint('count=4', ...counts, 'kubectl -n shop scale deployment/web --replicas=$count');
