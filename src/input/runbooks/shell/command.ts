@@ -5,6 +5,7 @@ import { assign, assignInPlace, declare, DECLARATIONS } from './assignments.js';
 import { dispatch } from './dispatch.js';
 import { afterWriting } from './effects.js';
 import { expandWords } from './expand.js';
+import { withoutAssumedDates } from './footprints.js';
 import { noteExports, recordInvocation } from './invocations.js';
 import { redirected } from './redirections.js';
 import { print, spanOf, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
@@ -34,7 +35,7 @@ export function runCommand(state: State, node: Syntax.Command): Status {
     noteExports(state, textOf(state, node));
     return declare(state, node.name.value, node.args);
   }
-  const words = expandWords(state, [node.name, ...node.args]);
+  const words = withoutAssumedDates(state, expandWords(state, [node.name, ...node.args]), textOf(state, node));
   if (state.jump?.cause) return 1;
   // Without a command name, the status is that of the last substitution (bash(1), SIMPLE COMMAND EXPANSION).
   if (words.length === 0 && SUBSTITUTES.test(node.name.text)) return state.status;

@@ -8,10 +8,10 @@ import { pathIn, readFile, displayPath } from './script.js';
 import { isKubeconfig, noteConnection } from './kubeconfig-contexts.js';
 import { fileEntry } from './provenance.js';
 import { observe } from './observations.js';
-import { type State, type Status, UNKNOWN_OUTPUT } from './state.js';
+import { type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
 import type { Stream } from './streams.js';
 import { scalarOf, setVariable } from './variables.js';
-import { isRisky, workingDirectory } from './footprints.js';
+import { isRisky, withoutAssumedDate, workingDirectory } from './footprints.js';
 
 /** By descriptor. */
 const STANDARD_FILES = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
@@ -106,8 +106,10 @@ export function redirected(
     files.push(target);
     const directory = workingDirectory(state);
     const located = displayPath(directory !== undefined && /^[\w.]/.test(target) ? pathIn(directory, target) : target);
+    const undated = withoutAssumedDate(state, located, textOf(state, redirect));
     if (isKubeconfig(state, located)) noteConnection(state, { words: ['tee', located], environment: {}, writes: [] });
     if (isSystemPath(located) || (!located.startsWith('/dev/') && isRisky(state, { writes: [located] }))) writes.push(located);
+    else if (undated !== located && isRisky(state, { writes: [undated] })) writes.push(undated);
   }
   const status = run(writes);
   for (const path of files) state.session.provenance.store(...fileEntry(path));

@@ -105,6 +105,17 @@ test('a branch ends where a required value is empty, and its commands do not fol
   assert.is(messagesOf(lint(...backup, either('node', 'worker-1', "''"), ': "${node:?}"', maintain('"$node"'))), '');
 });
 
+test('only the output of date makes the name of a copy new', () => {
+  for (const command of ['aws s3 cp state.json s3://shop/@.json', "ssh worker-1 'journalctl -u kubelet >/srv/@.log'"]) {
+    const statusWith = (name) =>
+      lint(
+        maintain('worker-1'),
+        command.replace('@', () => name),
+      ).status;
+    assert.equal(['$(date +%F)', '$(cat /etc/name)'].map(statusWith), [0, 1], command);
+  }
+});
+
 test('a value with too many sources stays unknown', () => {
   const counts = Array.from({ length: 5 }, (_, index) => `if [ -f /run/zone-${index} ]; then count=$((count + 1)); fi`);
   const outcome = lint('count=4', ...counts, 'kubectl -n shop scale deployment/web --replicas=$count');

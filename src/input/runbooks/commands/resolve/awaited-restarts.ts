@@ -14,7 +14,8 @@ function isRolloutStatus(gate: Gate): boolean {
   return effect?.kind === 'workloads' && effect.action === 'gate' && !effect.until && effect.query.references.some(isKubeProxy);
 }
 
-function awaitsRollout({ action, gates, pods, until, command }: ActionStep): boolean {
+function awaitsRollout({ action, gates, pods, until, command, continueAfter }: ActionStep): boolean {
+  if (continueAfter !== undefined) return false;
   const checksPods = gates.includes('pods-ready') && !until && (action !== 'gate' || (pods?.some(isKubeProxy) ?? true));
   return checksPods || gates.some(isRolloutStatus) || (command !== undefined && isRolloutStatus({ command }));
 }
