@@ -97,6 +97,8 @@ export interface Finding {
   readonly evidence: readonly [Evidence, ...Evidence[]];
   /** Ids of the steps that it is about. */
   readonly steps?: readonly string[];
+  /** For a finding of a branch that the timeline does not show: the steps of the timeline at which it is announced. */
+  readonly announcedAt?: readonly string[];
   /** The workloads or Services that it is about. The message may name only some. */
   readonly targets?: readonly string[];
   /** Further places at which an ignore comment accepts it: the patches and values behind a rendered object. */

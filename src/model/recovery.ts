@@ -43,5 +43,7 @@ export const isStepOf = (id: string, written: readonly string[]): boolean => wri
 export function withCondition(finding: Finding, { text, place, isBranch }: FailureCondition): Finding {
   const [first, ...others] = finding.evidence;
   const failure = samePlace(first.place, place) ? [] : [{ place, label: isBranch ? 'known only at run time' : 'only after this failure' }];
-  return { ...finding, identity: identityText(finding), message: `${text}, ${finding.message}`, evidence: [first, ...others, ...failure] };
+  const harms = finding.harms?.map((harm) => ({ ...harm, message: `${text}, ${harm.message}` }));
+  const message = `${text}, ${finding.message}`;
+  return { ...finding, ...(harms && { harms }), identity: identityText(finding), message, evidence: [first, ...others, ...failure] };
 }

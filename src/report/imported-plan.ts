@@ -17,6 +17,7 @@ import { redactedLines } from './masking/redact.js';
 import { maskerFor } from './masking/secrets.js';
 
 const COLUMNS = 96;
+const ONE_BRANCH = 'this condition is known only at run time, and the plan has the steps of only one of its branches';
 
 export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Inventory, { guesses, lines }: RunbookReading): string {
   const { steps, problems } = runbookSteps(parsed, runbook, inventory);
@@ -40,8 +41,7 @@ export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Invent
   const unresolved = problems.flatMap(({ at, severity, message, isDoubt, recovery }) => [
     `  # ${cite(at)}`,
     `  - severity: ${severity}`,
-    `    message: ${yamlString(mask(showUnknown(message)))}`,
-    // The plan has the steps of only one variant.
+    `    message: ${yamlString(recovery?.variant ? ONE_BRANCH : mask(showUnknown(message)))}`,
     ...(isDoubt || recovery?.variant ? ['    isDoubt: true'] : []),
   ]);
   const unconfirmed = guesses

@@ -4,7 +4,7 @@ import { isReached } from '../../engine/decision/doubt-scope.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { Harm } from '../../model/decision.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
-import { samePlace } from '../../model/place.js';
+import { placeOf, samePlace } from '../../model/place.js';
 import type { Pair } from '../../model/plan.js';
 import { withCondition } from '../../model/recovery.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -21,8 +21,17 @@ function detached(finding: Finding): Finding {
   return own.doubt ? { ...own, doubt: pick(own.doubt, ['cause', 'content']) } : own;
 }
 
+/** The steps that the plan shares with a finding of another branch. Without any, the finding is announced at the first step. */
+function stepsOfPlan({ steps: ids = [] }: Finding, branch: Timeline, { steps }: Timeline): string[] {
+  const places = branch.steps.filter(({ id, step }) => ids.includes(id) || ids.includes(step.id)).map(({ step }) => placeOf(step));
+  const shared = steps.filter(({ step }) => places.some((place) => samePlace(place, placeOf(step))));
+  return (shared.length > 0 ? shared : steps.slice(0, 1)).map(({ id }) => id);
+}
+
 /** The findings of a branch that say more than those known. A branch that ends early leaves things undone, so only its harms count. */
-function addedFindings(branch: Linted, known: readonly Finding[], knownHarms: readonly Harm[], endsEarly: boolean): Finding[] {
+function addedFindings(branch: Linted, known: readonly Finding[], timeline: Timeline, endsEarly: boolean): Finding[] {
+  const knownHarms = known.filter(hasTargets).flatMap((finding) => harmsIn(finding, timeline));
+  const announced = (finding: Finding): Finding => ({ ...detached(finding), announcedAt: stepsOfPlan(finding, branch.timeline, timeline) });
   const isKnown = ({ rule, severity, evidence }: Finding): boolean =>
     known.some(
       (other) => other.rule === rule && !isMoreSevere(severity, other.severity) && samePlace(other.evidence[0].place, evidence[0].place),
@@ -32,9 +41,9 @@ function addedFindings(branch: Linted, known: readonly Finding[], knownHarms: re
     if (doubt) return severity !== 'info' && isReached(doubt, branch.timeline) && !isKnown(finding) ? detached(finding) : [];
     if (severity === 'info') return [];
     if (!hasTargets(finding) || (!finding.rule.startsWith('outage/') && !finding.harms))
-      return endsEarly || isKnown(finding) ? [] : detached(finding);
+      return endsEarly || isKnown(finding) ? [] : announced(finding);
     const { added } = compareHarms(knownHarms, harmsIn(finding, branch.timeline));
-    return added.length === 0 ? [] : { ...detached(finding), harms: added };
+    return added.length === 0 ? [] : { ...announced(finding), harms: added };
   });
 }
 
@@ -48,8 +57,7 @@ export function* findingsOfOtherBranches(
   for (const { condition, steps, endsEarly = false } of recoveries.filter((one) => one.condition.isBranch)) {
     const branch = yield* lint({ plan: { ...planned, steps, ...(endsEarly && { endsEarly }) }, inventory });
     const known = [...written.findings, ...found];
-    const knownHarms = known.filter(hasTargets).flatMap((finding) => harmsIn(finding, written.timeline));
-    found.push(...addedFindings(branch, known, knownHarms, endsEarly).map((finding) => withCondition(finding, condition)));
+    found.push(...addedFindings(branch, known, written.timeline, endsEarly).map((finding) => withCondition(finding, condition)));
   }
   return found;
 }

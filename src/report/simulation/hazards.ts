@@ -10,22 +10,24 @@ export interface Hazard {
   readonly steps: readonly string[];
 }
 
-/** The findings of a plan that are neither an outage nor the cause of one. */
+/** The findings of a plan that are neither an outage of the timeline nor the cause of one. */
 function besideOutages(findings: readonly Finding[], { plan, cluster }: Timeline): Finding[] {
   return findings.filter((finding) => {
-    const { rule, causeOf = [] } = finding;
+    const { rule, causeOf = [], announcedAt } = finding;
     const isOfPlan = finding.plan === plan && finding.cluster === cluster;
-    return isOfPlan && causeOf.length === 0 && !/^(input|outage|suppression)\//.test(rule);
+    const isInTimeline = rule.startsWith('outage/') && !announcedAt;
+    return isOfPlan && causeOf.length === 0 && !isInTimeline && !/^(input|suppression)\//.test(rule);
   });
 }
 
-const asHazard = ({ rule, message, steps = [] }: Finding): Hazard => ({ rule, message, steps });
+const asHazard = ({ rule, message, steps = [], announcedAt }: Finding): Hazard => ({ rule, message, steps: announcedAt ?? steps });
 
 /** The errors that the timeline does not show. Without them, their steps would look safe. An outage that precedes the plan has no steps. */
 export const hazardsOf = (findings: readonly Finding[], timeline: Timeline): Hazard[] =>
   besideOutages(findings, timeline)
-    .filter(({ rule, severity, steps = [] }) => severity === 'error' && (steps.length > 0 || rule === ALREADY_BROKEN))
-    .map(asHazard);
+    .filter(({ severity }) => severity === 'error')
+    .map(asHazard)
+    .filter(({ rule, steps }) => steps.length > 0 || rule === ALREADY_BROKEN);
 
 const isHarmOfPlan = (finding: Finding): boolean => meaningOf(finding) === 'harm' && finding.rule !== ALREADY_BROKEN;
 

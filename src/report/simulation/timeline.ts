@@ -48,7 +48,7 @@ export const timelineText: Reporter = ({ timelines, believed, findings, suppress
     alreadyBrokenSection({ broken: brokenBefore(timeline, findings) }, sources, columns),
     steps(timeline, columns),
     ...(timeline.impacts.length === 0
-      ? [withoutOutage(warningsOf(findings, timeline), columns)]
+      ? [withoutOutage(warningsOf(findings, timeline), hazardsOf(findings, timeline), columns)]
       : outages(timeline.impacts).map((outage, i) => outageLines(outage, i, sources, columns))),
     wrong(
       hazardsOf(findings, timeline).filter(({ rule }) => rule !== ALREADY_BROKEN),
@@ -62,8 +62,8 @@ export const timelineText: Reporter = ({ timelines, believed, findings, suppress
   return paint(joinSections(sections), look.colour);
 };
 
-function withoutOutage(warnings: readonly Hazard[], columns: number): Line[] {
-  if (warnings.length === 0) return [line('no impact predicted')];
+function withoutOutage(warnings: readonly Hazard[], errors: readonly Hazard[], columns: number): Line[] {
+  if (warnings.length === 0) return [line(errors.length === 0 ? 'no impact predicted' : 'the timeline shows no outage')];
   return [line('no outage predicted, but:'), ...warnings.flatMap((warning) => hanging('  ', describeHazard(warning), columns, 2))];
 }
 

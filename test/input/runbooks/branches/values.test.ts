@@ -38,6 +38,18 @@ test('a step is judged for each of its values, and a harm names the value', () =
   assert.is(lint(either('pods', 'web-1', 'web-2'), DELETE).status, 0);
 });
 
+test('no output calls a step harmless that does harm in another branch', () => {
+  const plan = planOf(script(either('pods', 'web-1', '--all'), DELETE));
+  const flat = (text) => text.replace(/\s+/g, ' ');
+  const ticket = flat(printed(plan, '-f', 'ticket'));
+  assert.match(ticket, 'DO NOT START: if pods is --all,');
+  assert.not.match(ticket, 'no impact');
+  const simulated = flat(runOnPlan(plan, ['simulate'], premortem).stdout);
+  assert.match(simulated, 'delete: if pods is --all, all connections to shop/web fail');
+  assert.not.match(simulated, 'no impact predicted');
+  assert.match(flat(runOnPlan(plan, ['import'], premortem).stdout), 'the plan has the steps of only one of its branches');
+});
+
 test('--var settles such a value, unless the script starts from it', () => {
   const given = (...lines) => lintPlan(planOf(script(...lines), ['--var', 'pods=web-1'])).status;
   assert.is(given(either('pods', 'web-1', '--all'), DELETE), 0);
