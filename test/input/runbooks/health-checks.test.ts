@@ -28,7 +28,8 @@ for (const [gate, careful, careless] of [
   ['apiserver-ready', until(`curl -sk ${READY}?verbose | grep -q 'check passed'`), until(`curl -sk ${READY}?verbose | grep -q ok`)],
   ['apiserver-ready', until(`curl -skf ${READY} | grep -q ok`), until(`curl -sk ${READY} | grep -q ok`)],
   ['apiserver-ready', until(`curl -sk ${READY} | grep -qx ok`), until('curl -skf https://cp-1:6443/livez')],
-  ['pods-ready', ...['! %s | grep -q Pending', '%s | grep -q Running'].map((check) => until(check.replace('%s', PODS)))],
+  ['pods-ready', ...['! %s | grep -q 0/1', '%s | grep -q Running'].map((check) => until(check.replace('%s', PODS)))],
+  ['pods-ready', until(`! ${PODS} | grep -qE 'Pending|0/1'`), until(`! ${PODS} | grep -q Pending`)],
   ['apiserver-ready', until(`[ ${CODE} = 200 ]`), until(`[ ${CODE} != 000 ]`)],
   ['apiserver-ready', until(`wget -q -O- ${READY}`), until(`curl -ks ${READY}`)],
   ['apiserver-ready', until('kubectl -s https://cp-1:6443 get --raw /readyz?verbose'), until('kubectl get --raw /readyz?verbose')],
@@ -53,9 +54,9 @@ const withDatabase = parseInput({ file: 'cluster.yaml', text: CLUSTER + DATABASE
 
 for (const [check, expected] of [
   [`[ ${replicas('readyReplicas')} -ge 2 ]`, ['web']],
-  [`! ${PODS} | grep -q Pending`, ['web']],
-  ['! kubectl get pods -A | grep web | grep -q Pending', ['web']],
-  ['! kubectl get pods -A | grep -q Pending', undefined],
+  [`! ${PODS} | grep -q 0/1`, ['web']],
+  ['! kubectl get pods -A | grep web | grep -q 0/1', ['web']],
+  ['! kubectl get pods -A | grep -q 0/1', undefined],
 ] as const)
   test(`a loop on ${check} waits for ${expected?.join() ?? 'all pods'}`, () => {
     const { pairs } = read([runbook('run.sh', `kubectl drain worker-1\n${until(check)}`), withDatabase]);

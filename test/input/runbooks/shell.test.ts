@@ -154,7 +154,9 @@ test('a polling loop is read as the gate for the condition that it really checks
   );
   afterReboot(['while ping -c1 cp-1; do sleep 1; done', 'while ssh cp-1 uptime; do sleep 1; done'], 'reboot& cp-1 [host-down]');
   afterReboot(['until curl -kf https://cp-1:6443/readyz; do sleep 1; done'], 'reboot& cp-1 [apiserver-ready]');
-  afterReboot(['while kubectl get pods -A --no-headers | grep -v Running; do sleep 1; done'], 'reboot& cp-1 [pods-ready]');
+  afterReboot(['while kubectl get pods -A --no-headers | grep -v 1/1; do sleep 1; done'], 'reboot& cp-1 [pods-ready]');
+  // A pod is Running before it is ready.
+  afterReboot(['while kubectl get pods -A --no-headers | grep -v Running; do sleep 1; done'], 'reboot& cp-1');
   afterReboot(['until [ -f /tmp/done ]; do sleep 1; done', 'while :; do [ -f /tmp/done ] && break; sleep 1; done'], 'reboot& cp-1 [?]');
   afterReboot(
     [`while [ $(${STATUS}) = True ]; do sleep 1; done; until [ $(${STATUS}) = True ]; do sleep 1; done`],
@@ -163,7 +165,7 @@ test('a polling loop is read as the gate for the condition that it really checks
 });
 
 test('local variables of a polling function do not leak into its caller when its analysis is reused', () => {
-  const settle = 'settle() { while :; do local n=x; for i in {1..30}; do kubectl get po -A; done | grep -q Pending || return 0; done; }';
+  const settle = 'settle() { while :; do local n=x; for i in {1..30}; do kubectl get po -A; done | grep -q 0/1 || return 0; done; }';
   all([`${settle}; for n in cp-1 cp-2; do settle; kubectl drain $n; done`], 'each cp-1,cp-2 by 1 (gate [pods-ready]; drain)');
 });
 
