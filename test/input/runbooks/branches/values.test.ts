@@ -50,6 +50,16 @@ test('no output calls a step harmless that does harm in another branch', () => {
   assert.match(flat(runOnPlan(plan, ['import'], premortem).stdout), 'the plan has the steps of only one of its branches');
 });
 
+for (const [command, sibling] of [
+  ['rm -rf /var/backups/etcd', 'tar czf /var/backups/etc.tgz /etc'],
+  ['crictl rmi --all', 'crictl rmi --prune'],
+  ['chmod 755 /etc/ssh/ssh_host_rsa_key', 'chmod 755 /usr/local/bin/report'],
+])
+  test(`${command} is a question, and ${sibling} is none`, () => {
+    const [asked, passed] = [command, sibling].map((one) => lint(`ssh worker-1 sudo ${one}`));
+    assert.equal([asked.verdict, passed.status], ['incomplete', 0]);
+  });
+
 test('--var settles such a value, unless the script starts from it', () => {
   const given = (...lines) => lintPlan(planOf(script(...lines), ['--var', 'pods=web-1'])).status;
   assert.is(given(either('pods', 'web-1', '--all'), DELETE), 0);

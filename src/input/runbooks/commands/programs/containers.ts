@@ -1,6 +1,6 @@
 /** crictl, docker and compatible programs. */
 import { parseArguments } from '../flags.js';
-import { defineProgram, type Program, type Subcommand, tagged, UNKNOWN, touching, READ_ONLY } from '../program.js';
+import { defineProgram, type Program, type Subcommand, tagged, UNKNOWN, touching, INERT, READ_ONLY } from '../program.js';
 import { onMachines, POWER_OFF, POWER_ON, REBOOT, SHUT_DOWN } from './power.js';
 import { changing } from '../../../../model/footprint.js';
 import type { ActionDocument } from '../../../../model/step-document.js';
@@ -11,11 +11,17 @@ const stop: Subcommand = {
 };
 const signal: Subcommand = { irrelevant: 'f|force', read: () => tagged(touching(changing('processes')), { 'restarts-static-pods': true }) };
 
+/** Only `--prune` is limited to the images that no container uses. */
+const removeImages: Subcommand = {
+  modelled: 'q|prune',
+  read: (args) => (args.has('prune') && args.operands.length === 0 ? INERT : UNKNOWN),
+};
+
 export const crictl: Program = defineProgram({
   irrelevant: 'r|runtime-endpoint= i|image-endpoint= c|config= t|timeout= D|debug',
   readOnly: 'ps, pods, images, info, logs, inspect, inspecti, inspectp, stats, version, imagefsinfo',
-  inert: 'pull, rmi',
-  subcommands: { stop, stopp: stop, rm: stop, rmp: stop },
+  inert: 'pull',
+  subcommands: { stop, stopp: stop, rm: stop, rmp: stop, rmi: removeImages },
 });
 
 /** The names that kind, k3d and minikube give to the containers that are their nodes. */

@@ -124,6 +124,8 @@ export const touch: Program = (words) => {
 };
 
 const GRANTS_ACCESS = /^[augo]*\+[rx]+$|^0?755$/;
+/** A private key must stay unreadable for other users. */
+const PRIVATE_KEY = /[._]key$/;
 
 /** chmod and chown, whose first operand is a mode or an owner. */
 export const changeAccess: Program = (words, command) => {
@@ -133,7 +135,7 @@ export const changeAccess: Program = (words, command) => {
   );
   const [access = '', ...operands] = args.operands;
   const files = pathsOf(operands, command);
-  if (GRANTS_ACCESS.test(access)) {
+  if (GRANTS_ACCESS.test(access) && !files.some((path) => PRIVATE_KEY.test(path))) {
     const writes = args.has('recursive') ? files.map((path) => `${path}/**`) : files;
     return quick(UNKNOWN.effect, { writes: [...new Set([...files, ...writes])], keepsContent: true, keepsAccess: true }, args);
   }
