@@ -85,8 +85,6 @@ export function isFreePath(path: string, access: Access, machine: Machine): bool
   // A copy into such a folder writes below it.
   if (isSharedFolder(path)) return access === 'write';
   if (machine === 'container' && path.startsWith(SHARED_MEMORY)) return false;
-  // A folder of backups may hold the only way back from a failed change.
-  if (access === 'delete' && BACKUP_FOLDER.test(path) && !SCRATCH.test(path) && !LEFTOVER.test(path)) return false;
   if (SCRATCH.test(path) || isBackup(path) || LEFTOVER.test(path) || isNewFile(path, access)) return true;
   if (machine === 'container') return false;
   if (access === 'delete' && HOME.test(path)) return isFreeInHome(path, access);

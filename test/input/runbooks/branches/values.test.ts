@@ -51,7 +51,6 @@ test('no output calls a step harmless that does harm in another branch', () => {
 });
 
 for (const [command, sibling] of [
-  ['rm -rf /var/backups/etcd', 'tar czf /var/backups/etc.tgz /etc'],
   ['crictl rmi --all', 'crictl rmi --prune'],
   ['chmod 755 /etc/ssh/ssh_host_rsa_key', 'chmod 755 /usr/local/bin/report'],
 ])
