@@ -1,4 +1,5 @@
 import { withoutGuessedPauses } from './advice/hidden-harms/guessed-pauses.js';
+import { withCordonedNodes } from './engine/judge/facts/end-state/early-ends.js';
 import { withWorstCases } from './engine/judge/findings/unknown-work.js';
 import { type Cost, type Judgement, judge } from './engine/judge/judge.js';
 import type { World } from './engine/judge/relation.js';
@@ -245,7 +246,7 @@ function* simulateAndJudge(
     exploration,
     podLocations,
     watched,
-    timeline: pods ? timeline : withoutLongPodList(timeline),
+    timeline: withCordonedNodes({ inventory, plan, timeline: pods ? timeline : withoutLongPodList(timeline) }),
     judged: { ...judged, findings: [...ofPlan, ...findings] },
   };
 }

@@ -48,7 +48,7 @@ function fromStart(timeline: Timeline, start: number, plan: Plan): Timeline {
   const steps = timeline.steps
     .filter(({ step }) => !step.observed)
     .map((step) => ({ ...step, from: shift(step.from), to: shift(step.to) }));
-  const { duration, stuck, failedCalls, fullest } = timeline;
+  const { duration, stuck, failedCalls, earlyEnds, fullest } = timeline;
   return {
     ...timeline,
     steps,
@@ -62,6 +62,7 @@ function fromStart(timeline: Timeline, start: number, plan: Plan): Timeline {
     })),
     ...(stuck && { stuck: { ...stuck, since: shift(stuck.since) } }),
     ...(failedCalls && { failedCalls: failedCalls.map((call) => ({ ...call, since: shift(call.since) })) }),
+    ...(earlyEnds && { earlyEnds: earlyEnds.map((end) => ({ ...end, at: shift(end.at) })) }),
     ...(fullest && { fullest: { ...fullest, at: shift(fullest.at) } }),
   };
 }

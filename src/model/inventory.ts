@@ -3,6 +3,7 @@ import { append, sumOf } from './collections.js';
 import { normalizeReference, podReferences, workloadReferences } from './workload-ref.js';
 import type { ClusterObject } from './cluster-object.js';
 import { memoize } from './memoize.js';
+import type { Range } from './duration.js';
 import type { Located, Place } from './place.js';
 import type { Resource } from './resource.js';
 import type { DescribedPool } from './rollout.js';
@@ -128,6 +129,7 @@ export interface Inventory extends Located {
   readonly healthChecks?: readonly HealthCheck[];
   readonly controlPlane?: ControlPlane;
   readonly networking?: Networking;
+  readonly rebootDuration?: Range;
   readonly clients: readonly Client[];
   /** Deprecated API versions that clients still request, as group/version/resource. */
   readonly requestedApis?: readonly string[];

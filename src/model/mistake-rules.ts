@@ -3,6 +3,7 @@ import type { Description } from './rule-description.js';
 
 export const NO_DRAIN = 'plan/no-drain';
 export const DRAIN_REFUSED = 'drain/refused';
+export const DRAIN_TIMEOUT = 'drain/timeout-too-short';
 export const NO_WAIT = 'plan/no-wait';
 export const WRONG_WAIT = 'plan/wrong-wait';
 export const TOO_MANY = 'plan/too-many-at-once';
@@ -33,6 +34,12 @@ export const MISTAKE_RULES: readonly Description[] = [
     'kubectl refuses a drain',
     'kubectl evicts nothing if the node has DaemonSet pods or emptyDir volumes and the flag for them is missing. The node stays cordoned.',
     'Add the flag. With --delete-emptydir-data, the data in those volumes is lost.',
+  ),
+  rule(
+    DRAIN_TIMEOUT,
+    'The timeout of a drain is shorter than the grace period of a pod',
+    'kubectl waits until the evicted pods are gone, and a pod may take its whole grace period to terminate. If the timeout expires first, the drain fails and the node stays cordoned.',
+    'Raise the timeout above the longest grace period on the node.',
   ),
   rule(
     NO_WAIT,

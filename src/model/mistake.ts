@@ -15,6 +15,8 @@ export interface Mistake {
   readonly fault: string;
   /** The repair, as an imperative. */
   readonly repair: string;
+  /** What else settles it, as a sentence. */
+  readonly alternative?: string;
   /** `verified`: the simulation of the repair has no new harm, apart from standing risks. */
   readonly isVerified: boolean;
   /** What else the repair causes, as sentences. */
@@ -23,6 +25,8 @@ export interface Mistake {
   readonly isAdvice?: true;
   /** The doubted line may be the missing step. */
   readonly isQuestion?: true;
+  /** The text of the `premortem:` comment which says that it is. */
+  readonly answer?: string;
   /** The finding only stands for its consequences. It gives no verdict, and reaches no threshold. */
   readonly isDerived?: true;
   /** `place` in words, such as `line 6`. This and `edits` are added to the final report. */
@@ -30,8 +34,11 @@ export interface Mistake {
   readonly edits?: readonly ShownEdit[];
 }
 
-/** The edit of one option of a command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. */
-export type OptionEdit = { readonly remove: string; readonly hasValue?: true } | { readonly add: string; readonly after: string };
+/** The edit of one option of a command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. `limit` is a deadline, in milliseconds. */
+export type OptionEdit =
+  | { readonly remove: string; readonly hasValue?: true }
+  | { readonly add: string; readonly after: string }
+  | { readonly limit: number; readonly raisedTo: number };
 
 /** A repair with the plan's real text. Never print it. */
 export interface Repair {

@@ -1,5 +1,6 @@
 import { type MemberSwitches, SWITCHES_BY_OPERATION, type MemberOperation } from './balancer-requests.js';
 import type { ClusterEdit, WorkloadEdit } from './cluster-edit.js';
+import type { Deadline } from './deadline.js';
 import type { Range } from './duration.js';
 import type { CommandEffects } from './effects.js';
 import type { Inventory } from './inventory.js';
@@ -64,6 +65,9 @@ export const GATES = [
 ] as const;
 /** A condition that blocks the plan until it is true. A command is not simulated. */
 export type Gate = (typeof GATES)[number] | { readonly command: string; readonly expect?: string };
+
+/** As the `apiServer` of a step: that of the step's own node. */
+export const OWN_API_SERVER = '$NODE';
 
 /** The nodes that a step targets: by name, or all with a role or labels. */
 export interface NodeTarget {
@@ -231,6 +235,11 @@ export interface ActionStep extends StepBase {
   readonly until?: 'ready' | 'available';
   /** `gate`: the plan continues after this many milliseconds even if the gate does not hold. */
   readonly continueAfter?: number;
+  readonly deadlines?: readonly Deadline[];
+  /** If it fails, a handler undoes the earlier steps on its nodes. */
+  readonly cleansUp?: boolean;
+  /** The node whose API server gets its request, or `OWN_API_SERVER`. */
+  readonly apiServer?: string;
   /** `reboot`: a command that returns at once, in a plan that does not say whether the operator waits. Both cases are explored. */
   readonly unawaited?: true;
   /** `rollout`: no node has cached the images of the new pods. `earlier`: they are those of an earlier revision. */

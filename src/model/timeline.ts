@@ -1,3 +1,4 @@
+import type { EarlyEnd } from './deadline.js';
 import type { Answers } from './answers.js';
 import type { DrainFlagName } from './drain-flags.js';
 import type { Certainty } from './finding.js';
@@ -423,4 +424,6 @@ export interface Timeline {
   readonly stuck?: Stuck;
   /** For each reason why calls of the API fail, the first such call. */
   readonly failedCalls?: readonly Stuck[];
+  /** The points at which a run can stop, in the order of the plan. */
+  readonly earlyEnds?: readonly EarlyEnd[];
 }

@@ -8,6 +8,7 @@ export const RULES_BY_KIND = {
   'too-many': ['plan/too-many-at-once'],
   'wrong-order': ['plan/wrong-order', 'plan/uncordoned-too-early'],
   'not-undone': ['plan/not-undone'],
+  deadline: ['plan/deadline-too-short', 'drain/timeout-too-short', 'plan/call-fails'],
 };
 
 export type Kind = keyof typeof RULES_BY_KIND;

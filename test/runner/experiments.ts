@@ -19,6 +19,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
     downloads: { purpose: 'Lets each request of a chart download fail', command: 'tsx test/lab/charts/run-faults.ts' },
     drains: { purpose: 'Drains nodes of random clusters', command: 'tsx test/lab/differential/run.ts' },
     edits: { purpose: 'Edits a workload or a budget with kubectl before a drain', command: 'tsx test/lab/edits/run.ts' },
+    endings: {
+      purpose: 'Runs scripts with reboots and deadlines, and compares where they end',
+      command: 'tsx test/lab/plans/endings/run.ts',
+    },
     gate: { purpose: 'Runs the gate under churn and injected faults', command: 'tsx test/lab/gate/run.ts' },
     haproxy: { purpose: 'Sends generated runtime commands to HAProxy', command: 'tsx test/lab/runtime-api/run.ts' },
     'host-changes': { purpose: 'Changes the host of a drained node under traffic', command: 'tsx test/lab/traffic/host-changes/run.ts' },

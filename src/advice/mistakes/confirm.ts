@@ -1,6 +1,6 @@
 /** Judges each suspect alone, with all the others repaired. Its consequences are the harms that go or shrink with its repair. */
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
-import { DRAIN_REFUSED, NO_DRAIN } from '../../model/mistake-rules.js';
+import { DRAIN_REFUSED, DRAIN_TIMEOUT, NO_DRAIN } from '../../model/mistake-rules.js';
 import type { Plan } from '../../model/plan.js';
 import type { Linted } from '../mitigations/rechecked.js';
 import { type Effect, effectsOf, exceedsThatOf } from './harms.js';
@@ -21,14 +21,14 @@ export interface Confirmation {
 }
 
 /** These repairs let drains run, and so reveal what any drain does. That does not make them wrong. */
-const mayRevealErrors = ({ rule }: Suspect): boolean => rule === NO_DRAIN || rule === DRAIN_REFUSED;
+const mayRevealErrors = ({ rule }: Suspect): boolean => [NO_DRAIN, DRAIN_REFUSED, DRAIN_TIMEOUT].includes(rule);
 
 function compare(suspect: Suspect, faulty: Linted, repaired: Linted): Confirmed | undefined {
   const gained = effectsOf(faulty).filter((effect) => exceedsThatOf(effect, repaired));
   const added = effectsOf(repaired).filter((effect) => exceedsThatOf(effect, faulty));
   const result = { suspect, gains: new Set(gained.map(({ topic }) => topic)), added };
   if (suspect.finding) return result;
-  const isNeeded = gained.some(({ harm }) => !suspect.needsLikelyHarm || (harm && !harm.isPossible));
+  const isNeeded = gained.some(({ harm }) => !suspect.needsLikelyHarm || suspect.unread !== undefined || (harm && !harm.isPossible));
   // What a blocked plan never reaches is no merit of the repair.
   const stalls = repaired.timeline.stuck !== undefined && faulty.timeline.stuck === undefined;
   const addsError = added.some(({ finding, harm }) => finding.severity === 'error' && harm?.isAlone !== true);

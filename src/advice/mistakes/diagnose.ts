@@ -4,14 +4,15 @@ import { groupBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
 import { type Attribution, STANDING } from '../../model/mistake.js';
 import { WRONG_WAIT } from '../../model/mistake-rules.js';
+import { samePlace } from '../../model/place.js';
 import { isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import type { Linted } from '../mitigations/rechecked.js';
 import { type Confirmation, confirm } from './confirm.js';
 import { type Diagnosed, diagnosed, type Subject, unconfirmed } from './diagnosed.js';
 import { counterparts, type Effect, effectsOf, exceedsThatOf } from './harms.js';
 import { carefulDrain, hasOwner, isStanding } from './standing-risks.js';
-import { keyOf, type Suspect } from './suspect.js';
-import { suspectsOf, type Unexplained } from './suspects.js';
+import { keyOf, type Situation, type Suspect } from './suspect.js';
+import { situationOf, suspectsOf, type Unexplained, unreadWaitsOf } from './suspects.js';
 
 /** Plain data: a thread may send it to another. */
 export interface Diagnosis {
@@ -63,6 +64,13 @@ function causesOf(effects: readonly Effect[], { confirmed, repaired }: Confirmat
   return causes.filter(({ found, consequences }) => consequences.size > 0 || found.findings.length > 0);
 }
 
+/** The repair of a mistake may remove a harm that an unread wait already prevents. Such waits are judged on the plan as written. */
+function maskedWaits(situation: Situation, causes: readonly Cause[]): Suspect[] {
+  if (causes.every(({ found }) => found.unread)) return [];
+  const isAsked = ({ unread }: Suspect): boolean => causes.some(({ found }) => found.unread && samePlace(found.unread, unread!));
+  return unreadWaitsOf(situation).filter((suspect) => !isAsked(suspect));
+}
+
 /** A wait that passes at once is wrong even if an unread line makes up for it. */
 const needsNoConsequence = ({ finding, isEvident, unread, rule }: Suspect): boolean =>
   finding !== undefined || (isEvident === true && (!unread || rule === WRONG_WAIT));
@@ -82,13 +90,17 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
   const effects = effectsOf(written);
   // Someone who asks about one command wants its harms explained.
   const drain = effects.some(hasOwner) && !isExcerpt(plan) ? carefulDrain(pair, written.timeline) : undefined;
-  const subject: Subject = { plan, written, careful: drain && (yield* lint.other(drain)) };
+  const subject: Subject = { ...pair, written, careful: drain && (yield* lint.other(drain)) };
   const open = effects.filter((effect) => !isStanding(effect, subject.careful));
 
-  const suspects = isEditable(plan) ? suspectsOf(pair, unexplainedOf(open, written)) : [];
+  const situation = isEditable(plan) ? situationOf(pair, unexplainedOf(open, written), written.timeline) : undefined;
+  const suspects = situation ? suspectsOf(situation) : [];
   const simulated = suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
   const mayConfirm = open.length > 0 && simulated.length > 0;
-  const causes = mayConfirm ? causesOf(open, yield* confirm(plan, open, simulated, lint.variation), subject) : [];
+  const confirmed = mayConfirm ? causesOf(open, yield* confirm(plan, open, simulated, lint.variation), subject) : [];
+  const masked = situation ? maskedWaits(situation, confirmed) : [];
+  const questions = masked.length > 0 ? causesOf(open, yield* confirm(plan, open, masked, lint.variation), subject) : [];
+  const causes = [...confirmed, ...questions];
 
   const keys = new Set(causes.map(({ found }) => found.mistake.key));
   const evident = suspects.filter((suspect) => needsNoConsequence(suspect) && !keys.has(keyOf(suspect)));

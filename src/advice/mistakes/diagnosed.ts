@@ -1,12 +1,13 @@
 /** Turns a confirmed suspect into a mistake, with its repair and with what else that repair causes. */
+import { phraseOfGates } from '../../kubernetes/addons/wait-phrases.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import type { Repair } from '../../model/mistake.js';
 import { DRAIN_REFUSED } from '../../model/mistake-rules.js';
 import { type Place, samePlace } from '../../model/place.js';
-import { actionsOf, type Plan } from '../../model/plan.js';
-import { omit } from '../../model/values.js';
+import { actionsOf, type Pair, type Plan } from '../../model/plan.js';
+import { definedFields, omit } from '../../model/values.js';
 import { briefClause } from '../../model/wording.js';
 import { replaceSteps } from '../catalogue/mitigation.js';
 import type { Linted } from '../mitigations/rechecked.js';
@@ -25,8 +26,7 @@ export interface Diagnosed extends Repair {
 }
 
 /** A plan as written, its lint, and that of a careful drain of its nodes. */
-export interface Subject {
-  readonly plan: Plan;
+export interface Subject extends Pair {
   readonly written: Linted;
   readonly careful: Linted | undefined;
 }
@@ -64,21 +64,41 @@ function sideEffectsOf(
 const isRepeat = (one: Suspect, other: Suspect): boolean =>
   other !== one && other.rule === one.rule && other.repair === one.repair && !(one.option || other.option || other.unread);
 
+/** The comment that declares the waits which a repair adds. Undefined if it adds other steps, or if no phrase stands for them. */
+function answerFor({ plan, inventory }: Pair, suspect: Suspect): string | undefined {
+  const written = new Map(actionsOf(plan.steps).map(({ id, gates }) => [id, gates]));
+  const repaired = actionsOf(withRepairs(plan, [suspect]).steps);
+  if (repaired.some(({ id, action }) => !written.has(id) && action !== 'gate')) return undefined;
+  const added = repaired.flatMap(({ id, gates }) => gates.filter((gate) => !written.get(id)?.includes(gate)));
+  const phrase = phraseOfGates(added, inventory);
+  return phrase && `waits for ${phrase}`;
+}
+
 /** `all` are the confirmed suspects of the plan. */
 export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly Suspect[] = []): Diagnosed {
   const { suspect } = confirmed;
-  const { rule, message, place, fault, repair, finding, unread, option } = suspect;
+  const { rule, message, place, fault, repair, finding, unread, option, alternative } = suspect;
   const { plan, written } = subject;
   const { caveats, needsConsent, keepsData } = sideEffectsOf(confirmed, subject);
   const repairing = (some: readonly Suspect[]): Plan =>
     keepsData ? keepingEmptyDirs(plan, withRepairs(plan, some)) : withRepairs(plan, some);
+  const answer = unread && (suspect.answer ?? answerFor(subject, suspect));
   const repeats = all.filter((other) => isRepeat(suspect, other));
   const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, place);
   return {
     rule,
     message,
     step: suspect.step.id,
-    mistake: { key: `${keyOf(suspect)}${unread ? '?' : ''}`, rank: 0, place, fault, repair, caveats, isVerified: caveats.length === 0 },
+    mistake: {
+      key: `${keyOf(suspect)}${unread ? '?' : ''}`,
+      rank: 0,
+      place,
+      fault,
+      repair,
+      caveats,
+      isVerified: caveats.length === 0,
+      ...definedFields({ alternative, answer }),
+    },
     findings: finding ? written.findings.filter(isSameLine) : [],
     unread,
     needsConsent,

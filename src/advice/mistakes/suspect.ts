@@ -1,5 +1,6 @@
 /** What a rule about the plan proposes, and the simulation has yet to confirm. */
 import { groupBy } from '../../model/collections.js';
+import type { EarlyEnd } from '../../model/deadline.js';
 import type { Finding } from '../../model/finding.js';
 import type { OptionEdit } from '../../model/mistake.js';
 import type { Loop } from '../../model/outline.js';
@@ -15,6 +16,7 @@ export interface Situation extends Pair {
   /** The warnings and errors, and their impacts, without the standing risks. */
   readonly findings: readonly Finding[];
   readonly impacts: readonly Impact[];
+  readonly earlyEnds: readonly EarlyEnd[];
   /** Those of the findings that name a step's line, or have it among their causes. */
   readonly findingsAt: (step: Step) => readonly Finding[];
 }
@@ -37,6 +39,10 @@ export interface Suspect extends PlanEdit {
   /** As in `Mistake`. */
   readonly fault: string;
   readonly repair: string;
+  /** As in `Mistake`. By default, it follows from the gates that the repair adds. */
+  readonly answer?: string;
+  /** What else settles it, as a sentence. */
+  readonly alternative?: string;
   /** The finding of a rule file that reports it. Such a suspect needs no confirmation. */
   readonly finding?: Finding;
   /** A line in which the missing step may hide. */

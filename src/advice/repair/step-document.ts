@@ -1,8 +1,15 @@
+import type { Deadline } from '../../model/deadline.js';
 import { formatDuration, type Range } from '../../model/duration.js';
 import type { ActionStep, EachStep, Step } from '../../model/plan.js';
 
 const time = ({ least, likely, most }: Range): unknown =>
   least === most ? formatDuration(likely) : { least: formatDuration(least), likely: formatDuration(likely), most: formatDuration(most) };
+
+const deadlineDocument = ({ after, gates, skipsNode }: Deadline): unknown => ({
+  after: formatDuration(after),
+  ...(gates.length > 0 && { gate: gates.length === 1 ? gates[0] : gates }),
+  ...(skipsNode && { skipsNode }),
+});
 
 /** The fields that are written as they are. */
 const PLAIN = [
@@ -28,6 +35,8 @@ const PLAIN = [
   'replacement',
   'async',
   'onFailure',
+  'cleansUp',
+  'apiServer',
 ] as const;
 
 /** A step as a document, with its fields in the conventional order. It is built from the model, so masked secrets stay masked. */
@@ -52,6 +61,7 @@ export function stepDocument(step: Step): Readonly<Record<string, unknown>> {
       ]),
       ['duration', step.duration && time(step.duration)],
       ['continueAfter', step.continueAfter === undefined ? undefined : formatDuration(step.continueAfter)],
+      ['deadlines', step.deadlines?.map(deadlineDocument)],
       ['downtime', step.downtime && time(step.downtime)],
       ...Object.entries(afterwards(step)),
       ['rollback', step.rollback],

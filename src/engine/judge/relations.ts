@@ -30,6 +30,7 @@ import { drain } from './relations/drain.js';
 import { emptiedBalancer } from './relations/emptied-balancer.js';
 import { erasedData } from './relations/erased-data.js';
 import { etcd } from './relations/etcd.js';
+import { earlyEnd } from './relations/early-end.js';
 import { failedCall } from './relations/failed-call.js';
 import { gate } from './relations/gate.js';
 import { halt } from './relations/halt.js';
@@ -152,6 +153,7 @@ export const RELATIONS: readonly Relation[] = [
   gate,
   halt,
   failedCall,
+  earlyEnd,
   outage,
   ...MANIFEST_RELATIONS,
 ];

@@ -5,6 +5,7 @@ import type { Impact, Lane, Timeline, TimelineStep } from '../../model/timeline.
 import { definedFields } from '../../model/values.js';
 import { siteOf } from '../../kubernetes/procedure/site.js';
 import { impactsByLane, impactsInTimeOrder } from './results/aggregate.js';
+import { earlyEndsOf } from './results/early-ends.js';
 import { interruptionsOf } from './results/interruptions.js';
 import { withOutOfService } from './results/out-of-service.js';
 import { analyzeWhatIf } from './results/what-if/what-if.js';
@@ -84,6 +85,7 @@ export function* simulatePlan(
   const ends = runs.map((run) => run.end);
   const assignments = new Set(runs.map((run) => choicesKey(exploration, run, 'fact'))).size * Math.max(1, likely.shares.size);
   const timings = new Set(runs.map((run) => choicesKey(exploration, run, 'timing'))).size;
+  const earlyEnds = yield* earlyEndsOf({ inventory, plan }, exploration);
   const timeline: Timeline = {
     plan: plan.name,
     cluster: inventory.name,
@@ -124,6 +126,7 @@ export function* simulatePlan(
     },
     ...definedFields({ fullest: likely.busiestApiServer, etcdMembers: likely.members }),
     ...interruptionsOf(exploration),
+    ...(earlyEnds.length > 0 && { earlyEnds }),
   };
   return { timeline, exploration };
 }

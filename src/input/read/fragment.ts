@@ -209,6 +209,7 @@ export interface Fragment {
   readonly healthChecks?: readonly model.HealthCheck[];
   readonly controlPlane?: model.ControlPlane;
   readonly networking?: model.Networking;
+  readonly rebootDuration?: NonNullable<model.Inventory['rebootDuration']>;
   readonly clients?: readonly model.Client[];
   readonly requestedApis?: readonly string[];
   readonly resources?: readonly Resource[];

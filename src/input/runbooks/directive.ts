@@ -1,4 +1,7 @@
 /** `premortem:` comments, which declare what a line does. */
+import { gatesOfPhrase, knownPhrases } from '../../kubernetes/addons/wait-phrases.js';
+import { DURATION } from '../../model/duration.js';
+import type { Inventory } from '../../model/inventory.js';
 import { isRecord } from '../../model/values.js';
 import { actionsWith } from '../../model/actions.js';
 import { parseYaml } from '../../source/yaml/parse.js';
@@ -12,16 +15,46 @@ const ON_HOSTS: ReadonlySet<unknown> = new Set([...actionsWith('requiresNodes', 
 
 export const isDirective = (comment: string): boolean => /^\s*premortem:/.test(comment);
 
-/** The steps that a comment declares; undefined for an ordinary comment. Steps that name no nodes apply to `hosts`. */
-export function directiveSteps(comment: string, at: FileSpan, hosts?: readonly string[]): RunbookStep[] | undefined {
-  if (!isDirective(comment)) return undefined;
-  const text = comment.slice(comment.indexOf(':') + 1).trim();
-  if (/^skip(?:$|\s+--\s)/.test(text)) return [];
+const WAITS = /^waits +(?:for +)?(.+?)\.?$/s;
+
+/** The steps of one phrase after `waits for`. Undefined if it is not understood. */
+function awaitedSteps(text: string, inventory: Inventory | undefined): StepDocument[] | undefined {
+  if (text === 'nothing') return [];
+  if (DURATION.test(text)) return [{ action: 'wait', duration: text }];
+  const [phrase = '', node, ...rest] = text.split(/ +of +/);
+  const known = rest.length === 0 ? gatesOfPhrase(phrase, inventory) : undefined;
+  if (!known || (node !== undefined && !known.hasNode)) return undefined;
+  const target = node !== undefined && { nodes: node.replaceAll(/["']/g, '').split(/ +/) };
+  return known.gates.map((gate) => ({ action: 'gate', gate, ...target }));
+}
+
+function waitsOf(phrases: string, at: FileSpan, inventory: Inventory | undefined): StepDocument[] {
+  return phrases.split(/,? +and +|, */).flatMap((phrase) => {
+    const steps = awaitedSteps(phrase, inventory);
+    if (steps) return steps;
+    throw new RunbookError(at, `expected one of these after "waits for": ${knownPhrases(inventory).join(', ')}, a duration, or nothing`);
+  });
+}
+
+function writtenSteps(text: string, at: FileSpan): StepDocument[] {
   const { documents, problems } = parseYaml(at.file, /^[[{]/.test(text) ? text : `{ ${text} }`);
   const steps = documents.flat();
   if (problems.length > 0 || !text.includes(':') || !steps.every(isRecord))
-    throw new RunbookError(at, 'expected "premortem: skip" or a step, as in "premortem: { action: reboot, node: cp-1 }"');
-  return declaredSteps(steps).map((step) => ({
+    throw new RunbookError(
+      at,
+      'expected "premortem: skip", "premortem: waits for ..." or a step, as in "premortem: { action: reboot, node: cp-1 }"',
+    );
+  return declaredSteps(steps);
+}
+
+/** The steps that a comment declares; undefined for an ordinary comment. Steps that name no nodes apply to `hosts`. */
+export function directiveSteps(comment: string, at: FileSpan, hosts?: readonly string[], inventory?: Inventory): RunbookStep[] | undefined {
+  if (!isDirective(comment)) return undefined;
+  const text = comment.slice(comment.indexOf(':') + 1).trim();
+  if (/^skip(?:$|\s+--\s)/.test(text)) return [];
+  const [, awaited] = WAITS.exec(text) ?? [];
+  const steps = awaited === undefined ? writtenSteps(text, at) : waitsOf(awaited, at, inventory);
+  return steps.map((step) => ({
     at,
     document: hosts && !hasTarget(step) && ON_HOSTS.has(step.action) ? { ...step, nodes: hosts } : step,
   }));

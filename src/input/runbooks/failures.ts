@@ -1,4 +1,4 @@
-/** Carries what follows the failure of a step from a reader to the `onFailure` or `continueAfter` of that step. */
+/** Carries what follows the failure of a step from a reader to the `onFailure`, `continueAfter` or `deadlines` of that step. */
 import { actionsWith } from '../../model/actions.js';
 import { milliseconds } from '../../model/duration.js';
 import { isReadOnlyCall } from '../../model/effects.js';
@@ -23,6 +23,12 @@ export const canTimeOut = (step: RunbookStep): boolean => step[FAILURE]?.timeout
 /** Marks a step as a gate that fails after this duration. */
 export const withTimeout = (step: RunbookStep, timeout: string | undefined): RunbookStep =>
   timeout === undefined ? step : { ...step, [FAILURE]: { sites: [], timeout } };
+
+/** Marks a step as a gate that fails unless it holds at once. */
+export const asSingleCheck = (step: RunbookStep): RunbookStep => ({
+  ...step,
+  [FAILURE]: { sites: [], timeout: '0s', isSingleCheck: true },
+});
 
 /** How long a wait with an unknown limit lasts. Our own choice, stated in docs/reference/runbooks.md. */
 export const UNKNOWN_LIMIT_SECONDS = 3600;
@@ -66,10 +72,23 @@ export function consequenceOf(step: RunbookStep): Consequence | undefined {
   return { ...first, kind: isUniform ? first!.kind : 'unknown', sparesNodes };
 }
 
-function gateDocument(step: RunbookStep, { kind, seconds }: Consequence): StepDocument {
-  if (endsPlan(kind) || kind === 'retry') return step.document;
+/** Nothing unless the limit is known, and its end keeps the further steps on the node from running. */
+function deadlineFields(step: RunbookStep, after: string, consequence: Consequence): Pick<StepDocument, 'deadlines' | 'cleansUp'> {
+  const { kind, isRetried, hasUnknownLength, cleansUp } = consequence;
+  const { isSingleCheck, isSettled } = step[FAILURE]!;
+  const isKnown = !hasUnknownLength && (milliseconds(after) !== 0 || (isSingleCheck && !isRetried));
+  const skipsNode = kind === 'skip-node';
+  if (!isKnown || isSettled || !(endsPlan(kind) || skipsNode)) return {};
+  return { deadlines: [{ after, ...(skipsNode && { skipsNode }) }], ...(cleansUp && { cleansUp }) };
+}
+
+function gateDocument(step: RunbookStep, consequence: Consequence): StepDocument {
+  const { kind, seconds } = consequence;
+  if (kind === 'retry') return step.document;
   const isOwnTimeout = seconds === undefined || seconds === timeoutSeconds(step);
-  return { continueAfter: isOwnTimeout ? step[FAILURE]!.timeout! : `${Math.ceil(seconds)}s`, ...step.document };
+  const limit = isOwnTimeout ? step[FAILURE]!.timeout! : `${Math.ceil(seconds)}s`;
+  const deadline = step.document.deadlines ? {} : deadlineFields(step, limit, consequence);
+  return { ...(!endsPlan(kind) && { continueAfter: limit }), ...step.document, ...deadline };
 }
 
 /** `inner` is what a playbook does after the failure, and `outer` what the script that has called it does. */
@@ -78,14 +97,18 @@ function combined(inner: OnFailure | undefined, outer: OnFailure): OnFailure {
   return !endsPlan(inner) || endsPlan(outer) ? inner : 'unknown';
 }
 
-function actionDocument({ document }: RunbookStep, { kind, isRetried, sparesNodes }: Consequence): StepDocument {
+function actionDocument({ document }: RunbookStep, { kind, isRetried, sparesNodes, cleansUp }: Consequence): StepDocument {
   // Retries carry a call through a short outage of the API. They do not get a drain past a budget.
   if (kind === 'retry' || (endsPlan(kind) && isRetried && document.action !== 'drain')) return document;
   const { repeats: _repeats, ...once } = document;
   // Whatever else happens, a drain protects nothing if its nodes may stop after its failure.
   const isIgnored =
     document.action === 'drain' && !endsPlan(kind) && !sparesNodes && (kind === 'unknown' || document.onFailure !== undefined);
-  return { ...(endsPlan(kind) ? document : once), onFailure: isIgnored ? 'continue' : combined(document.onFailure, kind) };
+  return {
+    ...(endsPlan(kind) ? document : once),
+    ...(cleansUp && endsPlan(kind) && { cleansUp }),
+    onFailure: isIgnored ? 'continue' : combined(document.onFailure, kind),
+  };
 }
 
 /** Jobs that are folded into one batch share their steps, so `stop` would end them all. */
@@ -101,5 +124,7 @@ export const withFailureFields = (steps: readonly RunbookStep[], batch = 1): Run
     if (!consequence) return step;
     const document = canTimeOut(step) ? gateDocument(step, consequence) : actionDocument(step, withinBatch(consequence, batch));
     // A health check that neither waits nor stops the runbook only prints a state.
-    return document.gate === 'etcd-healthy' && document.continueAfter === '0s' ? [] : { ...step, document };
+    return document.gate === 'etcd-healthy' && document.continueAfter === '0s'
+      ? []
+      : { ...step, document, [FAILURE]: { ...step[FAILURE]!, isSettled: true } };
   });

@@ -102,7 +102,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
   const context = createContext({ ...runbook, inventory, answerTo, files: { ...files, read, peek: files.read } });
   const at = { file, ...firstLine(text) };
   try {
-    const steps = simplify(withBalancerSteps(reader.read({ file, text }, context), inventory));
+    const steps = simplify(withBalancerSteps(reader.read({ file, text }, context), inventory), inventory);
     const leaves = leavesOf(steps);
     if (leaves.length > LIMITS.steps)
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);

@@ -17,3 +17,9 @@ export function isRollback({ action, operation, replicas, taint, command }: Step
   const effects = parseCommand(String(command));
   return !looksDisruptive(String(command)) || soleBalancerCommand(effects) !== undefined || manifestsOperation(effects) === 'start';
 }
+
+/** Whether a step puts a node, a member or a service back into service. */
+export function restoresService({ action, operation = 'enable', command }: StepDocument): boolean {
+  if (action === 'run') return soleBalancerCommand(parseCommand(String(command))) !== undefined || /\buncordon\b/.test(String(command));
+  return action === 'uncordon' || (action === 'lb-member' && operation === 'enable') || (action === 'restart' && operation === 'start');
+}

@@ -63,7 +63,7 @@ function interpret(
     state.listsCommands = !CONTROL_FLOW.test(command) && !callsAnsible;
     const { steps } = runWithFailures(state);
     if (context.problems.some(({ severity }) => severity !== 'info') || unreachedCommands(state).length > 0) return undefined;
-    return state.listsCommands ? { steps, assumptions: [] } : { steps: simplify(steps), assumptions: context.problems };
+    return state.listsCommands ? { steps, assumptions: [] } : { steps: simplify(steps, inventory), assumptions: context.problems };
   } catch (error) {
     if (error instanceof RunbookError || error instanceof RangeError) return undefined;
     throw error;

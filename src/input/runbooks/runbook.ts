@@ -26,6 +26,10 @@ export interface Consequence {
   readonly isRetried?: boolean;
   /** How long a gate holds the runbook over all its attempts. */
   readonly seconds?: number;
+  /** A part of those seconds is unknown, so they are only a lower bound. */
+  readonly hasUnknownLength?: boolean;
+  /** A handler then undoes some steps. */
+  readonly cleansUp?: boolean;
   /** No other node follows, so stopping is the same as skipping the node. */
   readonly isAtEnd?: boolean;
   /** It happens in a background job, so the jobs beside it run to their end. */
@@ -41,8 +45,15 @@ export interface FailureSite {
 export const FAILURE: unique symbol = Symbol('failure');
 
 export interface RunbookStep {
-  /** `timeout` is the duration after which one attempt of a gate fails. */
-  readonly [FAILURE]?: { readonly sites: readonly FailureSite[]; readonly timeout?: string };
+  readonly [FAILURE]?: {
+    readonly sites: readonly FailureSite[];
+    /** The duration after which one attempt of a gate fails. It is also zero if it is unknown, or set by a loop. */
+    readonly timeout?: string;
+    /** A zero is exact: the gate is checked once. */
+    readonly isSingleCheck?: true;
+    /** Its deadline is in the document. A script that calls the playbook adds none. */
+    readonly isSettled?: true;
+  };
   /** That of a group has an empty list of steps. Steps without an `id` get one, and duplicates are numbered. */
   readonly document: StepDocument;
   readonly at: FileSpan;

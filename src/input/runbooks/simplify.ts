@@ -1,18 +1,25 @@
 /** Rewrites steps as a person would write them in a ChangePlan: gates and waits belong to the step that they follow. */
+import type { Inventory } from '../../model/inventory.js';
+import { haveAmbiguousDeadline, withDeadlinesOf, withoutLongDeadlines } from './deadlines.js';
 import { applyDelays } from './delays.js';
 import { gatesOf, hasTarget, isClusterGate, namedNodes, onlyWaits } from './groups.js';
 import type { RunbookStep, StepDocument } from './runbook.js';
 
+const GATE_FIELDS = ['action', 'gate', 'node', 'nodes', 'deadlines', 'cleansUp'];
+
 const targetOf = (document: StepDocument): string => namedNodes(document).join() || JSON.stringify([document.nodes, document.role]);
 const hasOnly = (document: StepDocument, ...fields: string[]): boolean => Object.keys(document).every((field) => fields.includes(field));
 
-export function simplify(steps: readonly RunbookStep[]): RunbookStep[] {
+/** `inventory` may state how long a reboot takes. */
+export function simplify(steps: readonly RunbookStep[], inventory?: Inventory): RunbookStep[] {
   const result: RunbookStep[] = [];
   for (const step of applyDelays(steps)) {
-    const inner = step.steps && ('parallel' in step.document ? step.steps.flatMap((branch) => simplify([branch])) : simplify(step.steps));
+    const inner =
+      step.steps &&
+      ('parallel' in step.document ? step.steps.flatMap((branch) => simplify([branch], inventory)) : simplify(step.steps, inventory));
     if (inner?.length === 0) continue;
     const merged = result.length > 0 && attach(result.at(-1)!, step);
-    if (merged) result[result.length - 1] = asAwaited(merged);
+    if (merged) result[result.length - 1] = asAwaited(merged, inventory);
     else result.push(inner ? { ...step, steps: inner } : step);
   }
   return result;
@@ -22,9 +29,7 @@ export function simplify(steps: readonly RunbookStep[]): RunbookStep[] {
 function sharesDeadline({ at, document }: RunbookStep, next: RunbookStep): boolean {
   const isSameWait = at.file === next.at.file && at.start === next.at.start && document.continueAfter === next.document.continueAfter;
   const isFurther = gatesOf(next.document).every((gate) => typeof gate === 'string' && !gatesOf(document).includes(gate));
-  return (
-    isSameWait && isFurther && 'continueAfter' in document && hasOnly(next.document, 'action', 'gate', 'node', 'nodes', 'continueAfter')
-  );
+  return isSameWait && isFurther && 'continueAfter' in document && hasOnly(next.document, ...GATE_FIELDS, 'continueAfter');
 }
 
 function attach(previous: RunbookStep, next: RunbookStep): RunbookStep | undefined {
@@ -41,22 +46,25 @@ function attach(previous: RunbookStep, next: RunbookStep): RunbookStep | undefin
     return next.document.duration && hasOnly(next.document, 'action', 'duration') ? extend('wait', next.document.duration) : undefined;
   const gates = gatesOf(next.document);
   const isSameScope = targetOf(document) === targetOf(next.document) || (gates.every(isClusterGate) && !hasTarget(next.document));
-  if (isSameScope && sharesDeadline(previous, next)) return extend('gate', [...gatesOf(document), ...gates]);
-  // The timeout of a step would also end the gates that are added to it.
-  return isSameScope && !('continueAfter' in document) && hasOnly(next.document, 'action', 'gate', 'node', 'nodes')
-    ? extend('gate', [...gatesOf(document), ...gates])
-    : undefined;
+  // The `continueAfter` of a step would also end the gates that are added to it.
+  const isIndependent = !('continueAfter' in document) && hasOnly(next.document, ...GATE_FIELDS);
+  if (!isSameScope || !(isIndependent || sharesDeadline(previous, next)) || haveAmbiguousDeadline(document, next.document))
+    return undefined;
+  return withDeadlinesOf(extend('gate', [...gatesOf(document), ...gates]), previous, next);
 }
 
-/** A reboot is awaited if its gates see the node go away and then become Ready. */
-function asAwaited(step: RunbookStep): RunbookStep {
-  const { async, ...document } = step.document;
-  if (async !== true || document.action !== 'reboot') return step;
+/** A reboot is awaited if its gates see the node go away and then become Ready, and allow enough time for that. */
+function asAwaited(step: RunbookStep, inventory: Inventory | undefined): RunbookStep {
+  const { document } = step;
+  if (document.async !== true || document.action !== 'reboot') return step;
   const gates = gatesOf(document);
   const gone = gates.findIndex((gate) => gate === 'node-not-ready' || gate === 'node-rebooted');
   const back = gates.indexOf('node-ready', gone);
   if (gone < 0 || back < 0 || gates.slice(0, back).some(isClusterGate)) return step;
   // A Ready node says nothing about its API server.
   const ofServer = gates.slice(gone, back).filter((gate) => gate === 'apiserver-ready');
-  return { ...step, document: { ...document, gate: [...ofServer, ...gates.slice(back)] } };
+  const unlimited = withoutLongDeadlines(step, gates.slice(0, back + 1), inventory?.rebootDuration);
+  if (!unlimited) return step;
+  const { async: _async, ...awaited } = unlimited.document;
+  return { ...unlimited, document: { ...awaited, gate: [...ofServer, ...gates.slice(back)] } };
 }

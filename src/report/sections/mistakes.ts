@@ -31,7 +31,9 @@ const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').r
 /** A question about a missing value has its own answer. */
 function answerOf({ remediation = '', mistake }: Finding): string {
   if (remediation.includes('--var')) return remediation;
-  return `if it does, describe that step in a \`# premortem:\` comment above the line. Otherwise, ${mistake!.repair}`;
+  const { answer, repair } = mistake!;
+  const comment = answer === undefined ? 'describe that step in a `# premortem:` comment' : `write \`# premortem: ${answer}\``;
+  return `if it does, ${comment} above the line. Otherwise, ${repair}`;
 }
 
 /** Names the first `most` consequences, and counts the others. */
@@ -51,7 +53,7 @@ export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): Ca
   const again = repeats.length > 0 ? [`Do the same at ${firstOf(repeats, MAX_REPEATS)}`] : [];
   const label = mistake.isVerified ? 'Fix (verified by simulation)' : 'Fix';
   const lines = (mistake.edits ?? []).flatMap((edit) => [...(edit.instruction ? [`# ${edit.instruction}`] : []), ...edit.lines]);
-  const advice = [[`${label}: ${mistake.repair}`, ...mistake.caveats, ...again].map(sentence).join(' ')];
+  const advice = [[`${label}: ${mistake.repair}`, ...mistake.caveats, ...again, mistake.alternative ?? []].flat().map(sentence).join(' ')];
   return {
     title: isAdvice(cause) ? `${finding.message} (advice)` : finding.message,
     lead: 'As a result:',

@@ -63,6 +63,14 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
       seed: scope.seed,
       changes: scope.changes,
     },
+    earlyEnds: timeline.earlyEnds?.map(({ step, cause, at, certainty, cordoned = [], place }) => ({
+      step,
+      cause,
+      at: seconds(at),
+      certainty,
+      cordoned,
+      location: locationJson(place, sources),
+    })),
     stuck: stuck && {
       step: stuck.step,
       gate: stuck.gate,

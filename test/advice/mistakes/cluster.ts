@@ -45,6 +45,9 @@ export type Files = Record<string, string>;
 export const run = (files: Files, command: string, ...args: string[]) =>
   onFiles({ 'cluster.json': clusterWith(), ...files }, command, Object.keys(files)[0], 'cluster.json', '--today', '2026-11-24', ...args);
 
+export const imported = (files: Files): string =>
+  onFiles({ 'cluster.json': clusterWith(), ...files }, 'import', Object.keys(files)[0], 'cluster.json').stdout;
+
 export function lint(files: Files, ...args: string[]) {
   const { status, stdout, stderr } = run(files, 'lint', '-f', 'json', ...args);
   if (stdout === '') throw new Error(stderr);

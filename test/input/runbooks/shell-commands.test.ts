@@ -50,7 +50,7 @@ const CASES = {
       `kubectl -n shop patch deploy web --type=json -p '[{"op":"replace","path":"/spec/replicas","value":0}]'`,
       'scale& shop/Deployment/web',
     ],
-    [`set -e; ssh cp-1 reboot; ${NOT_READY}; ${READY}; ${ETCD_POD}`, 'reboot cp-1 [node-ready] [etcd-healthy]'],
+    [`set -e; ssh cp-1 reboot; ${NOT_READY}; ${READY} --timeout=5m; ${ETCD_POD}`, 'reboot cp-1 [node-ready] [etcd-healthy]'],
     [`set -e; ssh cp-1 reboot; ${ETCD_POD}`, 'reboot& cp-1 [?]'],
     ['kubectl -n kube-system wait --for=condition=Ready pod -l component=kube-apiserver', 'gate cp-1,cp-2,cp-3 [apiserver-ready]'],
   ],

@@ -12,7 +12,7 @@ export interface ApiObject {
     deletionTimestamp?: string;
   };
   kind: string;
-  spec: { nodeName?: string; replicas?: number; taints?: { key: string }[] };
+  spec: { nodeName?: string; replicas?: number; unschedulable?: true; taints?: { key: string }[] };
   status: { phase?: string; currentHealthy?: number; conditions?: { reason?: string; message?: string }[] };
 }
 

@@ -118,5 +118,3 @@ export function generatePlan(seed: number) {
     files: { ...files, 'plan.sh': ['#!/usr/bin/env bash', 'set -euo pipefail', ...commands, ''].join('\n') },
   };
 }
-
-export type GeneratedPlan = ReturnType<typeof generatePlan>;

@@ -7,8 +7,30 @@ import { premortem } from '../../cli/premortem.js';
 import { CLIENT_SETTINGS, type ControlPlane } from '../controllers/control-plane.js';
 import { type ApiObject, isRunning, listAll, podsOf, startCluster } from '../differential/cluster.js';
 import { createCases, deleteCase } from '../differential/observe.js';
-import { type GeneratedPlan, generatePlan } from './generate.js';
+import type { nodeOf, objectsOf } from './cluster.js';
 import { type Watcher, watchCluster } from './watch.js';
+
+/** A script, with its cluster and the files beside it. */
+export interface Script {
+  readonly id: string;
+  readonly nodes: ReturnType<typeof nodeOf>[];
+  readonly earlier: readonly object[];
+  readonly objects: ReturnType<typeof objectsOf>;
+  readonly files: Readonly<Record<string, string>>;
+}
+
+interface Hosts {
+  /** The folder of the programs that stand in for real ones. */
+  readonly bin: string;
+  readonly isBusy: () => boolean;
+  readonly stop: () => Promise<void>;
+}
+
+/** A kind of generated script, and the emulated hosts that it needs. */
+export interface Family<S extends Script> {
+  readonly generate: (seed: number) => S;
+  readonly startHosts?: (plane: ControlPlane, script: S) => Hosts;
+}
 
 export interface Observation {
   /** Null if the script was stuck. */
@@ -18,6 +40,7 @@ export interface Observation {
   readonly lost: readonly string[];
   /** The workloads that never get all their pods after the script has ended. */
   readonly incomplete: readonly string[];
+  readonly cordoned: readonly string[];
 }
 
 /** With 75 on a busy machine, the controllers fell so far behind that healthy scripts looked stuck. */
@@ -40,7 +63,7 @@ async function applyAll(plane: ControlPlane, items: readonly object[]) {
   if (status !== 0) throw new Error(err);
 }
 
-async function setUp(plane: ControlPlane, watcher: Watcher, plans: readonly GeneratedPlan[]) {
+async function setUp(plane: ControlPlane, watcher: Watcher, plans: readonly Script[]) {
   const ids = plans.map(({ id }) => id);
   await createCases(
     plane,
@@ -61,7 +84,7 @@ async function setUp(plane: ControlPlane, watcher: Watcher, plans: readonly Gene
   await pause(POLL_MS);
 }
 
-function writeInputs(plane: ControlPlane, plans: readonly GeneratedPlan[], folder: string) {
+function writeInputs(plane: ControlPlane, plans: readonly Script[], folder: string) {
   const collected = premortem(['collect', '--kubeconfig', plane.kubeconfig, '--no-kubelets', '-q', '-o', '-'], {
     alone: true,
     cwd: folder,
@@ -77,8 +100,12 @@ function writeInputs(plane: ControlPlane, plans: readonly GeneratedPlan[], folde
   }
 }
 
-async function runScript(plane: ControlPlane, watcher: Watcher, id: string, folder: string): Promise<Observation> {
-  const env = { PATH: process.env.PATH, HOME: plane.folder, KUBECONFIG: plane.kubeconfig, ...CLIENT_SETTINGS };
+async function runScript(plane: ControlPlane, watcher: Watcher, id: string, folder: string, hosts?: Hosts): Promise<Observation> {
+  const PATH = hosts ? `${hosts.bin}:${process.env.PATH}` : process.env.PATH;
+  const BASH_ENV = join(plane.folder, `${id}.bash`);
+  // Bash ignores the PS4 of root's environment.
+  writeFileSync(BASH_ENV, "PS4='+ $LINENO '");
+  const env = { PATH, BASH_ENV, HOME: plane.folder, KUBECONFIG: plane.kubeconfig, ...CLIENT_SETTINGS };
   const child = spawn('bash', ['-x', 'plan.sh'], { cwd: join(folder, id), env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
   let commandAt = Date.now();
@@ -88,7 +115,10 @@ async function runScript(plane: ControlPlane, watcher: Watcher, id: string, fold
       if (/^\+ /m.test(text)) commandAt = Date.now();
     });
   const quietTime = () => Date.now() - Math.max(commandAt, watcher.changedAt(id));
-  const timer = setInterval(() => quietTime() > STUCK_MS && process.kill(-child.pid!, 'SIGKILL'), POLL_MS);
+  const timer = setInterval(() => {
+    if (hosts?.isBusy()) commandAt = Date.now();
+    if (quietTime() > STUCK_MS) process.kill(-child.pid!, 'SIGKILL');
+  }, POLL_MS);
   const status = await new Promise<number | null>((resolve) => child.on('exit', resolve));
   clearInterval(timer);
   let incomplete: string[];
@@ -96,21 +126,24 @@ async function runScript(plane: ControlPlane, watcher: Watcher, id: string, fold
     await pause(POLL_MS);
     incomplete = await incompleteWorkloads(plane, [id]);
   } while (quietTime() < (incomplete.length > 0 ? STUCK_MS : POLL_MS));
-  return { status, output, lost: watcher.lostIn(id), incomplete };
+  await hosts?.stop();
+  const cordoned = (await listAll(plane, [id], 'Node')).filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name);
+  return { status, output, lost: watcher.lostIn(id), incomplete, cordoned };
 }
 
 /** Writes a folder for each seed, with the script, its manifests, the snapshot and `observed.json`. */
-export async function observePlans(seeds: readonly number[], folder: string) {
+export async function observePlans<S extends Script>({ generate, startHosts }: Family<S>, seeds: readonly number[], folder: string) {
   const plane = await startCluster('garbagecollector');
   try {
     const watcher = watchCluster(plane);
     for (let first = 0; first < seeds.length; first += BATCH) {
-      const plans = seeds.slice(first, first + BATCH).map(generatePlan);
+      const plans = seeds.slice(first, first + BATCH).map(generate);
       await setUp(plane, watcher, plans);
       writeInputs(plane, plans, folder);
-      const runs = plans.map(async ({ id }, index) => {
+      const runs = plans.map(async (plan, index) => {
         await pause(index * STAGGER_MS);
-        writeFileSync(join(folder, id, 'observed.json'), JSON.stringify(await runScript(plane, watcher, id, folder)));
+        const observation = await runScript(plane, watcher, plan.id, folder, startHosts?.(plane, plan));
+        writeFileSync(join(folder, plan.id, 'observed.json'), JSON.stringify(observation));
       });
       await Promise.all(runs);
       // Deletions would delay the controllers of the scripts that still run.

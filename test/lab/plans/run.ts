@@ -4,21 +4,11 @@
  * Each script has three nodes, whose pods take 8 seconds to become Ready. Recorded seeds are only linted again. Use an idle machine: if the
  * controllers lag, healthy scripts look stuck.
  */
-import { existsSync, mkdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { generatePlan } from './generate.js';
 import { judgePlan } from './judge.js';
-import { observePlans } from './observe.js';
+import { MAX_FALSE_ALARM_SHARE, recordedSeeds } from './seeds.js';
 
-const MAX_FALSE_ALARM_SHARE = 0.1;
-
-const [first, count, path] = process.argv.slice(2);
-if (!path) throw new Error('usage: run.ts FIRST COUNT FOLDER');
-const folder = resolve(path);
-const seeds = Array.from({ length: Number(count) }, (_, index) => Number(first) + index);
-
-mkdirSync(folder, { recursive: true });
-const unobserved = seeds.filter((seed) => !existsSync(join(folder, `p${seed}`, 'observed.json')));
-if (unobserved.length > 0) await observePlans(unobserved, folder);
+const { seeds, folder } = await recordedSeeds({ generate: generatePlan });
 
 const totals: Record<string, { pass: number; fail: number }> = { harmless: { pass: 0, fail: 0 } };
 for (const seed of seeds) {

@@ -31,7 +31,10 @@ const errorsOf = (file: string, text: string) =>
 test('it is a gate with its settle time, and the loop stays one step', () => {
   const { steps, problems } = stepsOf('patch.sh', loop(`${GATE} || exit`));
   assert.equal(problems, []);
-  assert.equal([steps.length, steps[0].steps[0]], [1, { action: 'gate', gate: { command: GATE }, wait: '1m' }]);
+  assert.equal(
+    [steps.length, steps[0].steps[0]],
+    [1, { action: 'gate', gate: { command: GATE }, wait: '1m', deadlines: [{ after: '15m' }] }],
+  );
 });
 
 test('it is not described as assumed, unlike another command', () => {

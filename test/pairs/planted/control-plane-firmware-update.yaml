@@ -27,3 +27,13 @@ mistakes:
         set -e
     replace: ""
     lines: [34]
+  - name: seconds in place of minutes for the API server
+    kind: deadline
+    find: timeout 30m sh -c
+    replace: timeout 30s sh -c
+    lines: [42]
+  - name: less than the grace period for NotReady
+    kind: deadline
+    find: --for=condition=Ready=Unknown --timeout=5m
+    replace: --for=condition=Ready=Unknown --timeout=20s
+    lines: [41]

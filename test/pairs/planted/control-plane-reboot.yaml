@@ -50,3 +50,17 @@ mistakes:
     replace: |2
         serial: 2
     lines: [5]
+  - name: a minute for the reboot
+    kind: deadline
+    find: "reboot_timeout: 900"
+    replace: "reboot_timeout: 60"
+    lines: [23-25]
+  - name: the API server is asked only once
+    kind: deadline
+    find: |2
+            register: ready
+            until: ready.status == 200
+            retries: 60
+            delay: 5
+    replace: ""
+    lines: [27-30]

@@ -62,3 +62,8 @@ mistakes:
     replace: |2
         serial: 50%
     lines: [4]
+  - name: half a minute for the reboot
+    kind: deadline
+    find: "reboot_timeout: 900"
+    replace: "reboot_timeout: 30"
+    lines: [23-26]

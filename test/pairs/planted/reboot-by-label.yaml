@@ -37,3 +37,16 @@ mistakes:
     replace: |2
         kubectl drain "$node" --ignore-daemonsets --timeout=10m
     lines: [11]
+  - name: a drain with less time than a grace period
+    kind: deadline
+    find: --delete-emptydir-data --timeout=10m
+    replace: --delete-emptydir-data --timeout=10s
+    lines: [11]
+  - name: a minute for the new boot ID
+    kind: deadline
+    find: |2
+        until [[ $(kubectl get node "$node" -o jsonpath='{.status.nodeInfo.bootID}') != "$boot" ]]; do sleep 10; done
+    replace: |2
+        local deadline=$((SECONDS + 60))
+        until [[ $(kubectl get node "$node" -o jsonpath='{.status.nodeInfo.bootID}') != "$boot" ]]; do ((SECONDS < deadline)) || exit 255; sleep 10; done
+    lines: [13-14]

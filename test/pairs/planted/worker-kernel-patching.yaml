@@ -46,3 +46,8 @@ mistakes:
       done
       kubectl uncordon "${WORKERS[@]}"
     lines: [26]
+  - name: nine attempts to see the new boot ID
+    kind: deadline
+    find: "for _ in {1..90}; do"
+    replace: "for _ in {1..9}; do"
+    lines: [32-36]

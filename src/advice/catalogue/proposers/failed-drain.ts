@@ -1,5 +1,6 @@
 import { missingFlags } from '../../../model/drain-flags.js';
 import { formatDuration } from '../../../model/duration.js';
+import type { Inventory } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import type { Impact } from '../../../model/timeline.js';
@@ -57,14 +58,18 @@ export const addRequiredDrainFlags: Proposer = (situation) => {
   return [withFlags(situation, actionsOf(situation.plan.steps).filter(lacksOne), list(flags.map(({ text }) => text)), given, cost)];
 };
 
-/** A timeout that is longer than the longest grace period of the pods that may be on the node. */
+/** A timeout in milliseconds that is longer than the longest grace period of the pods that may be on a node. */
+export function sufficientDrainTimeout(inventory: Inventory): number {
+  const graces = [dnsFacts(inventory), ...workloadFacts(inventory)].flatMap((facts) => facts?.grace ?? []);
+  return Math.ceil((Math.max(...graces) + 60_000) / 60_000) * 60_000;
+}
+
 export const longerDrainTimeout: Proposer = (situation) => {
   const late = failing(situation).filter(
     ({ impact }) => (impact.asks ?? impact.refused ?? impact.class['addon'] ?? impact.class['held']) === undefined,
   );
   if (late.length === 0) return [];
-  const graces = [dnsFacts(situation.inventory), ...workloadFacts(situation.inventory)].flatMap((facts) => facts?.grace ?? []);
-  const timeout = formatDuration(Math.ceil((Math.max(...graces) + 60_000) / 60_000) * 60_000);
+  const timeout = formatDuration(sufficientDrainTimeout(situation.inventory));
   const steps = late.map(({ step }) => step);
   return [withFlags(situation, steps, `--timeout=${timeout}`, { timeout }, 'the drain may take that long')];
 };

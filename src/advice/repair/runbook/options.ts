@@ -1,10 +1,26 @@
-/** Adds an option to a command of a runbook, or removes one. The rest of the command stays as it is. */
+/** Adds an option to a command of a runbook, removes one, or raises a timeout. The rest of the command stays as it is. */
+import { milliseconds } from '../../../model/duration.js';
 import type { OptionEdit } from '../../../model/mistake.js';
 import type { Source, Span } from '../../../source/source.js';
 import type { Edit } from '../edit.js';
 
-/** No edits unless the text has the option, or the subcommand, exactly once. */
-export function optionEdits({ file, text }: Source, { start, end }: Span, edit: OptionEdit): Edit[] {
+/** A literal limit: of `--timeout`, of `timeout`, or of an argument of a module. A bare number is seconds. */
+const LIMIT = /(?<=(?:--timeout[= ]|(?<![\w-])timeout +|\b(?:\w+_)?timeout(?:: +|=))["']?)\d+(?:m?s|m|h)?(?![\w.])/g;
+
+function limitEdits({ file, text }: Source, { start, end }: Span, limit: number, raisedTo: number): Edit[] {
+  const isBare = (value: string): boolean => /^\d+$/.test(value);
+  const lengthOf = (value: string): number | undefined => milliseconds(isBare(value) ? `${value}s` : value);
+  const [found, ...others] = [...text.slice(start, end).matchAll(LIMIT)].filter(([value]) => lengthOf(value) === limit);
+  if (!found || others.length > 0) return [];
+  const from = start + found.index;
+  return [{ file, start: from, end: from + found[0].length, text: isBare(found[0]) ? `${raisedTo / 1000}` : `${raisedTo / 60_000}m` }];
+}
+
+/** No edits unless the text has the option, the subcommand or the limit exactly once. */
+export function optionEdits(source: Source, span: Span, edit: OptionEdit): Edit[] {
+  if ('limit' in edit) return limitEdits(source, span, edit.limit, edit.raisedTo);
+  const { file, text } = source;
+  const { start, end } = span;
   const pattern =
     'remove' in edit
       ? new RegExp(String.raw`(?:[ \t]+\\\r?\n)?[ \t]+${edit.remove}(?:${edit.hasValue ? '[= ]' : '='}[\w-]+)?(?![\w=-])`, 'g')

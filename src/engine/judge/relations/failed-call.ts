@@ -1,5 +1,6 @@
 import { actionsOf, endsPlan } from '../../../model/plan.js';
 import { reasonIdentity } from '../../../model/wording.js';
+import { describeLeft } from '../facts/end-state/early-ends.js';
 import { relation } from '../relation.js';
 
 export const failedCall = relation({
@@ -12,15 +13,18 @@ export const failedCall = relation({
     why: { type: 'string', what: 'why it fails, as a clause' },
     at: { type: 'double', what: 'when it fails, in seconds since the plan started' },
     stops: { type: 'bool', what: 'whether the plan gets no further' },
+    leaves: { type: 'string', what: 'what is out of service if the plan stops there, as a phrase; empty if nothing is' },
     certainty: { type: 'string', what: 'the certainty that it fails', words: ['certain', 'likely', 'possible'] },
   },
-  rows: ({ plan, timeline: { failedCalls = [] } }) =>
-    failedCalls.flatMap((call) => {
-      const step = actionsOf(plan.steps).find(({ id }) => id === call.step);
+  rows: (world) =>
+    (world.timeline.failedCalls ?? []).flatMap((call) => {
+      const step = actionsOf(world.plan.steps).find(({ id }) => id === call.step);
       if (!step) return [];
       const { id, action, onFailure = 'stop' } = step;
+      const end = world.timeline.earlyEnds?.find((one) => one.cause === 'call' && one.step === id);
+      const leaves = end ? describeLeft(world, end) : '';
       return {
-        values: { step: id, action, why: call.why, at: call.since / 1000, stops: endsPlan(onFailure), certainty: call.certainty },
+        values: { step: id, action, leaves, why: call.why, at: call.since / 1000, stops: endsPlan(onFailure), certainty: call.certainty },
         identity: { why: reasonIdentity(call) },
         place: call.place,
         of: id,

@@ -1,28 +1,8 @@
-import { groupBy } from '../../../model/collections.js';
-import { firstOf, plural } from '../../../model/list.js';
 import { placeOf } from '../../../model/place.js';
 import type { Timeline } from '../../../model/timeline.js';
 import { leftoversOf } from '../facts/end-state/compare.js';
-import { type Leftover, LEFTOVER_KINDS } from '../facts/end-state/leftover.js';
+import { effectOf, groupsOf, type Leftover, LEFTOVER_KINDS, stateOf } from '../facts/end-state/leftover.js';
 import { relation } from '../relation.js';
-
-const NAMED = 3;
-
-function stateOf({ kind, subject, serving = 0 }: Leftover, places: readonly string[]): string {
-  const names = firstOf(places, NAMED);
-  if (kind === 'scaled-down') return `${subject} scaled down to ${plural(serving, 'replica')}`;
-  if (kind === 'offline' || kind === 'deleted') return `${names} out of the load balancer ${subject}`;
-  if (kind === 'cordoned' || kind === 'tainted' || kind === 'down') return `${names} ${kind}`;
-  const state = kind === 'disabled' ? 'disabled at boot' : kind;
-  return places.length > 0 ? `${subject} ${state} on ${names}` : `${subject} ${state}`;
-}
-
-function effectOf({ kind, loss, serving }: Leftover): string {
-  if (kind === 'cordoned' || kind === 'tainted') return 'no node accepts new pods';
-  if (serving === undefined) return 'the cluster lacks this function';
-  if (loss === 'redundancy') return 'one more failure causes an outage';
-  return serving === 0 ? 'no instance serves' : 'too few instances serve';
-}
 
 /** Whether the step of a leftover causes an outage that is certain and never ends. */
 function causesEndlessOutage({ impacts }: Timeline, { execution: { step } }: Leftover): boolean {
@@ -40,25 +20,22 @@ export const leftover = relation({
     hosts: { type: 'list<string>', what: 'the hosts on which it is out of service' },
     state: { type: 'string', what: 'the subject, its state and its hosts, as a phrase' },
     step: { type: 'string', what: 'id of the last step that took it out of service' },
-    loss: { type: 'string', what: 'what the cluster lacks; empty if it lacks neither', words: ['function', 'redundancy', ''] },
+    loss: { type: 'string', what: 'what the cluster lacks; empty if it lacks nothing', words: ['function', 'redundancy', 'capacity', ''] },
     effect: { type: 'string', what: 'that loss as a clause; empty if there is none' },
     causesOutage: { type: 'bool', what: 'whether that step causes an outage that is certain and never ends' },
   },
   rows(world) {
     const { timeline } = world.whole ?? world;
-    const planned = leftoversOf(world).filter(({ execution }) => !execution.step.fault);
-    const groups = groupBy(planned, ({ kind, subject }) => `${kind} ${subject}`);
-    return [...groups.values()].flatMap((same) => {
-      const last = same.findLast(({ loss }) => loss === 'function') ?? same.findLast(({ loss }) => loss) ?? same.at(-1)!;
+    return groupsOf(leftoversOf(world)).flatMap((group) => {
+      const { last, hosts } = group;
       const { kind, subject, execution, loss = '' } = last;
       if (!world.timeline.steps.some(({ id }) => id === execution.id)) return [];
-      const hosts = [...new Set(same.flatMap(({ places }) => places))];
       return {
         values: {
           kind,
           subject,
           hosts,
-          state: stateOf(last, hosts),
+          state: stateOf(group),
           step: execution.id,
           loss,
           effect: loss && effectOf(last),

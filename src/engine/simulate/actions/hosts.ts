@@ -161,7 +161,7 @@ export const stopAndStartHosts = (gone: boolean): ActionHandler => ({
   },
 });
 
-export const reboot: ActionHandler = stopAndStartHosts(false);
+export const reboot: ActionHandler = { ...stopAndStartHosts(false), lasts: ({ before }) => before.rebootDuration };
 
 /** A new machine replaces the host. The old address no longer responds, so connections to it only end by a timeout. */
 export const replace: ActionHandler = {

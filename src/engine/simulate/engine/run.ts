@@ -12,6 +12,7 @@ import { watchRedundancy } from '../observe/redundancy.js';
 import { executeSteps, type PlanExecution } from '../plan/executor.js';
 import type { World } from './world.js';
 import type { PlanBlocker } from '../plan/blockers.js';
+import type { Stop } from '../plan/stops.js';
 import { buildPopulation } from '../nodes/build-population.js';
 import { createWorld } from './create-world.js';
 import { countWork } from '../../../model/work-counters.js';
@@ -40,6 +41,8 @@ export interface Run {
   /** What blocks the plan indefinitely. */
   readonly stuck?: PlanBlocker;
   readonly failedCalls?: readonly PlanBlocker[];
+  /** Where it stops or would stop. */
+  readonly stops: readonly Stop[];
   /** The expected number of nodes whose kube-proxy is connected to each API server at the start. */
   readonly shares: ReadonlyMap<string, number>;
   /** The periods in which each service had no redundant replica. Like `left`, only recorded with `tracksRedundancy`. */
@@ -99,8 +102,10 @@ export function simulateRun(
   countWork('events', events);
   const busiestApiServer = world.busiestApiServer();
   const blocker = execution.done() ? undefined : execution.blocker();
+  if (blocker) execution.stops.afterRun(blocker);
   return {
     scenario,
+    stops: execution.stops.all(),
     asked: choices.asked,
     taken: choices.taken,
     steps: [...execution.steps].sort((a, b) => a.from - b.from),

@@ -1,3 +1,4 @@
+import { ASSUMED_REBOOT_DURATION } from '../../../kubernetes/reboot-duration.js';
 import { DEFAULT_GRACE_SECONDS } from '../../../kubernetes/serving.js';
 import type { Range } from '../../../model/duration.js';
 import type { Action } from '../../../model/plan.js';
@@ -188,7 +189,7 @@ export const QUICK_COMMAND_DURATION: Range = { least: 1 * s, likely: 5 * s, most
 
 /** The duration of each action if the plan gives none. These estimates are wide on purpose: the verdict covers the whole range. */
 export const DEFAULT_ACTION_DURATIONS: Readonly<Record<Action, Range>> = {
-  reboot: { least: 2 * min, likely: 5 * min, most: 15 * min },
+  reboot: ASSUMED_REBOOT_DURATION,
   shutdown: { least: 10 * s, likely: 30 * s, most: 2 * min },
   // A plan must give the duration of a network cut.
   disconnect: { least: 0, likely: 0, most: 0 },

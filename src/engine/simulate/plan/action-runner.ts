@@ -21,6 +21,7 @@ import { fieldGaps } from '../actions/gaps/fields.js';
 import { overlapGaps } from '../actions/gaps/network-cuts.js';
 import { serverGaps } from '../actions/gaps/servers.js';
 import { type Failures, createFailures } from './failures.js';
+import type { Stops } from './stops.js';
 import { asLasting } from './reverts.js';
 import { hasGuessedPause, hurried } from './guessed-pauses.js';
 
@@ -28,7 +29,6 @@ import { hasGuessedPause, hurried } from './guessed-pauses.js';
 export interface ActionRunner {
   /** Calls `done` when the plan may continue: after the action, its gates and its wait. */
   readonly run: (step: ActionStep, batch: Batch, id: string, done: () => void) => void;
-  readonly steps: TimelineStep[];
   /** The steps that have begun and not ended. A drain lasts beyond its `to` until its pods are gone. */
   readonly running: () => readonly TimelineStep[];
   readonly ongoing: ReadonlySet<OngoingAction>;
@@ -48,14 +48,24 @@ function withAddedNodes(world: World, step: ActionStep, batch: Batch): Batch {
   return names.length === 0 ? batch : { ...batch, names: [...batch.names, ...names], count: batch.count + names.length, newcomers: names };
 }
 
-export function createActionRunner(world: World, { course, isHurried }: Plan, blockers: Blockers): ActionRunner {
+interface Records {
+  /** Each action is added as it begins. */
+  readonly executions: TimelineStep[];
+  readonly blockers: Blockers;
+  readonly stops: Stops;
+}
+
+export function createActionRunner(
+  world: World,
+  { course, isHurried }: Plan,
+  { executions: steps, blockers, stops }: Records,
+): ActionRunner {
   const { clock, choices, population } = world;
-  const steps: TimelineStep[] = [];
   const running = new Set<number>();
   const ongoing = new Set<OngoingAction>();
   /** Hosts with an injected fault. Later steps skip them, so they stay down. */
   const failed = new Set<string>();
-  const failures = createFailures(world, blockers);
+  const failures = createFailures(world, blockers, stops);
   const stoppedHostGaps = trackStoppedHosts();
   // In a plan that is under way, the remaining steps follow those that are inserted at the present time.
   const resumesAt =
@@ -138,6 +148,7 @@ export function createActionRunner(world: World, { course, isHurried }: Plan, bl
     recordDisabledUnits(world, step, batch.hosts, id);
     const begun = handler.begin(world, asLasting(world, step), batch, { duration, id, once });
     if (typeof begun === 'object') ongoing.add(begun);
+    if (step.deadlines && !known) stops.afterBegin(steps[index]!, once);
     const proceed = () => blockers.afterStep(step, batch, id, 1, done);
     const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);
     if (isAsync) clock.schedule(from, EVENT_RANK.plan, proceed);
@@ -164,7 +175,6 @@ export function createActionRunner(world: World, { course, isHurried }: Plan, bl
 
   return {
     run,
-    steps,
     running: () => [...running].map((index) => steps[index]!),
     ongoing,
     failedCalls: failures.calls,

@@ -4,16 +4,23 @@ import { hasTrait } from '../../../model/actions.js';
 import type { Webhook } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
-import type { ActionStep } from '../../../model/plan.js';
+import { type ActionStep, OWN_API_SERVER } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
+import { isApiserverRestarting } from '../control-plane/background-restarts.js';
 import { hasReadyPod } from '../dependencies/dependency.js';
 import { webhookPods } from '../dependencies/webhooks.js';
+import { APISERVER_START_TIME } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import type { PodSet } from '../workload/pod-set.js';
+import { awaitedServerStart } from './awaited.js';
 import type { Batch } from './batches.js';
 
 /** The `gate` of a plan that is stuck at a call of the API. */
 export const API_CALL = 'api-call';
+
+/** The codes of the reasons for which the one API server that a step addresses refuses it. */
+export const SERVER_DOWN = 'step/addressed-server-down';
+export const SERVER_STARTING = 'step/addressed-server-starting';
 
 interface Request extends AdmissionRequest {
   readonly namespace?: string;
@@ -24,8 +31,8 @@ const EVICTION: Request = { ...POD_CREATION, subresource: 'eviction' };
 const POD_DELETION: Request = { ...POD_CREATION, operations: ['DELETE'] };
 
 /** A reader gives `onFailure` to the other commands that write to the API. */
-export const callsApi = ({ action, onFailure }: ActionStep): boolean =>
-  hasTrait(action, 'callsApi') || (onFailure !== undefined && (action === 'run' || action === 'configure'));
+export const callsApi = ({ action, onFailure, apiServer }: ActionStep): boolean =>
+  hasTrait(action, 'callsApi') || apiServer !== undefined || (onFailure !== undefined && (action === 'run' || action === 'configure'));
 
 const namespaceOf = ({ facts }: PodSet): string => facts.namespace ?? (facts.dns ? 'kube-system' : 'default');
 
@@ -75,9 +82,30 @@ function rejectsRequests(world: World, webhook: Webhook): boolean {
   return backends.length > 0 && !hasReadyPod(backends);
 }
 
+/** The nodes whose API servers a step addresses. Empty if any server may answer. */
+function addressedServers({ apiServer }: ActionStep, { hosts }: Batch): readonly string[] {
+  if (apiServer === undefined) return [];
+  return apiServer === OWN_API_SERVER ? hosts : [apiServer];
+}
+
+/** Whether a node has returned so recently that its API server may not listen yet, and no gate has seen it ready. */
+export const mayBeStarting = ({ readySince, clock }: World, host: string): boolean =>
+  clock.now < (readySince.get(host) ?? -Infinity) + APISERVER_START_TIME.most;
+
+/** Why a request that the simulated API accepts can be refused, as a clause. */
+export function possibleRefusal(world: World, step: ActionStep, batch: Batch): Worded | undefined {
+  const host = addressedServers(step, batch).find((one) => mayBeStarting(world, one));
+  if (host === undefined) return undefined;
+  return identified(`it is made once, and ${awaitedServerStart(host).clause}`, SERVER_STARTING, host);
+}
+
 /** Why the request fails, as a clause. Undefined if it succeeds. */
 export function callFailure(world: World, step: ActionStep, batch: Batch): Worded | undefined {
   if (!world.apiAnswers()) return identified('the API is unavailable', 'api-unavailable');
+  const down = addressedServers(step, batch).find(
+    (host) => world.machines.get(host)?.serving === false || isApiserverRestarting(world, host),
+  );
+  if (down !== undefined) return identified(`it is sent to kube-apiserver on ${down}, which is not serving`, SERVER_DOWN, down);
   const webhook = world.inventory().webhooks.find((one) => rejectsRequests(world, one) && isCalled(world, one, step, batch));
   return (
     webhook && identified(`the webhook ${webhook.name} has no Ready pod, and rejects the request`, 'step/webhook-rejects', webhook.name)

@@ -1,9 +1,11 @@
-import type { Plan, Step } from '../../../model/plan.js';
+import { type Deadline, deadlineOfGate } from '../../../model/deadline.js';
+import type { Gate, Plan, Step } from '../../../model/plan.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { Wording } from '../../../model/wording.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { unmetGateReason } from './gates.js';
 import type { Batch } from './batches.js';
+import type { Stops } from './stops.js';
 import type { World } from '../engine/world.js';
 
 /** What a plan is waiting for: a gate, or an action that has not finished. */
@@ -16,6 +18,8 @@ export interface PlanBlocker {
   readonly place: Place;
   /** The action failed, which stops the plan. */
   readonly failed?: true;
+  /** It rests on an estimate, whichever runs have it. */
+  readonly isPossible?: true;
 }
 
 interface Condition extends Pick<PlanBlocker, 'step' | 'gate' | 'place'> {
@@ -44,7 +48,7 @@ export const waitTime = ({ choices }: World, course: Plan['course'], step: Step,
   (course?.waits?.get(id) ?? 0);
 
 /** `stop` is called instead of continuing after the execution `course.until`. */
-export function createBlockers(world: World, course: Plan['course'], stop: () => void): Blockers {
+export function createBlockers(world: World, course: Plan['course'], stops: Stops, stop: () => void): Blockers {
   const { clock } = world;
   const waiting: { readonly condition: Condition; readonly since: number; why: Wording }[] = [];
   const add = (condition: Condition): void => void waiting.push({ condition, why: '', since: clock.now });
@@ -54,16 +58,30 @@ export function createBlockers(world: World, course: Plan['course'], stop: () =>
     afterStep(step, batch, id, rounds, done) {
       const isPast = course?.known?.get(id)?.over === true;
       const gates = isPast ? [] : [...step.gates];
-      const deadline = step.kind === 'action' && step.continueAfter !== undefined ? clock.now + step.continueAfter : Infinity;
-      if (deadline < Infinity) clock.schedule(deadline, EVENT_RANK.plan, () => {});
+      const givesUpAt = step.kind === 'action' && step.continueAfter !== undefined ? clock.now + step.continueAfter : Infinity;
+      if (givesUpAt < Infinity) clock.schedule(givesUpAt, EVENT_RANK.plan, () => {});
+      let running: { readonly deadline: Deadline; readonly since: number } | undefined;
+      /** What follows a gate. Consecutive gates with one deadline share its start. */
+      const afterGate = (gate: Gate): (() => void) => {
+        const deadline = step.kind === 'action' && deadlineOfGate(step, gate);
+        if (!deadline) return nextGate;
+        if (running?.deadline !== deadline) running = { deadline, since: clock.now };
+        const { since } = running;
+        stops.beforeGate({ step, gate, batch, deadline, since });
+        return () => {
+          const isUnmet = clock.now >= givesUpAt && unmetGateReason(world, gate, step, batch, givesUpAt) !== undefined;
+          stops.afterGate({ step, gate, batch, deadline, since, isUnmet });
+          nextGate();
+        };
+      };
       const nextGate = (): void => {
         const gate = gates.shift();
         if (gate === undefined) {
           const wait = isPast ? 0 : waitTime(world, course, step, id) * rounds;
           return clock.schedule(clock.now + wait, EVENT_RANK.plan, id === course?.until ? stop : done);
         }
-        const test = () => (clock.now >= deadline ? undefined : unmetGateReason(world, gate, step, batch, deadline));
-        add({ test, then: nextGate, step, gate: typeof gate === 'string' ? gate : gate.command, place: placeOf(step, 'gate') });
+        const test = () => (clock.now >= givesUpAt ? undefined : unmetGateReason(world, gate, step, batch, givesUpAt));
+        add({ test, then: afterGate(gate), step, gate: typeof gate === 'string' ? gate : gate.command, place: placeOf(step, 'gate') });
         // The gate is tested after the other events of this instant, so that it sees the effects of its own step.
         clock.schedule(clock.now, EVENT_RANK.plan, () => {});
       };

@@ -1,12 +1,16 @@
 import type { Plan, Step } from '../../../model/plan.js';
+import type { TimelineStep } from '../../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { type StepBatch, stepBatchesOf, hasNodes } from './executions.js';
 import { type Batch, EMPTY_BATCH } from './batches.js';
 import type { World } from '../engine/world.js';
 import { type ActionRunner, createActionRunner } from './action-runner.js';
 import { type PlanBlocker, createBlockers } from './blockers.js';
+import { createStops, type Stops } from './stops.js';
 
-export interface PlanExecution extends Pick<ActionRunner, 'steps' | 'running' | 'failedCalls'> {
+export interface PlanExecution extends Pick<ActionRunner, 'running' | 'failedCalls'> {
+  readonly steps: readonly TimelineStep[];
+  readonly stops: Stops;
   readonly blocker: () => PlanBlocker | undefined;
   /** Advances ongoing actions and tests gates. Called after each step of the clock. */
   readonly update: () => void;
@@ -53,8 +57,10 @@ export function executeSteps(world: World, plan: Plan): PlanExecution {
   const { clock, population } = world;
   let finished = false;
   const finish = (): void => void (finished = true);
-  const blockers = createBlockers(world, course, finish);
-  const actions = createActionRunner(world, plan, blockers);
+  const executions: TimelineStep[] = [];
+  const stops = createStops(world, executions);
+  const blockers = createBlockers(world, course, stops, finish);
+  const actions = createActionRunner(world, plan, { executions, blockers, stops });
   const background = createBackgroundSteps();
 
   const sequence = (list: readonly Step[], batch: Batch, suffix: string, done: () => void): void =>
@@ -92,7 +98,8 @@ export function executeSteps(world: World, plan: Plan): PlanExecution {
   if (now.length > 0) clock.schedule(present, EVENT_RANK.plan, () => sequence(now, EMPTY_BATCH, '', () => {}));
   sequence(steps, EMPTY_BATCH, '', () => actions.afterBatch(steps, finish));
   return {
-    steps: actions.steps,
+    steps: executions,
+    stops,
     running: actions.running,
     failedCalls: actions.failedCalls,
     blocker: blockers.first,

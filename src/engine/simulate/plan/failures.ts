@@ -1,13 +1,14 @@
 /** What a plan does when one of its steps fails. */
 import { namesOfPart } from '../../../model/node-set.js';
 import { placeOf } from '../../../model/place.js';
-import { type ActionStep, actionsOf, skipsFailedNodes, type Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, endsPlan, skipsFailedNodes, type Step } from '../../../model/plan.js';
 import { identified, type Wording, worded } from '../../../model/wording.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { World } from '../engine/world.js';
-import { callFailure, callsApi, API_CALL } from './api-calls.js';
+import { callFailure, callsApi, API_CALL, possibleRefusal } from './api-calls.js';
 import { type Batch, batchWithout } from './batches.js';
 import type { PlanBlocker, Blockers } from './blockers.js';
+import type { Stops } from './stops.js';
 
 export interface Failures {
   /** The calls of the API that have failed, and that no repetition has made up for. */
@@ -22,7 +23,7 @@ export interface Failures {
   readonly withoutSkipped: (batch: Batch) => Batch;
 }
 
-export function createFailures(world: World, blockers: Blockers): Failures {
+export function createFailures(world: World, blockers: Blockers, stops: Stops): Failures {
   const { clock, population } = world;
   const calls = new Set<PlanBlocker>();
   const skipped = new Set<string>();
@@ -49,13 +50,27 @@ export function createFailures(world: World, blockers: Blockers): Failures {
     else proceed();
   }
 
+  /** The call is simulated as succeeding, because the start of the server is only an estimate. */
+  function notePossibleRefusal(step: ActionStep, batch: Batch): void {
+    const why = possibleRefusal(world, step, batch);
+    if (!why || [...calls].some((call) => call.step === step)) return;
+    const place = placeOf(step, 'action');
+    calls.add({ step, gate: API_CALL, why, since: clock.now, place, isPossible: true });
+    if (endsPlan(step.onFailure)) stops.add({ cause: 'call', step, nodes: batch.names, place, at: clock.now, isPossible: true });
+  }
+
   function attempt(step: ActionStep, batch: Batch, begin: () => void, skip: () => void): void {
     const test = (): Wording | undefined => callFailure(world, step, batch);
-    if (!callsApi(step) || test() === undefined) return begin();
+    const succeed = (): void => {
+      if (step.onFailure !== undefined && !step.repeats) notePossibleRefusal(step, batch);
+      begin();
+    };
+    if (!callsApi(step)) return begin();
+    if (test() === undefined) return succeed();
     // A component that the previous step has restarted returns at the end of this instant.
     clock.schedule(clock.now, EVENT_RANK.late, () => {
       const why = test();
-      if (why === undefined) return begin();
+      if (why === undefined) return succeed();
       const failure = { step, gate: API_CALL, why, since: clock.now, place: placeOf(step, 'action') };
       calls.add(failure);
       if (step.onFailure === undefined || step.repeats || step.pool) return repeat(failure, test, begin);

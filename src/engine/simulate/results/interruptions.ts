@@ -10,7 +10,8 @@ import type { PlanBlocker } from '../plan/blockers.js';
 function collect({ likely, runs, exhaustive }: Exploration, blockersOf: (run: Run) => readonly PlanBlocker[]): Stuck[] {
   const all = uniqueBy([likely, ...runs].flatMap(blockersOf), ({ step, gate }) => `${step.id} ${gate}`);
   return all.map(({ step, gate, why, since, place, failed }): Stuck => {
-    const isIn = (run: Run): boolean => blockersOf(run).some((other) => other.step.id === step.id && other.gate === gate);
+    const isIn = (run: Run): boolean =>
+      blockersOf(run).some((other) => !other.isPossible && other.step.id === step.id && other.gate === gate);
     return {
       step: step.id,
       gate,

@@ -1,6 +1,7 @@
+import type { Range } from '../../../model/duration.js';
 import type { Finding, Severity } from '../../../model/finding.js';
 import { type Place, token } from '../../../model/place.js';
-import { worded, type Wording } from '../../../model/wording.js';
+import { identified, worded, type Wording } from '../../../model/wording.js';
 import type { Source, Span, SyntaxProblem } from '../../../source/source.js';
 import type { Unused } from '../../../model/doubt.js';
 
@@ -71,4 +72,11 @@ export function overlaps(a: Place, b: Place): boolean {
   const second = offsetsOf(b);
   if (first && second) return first.start < second.end && second.start < first.end;
   return `${a.pointer}/`.startsWith(`${b.pointer}/`) || b.pointer.startsWith(`${a.pointer}/`);
+}
+
+/** Reports a duration range whose values are out of order. `parent` is the place of the object that has the field. */
+export function unorderedRange(value: Range | undefined, field: string, parent: Place): Finding[] {
+  if (!value || (value.least <= value.likely && value.likely <= value.most)) return [];
+  const message = identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field);
+  return [problem('input/schema', { file: parent.file, pointer: below(parent.pointer, field) }, message, 'out of order')];
 }

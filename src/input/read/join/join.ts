@@ -114,6 +114,7 @@ function joinOne({ fragments: given, beliefs: decided }: Unit, observed: readonl
   const services = joinServices(cluster);
   const { clients, cni } = joinClients(cluster, workloads);
   const networking = joinNetworking(cluster, cni);
+  const rebootDuration = fragments.find((fragment) => fragment.rebootDuration)?.rebootDuration;
   const etcd = joinEtcd(cluster, nodes, controlPlane);
   const dns = joinDns(cluster, workloads, services);
   const version = joinVersion(cluster, controlPlane, nodes);
@@ -142,6 +143,7 @@ function joinOne({ fragments: given, beliefs: decided }: Unit, observed: readonl
     }),
     ...(controlPlane && { controlPlane: normalizeControlPlane(controlPlane) }),
     ...(networking && { networking }),
+    ...(rebootDuration && { rebootDuration }),
     clients,
     ...(uses.length > 0 && { apiUses: uses }),
     ...(fragments.some(({ helmReleases }) => helmReleases) && { helmReleases: fragments.flatMap(({ helmReleases = [] }) => helmReleases) }),

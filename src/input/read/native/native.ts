@@ -1,10 +1,11 @@
 import { located, SHAPES } from '../../../model/shapes.js';
 import type { ClusterInventorySpec } from '../../../generated/documents.js';
+import { range } from '../../../model/duration.js';
 import type { Finding } from '../../../model/finding.js';
 import type * as model from '../../../model/inventory.js';
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
-import { below, duplicateProblem, problem } from '../explain/problem.js';
+import { below, duplicateProblem, problem, unorderedRange } from '../explain/problem.js';
 import type { Adapter, Fragment, Reading } from '../fragment.js';
 import { isNative } from './kind.js';
 import { readDocument } from './normalize.js';
@@ -23,8 +24,10 @@ export const native: Adapter = {
       const shape = SHAPES[name];
       if (shape) parts[name] = located(shape, value, { file: parsed.file, pointer: `/${index}/spec/${name}` });
     }
+    const rebootDuration = range(spec.rebootDuration);
     const problems = [
       ...notes,
+      ...unorderedRange(rebootDuration, 'rebootDuration', { file: parsed.file, pointer: `/${index}/spec` }),
       ...duplicateNodes((parts['nodes'] ?? []) as model.Node[]),
       ...duplicateMembers(parts['etcd'] as model.Etcd | undefined),
     ];
@@ -37,6 +40,7 @@ export const native: Adapter = {
         kubernetesVersion: { value: spec.kubernetesVersion, place: { file: parsed.file, pointer: `/${index}/spec/kubernetesVersion` } },
       }),
       ...(spec.provenance !== undefined && { provenance: spec.provenance as NonNullable<Fragment['provenance']> }),
+      ...(rebootDuration && { rebootDuration }),
       ...parts,
       problems,
     };

@@ -96,7 +96,7 @@ function perform(call: Call, failures: Failure[]): Outcome {
   noteTaskRun(run, task);
   noteRepository(call);
   const directive = expandDirective(call);
-  const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node]);
+  const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node], run.context.inventory);
   const expectsFailure = 'ignore_errors' in call.scope.keywords || 'failed_when' in task.fields;
   const outcome = declared ? { steps: expectsFailure ? withUnknownTimeouts(declared) : declared } : runModule(call);
   markCredentials(call, outcome);

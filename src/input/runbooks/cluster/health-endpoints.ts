@@ -1,13 +1,14 @@
 /** Requests for the health endpoint of one API server or etcd member, and what they print. */
+import { isBalancerMachine } from '../../../model/machines.js';
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import { parseArguments } from '../commands/flags.js';
-import { resolveHost } from '../hosts.js';
+import { resolveHost, resolveKnownHost } from '../hosts.js';
 import type { Output } from '../text/evaluation.js';
 import { memberHealth } from './etcd-member.js';
 import { type ClusterView, type Health, healthOf, outcome, type ProbeOutput } from './view.js';
 
 /** https://kubernetes.io/docs/reference/using-api/health-checks/ */
-const API_SERVER = /^https:\/\/([^/]+):6443\/(readyz|healthz|livez)\/?(\?verbose(?:=\w*)?)?$/;
+const API_SERVER = /^https:\/\/([^/]+):(\d+)\/(readyz|healthz|livez)\/?(\?verbose(?:=\w*)?)?$/;
 /** The client port and kubeadm's metrics port. */
 const ETCD_MEMBER = /^https?:\/\/([^/]+):23(?:79|81)\/health$/;
 
@@ -21,6 +22,13 @@ const nodeAt = (address: string, { inventory }: ClusterView, host: string | unde
 function memberAt(address: string, view: ClusterView, host: string | undefined): string {
   const member = view.inventory?.etcd?.members?.find((one) => one.address === address);
   return nodeAt(address, view, host) ?? member?.host ?? member?.name ?? address;
+}
+
+/** Whether a load balancer accepts a connection on a port of its own machine. Undefined if none listens there. */
+export function balancerAnswers({ inventory, changes, observe }: ClusterView, host: string, port: number): boolean | undefined {
+  const balancer = inventory?.loadBalancers.find((one) => one.port === port && one.hosts?.includes(host));
+  if (!inventory || !balancer || !isBalancerMachine(inventory, host)) return undefined;
+  return !changes.get(host)?.stoppedUnits?.includes(balancer.vendor) && observe('lb-ready', host);
 }
 
 interface Answer {
@@ -46,11 +54,15 @@ function answerOf(url: string, view: ClusterView, host: string | undefined): Ans
     const health = memberHealth(memberAt(member, view, host), view);
     return health && answerFor(health, url, '{"health":"true","reason":""}', '{"health":"false"}');
   }
-  const [, address, check, isVerbose] = API_SERVER.exec(url) ?? [];
+  const [, address, port, check, isVerbose] = API_SERVER.exec(url) ?? [];
   if (!view.reachesApi()) return NO_ANSWER;
-  const node = address && nodeAt(address, view, host);
-  if (!node) return undefined;
+  if (!address) return undefined;
+  const node = nodeAt(address, view, host);
   const passed = isVerbose ? `[+]ping ok\n${check} check passed\n` : 'ok';
+  // A request through an instance of a load balancer shows only that this instance runs.
+  const throughBalancer = balancerAnswers(view, node ?? resolveKnownHost(view.inventory, address) ?? '', Number(port));
+  if (throughBalancer !== undefined) return answerFor(throughBalancer ? 'healthy' : 'silent', url, passed, '');
+  if (!node || port !== '6443') return undefined;
   // A server is live before it is ready, so that answer shows only that its host is up.
   if (check === 'livez') return answerFor(view.observe('host-up', node) ? 'healthy' : 'silent', url, passed, '');
   // A failure lists every check, also without `verbose`.

@@ -9,25 +9,47 @@ import { kubectlSubcommandsOf } from '../../../kubernetes/platforms/names.js';
 import { traitsOf } from '../commands/programs.js';
 import { nodesOf, resolveKnownHost } from '../hosts.js';
 import { attempt, giveUp, joinLines, type Output } from '../text/evaluation.js';
-import { parseArguments } from '../commands/flags.js';
+import { type Arguments, parseArguments } from '../commands/flags.js';
 import { OMITTED_LINES } from '../text/fields.js';
 import { probeHost } from './host.js';
 import { kubectlGet, kubectlOptions } from './kubectl-get.js';
 import { type Listed, listNodes } from './objects.js';
 import { type ClusterView, outcome, type ProbeOutput } from './view.js';
-import { curl, KUBECTL_REFUSED, kubectlRaw, nodeOfServer, wget } from './health-endpoints.js';
+import { balancerAnswers, curl, KUBECTL_REFUSED, kubectlRaw, nodeOfServer, wget } from './health-endpoints.js';
 
 const controlPlaneOf = memoize((inventory: Inventory) =>
   nodesOf(inventory).flatMap(({ name, node }) => (isControlPlane(node) ? name : [])),
 );
 
-/** The API server that answers kubectl, if there is no choice and a step has touched it. */
-function soleApiServer({ inventory, changes }: ClusterView, host: string | undefined): string | undefined {
-  if (!inventory || ![...changes.values()].some(({ upgrades }) => upgrades)) return undefined;
+/** The API server that answers kubectl without `--server`, if there is no choice. */
+function defaultServer(inventory: Inventory, host: string | undefined): string | undefined {
   const servers = controlPlaneOf(inventory);
   const isLocal = host !== undefined && servers.includes(host) && distributionOf(inventory)?.localKubeconfigFolder !== undefined;
-  const server = isLocal ? host : servers.length === 1 ? servers[0]! : '';
-  return changes.get(server)?.upgrades ? server : undefined;
+  if (isLocal) return host;
+  return servers.length === 1 ? servers[0] : undefined;
+}
+
+/** That server, if a step has touched it. */
+function soleApiServer({ inventory, changes }: ClusterView, host: string | undefined): string | undefined {
+  if (!inventory || ![...changes.values()].some(({ upgrades }) => upgrades)) return undefined;
+  const server = defaultServer(inventory, host);
+  return changes.get(server ?? '')?.upgrades ? server : undefined;
+}
+
+/** The control-plane node to which kubectl sends its requests. Undefined if any API server may answer. */
+export function addressedServer({ value }: Arguments, view: ClusterView, host: string | undefined): string | undefined {
+  const { inventory } = view;
+  if (!inventory) return undefined;
+  const server = value('s', 'server');
+  const implied = server === undefined ? defaultServer(inventory, host) : undefined;
+  const node = implied ?? nodeOfServer(server ?? inventory.controlPlane?.endpoint ?? '', view, host);
+  return node !== undefined && controlPlaneOf(inventory).includes(node) ? node : undefined;
+}
+
+/** The arguments of kubectl, also where it is the subcommand of a distribution. Undefined for any other program. */
+export function kubectlArguments(program: string, args: readonly string[]): readonly string[] | undefined {
+  if (traitsOf(program).isKubectl) return args;
+  return kubectlSubcommandsOf(program)?.includes(args[0]!) ? args.slice(1) : undefined;
 }
 
 function describe({ name, labels = giveUp(), details }: Listed): string {
@@ -77,7 +99,8 @@ function kubectl(args: readonly string[], view: ClusterView, host: string | unde
 
 function reachability(args: readonly string[], view: ClusterView): Output | undefined {
   const [node] = args.flatMap((arg) => resolveKnownHost(view.inventory, arg) ?? []);
-  return node === undefined ? undefined : outcome(view.observe('host-up', node));
+  if (node === undefined) return undefined;
+  return outcome(balancerAnswers(view, node, Number(args.at(-1))) ?? view.observe('host-up', node));
 }
 
 /** Undefined if the command is no probe, or if its result cannot be computed. `host` is where it runs. */

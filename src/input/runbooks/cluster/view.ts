@@ -30,6 +30,8 @@ export interface NodeChange {
   readonly wasShutDown?: boolean;
   /** A reboot has started, and nothing has waited for the API to show it. */
   readonly isStale?: boolean;
+  /** Its API server has been stopped or restarted, and has not answered the script since. */
+  readonly mayRefuse?: boolean;
   /** As given to `kubectl label`, in order. */
   readonly labels?: readonly string[];
   /** Its host has been shut down, and not started again. */
@@ -80,6 +82,18 @@ function changeOf({ action, label, gate, async, operation, component }: StepDocu
   return action === 'label' ? { ...before, labels: [...(before.labels ?? []), ...[label].flat().map(String)] } : undefined;
 }
 
+/** Whether the plan goes on while the API server on the step's nodes may be down. A restart that blocks ends when its service runs. */
+const interruptsServer = ({ action, async, operation }: StepDocument): boolean =>
+  action === 'reboot' || action === 'shutdown' || action === 'start' || (action === 'restart' && (async === true || operation === 'stop'));
+
+export function withInterruptedServers(changes: ClusterView['changes'], nodes: readonly string[]): ClusterView['changes'] {
+  if (nodes.length === 0) return changes;
+  return new Map([...changes, ...nodes.map((node) => [node, { ...changes.get(node), mayRefuse: true }] as const)]);
+}
+
+export const withAnswerFrom = (changes: ClusterView['changes'], node: string): ClusterView['changes'] =>
+  new Map(changes).set(node, { ...changes.get(node), mayRefuse: false });
+
 /** Stands for all nodes in the changes. */
 const ALL_NODES = '*';
 
@@ -127,7 +141,7 @@ function withNodeChanges({ changes, inventory }: Store, step: StepDocument): Clu
 
 /** What a query sees after a step that is no group. */
 export function afterStep(store: Store, step: StepDocument): ClusterView['changes'] {
-  const changes = withNodeChanges(store, step);
+  const changes = withInterruptedServers(withNodeChanges(store, step), interruptsServer(step) ? namedNodes(step) : []);
   return store.inventory ? withUpdates(changes, updatesOf(step, store.inventory, true)) : changes;
 }
 

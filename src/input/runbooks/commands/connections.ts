@@ -33,6 +33,8 @@ export interface Surroundings {
   readonly cluster: string | undefined;
   /** The command runs on a node, whose own kubeconfig reaches its cluster. */
   readonly isOnNode: boolean;
+  /** Whether the value of `--server` is an address of the simulated cluster. */
+  readonly isOwnServer?: (server: string) => boolean;
   /** A later step waits for the result of the command. */
   readonly isAwaited: boolean;
 }
@@ -118,7 +120,8 @@ export function afterCommand(history: ConnectionHistory, command: SimpleCommand,
   if (selectsAccount(command)) return { history: afterSelectingAccount(history, command) };
   // argocd has a server of its own.
   if (!traitsOf(program).callsApi || program === 'argocd' || words.includes('config')) return { history };
-  const server = traitsOf(program).isKubectl ? valueOfFlag(words, /^(?:--server|-s|--cluster)$/) : undefined;
+  const named = traitsOf(program).isKubectl ? valueOfFlag(words, /^(?:--server|-s|--cluster)$/) : undefined;
+  const server = named !== undefined && around.isOwnServer?.(named) ? undefined : named;
   const context = valueOfFlag(words, /^--(?:kube-)?context$/) ?? around.defaults.context;
   const kubeconfig = valueOfFlag(words, /^--kubeconfig$/) ?? environment['KUBECONFIG'] ?? around.defaults.kubeconfig;
   const usesNodeFile = around.isOnNode || nodeFilePattern().test(kubeconfig ?? '');

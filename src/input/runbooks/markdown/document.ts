@@ -24,7 +24,8 @@ const BROKEN_TABLE = { severity: 'error', message: 'these rows lack a valid row 
 const REPLACED = 'replaced by a premortem: comment';
 
 function readDirective(outline: Outline, { text, at }: Excerpt): void {
-  const run: Instruction['run'] = ({ host, rename }) => directiveSteps(rename?.(text) ?? text, at, host ? [host] : outline.session.latest)!;
+  const run: Instruction['run'] = ({ host, rename }) =>
+    directiveSteps(rename?.(text) ?? text, at, host ? [host] : outline.session.latest, outline.session.inventory)!;
   addInstruction(outline, { text, at }, run);
 }
 

@@ -1,12 +1,13 @@
 import { platformNamed } from '../../../kubernetes/platforms/detect.js';
 import { actionsWith, hasTrait } from '../../../model/actions.js';
+import type { Deadline } from '../../../model/deadline.js';
 import { type Range, range } from '../../../model/duration.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Origin, Place } from '../../../model/place.js';
 import type { Action, ActionStep, NodeTarget, Step, TypedCommand, WrittenCommand } from '../../../model/plan.js';
 import { definedFields, fieldOf, isList, omit, pick } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
-import { below, problem, unusedInput } from '../../read/explain/problem.js';
+import { below, problem, unorderedRange, unusedInput } from '../../read/explain/problem.js';
 import { canonicalComponent, canonicalRole } from '../../read/native/spellings.js';
 import { soleBalancerCommand } from '../commands/balancers/reading.js';
 import { commandCaveats } from '../commands/caveats.js';
@@ -181,6 +182,9 @@ export function stepsOf(
         caveats: caveats.length > 0 ? caveats : undefined,
         affects: filled.affects,
         continueAfter: readRange(filled, 'continueAfter', origin)?.likely,
+        deadlines: filled.deadlines?.map(deadlineOf),
+        cleansUp: filled.cleansUp,
+        apiServer: filled.apiServer,
         until: filled.until,
         onFailure: filled.onFailure,
         async: filled.async,
@@ -202,13 +206,17 @@ export function stepsOf(
   /** Reads a duration range, and reports one whose values are out of order. */
   function readRange(document: StepDraft, field: 'duration' | 'downtime' | 'wait' | 'continueAfter', origin: Origin): Range | undefined {
     const value = range(document[field]);
-    if (!value || (value.least <= value.likely && value.likely <= value.most)) return value;
-    const message = identified(`${field} must satisfy least <= likely <= most`, 'unordered-range', field);
-    problems.push(problem('input/schema', { file: origin.file, pointer: below(origin.pointer, field) }, message, 'out of order'));
-    return undefined;
+    const unordered = unorderedRange(value, field, origin);
+    problems.push(...unordered);
+    return unordered.length === 0 ? value : undefined;
   }
 
   return { steps: readSteps(documents, at, 'step-', false), problems, commands, typed };
+}
+
+function deadlineOf(document: NonNullable<StepDraft['deadlines']>[number], index: number): Deadline {
+  const { after, skipsNode } = document;
+  return { after: range(after)!.likely, gates: gatesOf(document).map(plainGate), index, ...definedFields({ skipsNode }) };
 }
 
 /** Whether a `run` step has no field that tells when its host is back. */

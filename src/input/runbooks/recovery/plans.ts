@@ -44,7 +44,7 @@ const isWorker = (node: ReturnType<typeof findNode>): boolean => node !== undefi
 
 export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, inventory: Inventory): WrittenRecovery[] {
   const about = { plan: planName(parsed.file), cluster: inventory.name };
-  const prepared = (steps: readonly RunbookStep[]): RunbookStep[] => simplify(withBalancerSteps(steps, inventory));
+  const prepared = (steps: readonly RunbookStep[]): RunbookStep[] => simplify(withBalancerSteps(steps, inventory), inventory);
   const distinct = uniqueBy(notes, ({ recovery }) => recovery && shapeOf(recovery, inventory));
   return distinct.flatMap(({ at, recovery }): WrittenRecovery | [] => {
     if (!recovery) return [];

@@ -39,6 +39,7 @@ import { inputOf, leaveInput } from './streams.js';
 import { changedPaths, onlyReads } from '../../../model/footprint.js';
 import { dependsOnDirectory, isRisky, workingDirectory } from './footprints.js';
 import { isSystemPath } from '../footprints/node-paths.js';
+import { attemptRead } from './addressed-servers.js';
 import { attemptCheck } from './health-checks.js';
 
 /** Whether the status of a filter depends on its input. */
@@ -84,6 +85,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   const directory = playbook === undefined ? state.directory : folderInRepository(state, playbook);
   const located = withFullPaths(state, command);
   if (lookUp(FILTERS, program) && hasSideEffect(state, located)) return runProgram(state, located);
+  if (!attemptRead(state, program, args)) return 1;
   const awaited = awaitStaticPods(state, program, args) ?? answerNextWave(state, program, command);
   if (awaited !== undefined) return awaited;
   if (applyUpgradePlans(state, program, args)) return 0;

@@ -26,9 +26,9 @@ import { addSteps, forgetFactsOf, isDisruptive, isUnrecognized } from './steps.j
 import { scalarOf } from './variables.js';
 import { attemptSteps } from './failures/attempts.js';
 import { evidentConsequence } from './failures/evident.js';
-import { withTimeout } from '../failures.js';
+import { withAddressedServer } from './addressed-servers.js';
 import { isRisky } from './footprints.js';
-import { timeoutOf } from './time-limits.js';
+import { withOwnLimit } from './time-limits.js';
 import { variableAdvice } from './unknowns.js';
 
 /** Programs that are run for their effect and not as a test, and so are assumed to succeed. */
@@ -184,9 +184,9 @@ export function runProgram(state: State, called: SimpleCommand): Status {
     if (consequence?.kind === 'continue' && !consequence.fails) return 0;
   }
   const text = state.producer;
-  const steps = documents
+  const steps = withAddressedServer(state, command.words, documents)
     .flatMap((document) => scripted(state, document, command.words))
-    .map((document) => withTimeout({ at, document }, timeoutOf(state, text, document)));
+    .map((document) => withOwnLimit(state, text, document));
   if (!attemptSteps(state, steps)) return 1;
   const isKnown =
     documents.some((document) => !isUnrecognized(document) || isDisruptive({ document })) ||

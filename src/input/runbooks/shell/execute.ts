@@ -183,7 +183,7 @@ function runDirective(state: State, comment: Comment, replaced: Syntax.Statement
   if (/^\s*premortem:\s*skip/.test(text)) state.session.context.skip(spanOf(state, replaced), 'premortem: skip');
   if (hasUnknown(text) && !/^\s*premortem:\s*skip/.test(text))
     report(state, 'error', 'this comment depends on an unknown value and is not simulated', variableAdvice(state, text), at);
-  else return runDeclared(state, directiveSteps(text, at, state.hosts) ?? [], replaced);
+  else return runDeclared(state, directiveSteps(text, at, state.hosts, state.session.context.inventory) ?? [], replaced);
   return 0;
 }
 

@@ -1,5 +1,5 @@
 /** A check of one API server or etcd member that is not part of a polling loop. */
-import { withTimeout } from '../failures.js';
+import { asSingleCheck, withTimeout } from '../failures.js';
 import { retriedSeconds } from '../cluster/health-endpoints.js';
 import type { StepDocument } from '../runbook.js';
 import { attemptSteps } from './failures/attempts.js';
@@ -20,5 +20,7 @@ export function attemptCheck(state: State, program: string, args: readonly strin
   const consequence = evidentConsequence(state);
   if (seconds === 0 && consequence?.kind === 'continue' && !consequence.fails) return true;
   const document: StepDocument = { action: 'gate', gate: condition, ...(node !== undefined && { nodes: [node] }) };
-  return attemptSteps(state, [withTimeout({ at: state.at, document }, `${seconds}s`)]);
+  const step = { at: state.at, document };
+  const isOnce = !args.some((arg) => arg.startsWith('--retry'));
+  return attemptSteps(state, [isOnce ? asSingleCheck(step) : withTimeout(step, `${seconds}s`)]);
 }

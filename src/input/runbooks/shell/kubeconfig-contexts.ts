@@ -5,6 +5,9 @@ import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { afterCommand, describeOtherCluster } from '../commands/connections.js';
 import { isAccountVariable } from '../commands/logins.js';
 import { traitsOf } from '../commands/programs.js';
+import { nodeOfServer } from '../cluster/health-endpoints.js';
+import { resolveKnownHost } from '../hosts.js';
+import { viewOf } from './observations.js';
 import { displayPath } from './script.js';
 import { report, type State } from './state.js';
 import { scalarOf } from './variables.js';
@@ -31,6 +34,8 @@ export function noteConnection(state: State, command: SimpleCommand): void {
     },
     accountSettings: traitsOf(command.words[0]!).actsRemotely ? accountSettingsOf(state) : [],
     cluster: session.context.inventory?.name,
+    isOwnServer: (server) =>
+      resolveKnownHost(session.context.inventory, nodeOfServer(server, viewOf(state), undefined) ?? '') !== undefined,
     isOnNode: hosts !== undefined,
     isAwaited: fails !== undefined,
   });

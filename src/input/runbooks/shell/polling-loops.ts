@@ -4,9 +4,10 @@ import { isClusterGate, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { negate } from '../text/evaluation.js';
 import { withSite, withTimeout } from '../failures.js';
+import { keepAnswers } from './addressed-servers.js';
 import { isFaulty, siteOf } from './failures/attempts.js';
 import { eventsFrom, nextPosition, record } from './failures/history.js';
-import { givesUpByFailing, mayGiveUp, pollInVain, unknownLimits } from './failures/retries.js';
+import { mayGiveUp, pollInVain, unknownLimits } from './failures/retries.js';
 import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, hasFailedSince, report, type State, textOf } from './state.js';
@@ -52,7 +53,7 @@ function attemptPoll(state: State, loop: Loop, { steps, waitsWhile }: Poll): rea
     record(state, gates);
     return steps;
   }
-  const site = siteOf(state, 'loop', () => (givesUpByFailing(state, loop) ? { kind: 'stop', fails: true } : undefined));
+  const site = siteOf(state, 'loop', () => undefined);
   const link = (step: RunbookStep): RunbookStep => withSite(withTimeout(step, '0s'), site);
   record(state, gates.map(link), site);
   if (!isFaulty(state)) return steps.map((step) => (gates.includes(step) ? link(step) : step));
@@ -98,6 +99,7 @@ export function runAsGate(state: State, loop: Loop): boolean {
   state.changes = poll.steps
     .filter(onlyWaits)
     .reduce((all, { document }) => afterStep({ changes: all, inventory: undefined }, document), changes);
+  keepAnswers(state, poll.final, poll.steps);
   state.problems.push(...problems.filter(({ severity }) => severity !== 'info'));
   return true;
 }

@@ -13,7 +13,9 @@ import { folderOf } from '../../../source/paths.js';
 import { fork, type Script, type Session, type State, type Status, succeeded } from './state.js';
 import { withPipe } from './streams.js';
 import { memoize } from '../../../model/memoize.js';
+import { withInterruptedServers } from '../cluster/view.js';
 import { withFailureFields } from '../failures.js';
+import { keepAnswers } from './addressed-servers.js';
 import { resolveFailures } from './failures/replay.js';
 import { scratchContext } from './failures/scratch.js';
 
@@ -59,6 +61,8 @@ export interface ShellResult {
 /** Variables and functions persist from one fragment to the next. */
 export interface Shell {
   readonly run: (fragment: ShellFragment) => ShellResult;
+  /** Tells later fragments that the API server of a node has gone down by other means, and may not be up yet. */
+  readonly interruptServer: (node: string) => void;
 }
 
 const scratchContextOf = memoize(scratchContext);
@@ -189,7 +193,13 @@ function scriptOf({ text, at, locate }: ShellFragment): Script {
 
 function runPolled(state: State, until: ShellFragment['until'] = ({ status }) => succeeded(status)): ShellResult {
   const { script, at } = state;
-  const poll = analyzePoll(state, (trial) => until({ status: runScript(trial, script), stdout: trial.stdout }), script.text, at);
+  let attempted = state;
+  const attempt = (trial: State): boolean | undefined => {
+    attempted = trial;
+    return until({ status: runScript(trial, script), stdout: trial.stdout });
+  };
+  const poll = analyzePoll(state, attempt, script.text, at);
+  keepAnswers(state, poll?.final ?? attempted, poll?.steps ?? []);
   for (const problem of state.problems) state.session.context.report(problem);
   if (!poll) return runWithFailures(state);
   resolveFailures(state, poll.final);
@@ -199,14 +209,16 @@ function runPolled(state: State, until: ShellFragment['until'] = ({ status }) =>
 export function openShell(context: RunbookContext, options: ShellOptions = {}): Shell {
   let previous: State | undefined;
   const consequences = new Map<string, Consequence>();
+  const interrupted: string[] = [];
   return {
+    interruptServer: (node) => void interrupted.push(node),
     run(fragment) {
       const { at, hosts, variables = [], polled, isolated, text } = fragment;
       context.spend(at, text.length / 20);
       const script = scriptOf(fragment);
       const runOn = (targets: State['hosts']): ShellResult => {
         const state = fork(previous && !isolated ? previous : initialState(context, script, options), {
-          changes: previous?.changes ?? new Map(),
+          changes: withInterruptedServers(previous?.changes ?? new Map(), interrupted.splice(0)),
           connections: previous?.connections ?? {},
           taskConnection: fragment.connection,
           script,

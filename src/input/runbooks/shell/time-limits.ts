@@ -4,6 +4,7 @@ import { hasUnknown, type Syntax } from '../../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { gateTimeout } from '../commands/steps.js';
 import { secondsOf as lengthOf } from '../delays.js';
+import { asSingleCheck, withTimeout } from '../failures.js';
 import { onlyWaits } from '../groups.js';
 import type { RunbookStep, StepDocument } from '../runbook.js';
 import { report, scoped, type State, type Status, textOf } from './state.js';
@@ -44,10 +45,18 @@ export function withTimeLimit(state: State, limit: string, run: () => Status): S
 }
 
 /** The duration after which a command that stands for a gate gives up. */
-export function timeoutOf(state: State, text: string, document: StepDocument): string | undefined {
+function timeoutOf(state: State, text: string, document: StepDocument): string | undefined {
   const { timeout, effect } = parseCommand(text).calls[0] ?? {};
   const waits = document.action === 'gate' || (effect?.kind === 'workloads' && effect.action === 'gate');
   return waits && timeout !== undefined ? asLimit(state, timeout) : gateTimeout(text, document);
+}
+
+/** The step of the current command, with the limit of its wait. etcdctl asks only once. */
+export function withOwnLimit(state: State, text: string, document: StepDocument): RunbookStep {
+  const step = { at: state.at, document };
+  const timeout = timeoutOf(state, text, document);
+  const isOnce = timeout === '0s' && document.gate === 'etcd-healthy' && !hasUnknown(text);
+  return isOnce ? asSingleCheck(step) : withTimeout(step, timeout);
 }
 
 /** The value of `--timeout` as a duration. Undefined if it is negative, which `kubectl wait --help` gives as a week. */

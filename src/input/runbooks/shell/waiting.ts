@@ -23,6 +23,7 @@ export const sleep: Builtin = (state, args) => {
   if (Number.isNaN(seconds))
     report(state, 'info', 'the length of this sleep is unknown: it is simulated as no wait', variableAdvice(state, args.join(' ')));
   else state.seconds += seconds;
+  if (Number.isNaN(seconds) && state.failure && !state.failure.isOver) state.failure = { ...state.failure, hasUnknownLength: true };
   if (!(seconds >= 1)) return 0;
   // A countdown is one wait.
   const last = state.steps.at(-1);

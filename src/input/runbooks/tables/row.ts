@@ -103,7 +103,7 @@ export function rowSteps(row: StepRow, current: string | undefined): readonly Ru
   const { session, fields, at, visited } = row;
   const listed = targetOf(withoutPace(fields.target.normalize('NFKC')), session.inventory, visited);
   if (fields.directive) {
-    const steps = directiveSteps(fields.directive, at, listed?.nodes ?? (current ? [current] : undefined))!;
+    const steps = directiveSteps(fields.directive, at, listed?.nodes ?? (current ? [current] : undefined), session.inventory)!;
     if (steps.length === 0) session.context.skip(at, 'premortem: skip');
     return steps;
   }

@@ -1,16 +1,17 @@
 /** The nodes that a plan leaves cordoned, tainted or down. */
 import { actionsWith, hasTrait } from '../../../../model/actions.js';
-import { countOf, type Inventory } from '../../../../model/inventory.js';
-import { NodeSet, partNamed } from '../../../../model/node-set.js';
+import { namesOfPart, type NodePart, NodeSet } from '../../../../model/node-set.js';
 import { type Action, actionsOf } from '../../../../model/plan.js';
 import type { TimelineStep } from '../../../../model/timeline.js';
 import type { World } from '../../relation.js';
 import { isFollowedBy, nodesOf, partsOf, stepsOnSameNodes } from '../targets.js';
+import { lossOfClosedNodes } from './closed-nodes.js';
 import type { Leftover } from './leftover.js';
 
 const ENDS_CORDON = new Set<Action>([...actionsWith('clearsCordon'), 'shutdown']);
 const STARTS = actionsWith('bootsHost', 'discardsHost');
 const BOOTS = actionsWith('bootsHost');
+const MAINTAINS = new Set<Action>(['reboot', 'upgrade']);
 const UNCORDONS = new Set<Action>(['uncordon']);
 export const RETIRES = new Set<Action>([...actionsWith('discardsHost'), 'shutdown']);
 
@@ -38,18 +39,6 @@ function stillTainted(world: World, execution: TimelineStep): NodeSet[] {
     .filter((nodes) => !nodes.isEmpty());
 }
 
-/** Whether some nodes accepted any pod at the start, and all of them are among `closed`. */
-function closesAllNodes(inventory: Inventory, closed: readonly NodeSet[]): boolean {
-  const open = inventory.nodes.filter(
-    ({ unschedulable, taints = [] }) => !unschedulable && taints.every(({ effect }) => effect === 'PreferNoSchedule'),
-  );
-  const parts = open.map(({ name }) => partNamed(inventory, name));
-  const left = new NodeSet(parts);
-  for (const nodes of closed) left.remove(parts.filter((part) => nodes.hasSome(part)).flatMap((part) => nodes.partsIn(part)));
-  // A single node may be left for repair.
-  return left.isEmpty() && (open.length > 1 || open.some((node) => countOf(node) > 1));
-}
-
 export function leftoverNodes(world: World): Leftover[] {
   const { inventory, plan, timeline } = world;
   const { steps, stuck } = timeline;
@@ -65,21 +54,29 @@ export function leftoverNodes(world: World): Leftover[] {
   const tainted = stuck ? [] : steps.filter((one) => stillTainted(world, one).length > 0);
   const down = steps.filter((one) => one.action === 'shutdown' && !one.step.retires && lasts(one, STARTS));
 
+  const partsIn = (nodes: NodeSet, execution: TimelineStep): NodePart[] =>
+    partsOf(execution, inventory).flatMap((part) => nodes.partsIn(part));
+  const stillCordoned = (one: TimelineStep): NodePart[] =>
+    partsIn(
+      nodesWithout(world, one, (later) => later.from >= one.from && ENDS_CORDON.has(later.action)),
+      one,
+    );
   const closed = [
-    ...cordoned.map((one) => nodesWithout(world, one, (later) => later.from >= one.from && ENDS_CORDON.has(later.action))),
-    ...tainted.flatMap((one) => stillTainted(world, one)),
+    ...cordoned.flatMap(stillCordoned),
+    ...tainted.flatMap((one) => stillTainted(world, one).flatMap((nodes) => partsIn(nodes, one))),
   ];
   const mayOpenOthers = stuck !== undefined || steps.some(({ action }) => action === 'add');
-  const loss = closed.length > 0 && !mayOpenOthers && closesAllNodes(inventory, closed) ? 'function' : undefined;
-  const leftover = (kind: Leftover['kind'], execution: TimelineStep): Leftover => ({
+  const maintained = (): NodeSet => new NodeSet(steps.flatMap((one) => (MAINTAINS.has(one.action) ? partsOf(one, inventory) : [])));
+  const lost = closed.length > 0 && !mayOpenOthers ? lossOfClosedNodes(inventory, new NodeSet(closed), maintained()) : { loss: undefined };
+  const leftover = (kind: Leftover['kind'], execution: TimelineStep, places = nodesOf(execution, inventory)): Leftover => ({
     kind,
     execution,
     subject: 'nodes',
-    places: nodesOf(execution, inventory),
-    loss: kind === 'down' ? undefined : loss,
+    places,
+    ...(kind === 'down' ? { loss: undefined } : lost),
   });
   return [
-    ...cordoned.map((one) => leftover('cordoned', one)),
+    ...cordoned.map((one) => leftover('cordoned', one, stillCordoned(one).flatMap(namesOfPart))),
     ...tainted.map((one) => leftover('tainted', one)),
     ...down.map((one) => leftover('down', one)),
   ];

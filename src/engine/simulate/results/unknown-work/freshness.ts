@@ -1,10 +1,11 @@
 /** Whether a wait would notice that a host has broken. */
 import { clusterGateSettleTime } from '../../../../kubernetes/addons/recovery.js';
 import { hasTrait } from '../../../../model/actions.js';
-import { type Inventory, findNode, isEtcdMachine } from '../../../../model/inventory.js';
+import { type Inventory, findNode, isControlPlane, isEtcdMachine } from '../../../../model/inventory.js';
 import { isBalancerMachine } from '../../../../model/machines.js';
 import { NodeSet, type NodePart } from '../../../../model/node-set.js';
 import type { ActionStep, Gate } from '../../../../model/plan.js';
+import { REBOOT_NOTICE_TIME } from '../../engine/timing.js';
 import { notReadyDelay } from '../../nodes/eviction-policy.js';
 import type { Batch } from '../../plan/batches.js';
 import type { StepExecution } from '../../plan/executions.js';
@@ -17,6 +18,7 @@ export class Suspect {
   /** The nodes whose Ready condition cannot date from before the step. */
   readonly #fresh = new NodeSet();
   readonly #seenDown = new NodeSet();
+  readonly #rebooted = new NodeSet();
   /** Only the waits of the plan count, and not the estimated durations of its commands. */
   #waited = 0;
 
@@ -36,6 +38,7 @@ export class Suspect {
 
   act({ action, async, unawaited }: ActionStep, parts: readonly NodePart[]): void {
     if (hasTrait(action, 'discardsHost')) this.#unchecked.remove(parts);
+    if (hasTrait(action, 'bootsHost')) this.#rebooted.add(parts);
     if (hasTrait(action, 'bootsHost') && !async && !unawaited) this.#fresh.add(parts);
   }
 
@@ -44,6 +47,17 @@ export class Suspect {
     const { step } = this.execution;
     const mayBeStale = step.kind === 'action' && (step.async || step.unawaited) && this.#waited < delay && !this.#seenDown.hasAll(parts);
     if (!mayBeStale) this.#unchecked.remove(parts);
+  }
+
+  /** A static Pod that answers after a reboot shows that the kubelet and its runtime work. */
+  #checkStaticPods(parts: readonly NodePart[]): void {
+    const isServer = ({ entry }: NodePart): boolean => {
+      const node = findNode(this.#inventory, entry);
+      return node !== undefined && isControlPlane(node);
+    };
+    const hasGoneDown = (part: NodePart): boolean =>
+      this.#fresh.has(part) || this.#seenDown.has(part) || this.#waited >= REBOOT_NOTICE_TIME.most;
+    this.#unchecked.remove(parts.filter((part) => isServer(part) && this.#rebooted.has(part) && hasGoneDown(part)));
   }
 
   /** A gate without nodes checks all. With `continueAfter`, it does not stop the plan. */
@@ -56,6 +70,8 @@ export class Suspect {
     if (seesStop && this.#waited + continueAfter >= delay) this.#fresh.add(parts);
     if (continueAfter < Infinity) return;
     if (gate === 'etcd-healthy') this.#unchecked.remove(own.filter((part) => isEtcdMachine(this.#inventory, part.entry)));
+    if (gate === 'etcd-healthy' && this.#inventory.etcd?.topology === 'stacked') this.#checkStaticPods(own);
+    if (gate === 'apiserver-ready') this.#checkStaticPods(parts);
     if (gate === 'lb-ready')
       this.#checkInstances(
         parts.filter(({ entry }) => isBalancerMachine(this.#inventory, entry)),

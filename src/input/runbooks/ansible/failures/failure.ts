@@ -1,13 +1,14 @@
 /** The course of a host after one of its steps has failed. It is followed beside the ordinary course, in which all steps succeed. */
 import { canTimeOut } from '../../failures.js';
 import { gatesOf, isClusterGate, namedNodes } from '../../groups.js';
+import { restoresService } from '../../rollbacks.js';
 import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
 import { changesPlan, isSignificant, needsDrain } from '../../shell/failures/comparison.js';
 import type { Batch } from '../state.js';
 import type { Task } from '../task.js';
 
 /** What has become of the later steps of the host. `handler-acts`: tasks that run only after the failure change something. */
-type Finding = 'acts' | 'acts-on-node' | 'disrupts-node' | 'omits' | 'omits-others' | 'handler-acts' | 'unknown';
+type Finding = 'acts' | 'acts-on-node' | 'disrupts-node' | 'omits' | 'omits-others' | 'handler-acts' | 'restores' | 'unknown';
 
 export interface Failure extends FailureSite {
   readonly step: RunbookStep;
@@ -16,7 +17,7 @@ export interface Failure extends FailureSite {
   readonly assumptions: readonly string[];
   /** Whether the result of its task is marked as failed, even if that is ignored. */
   readonly failsTask: boolean;
-  readonly retries: Pick<Consequence, 'isRetried' | 'seconds'>;
+  readonly retries: Pick<Consequence, 'isRetried' | 'seconds' | 'hasUnknownLength'>;
   findings: Set<Finding>;
   /** Those of the handlers that run only if the host is rescued. */
   readonly postponed: Set<Finding>;
@@ -44,6 +45,7 @@ export function noteStep({ step: failed, findings }: Failure, step: RunbookStep,
   const own = namedNodes(failed.document);
   const isOnNode = namedNodes(step.document).some((node) => own.includes(node));
   if (!runs) findings.add('omits');
+  if (runs && (isOnNode || own.length === 0) && restoresService(step.document)) findings.add('restores');
   if (!changesPlan(step)) return;
   if (runs) findings.add('acts');
   if (runs && isOnNode) findings.add('acts-on-node');
@@ -80,5 +82,5 @@ export function concludeFailure(failure: Failure): void {
   const isAtEnd = kind === 'stop' && batch.hosts.length === 1 && batch.run.failures.lastChanged === batch;
   // A host that leaves nothing out is not followed to its end.
   const sparesNodes = !findings.has('disrupts-node') && (host !== 'active' || findings.has('omits'));
-  failure.consequence = { ...retries, kind, isAtEnd, sparesNodes };
+  failure.consequence = { ...retries, kind, isAtEnd, sparesNodes, cleansUp: findings.has('restores') };
 }

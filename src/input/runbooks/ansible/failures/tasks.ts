@@ -39,6 +39,8 @@ function retriedSeconds(call: Call, attempt: number): number {
   return attempt + (retries * (delay + attempt) || 0);
 }
 
+const hasUnknownRetries = (call: Call): boolean => ['retries', 'delay'].some((keyword) => isUnknown(keywordOf(call, keyword)));
+
 /** `inner` is what follows within the command of the task, whose later steps are `rest`. */
 function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: readonly RunbookStep[]): Failure {
   const { task, scope, run } = call;
@@ -53,7 +55,11 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     failsTask: result['failed'] === true,
     batch: scope.batch,
     position: run.failures.changes,
-    retries: { isRetried: isExhausted || Boolean(inner.isRetried), seconds: isExhausted ? retriedSeconds(call, attempt) : attempt },
+    retries: {
+      isRetried: isExhausted || Boolean(inner.isRetried),
+      seconds: isExhausted ? retriedSeconds(call, attempt) : attempt,
+      hasUnknownLength: inner.hasUnknownLength === true || (isExhausted && hasUnknownRetries(call)),
+    },
     findings: new Set(),
     postponed: new Set(),
     missedTopics: new Set(),

@@ -1,6 +1,7 @@
 /** Modules that change a host: reboots, services and files. */
 import { balancerServices } from '../../../../kubernetes/balancers/vendors.js';
 import { simulatedComponents } from '../../../../kubernetes/platforms/components.js';
+import { findNode, isControlPlane } from '../../../../model/inventory.js';
 import { lazyRegexWith } from '../../../../model/regex.js';
 import { distributionNames, componentByUnitAlias } from '../../../../kubernetes/platforms/names.js';
 import { lookUp } from '../../../../model/values.js';
@@ -22,6 +23,7 @@ import { editConfiguration } from './edits.js';
 import { writeManifest } from './manifests.js';
 import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
 import { commandLine, noteCommand, runEquivalent, runShell, runMinorTask } from './shell.js';
+import { limitedReboot } from './waits.js';
 import { noteFootprint, noteMinorTask, surroundingsOf } from '../minor-tasks.js';
 import { changing, type Footprint } from '../../../../model/footprint.js';
 import { footprintOf } from '../../commands/steps.js';
@@ -38,6 +40,11 @@ export const vitalUnitPattern = lazyRegexWith(
   'i',
 )`kube|k8s|${distributionNames}|etcd|containerd|cri-?o|docker|${balancerServices}|envoy|network|firewall|tables|calico|flannel|vswitch|wg-quick|iscsi|nfs|ceph|gluster|\.target$`;
 
+function isServer({ run: { context } }: Call, name: string): boolean {
+  const node = context.inventory && findNode(context.inventory, name);
+  return node !== undefined && isControlPlane(node);
+}
+
 /** The module returns when the host has booted and `test_command` succeeds. */
 export function reboot(call: Call): Outcome {
   const { node, at, task } = call;
@@ -48,10 +55,16 @@ export function reboot(call: Call): Outcome {
     : test === undefined
       ? []
       : runShell({ ...call, task: { ...task, fields: { retries: 1 } } }, textOf(test)).steps;
+  if (checks.length === 0 && isServer(call, node)) call.run.shell.interruptServer(node);
   const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
-  const step = { at, document: { action: staysOff ? 'shutdown' : 'reboot', nodes: [node] } } as const;
   // The delay before is rounded down to minutes, and the delay after counts from the reboot command (plugins/action/reboot.py).
-  const rebooting = inParallel([[step], waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0)], at);
+  const rebooting = inParallel(
+    [
+      staysOff ? [{ at, document: { action: 'shutdown', nodes: [node] } }] : limitedReboot(call, node),
+      waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0),
+    ],
+    at,
+  );
   return { steps: [...waitSteps(call, Math.floor(Number(textOf(before)) / 60), 'm'), ...rebooting, ...checks], result: { rebooted: true } };
 }
 

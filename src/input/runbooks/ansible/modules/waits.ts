@@ -1,4 +1,5 @@
 /** Modules that wait. */
+import { mayExpireDuringReboot } from '../../../../kubernetes/reboot-duration.js';
 import type { LoadBalancer } from '../../../../model/inventory.js';
 import { isBalancerMachine } from '../../../../model/machines.js';
 import { showUnknown } from '../../../../source/shell.js';
@@ -7,7 +8,7 @@ import { inParallel, onlyWaits } from '../../groups.js';
 import { resolveKnownHost } from '../../hosts.js';
 import { isLocalhost } from '../inventory.js';
 import { keywordOf } from '../iterations.js';
-import { isUnknown, listOf, type Mapping, textOf } from '../jinja/values.js';
+import { isUnknown, isYes, listOf, type Mapping, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
 import { nodeOf } from '../variables.js';
 import { adviceFor, type Call, gateSteps, NOTHING, type Outcome, waitSteps } from './call.js';
@@ -23,8 +24,9 @@ import { CURL_STATUS, failureCodeOf, isHealthEndpoint } from '../../cluster/heal
 
 /** The default timeout of wait_for, from its documentation in ansible-core. */
 const WAIT_FOR_SECONDS = 300;
-/** Likewise for wait_for_connection. */
+/** Likewise for wait_for_connection, and for reboot. */
 const CONNECTION_SECONDS = 600;
+const REBOOT_SECONDS = 600;
 
 /** Undefined if there is no limit. An unknown one may be over at once. */
 function secondsOfLimit({ run, at }: Call, limit: unknown): number | undefined {
@@ -52,10 +54,26 @@ export function withinTaskLimit(call: Call, steps: readonly RunbookStep[]): read
   return (steps.every(onlyWaits) ? withShorterPauses(steps, seconds) : steps).map(limited);
 }
 
-/** A gate on a host that fails after the `timeout` of its module. */
+/** A gate on a host that fails after the `timeout` of its module. That of wait_for includes its `delay` (modules/wait_for.py). */
 function hostGate(call: Call, gate: GateName, node: string, defaultSeconds: number): RunbookStep[] {
-  const seconds = secondsOfLimit(call, call.args()['timeout']) ?? defaultSeconds;
+  const { timeout, delay } = call.args();
+  const spent = call.task.module === 'wait_for' ? Number(textOf(delay ?? 0)) || 0 : 0;
+  const seconds = Math.max(0, (secondsOfLimit(call, timeout) ?? defaultSeconds) - spent);
   return gateSteps(call, gate, node).map((step) => withTimeout(step, `${seconds}s`));
+}
+
+/** The reboot module gives up `reboot_timeout` after its `post_reboot_delay` (plugins/action/reboot.py). An unknown limit is not checked. */
+export function limitedReboot(call: Call, node: string): RunbookStep[] {
+  const { at, run, scope } = call;
+  const { reboot_timeout: timeout = REBOOT_SECONDS, post_reboot_delay: delay = 0 } = call.args();
+  const seconds = Number(textOf(timeout)) + Number(textOf(delay));
+  const document = { action: 'reboot', nodes: [node] } as const;
+  if (!mayExpireDuringReboot(seconds * 1000, run.context.inventory?.rebootDuration)) return [{ at, document }];
+  const goesOn = isYes(keywordOf(call, 'ignore_errors')) || call.task.fields['failed_when'] === false;
+  if (goesOn) return [{ at, document: { ...document, async: true } }, ...waitSteps(call, seconds)];
+  // A block may have a handler.
+  const cleansUp = scope.batch.openBlocks > 0;
+  return [{ at, document: { ...document, deadlines: [{ after: `${seconds}s` }], ...(cleansUp && { cleansUp }) } }];
 }
 
 export function pause(call: Call): Outcome {

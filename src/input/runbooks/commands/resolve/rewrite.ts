@@ -67,5 +67,7 @@ export function rewriteActions(
 export function withGateStep({ wait, ...step }: ActionStep, awaited: Pick<ActionStep, 'gates' | 'pods' | 'until'>): ActionStep[] {
   const at = { ...step.at, fields: { gate: 'command', ...step.at.fields } };
   const gate: ActionStep = { kind: 'action', action: 'gate', id: `${step.id}/gate`, at, unwritten: true, ...awaited };
-  return [step, { ...gate, ...definedFields({ wait, continueAfter: step.continueAfter }) }];
+  const ofCommands = step.deadlines?.filter(({ gates }) => gates.some((one) => typeof one === 'object') || step.action === 'gate');
+  const deadlines = ofCommands?.length === 1 ? [{ ...ofCommands[0]!, gates: [] }] : undefined;
+  return [step, { ...gate, ...definedFields({ wait, continueAfter: step.continueAfter, deadlines }) }];
 }

@@ -1,4 +1,5 @@
 /** Runs the commands that can fail, and lets one of them fail in a replay. */
+import { milliseconds } from '../../../../model/duration.js';
 import { cached } from '../../../../model/memoize.js';
 import { canTimeOut, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
 import { leavesOf } from '../../groups.js';
@@ -30,14 +31,23 @@ export function isFaulty({ session: { fault }, history, failure }: State): boole
 
 /** Notes that the latest event has failed after some seconds. */
 export function noteFailure(state: State, seconds: number): void {
-  const { attempts = 0, since = state.seconds } = state.failure ?? {};
+  const { attempts = 0, since = state.seconds, hasUnknownLength = false } = state.failure ?? {};
   state.seconds += seconds;
-  state.failure = { attempts: attempts + 1, lastAttempt: state.history!, since, seconds: state.seconds - since };
+  state.failure = { attempts: attempts + 1, lastAttempt: state.history!, since, seconds: state.seconds - since, hasUnknownLength };
 }
 
-/** Gives a gate the limit of the `timeout` around it, if that comes first. */
+/** Zero stands for an unknown limit, and as the value of `--timeout` for none. */
+function withDrainTimeout(step: RunbookStep, seconds: number): RunbookStep {
+  const { document } = step;
+  const own = milliseconds(String(document.flags?.['timeout'] ?? '')) || Infinity;
+  if (seconds === 0 || own <= seconds * 1000) return step;
+  return { ...step, document: { ...document, flags: { ...document.flags, timeout: `${seconds}s` } } };
+}
+
+/** Gives a gate or a drain the limit of the `timeout` around it, if that comes first. */
 export function withinTimeLimit({ timeLimit }: State, step: RunbookStep): RunbookStep {
   if (!timeLimit) return step;
+  if (step.document.action === 'drain') return withDrainTimeout(step, Math.ceil(timeLimit.seconds));
   const isLonger = canTimeOut(step) ? timeoutSeconds(step) > timeLimit.seconds : typeof step.document.gate === 'string';
   return isLonger && !writesToApi(step.document) ? withTimeout(step, `${Math.ceil(timeLimit.seconds)}s`) : step;
 }

@@ -5,7 +5,7 @@ import { leavesOf } from '../../groups.js';
 import type { Consequence } from '../../runbook.js';
 import { runExitTrap } from '../processes.js';
 import type { Executable, State } from '../state.js';
-import { isRollback } from '../../rollbacks.js';
+import { isRollback, restoresService } from '../../rollbacks.js';
 import { exitsOnError } from './errexit.js';
 import type { Frame } from './history.js';
 import { scratchState } from './scratch.js';
@@ -19,7 +19,9 @@ const failedCopy = (state: State): State => ({ ...scratchState(state), status: 1
 function afterExit(exited: State): Consequence | undefined {
   if (exited.processDepth > 0 || exited.jobs.length > 0) return undefined;
   runExitTrap(exited);
-  return leavesOf(exited.steps).some(({ document }) => !isRollback(document)) ? undefined : { kind: 'stop', fails: Boolean(exited.status) };
+  const documents = leavesOf(exited.steps).map(({ document }) => document);
+  if (!documents.every(isRollback)) return undefined;
+  return { kind: 'stop', fails: Boolean(exited.status), cleansUp: documents.some(restoresService) };
 }
 
 function afterHandler(state: State, handler: Executable, tested: number): Consequence | undefined {

@@ -55,6 +55,8 @@ export interface Failure {
   readonly since: number;
   /** How long all attempts took. */
   readonly seconds: number;
+  /** A pause between the attempts has an unknown length. */
+  readonly hasUnknownLength?: boolean;
   /** The script has moved on, so the command works again. */
   readonly isOver?: boolean;
   /** The conditions that a polling loop has waited for in vain. */

@@ -5,6 +5,7 @@ import { unlessRefused } from '../../context.js';
 import { mapLeaves } from '../../failures.js';
 import { leavesOf, namedNodes } from '../../groups.js';
 import { recoveryNotes } from '../../recovery/record.js';
+import { restoresService } from '../../rollbacks.js';
 import type { Consequence, RunbookProblem, RunbookStep } from '../../runbook.js';
 import { runExitTrap, runScript } from '../processes.js';
 import type { State } from '../state.js';
@@ -57,6 +58,13 @@ function afterAllDrainsFail(start: State, event: Event, events: readonly Event[]
   }));
 }
 
+/** A step without named nodes may be on any. */
+function restoresNodeOf(failed: Event, later: Event): boolean {
+  const own = nodesOfEvent(failed);
+  const isOwn = own.length === 0 || nodesOfEvent(later).length === 0 || nodesOfEvent(later).some((node) => own.includes(node));
+  return isOwn && leavesOf(later.steps).some(({ document }) => restoresService(document));
+}
+
 /** Adds to `notes` what runs only because the event has failed. */
 function replay(start: State, event: Event, events: readonly Event[], notes: RunbookProblem[]): Consequence {
   const conclude = ({ failure, history, status }: State, end: Aftermath['end']): Consequence => {
@@ -76,6 +84,8 @@ function replay(start: State, event: Event, events: readonly Event[], notes: Run
       isRetried: failure.attempts > 1,
       isInJob: failure.job !== undefined,
       seconds: failure.seconds,
+      hasUnknownLength: failure.hasUnknownLength === true,
+      cleansUp: aftermath.events.some((later) => restoresNodeOf(event, later)),
     };
   };
   const consequence = runWithFault(start, faultAt(event, events), (state, end, known) => known ?? conclude(state, end));

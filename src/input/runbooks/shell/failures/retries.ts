@@ -39,13 +39,6 @@ export function unknownLimits(state: State, loop: Loop): string[] {
   return limits.length > 0 && mayBeLeft(state, loop) ? unknownInputs(state, limits.join(' ')) : [];
 }
 
-/** Whether a loop can give up only by making a whole script fail. The caller of a fragment also needs to know when. */
-export const givesUpByFailing = (state: State, loop: Loop): boolean =>
-  state.session.scripts.size > 0 &&
-  state.processDepth === 0 &&
-  !mayBeLeft(state, loop) &&
-  !/\bexit\b(?! [1-9])/.test(reachableText(state, loop.node));
-
 /** Call it after an iteration in which an attempt has failed. It ends the replay if the loop never ends. */
 export function checkRetries(state: State, loop: Loop, index: number, before: State['variables']): void {
   const { timeLimit, at } = state;
@@ -74,6 +67,7 @@ function pollUntilEnd(state: State, loop: Loop): void {
     const enters = loop.enter(state, index + (skipped ?? 0));
     state.status = status;
     if (enters === undefined) state.seconds = state.failure!.since + UNKNOWN_LIMIT_SECONDS;
+    if (enters === undefined) state.failure = { ...state.failure!, hasUnknownLength: true };
     if (!enters) return;
     const progress = progressSince(state, before);
     const isSteady = JSON.stringify(progress) === previous;
