@@ -208,7 +208,11 @@ test('a call passes if it is repeated, follows an answer, or may go to any API s
     afterReboot(kubectl(`${OWN} get node`, ...RETRIED), kubectl(`${OWN} uncordon`)),
     afterReboot(kubectl('uncordon')),
   ];
-  for (const plan of plans) assert.equal(strict(plan).findings.filter(({ severity }) => severity !== 'info'), []);
+  for (const plan of plans)
+    assert.equal(
+      strict(plan).findings.filter(({ severity }) => severity !== 'info'),
+      [],
+    );
 });
 
 test('a call to an API server that is down fails, although others serve', () => {
