@@ -200,6 +200,7 @@ test('a call that is made once through the API server of a rebooted node can be 
   assert.equal(mistakesOf(once), ['plan/call-fails:6']);
   assert.equal(endsOf(once), [[6, ['cp-1']]]);
   assert.equal(mistakesOf(afterReboot(kubectl(`${OWN} get node`), kubectl('uncordon'))), [`${RULE}:6`]);
+  assert.equal(mistakesOf(afterReboot(task('uri: { url: "https://127.0.0.1:6443/readyz" }'), kubectl('uncordon'))), [`${RULE}:6`]);
 });
 
 test('a call passes if it is repeated, follows an answer, or may go to any API server', () => {

@@ -30,9 +30,10 @@ export function attemptRead(state: State, program: string, args: readonly string
   if (!READS.test(operands.join(' '))) return true;
   const consequence = state.fails || state.isTested ? undefined : evidentConsequence(state);
   if (consequence?.kind === 'continue' && !consequence.fails) return true;
-  state.changes = withAnswerFrom(state.changes, server);
   // A request for the server's health is a check of its own.
-  if (!consequence || HEALTH_PATH.test(value('raw') ?? '')) return true;
+  if (consequence && HEALTH_PATH.test(value('raw') ?? '')) return true;
+  state.changes = withAnswerFrom(state.changes, server);
+  if (!consequence) return true;
   return attemptSteps(state, [asSingleCheck({ at: state.at, document: { action: 'gate', gate: 'apiserver-ready', nodes: [server] } })]);
 }
 

@@ -11,7 +11,8 @@ import { fork, type State } from './state.js';
 /** Adds a gate if the call has just observed a server that the script has disrupted, and fails without it. False if it fails in a replay. */
 export function attemptCheck(state: State, program: string, args: readonly string[], observed: number): boolean {
   const { condition, node } = state.observations.slice(observed).at(-1) ?? {};
-  const isDisrupted = condition === 'etcd-healthy' || (condition === 'apiserver-ready' && state.changes.get(node!)?.upgrades);
+  const { upgrades, mayRefuse } = state.changes.get(node ?? '') ?? {};
+  const isDisrupted = condition === 'etcd-healthy' || (condition === 'apiserver-ready' && (upgrades || mayRefuse));
   // Any query of a sole API server observes it, but only a request for its health shows that it is ready.
   if (state.fails || !isDisrupted || !/\/(?:readyz|healthz?)\b|\bendpoint health\b/.test(args.join(' '))) return true;
   // A client that fails on an answer also fails without one.
