@@ -8,6 +8,7 @@ import { isEqual, textAt } from '../model/values.js';
 import { isDeployer } from './deployer-kinds.js';
 import { BuildSources, SourceTexts } from './render/build-sources.js';
 import type { Deployments } from './deploy.js';
+import { relationsOfEdits } from './edit-relations.js';
 import { type Relation, relationsOf } from './object-relations.js';
 import { SHARED } from './repository.js';
 
@@ -87,7 +88,10 @@ function relatedBuilds(
     relations.push(...relationsOf(object, followsReferences));
   };
   // The references of a deployer are resolved when it is rendered.
-  for (const object of [...missingFrom(after, before), ...missingFrom(before, after)]) add(object, !isDeployer(object));
+  const oldVersions = missingFrom(after, before);
+  const newVersions = missingFrom(before, after);
+  if ([...oldVersions, ...newVersions].some(({ value }) => !seen.has(value))) relations.push(...relationsOfEdits(oldVersions, newVersions));
+  for (const object of [...oldVersions, ...newVersions]) add(object, !isDeployer(object));
   if (relations.length === 0) return [];
   // Every pod competes for nodes, and any workload may suffer in a drill.
   if (isSimulated) return [...head.postponed].flatMap(([signature, build]) => (isSimulated(build.target) ? [signature] : []));

@@ -14,6 +14,10 @@ export interface Snapshot {
   readonly objects: readonly DesiredObject[];
 }
 
+/** Whether it has objects that were read from the cluster. An inventory that was written by hand does not show what else exists there. */
+export const isDumped = (snapshot: Snapshot | undefined): boolean =>
+  snapshot !== undefined && snapshot.fragments.some(({ format }) => format === 'kubectl');
+
 /** One state of a repository, divided into what was observed and what is desired. */
 export interface Repository {
   readonly tree: Tree;

@@ -268,6 +268,20 @@ run('init writes missing files and overwrites nothing', () => {
   assert.is(linted.status, 1);
 });
 
+run('init writes no plan and no inventory into a GitOps repository', () => {
+  const application = 'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: { name: web }\n';
+  const dump = 'apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: web, uid: a1, resourceVersion: "7" }\nstatus: { replicas: 1 }\n';
+  const written = (file: string, text: string) => {
+    const { folder, remove } = folderWith({ [file]: text });
+    const { stdout } = premortem(['init'], { cwd: folder });
+    remove();
+    return stdout;
+  };
+  for (const [file, text] of Object.entries({ 'argocd/web.yaml': application, 'web/kustomization.yaml': '', 'web/Chart.yaml': '' }))
+    assert.match(written(file, text), new RegExp(`^wrote premortem.yaml\n\nThis is a GitOps repository \\(it has ${file}\\)`));
+  assert.match(written('web.yaml', dump), /wrote plan\.yaml/);
+});
+
 run('every command has help, on standard output, without doing anything', () => {
   for (const name of ['lint', 'simulate', 'explain', 'rules', 'schema', 'init']) {
     const { status, stdout, stderr } = premortem([name, '--help']);

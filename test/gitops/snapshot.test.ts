@@ -145,7 +145,8 @@ test('Helm values that pin CoreDNS to the control plane cause a DNS outage, with
     const result = diffOf(base, { 'apps/hr.yaml': release(pinned) });
     assert.is(result.status, 1);
     assert.match(result.lineOf('outage/dns-resolution'), /^apps\/hr\.yaml/);
-    assert.is(result.remarks.replace(UNDATED, ''), '');
+    if (typeof facts === 'string') assert.is(result.remarks.replace(UNDATED, ''), '');
+    else assert.match(result.remarks, /^Only the manifests and the inventory of prod were checked: [^\n]*$/);
   }
 });
 

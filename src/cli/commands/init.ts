@@ -6,6 +6,9 @@ import { type Values, CommandError } from '../command.js';
 import { addRulesEntry } from '../../project/config/add-entries.js';
 import { settings } from '../../project/config/settings.js';
 import { COLLECT, STARTER_FILES } from '../init/starter-files.js';
+import { GITOPS_FILES, gitOpsSteps } from '../init/gitops-files.js';
+import { escape } from '../../model/escape.js';
+import { findDeployedFile } from '../../project/gitops/recognize.js';
 import { normalizePath } from '../../project/discovery/files.js';
 import { writeOutput } from '../output.js';
 import { describeSystemError } from '../../project/system/error-message.js';
@@ -16,10 +19,13 @@ import { schemaText, WRITTEN } from '../schemas.js';
 /** Writes the starter files and prints how to collect data, or writes the files of a new rule. */
 export async function run([what, id]: readonly string[], values: Values): Promise<number> {
   if (what !== undefined) return initRule(what, id, values);
-  const lines = STARTER_FILES.map(({ file, text }) => (create(file, text) ? `wrote ${file}` : `kept  ${file} (it exists)`));
-  // Editors complete and check the three files with these.
-  for (const kind of WRITTEN) create(`.premortem/${kind}.json`, schemaText(kind));
-  writeOutput(values.quiet ? '' : `${lines.join('\n')}\n\n${COLLECT}`, undefined);
+  const deployed = findDeployedFile('.');
+  const files = deployed === undefined ? STARTER_FILES : GITOPS_FILES;
+  const lines = files.map(({ file, text }) => (create(file, text) ? `wrote ${file}` : `kept  ${file} (it exists)`));
+  // Editors complete and check the files with these.
+  for (const kind of deployed === undefined ? WRITTEN : (['config'] as const)) create(`.premortem/${kind}.json`, schemaText(kind));
+  const next = deployed === undefined ? COLLECT : gitOpsSteps(escape(deployed));
+  writeOutput(values.quiet ? '' : `${lines.join('\n')}\n\n${next}`, undefined);
   return 0;
 }
 

@@ -46,7 +46,7 @@ export const INIT: Definition = {
   usage: 'init [rule ID]',
   summary: 'create a starter configuration, inventory and plan in this directory',
   details:
-    '"init rule area/hazard" creates a working custom rule with test cases in the first configured\nrules directory. If none is configured, it uses "rules" and adds that to premortem.yaml.\nExisting files are never overwritten.',
+    'In a GitOps repository, it creates only the configuration.\n\n"init rule area/hazard" creates a working custom rule with test cases in the first configured\nrules directory. If none is configured, it uses "rules" and adds that to premortem.yaml.\nExisting files are never overwritten.',
   options: [quiet, config, help],
   takes: { least: 0, most: 2, what: 'rule ID' },
 };

@@ -1,8 +1,13 @@
+export interface StarterFile {
+  readonly file: string;
+  readonly text: string;
+}
+
 /**
  * The files that `init` writes. They are valid but describe no cluster, because an invented node would be checked instead of the real
  * ones.
  */
-export const STARTER_FILES: readonly { readonly file: string; readonly text: string }[] = [
+export const STARTER_FILES: readonly StarterFile[] = [
   {
     file: 'premortem.yaml',
     text: `# yaml-language-server: $schema=.premortem/config.json

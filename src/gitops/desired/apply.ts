@@ -5,7 +5,7 @@ import type { Fragment } from '../../input/read/fragment.js';
 import { joinFragments } from '../../input/read/join/join.js';
 import { readDocument } from '../../input/read/kubectl/kubectl.js';
 import { asBuiltIn, type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
-import { scaleRanges } from './replicas.js';
+import { isPodAutoscaler, replicasAfterApply, scaleRanges, scaleTargetOf } from './replicas.js';
 import { withUpdatedRequests } from './requests.js';
 import { needsRollout, type Rollout, rollOut } from './rollout.js';
 import { RolloutScheduler } from '../../kubernetes/scheduler/rollout-scheduler.js';
@@ -65,10 +65,23 @@ export function applyManifests(observed: readonly Fragment[], manifests: Manifes
   const remaining = withoutSuperseded(observed, { applied, previous, deletedKeys, rollouts: [...rollouts, ...deletions] });
   // The cluster is still named after its snapshot, and still consists of the snapshot's files.
   const at = (observed[0] ?? applied[0] ?? previous[0])?.at;
-  const replaced = manifests.replaced.flatMap(factsOf);
+  const replaced = replacedFacts(manifests);
   if (!at) return { fragments: [], rollouts, deletions, replaced };
   const updated = withUpdatedRequests(remaining, inventory?.nodes ?? [], [...rollouts, ...deletions]);
   return { fragments: [...updated, ...declaredFragments(applied, rollouts, at)], rollouts, deletions, replaced };
+}
+
+/** An autoscaler decides how many pods its workload had, so its edit replaces that workload too. */
+function replacedFacts({ replaced, previous, autoscalers }: Manifests): Fragment[] {
+  if (replaced.length === 0) return [];
+  const ranges = scaleRanges([...autoscalers, ...previous.values()]);
+  const scaled = replaced.filter(isPodAutoscaler).flatMap((autoscaler) => previous.get(scaleTargetOf(autoscaler)) ?? []);
+  return [...new Set([...replaced, ...scaled])].flatMap((object) => {
+    const range = ranges.get(keyOf(object));
+    const replicas = range && replicasAfterApply(object, { observed: undefined, range, wasDeclared: false });
+    if (replicas === undefined) return factsOf(object);
+    return factsOf(object).map((facts) => ({ ...facts, workloads: (facts.workloads ?? []).map((one) => ({ ...one, replicas })) }));
+  });
 }
 
 function scheduleAll(updates: Rollout[], deletions: readonly Rollout[], inventory: Inventory | undefined): Rollout[] {

@@ -11,6 +11,7 @@ import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
 import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import { lacksInput, UNLESS_UNREAD } from '../missing-inputs.js';
+import { isDumped } from '../repository.js';
 import { abandonedBindings } from './abandoned-bindings.js';
 import { changesBeyondAdditions } from './additions.js';
 import { brokenDependencies } from './broken-dependencies.js';
@@ -22,6 +23,7 @@ import { releaseOutcomes } from './releases.js';
 import { deletionOutcomes, leftBehind } from './removals.js';
 import { gatedLimit, type Restart } from './restarts.js';
 import { nameIn, shortName, sidesOf } from './sides.js';
+import { strayWorkloads } from './stray-workloads.js';
 import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
 import { unmetNeedsOf } from './unmet-needs.js';
@@ -83,7 +85,7 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
       ...outcomes.flatMap(({ findings }) => findings),
       ...missingPaths(cluster),
       ...abandonedBindings(cluster),
-      ...(hasChanges ? brokenDependencies(cluster) : []),
+      ...(hasChanges ? [...brokenDependencies(cluster), ...strayWorkloads(cluster)] : []),
     ],
     restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),
   };
@@ -135,7 +137,7 @@ export function whyUnjudged(cluster: ClusterChange, key: string): string | undef
   if (!(old && now) && !isJudgedAsWhole(object, now ? 'create' : 'delete')) return `${kindOf(object)} is not simulated`;
   const unserved = now ? unservedWebhooks(cluster, key) : [];
   if (unserved.length > 0) return `${kindOf(object)}: whether ${firstOf(unserved, LISTED)} has a backend`;
-  const mayBeUsed = !now && !cluster.snapshot && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
+  const mayBeUsed = !now && !isDumped(cluster.snapshot) && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
   if (mayBeUsed) return `${kindOf(object)}: its users in what was not rendered`;
   const { unknown = [], needSnapshot = [] } = old && now ? unjudgedFields(now, changesBeyondAdditions(cluster, key)) : {};
   const { providers } = sidesOf(cluster).after;

@@ -7,6 +7,7 @@ import { textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
+import { isDumped } from '../repository.js';
 import { deletionsOf } from './deletions.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { shortName, sidesOf } from './sides.js';
@@ -71,7 +72,7 @@ function definitionFindings(key: string, { base, deployers }: ClusterChange): Fi
 /** Whether deleting it deletes objects that neither the manifests nor a snapshot show. */
 export function isOpaque(key: string, { deployers, snapshot }: ClusterChange): boolean {
   const deployer = deployers.base.get(key);
-  return deployer ? deployer.cascades && deployer.rendering !== 'complete' : !snapshot && key.startsWith('Namespace ');
+  return deployer ? deployer.cascades && deployer.rendering !== 'complete' : !isDumped(snapshot) && key.startsWith('Namespace ');
 }
 
 export const describeOpaque = (keys: readonly string[]): string[] =>

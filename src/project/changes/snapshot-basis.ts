@@ -1,5 +1,6 @@
 /** Names the snapshots on which the verdict of a change rests. */
 import { editedSnapshots, type RepositoryChange } from '../../gitops/change.js';
+import { isDumped } from '../../gitops/repository.js';
 import { daysBetween } from '../../input/load/validate/stale.js';
 import { isSnapshot } from '../../input/read/kubectl/snapshot.js';
 import { uniqueBy } from '../../model/collections.js';
@@ -42,10 +43,9 @@ export function snapshotBasisRemarks(change: RepositoryChange, after: Pick<Analy
   const edited = [...editedSnapshots(change, 'head'), ...added].filter(({ inventory }) => used.some(({ name }) => name === inventory.name));
   const names = [...new Set(edited.map(({ inventory }) => inventory.name))];
   const editsMore = [...change.changedFiles].some((file) => !observed.has(file));
-  const ofEdits = `This change also edits the snapshot of ${firstOf(names, NAMED)}, and was judged against the edited one.`;
+  const ofEdits = `This change also edits the ${edited.some(isDumped) ? 'snapshot' : 'inventory'} of ${firstOf(names, NAMED)}, and was judged against the edited one.`;
   const days = collectionDays(after);
   const hasAge = (inventory: Inventory): boolean =>
-    inventory.files.some((file) => days.has(file)) ||
-    redeployed.some((one) => one.inventory.name === inventory.name && one.objects.length > 0);
+    inventory.files.some((file) => days.has(file)) || redeployed.some((one) => one.inventory.name === inventory.name && isDumped(one));
   return [...(names.length > 0 && editsMore ? [ofEdits] : []), ...ageRemarks(used.filter(hasAge), days, today)];
 }

@@ -16,7 +16,7 @@ import { configFrom, inFolder, locateSide, type SideLocation } from '../changes/
 import { loadConfiguration } from '../config/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
 import type { GitOpsSettings, LintOptions, ProjectOptions } from '../../model/options.js';
-import type { Repository } from '../../gitops/repository.js';
+import { isDumped, type Repository } from '../../gitops/repository.js';
 import { CommandError } from '../../model/command-error.js';
 import { shortName } from '../../gitops/merge/sides.js';
 import { changedPlace, changedSubject } from '../../gitops/blame.js';
@@ -100,7 +100,13 @@ export function prepareDiff(
     views,
     changedSnapshots: new Set(change.clusters.flatMap(({ changed, snapshot }) => (snapshot && changed.length > 0 ? [snapshot.file] : []))),
     unjudged,
-    remarks: [...derived.remarks, ...guessedSnapshotRemarks(change), ...snapshotRemarks(change), ...unjudgedRemarks(unjudged)],
+    remarks: [
+      ...derived.remarks,
+      ...guessedSnapshotRemarks(change),
+      ...snapshotRemarks(change),
+      ...inventoryRemarks(change),
+      ...unjudgedRemarks(unjudged),
+    ],
     attribute: (difference) => attribute(change, difference),
   };
 }
@@ -192,6 +198,14 @@ function snapshotRemarks({ clusters, head }: RepositoryChange): string[] {
     return ['Only the manifests were checked: a snapshot (premortem collect) would add scheduling, capacity, drains and outages.'];
   return [
     `No snapshot matches ${firstOf(names, 5)}, so only the manifests were checked: set gitops.clusters in premortem.yaml to simulate drains and outages.`,
+  ];
+}
+
+function inventoryRemarks({ clusters }: RepositoryChange): string[] {
+  const names = clusters.filter(({ changed, snapshot }) => changed.length > 0 && snapshot && !isDumped(snapshot)).map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    `Only the manifests and the inventory of ${firstOf(names, 5)} were checked: a snapshot (premortem collect) would add the namespaces, workloads and Services that exist there.`,
   ];
 }
 
