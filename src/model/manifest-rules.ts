@@ -122,7 +122,7 @@ export const MANIFEST_RULES: readonly Description[] = [
   rule('minor-downgrade', 'error', {
     meaning: 'harm',
     what: 'A change lowers the minor version of the control plane',
-    why: 'The older API server may be unable to read what the newer one stored. This is a warning if another tool in the repository already declares the older version.',
+    why: 'The older API server may be unable to read what the newer one stored. This is a warning if another tool in the repository already declares the older version, or if the provider can roll back one minor version.',
     fix: 'Follow the rollback procedure of your distribution. If the newer version was never rolled out, accept the finding with an ignore comment.',
   }),
   rule('bundled-component', 'warning', {

@@ -3,7 +3,7 @@ meaning: harm
 confidence: medium
 for: { upgrade: upgrade }
 when: >-
-  ("kube-apiserver" in upgrade.reaches || upgrade.component == "etcd") && upgrade.minors < 0
+  ("kube-apiserver" in upgrade.reaches || upgrade.component == "etcd") && upgrade.minors < 0 && !upgrade.providerRollback
 say: >-
   step {{upgrade.step}} downgrades {{upgrade.component}} from {{upgrade.from}} to {{upgrade.to}}: stored data may be
   unreadable
@@ -17,8 +17,8 @@ fix: |
   Restore the pre-upgrade etcd snapshot together with the old version. Rehearse this rollback first.
 unless: |
   A plan that restores etcd gets a warning, because the input does not show which version wrote the snapshot.
-  Patch downgrades are not reported. If the provider supports rollback (EKS does for seven days), suppress the finding
-  with a reason. etcd documents how to go back one minor version from 3.5 on, and has etcdctl downgrade from 3.6 on.
+  Patch downgrades are not reported. EKS can roll back one minor version for seven days after an upgrade, which is
+  reported as a condition. etcd documents how to go back one minor version from 3.5 on, and has etcdctl downgrade from 3.6 on.
 sources:
   - https://kubernetes.io/releases/version-skew-policy/
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/#recovering-from-a-failure-state

@@ -1,4 +1,6 @@
 /** Version checks for bumps that are not simulated (https://kubernetes.io/releases/version-skew-policy/). */
+import { platformNamed } from '../../kubernetes/platforms/detect.js';
+import { rollbackCondition } from '../../kubernetes/platforms/rollbacks.js';
 import { parseVersion, supportedKubeletSkew } from '../../kubernetes/versions.js';
 import type { Evidence, Finding, Severity } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
@@ -40,6 +42,11 @@ function checkDistance(bump: Bump, { base }: DeclaredSides): Finding[] {
   if (minors > 1 && !bump.chained) {
     const message = `${subject} upgrades ${productOf(bump)} by ${minors} minor versions at once, ${range}${doubt}`;
     return [bumpFinding(bump, 'manifest/skipped-minor', message, severity)];
+  }
+  const provider = platformNamed(bump.provider ?? '');
+  if (minors === -1 && provider.rollbackDays !== undefined) {
+    const message = `${subject} rolls the control plane back ${range}, which is accepted only if ${rollbackCondition(provider, version)}`;
+    return [bumpFinding(bump, 'manifest/minor-downgrade', message, 'warning')];
   }
   if (minors < 0 && scope !== 'os')
     return [bumpFinding(bump, 'manifest/minor-downgrade', `${subject} downgrades the control plane ${range}${doubt}`, severity)];

@@ -72,6 +72,7 @@ const versionAttribute = (
   provider: string,
 ): Omit<VersionDeclaration, 'scope' | 'rollout'> => ({
   tool: 'Terraform',
+  provider,
   subject: textAt(entry, 'address') ?? provider,
   field: `${path}.${attribute}`,
   version: valueAt(entry, `change.after_unknown.${attribute}`) === true ? 'a version known after apply' : (textAt(after, attribute) ?? ''),

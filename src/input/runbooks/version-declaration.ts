@@ -21,6 +21,8 @@ export interface VersionDeclaration {
   readonly product?: string;
   /** The name of the platform whose release this is, if neither the product nor the version shows that. */
   readonly distribution?: string;
+  /** The name of the managed service that runs the cluster. */
+  readonly provider?: string;
   /** Only the name of the field suggests that this is the version of a cluster. */
   readonly isInferred?: true;
   /** The path of the field in the document, joined with dots. */

@@ -17,6 +17,8 @@ export interface Addon extends ProgramSyntax {
   readonly name: string;
   /** The kinds to read for the add-on. A PodDisruptionBudget whose owner is in one of these API groups belongs to the add-on. */
   readonly requests: readonly ResourceRequest[];
+  /** The releases to which the simulation of the add-on applies. */
+  readonly modelled?: ModelledReleases;
   /** The kinds by which the add-on routes requests to the pods of a Service, without kube-proxy. */
   readonly routes?: readonly RouteKind[];
   /** Matches the name or image of a container of a service mesh, whose proxies choose the endpoints of a Service themselves. */
@@ -54,6 +56,16 @@ export interface Addon extends ProgramSyntax {
   /** Returns extra facts about a workload of the add-on, which are merged into the workload's entry in the inventory. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;
   readonly detect: (inventory: Inventory) => readonly Installation[];
+}
+
+/** Both versions are minor versions. */
+export interface ModelledReleases {
+  /** The name of the add-on in its support table, which says how to find the running version. */
+  readonly table: string;
+  /** The release whose source the simulation follows. */
+  readonly version: string;
+  /** The first release with the mechanisms that are simulated. */
+  readonly since: string;
 }
 
 /** What is known about the webhooks or admission policies of an add-on that see evictions. */

@@ -16,6 +16,8 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   readonly title: string;
   /** A provider runs the control plane. */
   readonly isManaged?: true;
+  /** For this many days after an upgrade, the provider can return the control plane to the previous minor version. */
+  readonly rollbackDays?: number;
   /** How a node reveals the platform: by a part of the kubelet's version, the start of the OS image, or label keys. */
   readonly signs?: { readonly version?: string; readonly osImage?: string; readonly labels?: readonly string[] };
   /** A label that marks a control-plane node in place of the standard ones. */

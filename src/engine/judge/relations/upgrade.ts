@@ -2,6 +2,7 @@ import { bundledEtcd } from '../../../kubernetes/bundles/changes.js';
 import { etcdRemedy } from '../../../kubernetes/bundles/hazards.js';
 import { isAllOfKubernetes } from '../../../kubernetes/platforms/components.js';
 import { platformInPlan } from '../../../kubernetes/platforms/detect.js';
+import { isPreviousMinor, providerWithRollback } from '../../../kubernetes/platforms/rollbacks.js';
 import { setupTools } from '../../../kubernetes/platforms/names.js';
 import { registered } from '../../../model/registry.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
@@ -49,6 +50,7 @@ export const upgrade = relation({
     drained: { type: 'bool', what: 'whether its nodes were drained before and not uncordoned since' },
     runtimeSwitched: { type: 'bool', what: 'whether an earlier command has pointed the kubelet of its nodes at a CRI socket' },
     restoresEtcd: { type: 'bool', what: 'whether the plan also restores an etcd snapshot' },
+    providerRollback: { type: 'bool', what: 'whether it goes back one minor version, on a managed service that supports this' },
     replaced: { type: 'list<string>', what: 'osImage of the nodes that later steps of the plan replace, each once' },
     etcd: {
       type: 'string',
@@ -98,6 +100,9 @@ export const upgrade = relation({
         : isAllOfKubernetes(step.component)
           ? 'kubelet'
           : step.component!;
+      // The provider returns only to the version before the last upgrade, so a second step back is no rollback.
+      const isRollback =
+        isPreviousMinor(from, step.to) && !isBeforePrevious(inventory, step.to) && providerWithRollback(inventory) !== undefined;
       const etcdFix = release && etcd && etcdRemedy(release, etcd);
       const fact = FACTS[component] ?? (isNetworkPlugin(component) ? 'images' : undefined);
       return [
@@ -116,6 +121,7 @@ export const upgrade = relation({
             drained: nodes.length > 0 && drained.hasAll(partsOf(execution, inventory)),
             runtimeSwitched: nodes.length > 0 && switched.hasAll(partsOf(execution, inventory)),
             restoresEtcd,
+            providerRollback: isRollback,
             etcd,
           },
           place: placeOf(step, 'to'),
@@ -129,6 +135,11 @@ export const upgrade = relation({
     });
   },
 });
+
+function isBeforePrevious({ kubernetesVersion = '' }: Inventory, to = ''): boolean {
+  const [initial, target] = [kubernetesVersion, to].map(parseVersion);
+  return initial !== undefined && target !== undefined && compareMinors(target, initial) < -1;
+}
 
 /** The OS images of the nodes that are replaced during or after an execution. */
 function replacedAfter(steps: readonly TimelineStep[], { from }: TimelineStep, inventory: Inventory): readonly string[] {

@@ -6,7 +6,8 @@ import { placeOf } from '../../../model/place.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { type WorkloadFacts, workloadFacts } from '../workload/facts.js';
 import { leadsToNodeAgents } from './node-agents.js';
-import { type Selection, selectionOf } from './selection.js';
+import { type Selection, selectionOf, STANDBY } from './selection.js';
+import { standbysOf } from './standbys.js';
 import type { ServiceFacts } from './service-facts.js';
 import { serviceId, workloadId } from '../../../kubernetes/dependencies/entity.js';
 import { backendsOf } from '../../../kubernetes/dependencies/selected-pods.js';
@@ -73,14 +74,17 @@ function findServices(inventory: Inventory, workloads: readonly WorkloadFacts[])
     if (ownerless) behind.add(ownerless);
     if (behind.size === 0 || [...behind].some(({ dns: own }) => own)) return [];
     if (leadsToNodeAgents(inventory, service, [...behind])) return [];
+    const neighbours = byNamespace.get(service.namespace ?? 'default') ?? [];
+    const candidates = [...behind].flatMap((primary) => standbysOf(inventory, service, primary, neighbours));
+    const standbys = new Set(candidates.filter((facts) => !behind.has(facts)));
     return [
       {
         key: qualifiedName(service),
         service,
-        behind: [...behind].map(({ key }) => key),
+        behind: [...behind, ...standbys].map(({ key }) => key),
         udp: service.protocol === 'UDP',
         local: service.externalTrafficPolicy === 'Local' && service.type !== 'ClusterIP',
-        selections: selectionsOf(inventory, service, behind),
+        selections: selectionsOf(inventory, service, behind, standbys),
         place: placeOf(service),
       },
     ];
@@ -101,12 +105,18 @@ function lacksNamedPorts(inventory: Inventory, service: Service, facts: Workload
   return hasPort(workload) === false && backendsOf(inventory, service).some((backend) => hasPort(backend.workload));
 }
 
-function selectionsOf(inventory: Inventory, service: Service, behind: ReadonlySet<WorkloadFacts>): ServiceFacts['selections'] {
+function selectionsOf(
+  inventory: Inventory,
+  service: Service,
+  behind: ReadonlySet<WorkloadFacts>,
+  standbys: ReadonlySet<WorkloadFacts>,
+): ServiceFacts['selections'] {
   let selections: Map<string, Selection> | undefined;
   for (const facts of behind) {
     const selection = selectionOf(inventory, service, facts);
     if (selection) (selections ??= new Map()).set(facts.key, selection);
   }
+  for (const { key } of standbys) (selections ??= new Map()).set(key, STANDBY);
   return selections;
 }
 

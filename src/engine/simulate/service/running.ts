@@ -21,10 +21,12 @@ export const createRunningServices = (
   });
 
 function watchSelections(facts: ServiceFacts, sets: readonly PodSet[], choices: ScenarioChoices): RunningService['selected'] {
+  const primaries = sets.filter((set) => !facts.selections!.get(set.facts.key)?.isStandby);
+  const isRoleVacant = (): boolean => primaries.every((set) => set.listed().length === 0);
   return new Map(
     sets.flatMap((set) => {
       const selection = facts.selections!.get(set.facts.key);
-      return selection ? [[set, watchSelectedEndpoints(facts, set, selection, choices)] as const] : [];
+      return selection ? [[set, watchSelectedEndpoints(facts, set, selection, choices, isRoleVacant)] as const] : [];
     }),
   );
 }

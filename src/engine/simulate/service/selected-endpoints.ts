@@ -17,14 +17,16 @@ export interface SelectedEndpoints {
   readonly size: number;
 }
 
+/** `isRoleVacant`: the Service has no endpoint in the workloads for which a standby stands in. */
 export function watchSelectedEndpoints(
   facts: ServiceFacts,
   set: PodSet,
   selection: Selection,
   choices: ScenarioChoices,
+  isRoleVacant: () => boolean,
 ): SelectedEndpoints {
   const { key, service } = facts;
-  const { pods, successor } = selection;
+  const { pods, successor, isStandby } = selection;
   const { label } = set.facts;
   const place = placeOf(service, service.selector ? 'selector' : 'endpoints');
   const names = pods.size > 2 ? `${pods.size} pods` : list([...pods]);
@@ -45,10 +47,12 @@ export function watchSelectedEndpoints(
 
   return {
     among(addresses) {
+      if (isStandby && !isRoleVacant()) return [];
       const own = addresses.filter((address) => selected.has(address));
       return own.length === 0 && addresses.length > 0 && isTakenOver() ? addresses : own;
     },
     causes() {
+      if (isStandby) return [];
       const lost = set.endpointHealth([...selected]).causes;
       return lost.length > 0 ? [selector, ...lost, ...set.waits()] : [selector, ...set.endpointHealth([]).causes];
     },

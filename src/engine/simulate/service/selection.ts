@@ -10,10 +10,14 @@ export interface Selection {
   readonly pods: ReadonlySet<string>;
   /** What becomes an endpoint when they are gone: their replacements, or other pods that an operator chooses. */
   readonly successor: 'replacement' | 'other pod' | 'unknown';
+  /** No pod is selected now, but one may get the role of a pod in another workload. */
+  readonly isStandby?: true;
 }
 
+export const STANDBY: Selection = { pods: new Set(), successor: 'unknown', isStandby: true };
+
 /** Controllers give a replacement the same value (https://kubernetes.io/docs/reference/labels-annotations-taints/). */
-const CONTROLLER_LABEL = /(?:^|\/)(?:pod-name|pod-index|job-completion-index)$|-hash$/;
+export const CONTROLLER_LABEL = /(?:^|\/)(?:pod-name|pod-index|job-completion-index)$|-hash$/;
 
 function selectedPods({ selector = {}, endpoints = [] }: Service, { pods, labels }: WorkloadFacts): readonly Pod[] {
   const hasSelector = Object.keys(selector).length > 0;

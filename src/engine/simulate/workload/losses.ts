@@ -56,7 +56,8 @@ export function hasPeers({ inventory, services }: Pick<LossContext, 'inventory' 
   const own = services.filter(({ behind }) => behind.includes(workloadPath(workload)));
   const namesItself = ({ service }: ServiceFacts): boolean =>
     service.clusterIP === 'None' && runtimeEdgesTo(inventory, serviceId(service)).some(({ from }) => from === workloadId(workload));
-  return replicatesItself(workload) || own.some((service) => service.selections !== undefined || namesItself(service));
+  const selectsSome = ({ selections }: ServiceFacts): boolean => [...(selections?.values() ?? [])].some(({ isStandby }) => !isStandby);
+  return replicatesItself(workload) || own.some((service) => selectsSome(service) || namesItself(service));
 }
 
 export function createLosses(context: LossContext): Losses {

@@ -16,6 +16,7 @@ import { checkMemberReferences } from './members.js';
 import { checkNodeReferences } from './nodes.js';
 import { reportUnsimulatedSteps } from './opaque.js';
 import { checkStepOrder } from './order.js';
+import { rollbackConditions } from './rollbacks.js';
 import { versionDataProblems } from './version-data.js';
 import { pastWindow } from './window.js';
 
@@ -80,6 +81,7 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
     ...reportUnsimulatedSteps(plan, inventory),
     ...podDoubts(plan, inventory),
     ...versionDataProblems(plan, inventory, today),
+    ...rollbackConditions(plan, inventory),
     ...pastWindow(plan, today),
   ];
   return found.map((finding) => ({ ...finding, ...about }));

@@ -4,14 +4,18 @@ import { memoize } from '../../../model/memoize.js';
 import { actionsOf, type ActionStep, type Plan } from '../../../model/plan.js';
 import { hasTrait } from '../../../model/actions.js';
 import { addonFieldProblems } from './addon-fields.js';
+import { addonVersionDoubts } from './pods/addon-versions.js';
 import { admissionDoubts } from './pods/admission.js';
 import { dataDoubts } from './pods/data.js';
+import { otherMaintenanceDoubts } from './pods/other-maintenance.js';
 import { ownerDoubts } from './pods/owners.js';
 import { routerDoubts } from './pods/routers.js';
 import { unsimulatedConstraints } from './scheduling.js';
 
 const doubtsAboutStoppedPods = memoize((inventory: Inventory): readonly Finding[] =>
-  [unsimulatedConstraints, admissionDoubts, ownerDoubts, dataDoubts, routerDoubts].flatMap((find) => find(inventory)),
+  [unsimulatedConstraints, admissionDoubts, ownerDoubts, dataDoubts, routerDoubts, addonVersionDoubts, otherMaintenanceDoubts].flatMap(
+    (find) => find(inventory),
+  ),
 );
 
 const mayStopPods = ({ action, affects }: ActionStep): boolean =>

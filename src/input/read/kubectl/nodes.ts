@@ -18,6 +18,8 @@ const ROLE = 'node-role.kubernetes.io/';
 /** Labels by which distributions mark a control plane without the usual one. */
 const controlPlaneLabels = lazy(() => fromPlatforms(({ controlPlaneLabel }) => controlPlaneLabel));
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const;
+/** The lifecycle conditions of work that is under way (KEP-5683). `Drained` stays True until somebody clears it. */
+const MAINTENANCE_CONDITIONS = ['MaintenanceInProgress', 'DrainInProgress', 'GracefulNodeShutdownInProgress'] as const;
 const INFO = ['kubeletVersion', 'kernelVersion', 'containerRuntimeVersion', 'osImage', 'architecture'] as const;
 
 /**
@@ -66,6 +68,8 @@ function readNode({ cursor, name, metadata }: NamedObject, draft: Draft): void {
   if (spec !== undefined || status !== undefined) node.unschedulable = flag(spec, 'unschedulable') ?? false;
   if (ready) node.ready = ready.value === 'True';
   if (ready && ready.value !== 'True') node.kubeletReports = ready.value === 'False';
+  const maintenance = status && maintenanceOf(status);
+  if (maintenance) node.maintenanceCondition = maintenance;
   if (swap !== undefined) node.swap = swap;
   if (allocatable) node.allocatable = allocatable;
   node.at = originOf(cursor, fieldsFor(zone, address?.index, ready?.index));
@@ -111,6 +115,7 @@ function fieldsFor(zone: string | undefined, address: number | undefined, ready:
       taints: 'spec/taints',
       unschedulable: 'spec/unschedulable',
       ready: ready === undefined ? 'status/conditions' : `status/conditions/${ready}/status`,
+      maintenanceCondition: 'status/conditions',
       swap: 'status/nodeInfo/swap',
       allocatable: 'status/allocatable',
       requested: 'status/allocatable',
@@ -162,6 +167,11 @@ function readyOf(status: Cursor): { value: string; index: number; heard: string 
   const [ready] = children(status, 'conditions', ({ type }) => type === 'Ready');
   const value = text(ready, 'status');
   return value === undefined ? undefined : { value, index: ready!.index, heard: text(ready, 'lastHeartbeatTime') };
+}
+
+function maintenanceOf(status: Cursor): Node['maintenanceCondition'] {
+  const active = children(status, 'conditions', (condition) => condition.status === 'True' && condition.type !== 'Ready');
+  return MAINTENANCE_CONDITIONS.find((type) => active.some(({ value }) => value.type === type));
 }
 
 function taintsOf(spec: Cursor): NonNullable<Node['taints']> {

@@ -91,6 +91,8 @@ function conditionMeaning(type: string, reason: string): ConditionMeaning | unde
 
 export const cloudNativePg: Addon = {
   name: 'CloudNativePG',
+  // v1.15.0 has BuildPrimaryPodDisruptionBudget and setPrimaryOnSchedulableNode.
+  modelled: { table: 'CloudNativePG', version: '1.30', since: '1.15' },
   requests: [CLUSTER],
   health: {
     addon: 'CloudNativePG',

@@ -52,6 +52,8 @@ function holdsData({ workload: { labels = {} } }: Member): boolean {
 
 export const elasticsearch: Addon = {
   name: 'Elasticsearch',
+  // 1.0.0 makes the budget depend on the health of the cluster (allowedDisruptions).
+  modelled: { table: 'ECK', version: '3.5', since: '1.0' },
   requests: [CLUSTER],
   health: {
     addon: 'Elasticsearch',

@@ -79,6 +79,8 @@ const CLAIM_CONDITIONS: ReadonlyMap<string, ConditionMeaning> = new Map([
 
 export const karpenter: Addon = {
   name: 'Karpenter',
+  // v1.0.0 has the taint karpenter.sh/disrupted, and budgets for each reason (`pkg/apis/v1`).
+  modelled: { table: 'Karpenter', version: '1.14', since: '1.0' },
   requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
   conditions: { kind: `NodeClaim.${group}`, meaningOf: (type) => CLAIM_CONDITIONS.get(type) },
   provisioner: {

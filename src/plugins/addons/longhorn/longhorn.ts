@@ -25,6 +25,8 @@ const knowsReplicasIn = (inventory: Inventory, namespace: string | undefined): b
 
 export const longhorn: Addon = {
   name: 'Longhorn',
+  // v1.5.0 has one instance manager on each node (InstanceManagerTypeAllInOne), and the setting node-drain-policy.
+  modelled: { table: 'Longhorn', version: '1.12', since: '1.5' },
   requests: [SETTING, VOLUME, REPLICA, NODE],
   health: {
     addon: 'Longhorn',

@@ -30,6 +30,8 @@ const SPEAKER: ResourceRequest = {
 
 export const metalLb: Addon = {
   name: 'MetalLB',
+  // The advertisements are custom resources from 0.13 on (`api/v1beta1/l2advertisement_types.go`).
+  modelled: { table: 'MetalLB', version: '0.16', since: '0.13' },
   requests: [SPEAKER, ...ADVERTISEMENT_REQUESTS],
   apiClient: { image: /metallb\/(speaker|controller)$/, role: 'balancer' },
   containerSettings: ({ image, args }) =>

@@ -35,6 +35,8 @@ const DEFAULT_MAINTENANCE_MINUTES = 30;
 
 export const rookCeph: Addon = {
   name: 'Rook-Ceph',
+  // v1.6.0 has one default budget and a blocking one for each failure domain, where v1.5.0 has one for each OSD.
+  modelled: { table: 'Rook', version: '1.20', since: '1.6' },
   requests: [CLUSTER, ...POOL_KINDS, VOLUMES],
   health: CEPH_HEALTH,
   apiClient: { image: /rook\/ceph$/, role: 'storage' },

@@ -37,6 +37,8 @@ const isVoter = ({ workload }: Member): boolean =>
 
 export const strimzi: Addon = {
   name: 'Strimzi',
+  // StrimziPodSets are the default from 0.30 on (`documentation/modules/operators/ref-operator-cluster-feature-gate-releases.adoc`).
+  modelled: { table: 'Strimzi', version: '1.2', since: '0.30' },
   requests: [KAFKA, TOPIC, DRAIN_CLEANER],
   health: {
     addon: 'Strimzi',

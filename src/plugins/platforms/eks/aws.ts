@@ -137,6 +137,7 @@ export const aws: Program = withWaitGates(
       subcommands: {
         'eks update-cluster-version': {
           modelled: 'kubernetes-version=',
+          irrelevant: 'rollback-config=',
           read: ({ value }) => upgrade('control-plane', value('kubernetes-version')),
         },
         'eks update-nodegroup-version': {

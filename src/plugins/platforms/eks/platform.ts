@@ -35,6 +35,8 @@ export const eks: Platform = {
   title: 'EKS',
   credentialPrefix: option(String.raw`ssm${GAP}put-parameter(?=(?:\\\n|[^\n]){0,800}?SecureString)`, '-value'),
   isManaged: true,
+  // https://docs.aws.amazon.com/eks/latest/userguide/rollback-cluster.html
+  rollbackDays: 7,
   signs: { version: '-eks-', labels: [NODE_GROUPS.poolLabel, 'eks.amazonaws.com/compute-type'] },
   pools: {
     eks: NODE_GROUPS,

@@ -10,7 +10,7 @@ import { NODE_GROUPS } from './platform.js';
 const eksctl: VersionSource = (document) => {
   if (!isKind(document, 'eksctl.io', 'ClusterConfig')) return [];
   const fits: VersionDeclaration['fits'] = ({ inventory }) => mayBeManagedBy('eks', inventory);
-  const common = { tool: 'eksctl', field: 'metadata.version', cluster: nameOf(document), fits };
+  const common = { tool: 'eksctl', provider: 'eks', field: 'metadata.version', cluster: nameOf(document), fits };
   const groups = listAt(document.value, 'managedNodeGroups');
   const controlPlane: VersionDeclaration = {
     ...common,
