@@ -22,3 +22,6 @@ export const LOAD_BALANCER_INGRESSES: ResourceRequest = { group: 'networking.k8s
 /** Whether the load balancer of a Service or an Ingress sends traffic to pod addresses instead of nodes. */
 export const targetsPods = (object: unknown): boolean =>
   [...TARGET_TYPES, INGRESS_TARGET_TYPE].some((path) => /^(?:nlb-)?ip$/.test(textAt(object, path) ?? ''));
+
+/** Whether an Ingress says that its load balancer sends traffic to nodes. */
+export const targetsInstances = (ingress: unknown): boolean => textAt(ingress, INGRESS_TARGET_TYPE) === 'instance';

@@ -142,6 +142,8 @@ export interface ActionStep extends StepBase {
   readonly fault?: true;
   /** Of a shutdown: later steps delete its Node objects. */
   readonly retires?: true;
+  /** Of a removal: it only deletes the Node object, or its platform takes the node out of the load balancers first. */
+  readonly deregisters?: true;
   /** It ended before the cluster was observed, so the inventory already shows what it did to pods. */
   readonly observed?: true;
   readonly nodes?: NodeTarget;

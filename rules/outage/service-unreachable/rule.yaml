@@ -40,6 +40,10 @@ fix:
     say: Keep a node schedulable for the evicted pods.
   - causes: [member-in-rotation]
     say: Disable the node's load balancer member before the step, and enable it afterwards.
+  - causes: [node-still-registered]
+    say: >-
+      Give the node the label node.kubernetes.io/exclude-from-external-load-balancers three minutes before it stops, and
+      remove the label afterwards. The script of waves --prepare does that.
   - when: outage.alone || "local-volume" in outage.causes
     say: If a workload has only one pod, or a local volume ties a pod to its node, agree on the downtime with its owner.
   - causes: [host-stopped]

@@ -2,7 +2,7 @@
 import type { ProgramSyntax } from '../../model/registry.js';
 import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
-import type { Inventory, Node, Workload } from '../../model/inventory.js';
+import type { Inventory, Node, Service, Workload } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import type { GroupKind, ResourceRequest, RouteKind } from '../../model/resource.js';
 import type { NodeTemplate } from '../../model/rollout.js';
@@ -29,6 +29,8 @@ export interface Addon extends ProgramSyntax {
   readonly evictionAdmission?: EvictionAdmission;
   /** The workloads whose new pods are Ready before the add-on's load balancer sends them requests. */
   readonly missingGates?: (inventory: Inventory) => MissingGate[];
+  /** The Services to which the add-on's load balancers lead. For these, it overrides what the Service itself suggests. */
+  readonly targetGroups?: (inventory: Inventory) => TargetGroup[];
   readonly health?: HealthReport;
   readonly conditions?: ConditionReport;
   /** The image of the add-on's controller, which watches the API, and the controller's `role` among the inventory's clients. */
@@ -86,6 +88,15 @@ export interface MissingGate {
   readonly delay: number;
   /** The label that gives the new pods of a namespace the gate, as `key=value`. */
   readonly namespaceLabel: string;
+  readonly place: Place;
+}
+
+/** What a load balancer sends the requests for a Service to. */
+export interface TargetGroup {
+  readonly service: Service;
+  readonly targets: 'nodes' | 'pods';
+  /** The label selector that limits the nodes. */
+  readonly nodeSelector?: unknown;
   readonly place: Place;
 }
 

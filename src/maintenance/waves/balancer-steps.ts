@@ -19,8 +19,9 @@ const memberStep = (id: string, { balancer }: NodeBalancer, operation: string): 
   duration: '1s',
 });
 
+/** A user's command is simulated like the label. */
 const labelSteps = (inventory: Inventory, work: NodeMaintenance, nodes: readonly string[], id: string, label: string): StepDocument[] =>
-  work.leavesCloudBalancers && cloudTargets(inventory, nodes).length > 0
+  (work.leavesCloudBalancers || work.balancerCommands) && cloudTargets(inventory, nodes).length > 0
     ? [{ id, action: 'label', label, wait: formatDuration(CLOUD_DELAY) }]
     : [];
 

@@ -27,6 +27,7 @@ export const CAUSE_CODES = [
   'etcd-stopped',
   'external-server',
   'member-in-rotation',
+  'node-still-registered',
   'own-endpoint',
   'no-backend',
   'half-open',

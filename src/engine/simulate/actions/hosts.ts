@@ -42,6 +42,7 @@ const hostStopOf = (world: World, step: ActionStep, id: string, gone: boolean): 
   step: id,
   place: placeOf(step, step.mode === undefined ? 'action' : 'mode'),
   gone,
+  ...((step.pool ?? step.deregisters) && { isDeregistered: true as const }),
   ...(hasTrait(step.action, 'restartsProcess') && { process: step.component! }),
 });
 

@@ -26,6 +26,8 @@ export interface NodeLabels {
   readonly deselected: (pod: SchedulingConstraints) => ReadonlySet<Node>;
   /** The last change of any of these labels. */
   readonly lastChange: (keys: readonly string[]) => Cause | undefined;
+  /** The change that gave a label its current value on an individually simulated node. */
+  readonly lastChangeOn: (node: string, key: string) => Cause | undefined;
 }
 
 const NO_NODES: ReadonlySet<Node> = new Set();
@@ -35,6 +37,7 @@ export function createNodeLabels(inventory: Inventory, population: Population): 
   /** For changed entries: the number of nodes with each value of each label. */
   const changed = new Map<Node, Map<string, Map<string | undefined, number>>>();
   const causes = new Map<string, Cause>();
+  const causesByHost = new Map<string, Cause>();
   const deselections = new Map<string, ReadonlySet<Node>>();
 
   function valuesOf(node: Node, key: string): Map<string | undefined, number> {
@@ -101,6 +104,7 @@ export function createNodeLabels(inventory: Inventory, population: Population): 
     change({ hosts, classes }, key, value, cause) {
       for (const host of hosts) {
         const node = population.hosts.get(host)?.node;
+        if (labels.valueOn(host, key) !== value) causesByHost.set(`${host} ${key}`, cause);
         if (node) set(node, key, value, 1);
       }
       for (const [id, count] of classes) {
@@ -121,6 +125,7 @@ export function createNodeLabels(inventory: Inventory, population: Population): 
       causes.set(key, cause);
       labels.version++;
     },
+    lastChangeOn: (node, key) => causesByHost.get(`${node} ${key}`),
     lastChange(keys) {
       return keys.flatMap((key) => causes.get(key) ?? []).sort((a, b) => b.at - a.at)[0];
     },

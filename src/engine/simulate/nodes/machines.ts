@@ -16,6 +16,8 @@ export interface HostStop {
   readonly place: Place;
   /** The address is released too, so open connections to it never get a reply. */
   readonly gone: boolean;
+  /** The step takes the node out of the load balancers of its cloud before anything stops. */
+  readonly isDeregistered?: true;
   /** The process that stops, if the host stays up. */
   readonly process?: string;
   /** Set if nothing stops: this load balancer host has returned and takes its address back from the standby. */

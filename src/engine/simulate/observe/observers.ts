@@ -21,6 +21,7 @@ import type { Observer } from './observer.js';
 import { observeStaleConntrack } from './stale-conntrack.js';
 import type { ReconnectStorms } from './reconnect-storms.js';
 import { observeInsufficientResources } from './insufficient-resources.js';
+import { observeRegisteredNodes } from './registered-nodes.js';
 import { observeRoutes } from './routes.js';
 import { observeServices } from './services.js';
 import { observeStoppedKubelets } from './stopped-kubelets.js';
@@ -67,6 +68,7 @@ export function observersOf(
     observeStaleConntrack(world),
     ...services.filter(({ facts }) => facts.local).map((service) => observeExternalTraffic(world, service)),
     ...observeEntrances(world),
+    observeRegisteredNodes(world),
     ...observeExposedAddresses(world),
     ...observeFixedAnnouncers(world),
     workloads.dns && observeDns(world, workloads.dns),

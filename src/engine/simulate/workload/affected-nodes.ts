@@ -13,6 +13,7 @@ import { installationsByWorkload } from '../../../kubernetes/addons/installation
 import { EXCLUDE_LABEL } from '../../../kubernetes/external-load-balancers.js';
 import { needsOf } from '../../../kubernetes/dependencies/needs.js';
 import { loopingAgentsOf } from '../../../kubernetes/dependencies/detect.js';
+import { registeredNodesOf } from '../../../kubernetes/registered-nodes.js';
 import { addressHolders } from '../../../kubernetes/exposed-addresses.js';
 
 /**
@@ -75,6 +76,7 @@ function nodesRunning(inventory: Inventory, workloads: readonly WorkloadFacts[])
   for (const { service } of services) for (const { node } of service.endpoints ?? []) nodes.add(node);
   for (const one of providers) if ('node' in one) nodes.add(one.node);
   for (const entrance of entrancesOf(inventory)) for (const node of entrance.nodes) nodes.add(node);
+  for (const targets of new Set(registeredNodesOf(inventory).map((group) => group.nodes))) for (const node of targets) nodes.add(node);
   for (const host of addressHolders(inventory)) nodes.add(host);
   return nodes;
 }

@@ -102,7 +102,7 @@ function replacementSteps(step: ActionStep): ActionStep[] {
 /** Empties a pool, and then removes it unless the step only drains. */
 export function deletionSteps(step: ActionStep, platform: PoolTraits, group: NodeGroup): ActionStep[] {
   const { batch: _batch, maxUnavailable: _maxUnavailable, ...whole } = step;
-  const removal: ActionStep[] = step.action !== 'drain' ? [{ mode: 'graceful', ...whole }] : [];
+  const removal: ActionStep[] = step.action !== 'drain' ? [{ mode: 'graceful', ...whole, deregisters: true }] : [];
   if (group.options.drain === false) return removal;
   const target = step.nodes && { nodes: step.nodes };
   const drain = { ...platformDrain(step, group.options), ...target, pool: describePool(step.id, platform, group) };

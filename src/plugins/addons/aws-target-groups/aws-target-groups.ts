@@ -11,6 +11,7 @@ import { maySelectNamespace, selectsObject } from '../../../kubernetes/webhooks.
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { BINDINGS, GROUPS, podTargetsOf } from './pod-targets.js';
+import { targetGroups } from './target-groups.js';
 
 /** A new target of an NLB took about two minutes (awsdocs/elb-network-load-balancers-user-guide#11). AWS states no limit. */
 const REGISTRATION_TIME = 120_000;
@@ -47,5 +48,6 @@ export const awsTargetGroups: Addon = {
   requests: BINDINGS,
   routes: BINDINGS.map(({ group, kind, plural }) => ({ group, kind, plural, backends: ['spec.serviceRef'] })),
   missingGates,
+  targetGroups,
   detect: () => [],
 };

@@ -10,14 +10,14 @@ import { textAt } from '../../../model/values.js';
 /** The API groups of the controller and of EKS Auto Mode. */
 export const GROUPS: readonly string[] = ['elbv2.k8s.aws', 'eks.amazonaws.com'];
 
-const BINDING_TYPE = 'spec.targetType';
+export const BINDING_TYPE = 'spec.targetType';
+export const NODE_SELECTOR = 'spec.nodeSelector';
 
 /** kubernetes-sigs/aws-load-balancer-controller `apis/elbv2/v1beta1/targetgroupbinding_types.go` */
 const BINDING_FIELDS: DeclaredFields = {
-  modelled: 'serviceRef targetType',
+  modelled: 'nodeSelector serviceRef targetType',
   irrelevant: `targetGroupARN targetGroupName multiClusterTargetGroup targetGroupProtocol networking ipAddressType vpcID
     iamRoleArnToAssume assumeRoleExternalId`,
-  unsimulated: 'nodeSelector',
 };
 
 export const BINDINGS = GROUPS.map((group): ResourceRequest & { readonly plural: string } => ({
@@ -25,6 +25,7 @@ export const BINDINGS = GROUPS.map((group): ResourceRequest & { readonly plural:
   kind: 'TargetGroupBinding',
   plural: 'targetgroupbindings',
   paths: [BINDING_TYPE],
+  wholePaths: [NODE_SELECTOR],
   fields: { spec: BINDING_FIELDS },
   supplementary: true,
 }));
@@ -35,7 +36,7 @@ interface PodTarget {
   readonly place: Place;
 }
 
-const routedBy = ({ objects }: Inventory, { group, kind, namespace = 'default', name }: Resource): EntityId[] =>
+export const routedBy = ({ objects }: Inventory, { group, kind, namespace = 'default', name }: Resource): EntityId[] =>
   (objects?.get(entityId(entityKind(group, kind), namespace, name))?.references ?? []).flatMap(({ type, target }) =>
     type === 'route' ? target : [],
   );

@@ -99,7 +99,7 @@ function replacement(
   const exclude = action('label', { operation: `${EXCLUDE_LABEL}=${TERMINATING}` });
   const flags = { ignoreDaemonsets: true, deleteEmptydirData: true, force: true };
   const drain = action('drain', timeout ? { flags: { ...flags, timeout }, onFailure: 'continue' } : { flags });
-  const remove = action('remove', { mode: 'graceful' });
+  const remove = action('remove', { mode: 'graceful', deregisters: true });
   return isDrift
     ? [taint, add, exclude, drain, remove]
     : [taint, exclude, { ...common, kind: 'parallel', id: `${id}/terminate`, steps: [add, drain] }, remove];

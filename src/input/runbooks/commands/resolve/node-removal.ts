@@ -95,7 +95,7 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     const isUnknown = !isCurrentNode && names.some((name) => findNode(inventory, name) === undefined);
     if (isUnknown || onControlPlane) return undefined;
     for (const use of cleanup ?? []) leftovers.add(use);
-    return [asRemoval(step, isCurrentNode ? undefined : target)];
+    return [{ ...asRemoval(step, isCurrentNode ? undefined : target), deregisters: true }];
   }
 
   /** Whether the plan deletes the Node objects of all these hosts, and does not bring them back before this step. */
