@@ -39,6 +39,7 @@ rules:
   - { verbs: [list], apiGroups: [networking.k8s.io], resources: [ingresses, ingressclasses, networkpolicies] }
   - { verbs: [list], apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes, grpcroutes, tlsroutes, tcproutes, udproutes] }
   - { verbs: [list], apiGroups: [elbv2.k8s.aws, eks.amazonaws.com], resources: [targetgroupbindings] }
+  - { verbs: [list], apiGroups: [nodemaintenance.medik8s.io], resources: [nodemaintenances] }
   - { verbs: [list], apiGroups: [projectcontour.io], resources: [httpproxies] }
   - { verbs: [list], apiGroups: [route.openshift.io], resources: [routes] }
   - { verbs: [list], apiGroups: [policy.kruise.io], resources: [podunavailablebudgets] }

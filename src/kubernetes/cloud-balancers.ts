@@ -33,7 +33,10 @@ export const nodeBalancedServices = (inventory: Inventory): Service[] => [
   ...new Set(nodeTargetGroups(inventory).map(({ service }) => service)),
 ];
 
-export const isTarget = (node: Node): boolean =>
+/** The service controller keeps a node whose label is a false boolean (`nodeIncludedPredicate`). Some other controllers do not. */
+export const isExclusion = (value: string | undefined): boolean => value !== undefined && !/^(?:0|f|F|false|False|FALSE)$/.test(value);
+
+const isTarget = (node: Node): boolean =>
   !isControlPlane(node) && node.providerID !== undefined && (node.labels?.[EXCLUDE_LABEL] ?? OWN_EXCLUSION) === OWN_EXCLUSION;
 
 /** With the policy Local, only the nodes with a pod serve, so an exclusion before the drain may leave no target. */

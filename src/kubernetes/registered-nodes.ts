@@ -1,14 +1,15 @@
 /** The nodes at which the load balancers of a cloud deliver the requests for a Service. */
-import { type Inventory, namesOfNode, type Node, type Service } from '../model/inventory.js';
+import { type Inventory, isControlPlane, namesOfNode, type Node, type Service } from '../model/inventory.js';
 import { memoize } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { registered } from '../model/registry.js';
 import type { TargetGroup } from './addons/addon.js';
 import { installationsOf } from './addons/installations.js';
 import { announcementOf, fixedAnnouncementOf } from './address-leases.js';
-import { isTarget, nodeTargetGroups } from './cloud-balancers.js';
+import { isExclusion, nodeTargetGroups, OWN_EXCLUSION } from './cloud-balancers.js';
 import { backendsOf } from './dependencies/selected-pods.js';
 import { exposuresOf } from './exposed-addresses.js';
+import { EXCLUDE_LABEL } from './external-load-balancers.js';
 import { selectsNode } from './node-selector.js';
 
 export interface RegisteredNodes {
@@ -19,13 +20,16 @@ export interface RegisteredNodes {
 }
 
 /** A distribution without a cloud gives its nodes a providerID with its own name, such as `k3s://worker-1`. */
-function isInCloud({ providerID = '' }: Node): boolean {
-  const [scheme] = providerID.split(':');
-  return scheme !== 'kind' && !registered('platforms').some(({ name }) => name === scheme);
+function isInCloud({ providerID }: Node): boolean {
+  const scheme = providerID?.split(':')[0];
+  return scheme !== undefined && scheme !== 'kind' && !registered('platforms').some(({ name }) => name === scheme);
 }
 
+/** The script of `waves` takes its own label off again. */
+const staysExcluded = ({ labels }: Node): boolean => isExclusion(labels?.[EXCLUDE_LABEL]) && labels![EXCLUDE_LABEL] !== OWN_EXCLUSION;
+
 const cloudNodes = memoize(({ nodes }: Inventory): readonly Node[] =>
-  nodes.filter((node) => isTarget(node) && isInCloud(node) && node.ready !== false),
+  nodes.filter((node) => isInCloud(node) && !isControlPlane(node) && !staysExcluded(node) && node.ready !== false),
 );
 
 const namesOf = memoize((nodes: readonly Node[]): ReadonlySet<string> => new Set(nodes.flatMap(namesOfNode)));

@@ -34,8 +34,15 @@ export interface RenderedWorkload extends CreatedObject {
   readonly replicas: number | undefined;
 }
 
+/** A request about objects that make an operator drain a node. A command that only names an object does not show its node. */
+export interface MaintenanceRequest {
+  readonly verb: 'create' | 'await' | 'delete';
+  readonly objects: readonly { readonly name: string; readonly node?: string }[];
+}
+
 /** What a call changes besides its effect. */
 export interface CallContent {
+  readonly maintenance?: MaintenanceRequest;
   readonly edit?: Edit;
   readonly rolls?: Rolled;
   /** All the objects that it creates or updates, if they are known. */

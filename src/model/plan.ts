@@ -2,6 +2,7 @@ import { type MemberSwitches, SWITCHES_BY_OPERATION, type MemberOperation } from
 import type { ClusterEdit, WorkloadEdit } from './cluster-edit.js';
 import type { Deadline } from './deadline.js';
 import type { Range } from './duration.js';
+import type { MaintenanceRequest } from './edits.js';
 import type { CommandEffects } from './effects.js';
 import type { Inventory } from './inventory.js';
 import { memoize } from './memoize.js';
@@ -161,6 +162,8 @@ export interface ActionStep extends StepBase {
   readonly maxUnavailable?: number | string;
   /** The platform that carries out the step. `input/load/plan/node-pools.ts` replaces such a step with what the platform does. */
   readonly rollout?: RolloutSettings;
+  /** The name of the controller in the cluster that carries out the step. */
+  readonly controller?: string;
   /** If absent, both modes are explored. */
   readonly mode?: 'graceful' | 'abrupt';
   readonly duration?: Range;
@@ -178,6 +181,8 @@ export interface ActionStep extends StepBase {
   readonly set?: Readonly<Record<string, unknown>>;
   /** `run`, `apply`: what the step changes in Kubernetes objects as it begins. */
   readonly edit?: ClusterEdit;
+  /** `run`, `apply`: the request in its manifests, until an add-on replaces the step. */
+  readonly maintenance?: MaintenanceRequest;
   /** The ids of the objects that `edit` names. */
   readonly editedObjects?: readonly string[];
   /** `rollout`: a controller replaces only the pods whose template an edit has changed. */

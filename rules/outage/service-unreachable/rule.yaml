@@ -24,8 +24,10 @@ fix:
   - causes: [network-cut]
     say: Drain the nodes before the network cut.
   - causes: [host-stopped]
+    when: '!("node-still-registered" in outage.causes)'
     say: Drain nodes before stopping them.
   - causes: [host-stopped, process-stopped, pods-evicted, pods-deleted, tainted]
+    when: '!("node-still-registered" in outage.causes)'
     say: Keep the replicas of a workload in different batches.
   - causes: [kubelet-stopped, runtime-stopped]
     say: Drain a node before you stop its kubelet or container runtime.
@@ -43,7 +45,7 @@ fix:
   - causes: [node-still-registered]
     say: >-
       Give the node the label node.kubernetes.io/exclude-from-external-load-balancers three minutes before it stops, and
-      remove the label afterwards. The script of waves --prepare does that.
+      remove the label afterwards. The script of waves --prepare does that, unless it could leave a Service without a target.
   - when: outage.alone || "local-volume" in outage.causes
     say: If a workload has only one pod, or a local volume ties a pod to its node, agree on the downtime with its owner.
   - causes: [host-stopped]

@@ -27,6 +27,7 @@ import { component } from './relations/component.js';
 import { dnsPod } from './relations/dns-pod.js';
 import { dns } from './relations/dns.js';
 import { drain } from './relations/drain.js';
+import { controller } from './relations/controller.js';
 import { emptiedBalancer } from './relations/emptied-balancer.js';
 import { erasedData } from './relations/erased-data.js';
 import { etcd } from './relations/etcd.js';
@@ -106,6 +107,7 @@ export const RELATIONS: readonly Relation[] = [
   abandonedData,
   erasedData,
   emptiedBalancer,
+  controller,
   selection,
   budget,
   operatorBudget,

@@ -10,6 +10,7 @@ import type { Json } from '../../model/values.js';
 import type { FieldMap } from '../kept-fields.js';
 import type { Reconciler } from '../reverts/reconciler.js';
 import type { Cursor } from '../../model/cursor.js';
+import type { WorkController } from '../work-controllers.js';
 import type { ConditionReport, HealthReport } from './health.js';
 
 export interface Addon extends ProgramSyntax {
@@ -54,6 +55,11 @@ export interface Addon extends ProgramSyntax {
   /** The first label in the names of all CSI drivers of the add-on. */
   readonly csiDriverPrefix?: string;
   readonly provisioner?: Provisioner;
+  readonly workController?: WorkController;
+  /** The kinds that are read from the input, but not collected. */
+  readonly configurationKinds?: readonly ResourceRequest[];
+  /** The API groups whose NodeMaintenance objects the add-on simulates. */
+  readonly maintenanceGroups?: readonly string[];
   readonly hostDirectories?: (inventory: Inventory) => HostDirectory[];
   /** Returns extra facts about a workload of the add-on, which are merged into the workload's entry in the inventory. */
   readonly refine?: (workload: Workload, inventory: Inventory) => Partial<Workload> | undefined;

@@ -7,6 +7,7 @@ import type { GroupKind, ResourceRequest, RouteKind } from '../../model/resource
 import type { RolloutOptions } from '../../model/rollout.js';
 import type { Json } from '../../model/values.js';
 import type { Version } from '../versions.js';
+import type { WorkController } from '../work-controllers.js';
 import type { PlatformCommands } from './commands.js';
 import type { BalancerTraits } from '../balancers/traits.js';
 
@@ -83,6 +84,7 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   /** The annotations that a snapshot keeps with their values. */
   readonly annotations?: readonly string[];
   readonly controller?: NodeController;
+  readonly workController?: WorkController;
   /** The API group of the platform's MachineHealthChecks. */
   readonly healthCheckGroup?: string;
   /** As the fields of an `Addon`. */
@@ -206,6 +208,8 @@ export interface PoolSetting {
 /** How a platform updates and deletes the nodes of a pool. docs/reference/simulation.md shows the defaults of each. */
 export interface PoolTraits {
   readonly title: string;
+  /** The name of the `WorkController` that performs the rollout. */
+  readonly controller?: string;
   /** Matches the node labels that the platform sets outside its `labelDomains`. */
   readonly ownLabels?: RegExp;
   /** The node label that names the pool. */

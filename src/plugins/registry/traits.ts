@@ -8,8 +8,10 @@ import { gatekeeper } from '../addons/gatekeeper/gatekeeper.js';
 import { istio } from '../addons/istio/istio.js';
 import { karpenter } from '../addons/karpenter/karpenter.js';
 import { kubeVirt } from '../addons/kubevirt/kubevirt.js';
+import { kured } from '../addons/kured/kured.js';
 import { linkerd } from '../addons/linkerd/linkerd.js';
 import { longhorn } from '../addons/longhorn/longhorn.js';
+import { medik8s } from '../addons/medik8s/medik8s.js';
 import { metalLb } from '../addons/metallb/metallb.js';
 import { openKruise } from '../addons/openkruise/openkruise.js';
 import { rookCeph } from '../addons/rook/rook-ceph.js';
@@ -51,8 +53,10 @@ const addons = [
   istio,
   karpenter,
   kubeVirt,
+  kured,
   linkerd,
   longhorn,
+  medik8s,
   metalLb,
   openKruise,
   rookCeph,

@@ -34,7 +34,7 @@ const NOTES: Readonly<Record<ClusterNote['kind'], (workloads: string, webhook?: 
   'unchecked-host-port': (workloads) =>
     `Note: a host port gets requests before its new pod is Ready, unless the load balancer checks the readiness endpoint: ${workloads}.`,
   'unseen-balancer': (workloads) =>
-    `Note: requests from outside may fail when a node stops, because no load balancer is known for ${workloads}. Add its configuration, or use waves --leave-balancer and --join-balancer.`,
+    `Note: requests from outside may fail when a node stops, because no load balancer is known for ${workloads}. Add its configuration, or use waves --leave-balancer and --join-balancer. In a cloud, use waves --prepare.`,
   'stays-in-balancer': (workloads) =>
     `Note: each node stops while a load balancer sends it requests for ${workloads}. waves --prepare takes the node out first.`,
   'open-connections': (workloads) =>

@@ -78,6 +78,15 @@ test('a downgrade fails, also in a file that was moved', () => {
   assert.equal(rules, ['manifest/minor-downgrade']);
 });
 
+test('a rollback of EKS by one minor version is only a warning', () => {
+  const config = (version: string) => ({
+    'eksctl.yaml': { apiVersion: 'eksctl.io/v1alpha5', kind: 'ClusterConfig', metadata: { name: 'prod', version } },
+  });
+  const { status, rules } = diffOf(config('1.33'), config('1.32'));
+  assert.equal([status, rules], [0, ['manifest/minor-downgrade']]);
+  assert.is(diffOf(config('1.33'), config('1.31')).status, 1);
+});
+
 test('skipping minors to reach a version that another file already declares does not fail the check', () => {
   const { status, rules } = diffOf({ ...plan('v1.29.4+k3s1'), 'vars.yml': { k3s_version: 'v1.32.4+k3s1' } }, plan('v1.32.4+k3s1'));
   assert.equal([status, rules], [0, [...BUNDLED, SKIPPED]]);

@@ -52,7 +52,10 @@ function hasNothingToFailOn({ step, nodes, nodeCount }: TimelineStep, inventory:
 
 /** The step that relies on a drain, and runs even if the drain fails. The policy of a platform is not up to the plan. */
 export function runsDespiteFailure(drain: TimelineStep, steps: readonly TimelineStep[], inventory: Inventory): TimelineStep | undefined {
-  const { onFailure, repeats, unwritten, pool } = drain.step;
+  const { onFailure, repeats, unwritten, pool, controller } = drain.step;
+  // A controller drains while the plan goes on.
+  if (controller !== undefined && repeats && !pool)
+    return stepsAfter(drain, steps, inventory).find((one) => one.from < drain.to && needsEmptyNode(one, inventory));
   if (onFailure !== 'continue' || repeats || unwritten || pool || hasNothingToFailOn(drain, inventory)) return undefined;
   return stepsAfter(drain, steps, inventory).find((one) => needsEmptyNode(one, inventory));
 }

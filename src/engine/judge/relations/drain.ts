@@ -90,6 +90,7 @@ export const drain = relation({
     despiteFailure: { type: 'string', what: 'id of the step that stops or upgrades its nodes even if it fails; empty if there is none' },
     earlyUncordon: { type: 'string', what: 'id of the step that uncordons its nodes before they are down; empty if there is none' },
     planStep: { type: 'string', what: 'its id in the plan, across all batches' },
+    controller: { type: 'string', what: 'the controller that carries it out; empty if a command does' },
     passesOver: { type: 'bool', what: 'whether it skips pods whose deletion is overdue (skipWaitForDeleteTimeout)' },
   },
   rows: (world) => {
@@ -111,6 +112,7 @@ export const drain = relation({
           values: {
             step: id,
             planStep: step.id,
+            controller: step.controller ?? '',
             despiteFailure: unprotected?.id ?? '',
             earlyUncordon: uncordon?.id ?? '',
             nodes,

@@ -70,6 +70,7 @@ export const upgrade = relation({
     const drained = new NodeSet();
     const switched = new NodeSet();
     const otherVersions = versionTracker(inventory);
+    let hasGoneBack = false;
     return timeline.steps.flatMap((execution) => {
       const { step, id, nodes } = execution;
       const emptied = emptiesNodes(step);
@@ -93,6 +94,10 @@ export const upgrade = relation({
       const [seen, bundled] = [otherVersions.version('etcd'), release && bundledEtcd(release)];
       const etcd = servers.some((one) => all[0]!.running.includes(one)) ? (seen ?? bundled) : (bundled ?? seen);
       otherVersions.record(execution);
+      const goesBack = servers.length > 0 && isPreviousMinor(from, step.to);
+      // The provider only undoes the last upgrade, so a second step back is no rollback.
+      const isRollback = goesBack && !hasGoneBack && providerWithRollback(inventory) !== undefined;
+      if (servers.length > 0 && isOtherMinor(from, step.to)) hasGoneBack = goesBack;
       if (!here.has(execution)) return [];
       const [a, b] = [from, step.to].map((text) => (text === undefined ? undefined : parseVersion(text)));
       const component = isClusterUpgrade(execution, inventory)
@@ -100,9 +105,6 @@ export const upgrade = relation({
         : isAllOfKubernetes(step.component)
           ? 'kubelet'
           : step.component!;
-      // The provider returns only to the version before the last upgrade, so a second step back is no rollback.
-      const isRollback =
-        isPreviousMinor(from, step.to) && !isBeforePrevious(inventory, step.to) && providerWithRollback(inventory) !== undefined;
       const etcdFix = release && etcd && etcdRemedy(release, etcd);
       const fact = FACTS[component] ?? (isNetworkPlugin(component) ? 'images' : undefined);
       return [
@@ -136,10 +138,7 @@ export const upgrade = relation({
   },
 });
 
-function isBeforePrevious({ kubernetesVersion = '' }: Inventory, to = ''): boolean {
-  const [initial, target] = [kubernetesVersion, to].map(parseVersion);
-  return initial !== undefined && target !== undefined && compareMinors(target, initial) < -1;
-}
+const isOtherMinor = (from = '', to = ''): boolean => parseVersion(from)?.minor !== parseVersion(to)?.minor;
 
 /** The OS images of the nodes that are replaced during or after an execution. */
 function replacedAfter(steps: readonly TimelineStep[], { from }: TimelineStep, inventory: Inventory): readonly string[] {

@@ -1,5 +1,5 @@
 /** Requests that the load balancer of a cloud sends to a node that has stopped before it was deregistered. */
-import { CLOUD_DELAY } from '../../../kubernetes/cloud-balancers.js';
+import { CLOUD_DELAY, isExclusion } from '../../../kubernetes/cloud-balancers.js';
 import { EXCLUDE_LABEL } from '../../../kubernetes/external-load-balancers.js';
 import { type RegisteredNodes, registeredNodesOf } from '../../../kubernetes/registered-nodes.js';
 import { formatDuration } from '../../../model/duration.js';
@@ -21,7 +21,7 @@ const MAX_NAMED = 3;
 /** Whether a node was still a target when it stopped. The rules of kube-proxy outlast the stop of a process. */
 function wasRegistered({ labels }: World, host: string, stop: HostStop): boolean {
   if (stop.process !== undefined || stop.isDeregistered) return false;
-  if (labels.valueOn(host, EXCLUDE_LABEL) === undefined) return true;
+  if (!isExclusion(labels.valueOn(host, EXCLUDE_LABEL))) return true;
   const exclusion = labels.lastChangeOn(host, EXCLUDE_LABEL);
   return exclusion !== undefined && stop.at - exclusion.at < CLOUD_DELAY;
 }

@@ -4,7 +4,7 @@ import { memoize } from '../../../model/memoize.js';
 import { actionsOf, type ActionStep, type Plan } from '../../../model/plan.js';
 import { hasTrait } from '../../../model/actions.js';
 import { addonFieldProblems } from './addon-fields.js';
-import { addonVersionDoubts } from './pods/addon-versions.js';
+import { addonVersionDoubts, controllerVersionDoubts } from './pods/addon-versions.js';
 import { admissionDoubts } from './pods/admission.js';
 import { dataDoubts } from './pods/data.js';
 import { otherMaintenanceDoubts } from './pods/other-maintenance.js';
@@ -27,4 +27,5 @@ const mayStopPods = ({ action, affects }: ActionStep): boolean =>
 export const podDoubts = (plan: Plan, inventory: Inventory): Finding[] => [
   ...(actionsOf(plan.steps).some(mayStopPods) ? doubtsAboutStoppedPods(inventory) : []),
   ...addonFieldProblems(plan, inventory),
+  ...controllerVersionDoubts(plan, inventory),
 ];

@@ -20,6 +20,7 @@ const byKind = lazy(() =>
       ...requestedKinds(),
       ...OF_ADMISSION,
       ...L2_KINDS,
+      ...registered('addons').flatMap(({ configurationKinds = [] }) => configurationKinds),
       ...reconcilers().map(({ group, kind }) => ({ group, kind, when: undefined })),
       ...registered('platforms').flatMap(({ configurationKinds = [] }) => configurationKinds),
       ...registered('platformRewrites').flatMap(({ keeps = [] }) => keeps),

@@ -1,4 +1,6 @@
+import type { MaintenanceRequest } from '../../../model/edits.js';
 import type { AddonSetting } from '../../../model/effects.js';
+import type { ManifestRequest } from '../objects/request.js';
 import type { KubectlPart } from '../subject-parts.js';
 import { INERT, type Program, type Reading } from './program.js';
 import type { Objects } from './programs/kubectl/objects.js';
@@ -12,6 +14,10 @@ export interface AddonCommands extends Partial<KubectlPart> {
   /** The Ansible modules whose argument `data` has only credentials. */
   readonly secretDataModules?: readonly string[];
   readonly delete?: (objects: Objects) => Reading | undefined;
+  /** Reads `kubectl wait`. `condition` is the value of `--for`. */
+  readonly wait?: (objects: Objects, condition: string) => Reading | undefined;
+  /** Reads manifests that only ask for the drain of nodes. */
+  readonly maintenanceOf?: (request: ManifestRequest) => MaintenanceRequest | undefined;
 }
 
 export const addonSetting = (setting: AddonSetting): Reading => ({ ...INERT, addonSetting: setting });

@@ -125,7 +125,7 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
   const power = effect?.kind === 'power' && inventory && powerStep(effect, inventory);
   // An operator who types a command sees the machine go down and come back.
   if (power) return [isTyped ? { ...power, async: false } : power];
-  if (effect?.kind === 'node-api' || effect?.kind === 'workloads') return [run];
+  if (effect?.kind === 'node-api' || effect?.kind === 'workloads' || effects.calls.some((call) => call.maintenance)) return [run];
   // In a runbook, an unknown variable does not stand for the current node.
   if (effect?.kind === 'cluster-step' && isReadOnly({ effects }) && hasUnknown(JSON.stringify(effect.document)))
     return [{ action: 'gate', gate: { command: text } }];

@@ -10,6 +10,7 @@ import { firstOf } from '../../../model/list.js';
 import { cached } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Step, type Action, type ActionStep, type Caveat, type Plan, everyStep, actionsOf, type Pair } from '../../../model/plan.js';
+import { registered } from '../../../model/registry.js';
 import { omit, pick } from '../../../model/values.js';
 import { isWorkload } from '../../read/desired-object.js';
 import { isWorkloadKind } from '../commands/programs/kubectl/objects.js';
@@ -175,6 +176,8 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
       hasHiddenRevision ||= hidesRevision(step);
       return withOrphanCaveats(step, editor?.orphans() ?? []);
     }
+    const [maintenance] = 'manifests' in request ? registered('addonCommands').flatMap((one) => one.maintenanceOf?.(request) ?? []) : [];
+    if (maintenance) return [{ ...step, maintenance }];
     count++;
     const read = withCalls(step, (call) => ({ ...call, ...contentOf(request) }));
     const outcome = editor?.edit(request, editing);

@@ -76,7 +76,9 @@ export function updateSteps(step: ActionStep, platform: PoolTraits, group: NodeG
   const waitsForNodes = options.waitForNodes !== false;
   const stop: ActionStep = { ...action, gates: [], unwritten: true, pool, ...(!waitsForNodes && { async: true }) };
   const inPlace = step.action === 'reboot' || (platform.inPlace && step.action === 'upgrade');
-  const steps = [...drain, ...(inPlace ? inPlaceSteps(stop, drain.length > 0) : replacementSteps(stop))];
+  const { controller } = platform;
+  const own = [...drain, ...(inPlace ? inPlaceSteps(stop, drain.length > 0) : replacementSteps(stop))];
+  const steps = controller === undefined ? own : own.map((one) => ({ ...one, controller }));
   const platformGates = (waitsForNodes && platform.gates?.(group.nodes.some(isControlPlane))) || [];
   const allGates = [...new Set([...platformGates, ...gates])];
   return steps.with(-1, { ...steps.at(-1)!, gates: allGates, ...(wait ? { wait } : pause(options.interval)) });

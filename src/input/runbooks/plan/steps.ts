@@ -156,6 +156,7 @@ export function stepsOf(
         batch: filled.batch,
         maxUnavailable: filled.maxUnavailable,
         rollout,
+        controller: filled.controller,
         keepsEtcdMember: rollout && platformNamed(rollout.platform).findEtcdManager && true,
         osImage: filled.osImage,
         fault: filled.unplanned,

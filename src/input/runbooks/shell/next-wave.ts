@@ -92,9 +92,11 @@ function stepsOfNextWave(state: State, inventory: Inventory, options: Arguments)
   const reboots = options.has('reboot') || (commands.length === 0 && to === undefined);
   // The user's commands for load balancers are taken to do what the script's own steps would.
   const leavesBalancers = precautions.leavesBalancers || options.has('leave-balancer');
+  const leavesCloudBalancers = precautions.leavesCloudBalancers || options.has('leave-balancer');
   const work = {
     ...precautions,
     leavesBalancers,
+    leavesCloudBalancers,
     commands,
     stepsVersion: 1,
     upgradesTo: to,

@@ -77,19 +77,22 @@ const CLAIM_CONDITIONS: ReadonlyMap<string, ConditionMeaning> = new Map([
   ['VolumesDetached', 'activity'],
 ]);
 
+export const CONTROLLER = { name: 'karpenter', image: '/karpenter/controller' } as const;
+
 export const karpenter: Addon = {
   name: 'Karpenter',
   // v1.0.0 has the taint karpenter.sh/disrupted, and budgets for each reason (`pkg/apis/v1`).
   modelled: { table: 'Karpenter', version: '1.14', since: '1.0' },
   requests: [NODE_POOL, NODE_CLAIM, EC2_NODE_CLASS, PROTECTED_PODS, PROTECTED_NODES],
   conditions: { kind: `NodeClaim.${group}`, meaningOf: (type) => CLAIM_CONDITIONS.get(type) },
+  workController: { ...CONTROLLER, mayRunElsewhere: true },
   provisioner: {
     title: 'Karpenter',
     rolloutWith,
     poolLabel: POOL_LABEL,
     leavingTaint: DISRUPTED,
     annotation: DO_NOT_DISRUPT,
-    controller: { name: 'karpenter', image: '/karpenter/controller' },
+    controller: CONTROLLER,
     mayReplaceAfterUpgrade: mayDriftAfterUpgrade,
     replacementsAfter,
   },

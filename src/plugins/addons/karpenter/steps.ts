@@ -17,6 +17,7 @@ import { templateOfExistingPool } from '../../../input/read/pools/templates.js';
 import { soleEffect } from '../../../input/runbooks/commands/run-step.js';
 import { rewriteActions } from '../../../input/runbooks/commands/resolve/rewrite.js';
 import {
+  CONTROLLER,
   DISRUPTED,
   exhaustedLimit,
   followsControlPlane,
@@ -86,6 +87,7 @@ function replacement(
     id: `${id}/${name}`,
     action: name,
     nodes: { names },
+    controller: CONTROLLER.name,
     ...more,
   });
   const timeout = textAt(pool?.content, TERMINATION_GRACE);

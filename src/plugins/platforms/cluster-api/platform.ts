@@ -1,4 +1,7 @@
 import type { Platform } from '../../../kubernetes/platforms/platform.js';
+import { PAUSABLE_KINDS, pauseOf } from './pauses.js';
+
+const CONTROLLER = 'capi-controller-manager';
 
 export const clusterApi: Platform = {
   name: 'cluster-api',
@@ -10,6 +13,7 @@ export const clusterApi: Platform = {
   pools: {
     'cluster-api': {
       title: 'Cluster API',
+      controller: CONTROLLER,
       surgesControlPlane: true,
       // The controller continues only when every machine is healthy (preflightChecks of KubeadmControlPlane).
       gates: (hasControlPlane) => (hasControlPlane ? ['etcd-healthy', 'apiserver-ready'] : []),
@@ -17,6 +21,8 @@ export const clusterApi: Platform = {
       deletion: { onDrainTimeout: 'continue' },
     },
   },
+  workController: { name: CONTROLLER, image: '/cluster-api-controller', mayRunElsewhere: true, lockOn: pauseOf },
+  configurationKinds: PAUSABLE_KINDS,
   healthCheckGroup: 'cluster.x-k8s.io',
   controller: { group: 'cluster.x-k8s.io', kinds: ['MachineDeployment', 'KubeadmControlPlane', 'Machine'] },
 };

@@ -3,6 +3,9 @@ import type { ResourceRequest } from '../../../model/resource.js';
 
 export const MACHINE_CONFIG_POOLS: ResourceRequest = { group: 'machineconfiguration.openshift.io', kind: 'MachineConfigPool', paths: [] };
 
+/** openshift/machine-config-operator `manifests/machineconfigcontroller/deployment.yaml` */
+export const CONTROLLER = 'machine-config-controller';
+
 export const openshift: Platform = {
   name: 'openshift',
   title: 'OpenShift',
@@ -14,6 +17,8 @@ export const openshift: Platform = {
   routes: [{ group: 'route.openshift.io', kind: 'Route', plural: 'routes', backends: ['spec.to', 'spec.alternateBackends'] }],
   replicaKinds: [{ group: 'apps.openshift.io', kind: 'DeploymentConfig' }],
   controller: { kinds: ['ClusterVersion', 'MachineConfig'] },
+  // The provider runs it for a hosted control plane.
+  workController: { name: CONTROLLER, mayRunElsewhere: true },
   configurationKinds: [MACHINE_CONFIG_POOLS],
   groupWords: ['openshift', 'ocp'],
 };

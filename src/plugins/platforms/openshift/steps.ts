@@ -5,6 +5,7 @@ import { rolloutsAwaitedBy, type BackgroundRollout, waitFor } from '../../../inp
 import { backgroundSequence, derivedStep, platformDrain } from '../../../input/runbooks/plan/pool-steps.js';
 import { soleEffect } from '../../../input/runbooks/commands/run-step.js';
 import { inferredEffects, rewriteActions, simulatedAs } from '../../../input/runbooks/commands/resolve/rewrite.js';
+import { CONTROLLER } from './platform.js';
 import { type MachineConfigPool, poolsOfRole } from './pools.js';
 
 const DEFAULT_POOL: Caveat = {
@@ -15,16 +16,18 @@ const DEFAULT_POOL: Caveat = {
 };
 
 /** "This command will honor paused pools" (`oc adm reboot-machine-config-pool --help`), and so does an update. */
-const pausedPool = ({ name }: MachineConfigPool): Caveat => ({
+const pausedPool = ({ name }: MachineConfigPool, severity: Caveat['severity']): Caveat => ({
   key: `paused-machine-config-pool ${name}`,
-  severity: 'info',
+  severity,
   message: `the ${name} pool is paused, so the reboots of its nodes are not simulated`,
   advice: 'check the plan again with paused: false before you resume the pool',
 });
 
+/** People pause some pools to stage a rollout. If all are paused, the command does not do its work. */
 function caveatsOf(pools: readonly MachineConfigPool[]): Caveat[] {
+  const severity = pools.every(({ isPaused }) => isPaused) ? 'warning' : 'info';
   const defaults = pools.some(({ isAssumed }) => isAssumed) ? [DEFAULT_POOL] : [];
-  return [...defaults, ...pools.filter(({ isPaused }) => isPaused).map(pausedPool)];
+  return [...defaults, ...pools.filter(({ isPaused }) => isPaused).map((pool) => pausedPool(pool, severity))];
 }
 
 /** A wait for the nodes with the worker role covers a custom pool whose nodes have kept that role. */
@@ -62,7 +65,16 @@ function rebootPool(command: ActionStep, { name, target, batch }: MachineConfigP
     derivedStep(step, 'uncordon'),
   ];
   return backgroundSequence(step, [
-    { kind: 'each', id: step.id, at: step.at, gates: [], unwritten: true, nodes: target, batch, steps: perNode },
+    {
+      kind: 'each',
+      id: step.id,
+      at: step.at,
+      gates: [],
+      unwritten: true,
+      nodes: target,
+      batch,
+      steps: perNode.map((one) => ({ ...one, controller: CONTROLLER })),
+    },
   ]);
 }
 

@@ -12,6 +12,7 @@ import { range } from '../../../model/duration.js';
 import type { UpgradeJobs } from './job-settings.js';
 import { derivedStep } from '../../../input/runbooks/plan/pool-steps.js';
 import { blockingTaint, jobCaveats } from './jobs.js';
+import { CONTROLLER } from './platform.js';
 import { rewriteActions } from '../../../input/runbooks/commands/resolve/rewrite.js';
 
 const ROLE = /^node-role\.kubernetes\.io\/(?:control-plane|controlplane|master)$/;
@@ -115,7 +116,8 @@ export function upgradeBy(
     ...origin,
     fields: { ...origin.fields, command: own, action: own, component: own, nodes: own, flags: own, to: placeOf(one, 'version') },
   };
-  const part = (action: ActionStep['action'], more?: Partial<ActionStep>): ActionStep => derivedStep({ id, at }, action, more);
+  const part = (action: ActionStep['action'], more?: Partial<ActionStep>): ActionStep =>
+    derivedStep({ id, at }, action, { controller: CONTROLLER, ...more });
   if (nodes.length === 0) return [part('gate', { id, caveats })];
   const wait = range(one.postCompleteDelay);
   const closes = drain ? [part('drain', { flags: drain, onFailure: 'stop' })] : cordon ? [part('cordon')] : [];

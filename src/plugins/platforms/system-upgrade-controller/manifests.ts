@@ -36,6 +36,7 @@ const actionDocument = (step: ActionStep): Json => ({
   action: lacksVersion(step) ? 'restart' : step.action,
   ...(step.component !== undefined && { component: step.component }),
   ...(step.to !== undefined && !lacksVersion(step) && { to: step.to }),
+  controller: step.controller,
   ...(step.flags && { flags: step.flags }),
   ...(step.wait && { wait: `${Math.round(step.wait.likely / 1000)}s` }),
 });

@@ -146,6 +146,11 @@ export const CONTROL_PLANE: FixCases = {
     ),
   ],
   'plan/call-fails': [cures('Move the step', from('plan/call-fails/good')), exempt('A webhook keeps working', EXPLAINS)],
+  'plan/controller-cannot-act': [
+    cures('Make the controller Ready', from('plan/controller-cannot-act/good')),
+    exempt('Install the controller', 'belongs to a warning'),
+    exempt('Find out who has locked', 'belongs to a warning'),
+  ],
   'plan/left-degraded': [
     cures('Add a step that reverts the change', last('restart, component: kube-scheduler, operation: start')),
     exempt('If the change is meant to stay, accept', ACCEPTS),

@@ -2,6 +2,7 @@
 import {
   type FixCases,
   ACCEPTS,
+  EXPLAINS,
   before,
   beside,
   CHECKS,
@@ -308,6 +309,19 @@ export const OUTAGES: FixCases = {
         first('lb-member, loadBalancer: edge, member: worker-3, operation: disable'),
         last('lb-member, loadBalancer: edge, member: worker-3, operation: enable'),
       ),
+    ),
+    ...given(
+      [
+        swap(/name: worker-(\d),(?! node)/g, '$& providerID: aws:///eu-west-1a/i-$1,'),
+        swap('protocol: TCP', 'type: LoadBalancer'),
+        steps('reboot, node: worker-3'),
+      ],
+      cures(
+        'Give the node the label',
+        first('label, node: worker-3, label: node.kubernetes.io/exclude-from-external-load-balancers=true, wait: 3m'),
+        last('label, node: worker-3, label: node.kubernetes.io/exclude-from-external-load-balancers-'),
+      ),
+      exempt('The script of waves', EXPLAINS),
     ),
     exempt('If a workload has only one pod ... downtime', ACCEPTS),
     ...given(

@@ -8,12 +8,13 @@ import type { Doubt } from '../../../../model/doubt.js';
 import type { Finding } from '../../../../model/finding.js';
 import type { Inventory } from '../../../../model/inventory.js';
 import { placeOf } from '../../../../model/place.js';
+import { actionsOf, type Plan } from '../../../../model/plan.js';
 import { registered } from '../../../../model/registry.js';
 import { qualifiedName } from '../../../../model/resource.js';
 import { identified } from '../../../../model/wording.js';
 import { unusedInput } from '../../../read/explain/problem.js';
 
-export function versionDoubt({ table, version }: ModelledReleases, running: RunningAddon, doubt: Doubt): Finding {
+function versionDoubt({ table, version }: ModelledReleases, running: RunningAddon, doubt: Doubt): Finding {
   const text = `${table} ${running.version} may behave differently from ${table} ${version}, which the simulation follows`;
   const message = identified(text, 'addons/unmodelled-release', table, running.version);
   return unusedInput('input/ignored', placeOf(running.object), message, 'far from the simulated release', {
@@ -32,4 +33,12 @@ export const addonVersionDoubts = (inventory: Inventory): Finding[] =>
       const workloads = own.flatMap(({ members, consumers = [] }) => [...members.map(({ workload }) => workload), ...consumers]);
       return running ? versionDoubt(modelled, running, { workloads: [...new Set(workloads.map(qualifiedName))] }) : [];
     });
+  });
+
+/** The same for an add-on whose controller carries out a step of the plan. */
+export const controllerVersionDoubts = (plan: Plan, inventory: Inventory): Finding[] =>
+  registered('addons').flatMap(({ modelled, workController }) => {
+    if (!modelled || !workController || !actionsOf(plan.steps).some(({ controller }) => controller === workController.name)) return [];
+    const running = unmodelledRelease(inventory, modelled, undefined);
+    return running ? versionDoubt(modelled, running, {}) : [];
   });

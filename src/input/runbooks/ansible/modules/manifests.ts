@@ -1,4 +1,5 @@
 /** Manifests that a playbook applies, where they make a controller drain, upgrade or replace nodes. */
+import { fromAddons } from '../../../../kubernetes/addons/installations.js';
 import { fromPlatforms, upgradePlanGroups } from '../../../../kubernetes/platforms/names.js';
 import { registered } from '../../../../model/registry.js';
 import { lazy } from '../../../../model/memoize.js';
@@ -21,6 +22,8 @@ const controllerKinds = lazy(() => new Set([...fromPlatforms(({ controller }) =>
 function controlledKind(text: string): string | undefined {
   const kinds = [...text.matchAll(KIND)].map(([, kind]) => kind!);
   if (kinds.includes('CustomResourceDefinition')) return undefined;
+  const isOfAddon = fromAddons(({ maintenanceGroups }) => maintenanceGroups).some((group) => text.includes(`${group}/`));
+  if (isOfAddon && kinds.every((kind) => kind === 'NodeMaintenance')) return undefined;
   return kinds.find((kind) => (kind === 'Plan' ? upgradePlanGroups().some((group) => text.includes(group)) : controllerKinds().has(kind)));
 }
 

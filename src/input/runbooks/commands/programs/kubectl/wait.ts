@@ -1,6 +1,7 @@
 /** kubectl subcommands that are gates. */
 import type { WorkloadQuery } from '../../../../../model/effects.js';
 import type { ActionStep } from '../../../../../model/plan.js';
+import { registered } from '../../../../../model/registry.js';
 import { hasUnknown } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { clusterStep, READ_ONLY, type Reading, type Subcommand } from '../../program.js';
@@ -42,6 +43,8 @@ export const wait: Subcommand = {
   read(args) {
     const condition = (args.value('for') ?? '').toLowerCase().replace(/=true$/, '');
     const timeout = args.value('timeout') ?? DEFAULT_WAIT_TIMEOUT;
+    const [ofAddon] = registered('addonCommands').flatMap((addon) => addon.wait?.(objectsOf(args.operands), args.value('for') ?? '') ?? []);
+    if (ofAddon) return { ...ofAddon, timeout, waits: true };
     const gate = NODE_GATES.get(condition);
     const nodeGate = gate && onNodes(args.operands, args, { action: 'gate', gate });
     if (nodeGate && nodeGate.effect.kind !== 'unknown') return { ...nodeGate, timeout, waits: true };
