@@ -8,8 +8,7 @@ identity: '{{leftover.kind}} {{leftover.subject}} {{leftover.loss}}'
 blame:
   leftover: 'still in effect when the plan ends'
 why: |
-  A function of the cluster, its redundancy or most of its capacity is gone after the plan.
-  Nothing may need it while the plan runs, so no
+  A function, redundancy or most of the capacity is gone after the plan. Nothing may need it while the plan runs, so no
   check fails. Without a scheduler, for example, all pods keep running, and the next new pod stays Pending.
 fix: |
   Add a step that reverts the change. If the change is meant to stay, accept this finding with a reason.
