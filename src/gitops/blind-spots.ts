@@ -20,14 +20,20 @@ export function hiddenLookup(own: NamedSide, other: NamedSide): (object: Deploye
     (gap) => !gap.hasAllObjects && (gap.kind !== 'skipped' || !shared.has(`${idOf(other, gap)}\n${gap.reason}`)),
   );
   const owners = new Set(gaps.map((gap) => idOf(other, gap)));
+  const followed = new Set(gaps.filter(({ hasDeployers }) => hasDeployers).map((gap) => idOf(other, gap)));
+  const known = new Set(
+    [...other.deployments.deployers].flatMap(([target, all]) => [...all.keys()].map((owner) => idOf(other, { target, owner }))),
+  );
   const failed = groupBy(
     gaps.filter(({ kind }) => kind !== 'skipped'),
     ({ target }) => other.headName(target),
   );
   return ({ delivery, place }) => {
     const targetOf = (deployer: Deployer): string => own.deployments.locationOf(deployer).target;
-    if (chainOf(delivery.deployer).some((deployer) => owners.has(idOf(own, { target: targetOf(deployer), owner: deployer.id }))))
-      return true;
+    const chain = chainOf(delivery.deployer).map((deployer) => idOf(own, { target: targetOf(deployer), owner: deployer.id }));
+    // A failed list hides nothing of a deployer that was read from it all the same.
+    const hides = (id: string, index: number): boolean => owners.has(id) && !(followed.has(id) && known.has(chain[index - 1] ?? ''));
+    if (chain.some(hides)) return true;
     // The build that failed may have another name, as when its folder is renamed.
     const target = own.headName(targetOf(delivery.deployer));
     const isRenamed = ({ owner }: OwnedGap): boolean => !own.deployments.deployers.get(targetOf(delivery.deployer))?.has(owner);

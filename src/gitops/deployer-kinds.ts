@@ -15,7 +15,7 @@ export const isHelmChart = (object: DesiredObject): boolean => isKind(object, 'h
 export const isDeployer = (object: DesiredObject): boolean =>
   isFluxKustomization(object) || isHelmRelease(object) || isApplication(object) || isApplicationSet(object) || isHelmChart(object);
 
-export function sourcesOf({ value }: DesiredObject): Json[] {
+export function sourcesOf({ value }: Pick<DesiredObject, 'value'>): Json[] {
   const sources = listAt(value, 'spec.sources');
   return (sources.length > 0 ? sources : [valueAt(value, 'spec.sourceHydrator.drySource') ?? valueAt(value, 'spec.source')]).filter(
     isRecord,

@@ -1,5 +1,10 @@
 /** The builds that an edit makes relevant, beside those that relate to the edited objects themselves. */
 import { type DesiredObject, keyOf, namespaceOf } from '../input/read/desired-object.js';
+import { nameOfEntity } from '../kubernetes/dependencies/entity.js';
+import { isDeployer } from './deployer-kinds.js';
+import { isFluxSource } from './external-changes.js';
+import { healthChecksOf } from './references/health-checks.js';
+import { linksOf } from './references/links.js';
 import { movedWorkloads } from './desired/moved-workloads.js';
 import type { Relation } from './object-relations.js';
 
@@ -13,5 +18,34 @@ function ofMoves(before: readonly DesiredObject[], after: readonly DesiredObject
   return [...new Set(moves.map(({ now }) => namespaceOf(now)))].map((namespace) => (sources) => sources.mentions(namespace));
 }
 
-/** Takes the versions of the objects that differ between the sides. */
-export const relationsOfEdits = (before: readonly DesiredObject[], after: readonly DesiredObject[]): Relation[] => ofMoves(before, after);
+const FLUX_SOURCE = /source\.toolkit\.fluxcd\.io\/v\d/;
+
+const targetsOf = (objects: readonly DesiredObject[]): Set<string> =>
+  new Set(
+    objects
+      .filter(isDeployer)
+      .flatMap((object) => [...linksOf(object), ...healthChecksOf(object)].map(({ to }) => `${keyOf(object)}\n${to}`)),
+  );
+
+/** What a deployer begins or ceases to refer to. Its other references are resolved when it is rendered. */
+function ofReferences(before: readonly DesiredObject[], after: readonly DesiredObject[], rendered: readonly DesiredObject[]): Relation[] {
+  const old = targetsOf(before);
+  const now = targetsOf(after);
+  const edited = [...old, ...now].filter((reference) => !old.has(reference) || !now.has(reference));
+  return [...new Set(edited.map((reference) => reference.split('\n')[1]!))].map((id) => {
+    const { kind, name } = nameOfEntity(id);
+    // Whether a missing source is reported depends on whether the repository has any.
+    if (kind.includes('.source.toolkit.') && !rendered.some(isFluxSource)) return (sources) => sources.matches(FLUX_SOURCE);
+    // Other kinds generate Secrets.
+    return (sources) => (kind === 'Secret' ? sources.mentions(name) : sources.declares(name, kind.split('.')[0]));
+  });
+}
+
+/** Takes the versions of the objects that differ between the sides, and all that is rendered of the head. */
+export function relationsOfEdits(
+  before: readonly DesiredObject[],
+  after: readonly DesiredObject[],
+  rendered: readonly DesiredObject[],
+): Relation[] {
+  return [...ofMoves(before, after), ...ofReferences(before, after, rendered)];
+}

@@ -1,10 +1,12 @@
 /**
  * What is done with each field of the specs of Flux, Argo CD and k3s. A field that is not listed is named whenever it is set.
+ * What a field refers to is in `references/`.
  * Sources: `api/v1` of fluxcd/kustomize-controller and fluxcd/source-controller, `api/v2` of fluxcd/helm-controller,
  * `pkg/apis/application/v1alpha1` of argoproj/argo-cd.
  */
 import { isRecord, lookUp } from '../model/values.js';
 import { memoize } from '../model/memoize.js';
+import { below } from './references/table.js';
 
 /**
  * `applied`: it shapes the rendered objects or their delivery. `irrelevant`: it decides when and how often, but not what is deployed.
@@ -13,12 +15,6 @@ import { memoize } from '../model/memoize.js';
 type FieldUse = 'applied' | 'irrelevant' | 'external';
 /** Paths are separated by blanks and have no list indices. */
 type FieldTable = Readonly<Record<FieldUse, string>>;
-
-const below = (parents: string, names: string): string =>
-  parents
-    .split(' ')
-    .flatMap((parent) => names.split(' ').map((name) => `${parent}.${name}`))
-    .join(' ');
 
 const ARGO_SOURCES = 'source sources sourceHydrator.drySource';
 const HELM_ACTIONS = 'install upgrade';

@@ -87,10 +87,10 @@ function relatedBuilds(
     namespaces.add(namespaceOf(object));
     relations.push(...relationsOf(object, followsReferences));
   };
-  // The references of a deployer are resolved when it is rendered.
   const oldVersions = missingFrom(after, before);
   const newVersions = missingFrom(before, after);
-  if ([...oldVersions, ...newVersions].some(({ value }) => !seen.has(value))) relations.push(...relationsOfEdits(oldVersions, newVersions));
+  if ([...oldVersions, ...newVersions].some(({ value }) => !seen.has(value)))
+    relations.push(...relationsOfEdits(oldVersions, newVersions, after));
   for (const object of [...oldVersions, ...newVersions]) add(object, !isDeployer(object));
   if (relations.length === 0) return [];
   // Every pod competes for nodes, and any workload may suffer in a drill.

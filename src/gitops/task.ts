@@ -4,6 +4,7 @@ import { valueAt } from '../model/values.js';
 import type { DeployedObject } from './delivery.js';
 import type { DesiredObject } from '../input/read/desired-object.js';
 import { isApplicationSet, isApplication, isHelmChart, isHelmRelease } from './deployer-kinds.js';
+import { readableDeployers } from './readable-deployers.js';
 import { renderApplicationSet } from './render/application-set.js';
 import { renderApplication } from './render/argo.js';
 import type { Gap, RenderContext } from './render/context.js';
@@ -51,7 +52,11 @@ export function renderOrRecord(context: RenderContext, task: Task): DesiredObjec
     // If a part was left out, such as a remote base that a patch needs, the failure may be ours.
     const isIndependent = error instanceof LocalFailure || error instanceof Unchecked;
     const omitted = isIndependent ? undefined : context.gaps.find(({ hasAllObjects, lacksInput }) => !hasAllObjects || lacksInput);
+    // A chart has no list of files, and a download or a time limit would fail again.
+    const mayBeList = context.charts.length === 0 && !(error instanceof Unchecked) && !(task.parent && isApplicationSet(task.parent));
+    const deployers = mayBeList ? readableDeployers(context, task.render) : [];
     context.gaps.push({
+      ...(deployers.length > 0 && { hasDeployers: true }),
       place: task.place,
       content: contentOf(context, task),
       error: error.message,
@@ -59,7 +64,7 @@ export function renderOrRecord(context: RenderContext, task: Task): DesiredObjec
       kind: omitted || error instanceof NoTimeLeft || error instanceof NotDownloaded ? 'incomplete' : 'failed',
       reason: omitted ? `${omitted.reason}, and the rest does not render: ${error.message}` : error.message,
     });
-    return [];
+    return deployers;
   }
 }
 

@@ -11,7 +11,9 @@ import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object
 import { significantContent, withoutByteOrderMark } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
 import { isDeployer } from './deployer-kinds.js';
-import { storedChanges } from './merge/sides.js';
+import { HEALTH_CHECKS } from './merge/link-needs.js';
+import { shortName, storedChanges } from './merge/sides.js';
+import { unmetNeedsOf } from './merge/unmet-needs.js';
 import { refusalOf } from './validation/admission.js';
 import { groupBy } from '../model/collections.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
@@ -25,6 +27,7 @@ import type { OwnedGap } from './deploy.js';
 import { changedExternalFields, externalChange, isFluxSource } from './external-changes.js';
 import { deploysInfrastructure } from './areas/cluster.js';
 import { deliversOnlyApplication, editsOnlyApplication, whyPartIsUnjudged } from './areas/edits.js';
+import { unjudgedBySamples } from './samples.js';
 import { unreadFiles } from './unread-files.js';
 import { type Finding, UNJUDGED } from '../model/finding.js';
 import { unusedInput } from '../input/read/explain/problem.js';
@@ -56,7 +59,7 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
     const isOfApplication = hasExactObjects && !change.clusters.some((cluster) => deploysInfrastructure(cluster, owner));
     return (direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file))).map((file) => ({ file, reason, isOfApplication }));
   });
-  const ofFiles = oneOfEach([...unreadFiles(change), ...unrendered], ({ file }) => file);
+  const ofFiles = oneOfEach([...unreadFiles(change), ...unrendered, ...unjudgedBySamples(change)], ({ file }) => file);
   const ofObjects = unjudgedObjects(change).map(({ key: _key, old: _old, object: _object, ...entry }) => entry);
   return oneOfEach([...ofFiles, ...ofObjects], ({ file, reason }) => `${file}\n${reason}`);
 }
@@ -112,6 +115,17 @@ function isRenderedBump(cluster: ClusterChange, key: string): boolean {
   return releases.length > 0 && releases.every(({ rendering }) => rendering === 'complete') && usersBy('spec.sourceRef').length === 0;
 }
 
+/** A chart or an operator may create what a new health check names. If it does not, all that depends on the Kustomization waits. */
+function unknownHealthChecks(cluster: ClusterChange, key: string): Omit<Unjudged, 'file'> | undefined {
+  const unknown = unmetNeedsOf(cluster).filter(
+    ({ need, failure }) => failure === 'unknown' && need.from === key && need.via === HEALTH_CHECKS,
+  );
+  if (unknown.length === 0) return undefined;
+  const names = unknown.map(({ need }) => shortName(need.to));
+  const isOfApplication = !unknown.some(({ wasMet }) => wasMet) && !deploysInfrastructure(cluster, key);
+  return { reason: `Kustomization: the existence of ${firstOf(names, NAMED)}, which a health check names`, isOfApplication };
+}
+
 function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, key: string): Omit<Unjudged, 'file'> | undefined {
   const old = cluster.base.get(key);
   const now = cluster.head.get(key);
@@ -122,7 +136,7 @@ function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, ke
   if (isRenderedBump(cluster, key)) return undefined;
   if (isDeployer(object) || isFluxSource(object)) {
     const reason = externalChange(old, now);
-    if (reason === undefined) return undefined;
+    if (reason === undefined) return unknownHealthChecks(cluster, key);
     // The users of a deleted source are reported as broken dependencies.
     return { reason, isOfApplication: !now || deliversOnlyApplication(clusters, key, changedExternalFields(old!, now)) };
   }

@@ -51,14 +51,17 @@ function whyUnread({ base, head, settings }: RepositoryChange, file: string): ke
   return isDeployable ? 'undeployed' : 'unsupported';
 }
 
-/** A build that fails has not read all that it lists, and the deployers among its files were not followed. */
+/** A build that fails may not have read all that it lists. Only the deployers that were readable were followed. */
 function brokenDeployerOf({ tree, renderings }: Deployments, file: string): string | undefined {
-  for (const { owner, context } of renderings) {
-    const error = context.gaps.find((gap) => gap.error !== undefined)?.error;
-    if (error === undefined) continue;
-    const files = [...context.used].flatMap((own) => (isKustomization(own) ? tree.list(posix.dirname(own)) : own));
-    const mayDeploy = files.some((own) => own === file || DEPLOYER_GROUP.test(tree.text(own) ?? ''));
-    if (mayDeploy) return `${shortName(owner)} may deploy it, and cannot be rendered: ${error}`;
+  for (const { owner, context, objects } of renderings) {
+    const failure = context.gaps.find((gap) => gap.error !== undefined);
+    if (!failure) continue;
+    const isUnread = (own: string): boolean => isKustomization(own) && (!failure.hasDeployers || tree.parsed(own).problems.length > 0);
+    const files = [...context.used].flatMap((own) => (isUnread(own) ? tree.list(posix.dirname(own)) : own));
+    const followed = new Set(objects.flatMap(({ place, inputs }) => [place.file, ...inputs]));
+    const isUnfollowed = (own: string): boolean => !followed.has(own) || tree.role(own) === 'invalid';
+    const mayDeploy = files.some((own) => own === file || (isUnfollowed(own) && DEPLOYER_GROUP.test(tree.text(own) ?? '')));
+    if (mayDeploy) return `${shortName(owner)} may deploy it, and cannot be rendered: ${failure.error}`;
   }
   return undefined;
 }

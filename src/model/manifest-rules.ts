@@ -97,8 +97,8 @@ export const MANIFEST_RULES: readonly Description[] = [
   }),
   rule('path-missing', 'error', {
     meaning: 'harm',
-    what: 'A Kustomization or Application refers to a path that its repository does not have',
-    why: 'The controller stops at the missing path. What it deployed keeps running, but is no longer updated or pruned. This is a warning for a new object.',
+    what: 'A Kustomization or Application refers to a path that its repository does not have, or that Argo CD refuses',
+    why: 'The controller stops at a missing path or values file, and Argo CD also at a path that is absolute or names a file. What it deployed keeps running, but is no longer updated or pruned. A missing path of a new object is a warning.',
     fix: 'Correct the path, or delete the Kustomization or Application together with its folder.',
   }),
   rule('rollout-outage', 'warning', {

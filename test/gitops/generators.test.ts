@@ -94,7 +94,7 @@ test('a file gives its path and the sets of its first document, in both dialects
 test('a set that is not expanded is named with the reason', () => {
   assert.match(generated(list({ app: 'a' }), '{{.app}}'), 'no value for {{.app}}, which needs goTemplate');
   assert.match(generated(list({ app: 'a', size: 1 }), '{{app}}'), 'size in a list element must be a string');
-  assert.match(generated({ pullRequest: {} }, '{{branch}}'), 'uses the generator pullRequest');
+  assert.match(added({ pullRequest: {} }, '{{branch}}').unjudged, 'uses the generator pullRequest');
   assert.match(generated({ clusters: {} }, '{{ if eq .name "prod" }}a{{ else }}b{{ end }}', GO), 'names or labels of registered clusters');
 });
 

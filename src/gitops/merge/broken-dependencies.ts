@@ -7,7 +7,11 @@ import { firstOf } from '../../model/list.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
+import type { DesiredObject } from '../../input/read/desired-object.js';
+import { linksOf } from '../references/links.js';
 import { deletionsOf } from './deletions.js';
+import { HEALTH_CHECKS } from './link-needs.js';
+import type { Need } from './manifest-needs.js';
 import { shortName, sidesOf } from './sides.js';
 import { possibleSource } from './unknown-sources.js';
 import { describeFailure, type UnmetNeed, unmetNeedsOf } from './unmet-needs.js';
@@ -44,16 +48,25 @@ function deletedContents(cluster: ClusterChange): Finding[] {
 function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterChange): Finding {
   const certain = group.filter((one) => isCertain(one, cluster));
   const [{ need, failure }, ...others] = [...new Set([...certain, ...group])] as [UnmetNeed, ...UnmetNeed[]];
-  const source = failure === 'mismatch' ? undefined : possibleSource(need.to, cluster);
+  const possible = failure === 'mismatch' ? undefined : possibleSource(need.to, cluster);
+  // A deployer cannot create what it needs in order to deploy anything.
+  const source = possible === need.from && need.when === 'request' ? undefined : possible;
   const users = [...new Set([need, ...others.map((one) => one.need)].map(({ from }) => (from === DNS ? 'cluster DNS' : shortName(from))))];
   const what = need.to === DNS ? 'DNS' : failure === 'mismatch' && need.type === 'policy' ? shortName(need.to) : 'it';
   const field = need.type === 'policy' ? '' : ` (${need.via})`;
   const uses = `${firstOf(users, NAMED)} ${need.basis === 'inferred' ? 'may need' : users.length > 1 ? 'need' : 'needs'} ${what}${field}`;
-  const effect = need.when === 'start' && failure !== 'abandoned' && !need.optional ? ': new pods cannot start' : '';
+  const effect = failure === 'abandoned' || need.optional ? '' : consequenceOf(need, cluster);
   const text = `${cause}, but ${uses}${effect}${source === undefined ? '' : `, unless ${shortName(source)} creates it`}`;
   const more = others.slice(0, NAMED).map((one) => ({ place: one.need.place, label: `also needs ${what}` }));
   const severity = certain.length > 0 && source === undefined ? 'error' : 'warning';
   return problem(RULE, need.place, identified(text, 'broken-dependency', need.to, need.port, need.part), `needs ${what}`, severity, more);
+}
+
+function consequenceOf({ from, when, via, consequence }: Need, { head }: ClusterChange): string {
+  if (consequence === undefined) return when === 'start' ? ': new pods cannot start' : '';
+  const waits = (object: DesiredObject): boolean => linksOf(object).some(({ to }) => to === from);
+  const waiting = via === HEALTH_CHECKS ? [...head].flatMap(([key, object]) => (waits(object) ? shortName(key) : [])) : [];
+  return `: ${consequence}${waiting.length > 0 ? `, which blocks ${firstOf(waiting, NAMED)}` : ''}`;
 }
 
 /** Whether something that works today is known to stop working. */
@@ -62,5 +75,6 @@ function isCertain({ need, failure, wasMet }: UnmetNeed, cluster: ClusterChange)
   if (need.basis === 'inferred' || need.optional || failure === 'abandoned' || failure === 'undeclared') return false;
   if (cluster.removals.has(after.providers.get(need.from)?.key ?? '')) return false;
   if (after.inventory && workloadsById(after.inventory).get(need.from)?.replicas === 0) return false;
+  if (need.via === HEALTH_CHECKS && failure === 'mismatch') return true;
   return failure === 'deleted' || wasMet || (failure === 'absent' && need.type === 'reference' && before.providers.has(need.from));
 }

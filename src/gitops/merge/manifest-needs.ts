@@ -1,6 +1,6 @@
 /** Edges that only whole manifests show, because the dependency graph keeps no values: keys, ports and fields of custom resources. */
 import type { Edge } from '../../model/edge.js';
-import { entityId, entityKind } from '../../kubernetes/dependencies/entity.js';
+import { entityId } from '../../kubernetes/dependencies/entity.js';
 import { edgesOf } from '../../kubernetes/dependencies/graph.js';
 import { placeBelow } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
@@ -14,6 +14,8 @@ import { type MergeSide, shortName } from './sides.js';
 /** An edge, or one to a part of its target, such as a key. */
 export interface Need extends Edge {
   readonly part?: string;
+  /** What happens if it is not met, as a clause about `from`. */
+  readonly consequence?: string;
 }
 
 const STATED = { type: 'reference', basis: 'stated' } as const;
@@ -28,11 +30,11 @@ export const manifestNeeds = (side: MergeSide, before: MergeSide): Need[] => [
   ...keyNeeds(side),
   ...targetPortNeeds(side, before),
   ...versionNeeds(side, before),
-  ...[...side.objects.values()].flatMap((object) => [...fluxNeeds(object), ...namedNeeds(object, before), ...scaleNeeds(object)]),
+  ...[...side.objects.values()].flatMap((object) => [...namedNeeds(object, before), ...scaleNeeds(object)]),
 ];
 
 /** The keys of a ConfigMap or Secret. Undefined if a controller may add others. */
-function keysOf(object: DesiredObject): string[] | undefined {
+export function keysOf(object: DesiredObject): string[] | undefined {
   const { value } = object;
   const keysAt = (...paths: string[]): string[] => paths.flatMap((path) => Object.keys(recordAt(value, path)));
   const kind = kindOf(object);
@@ -99,28 +101,6 @@ function versionNeeds({ objects }: MergeSide, before: MergeSide): Need[] {
     const cause = isEqual(definition.value, objects.get(to)?.value) ? '' : ', because its deployer does not update it';
     return [isServed ? need : { ...need, problem: `${to} does not serve the version ${part}${cause}` }];
   });
-}
-
-/** The references of Flux objects (https://fluxcd.io/flux/components/). Without a kind, they mean the object's own. */
-const FLUX_REFERENCES = ['dependsOn', 'sourceRef', 'chartRef', 'chart.spec.sourceRef', 'valuesFrom', 'postBuild.substituteFrom'];
-
-function fluxNeeds(object: DesiredObject): Need[] {
-  const from = keyOf(object);
-  if (!/^\w+\.\w+\.toolkit\.fluxcd\.io /.test(from)) return [];
-  const references = FLUX_REFERENCES.flatMap((via) =>
-    [valueAt(object.value.spec, via) ?? []].flat().flatMap((reference): Need[] => {
-      const [name, kind] = [textAt(reference, 'name'), textAt(reference, 'kind')];
-      if (name === undefined || valueAt(reference, 'optional') === true) return [];
-      const group = kind === 'ConfigMap' || kind === 'Secret' ? '' : 'source.toolkit.fluxcd.io';
-      const qualified = kind === undefined ? from.split(' ')[0]! : entityKind(group, kind);
-      const to = entityId(qualified, textAt(reference, 'namespace') ?? namespaceOf(object), name);
-      return [{ from, to, ...STATED, when: 'request', via, place: placeIn(object, ['spec', ...via.split('.')]) }];
-    }),
-  );
-  const target = textAt(object.value, 'spec.targetNamespace');
-  if (target === undefined || valueAt(object.value, 'spec.install.createNamespace') === true) return references;
-  const place = placeIn(object, ['spec', 'targetNamespace']);
-  return [...references, { from, to: `Namespace ${target}`, ...STATED, when: 'request', via: 'targetNamespace', place }];
 }
 
 function scaleNeeds(object: DesiredObject): Need[] {

@@ -15,6 +15,7 @@ import { isDumped } from '../repository.js';
 import { abandonedBindings } from './abandoned-bindings.js';
 import { changesBeyondAdditions } from './additions.js';
 import { brokenDependencies } from './broken-dependencies.js';
+import { dependencyCycles } from './dependency-cycles.js';
 import { forcedKeys } from './forced-syncs.js';
 import { missingPaths } from './missing-paths.js';
 import { moveOutcomes } from './moves.js';
@@ -85,7 +86,7 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
       ...outcomes.flatMap(({ findings }) => findings),
       ...missingPaths(cluster),
       ...abandonedBindings(cluster),
-      ...(hasChanges ? [...brokenDependencies(cluster), ...strayWorkloads(cluster)] : []),
+      ...(hasChanges ? [...brokenDependencies(cluster), ...dependencyCycles(cluster), ...strayWorkloads(cluster)] : []),
     ],
     restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),
   };

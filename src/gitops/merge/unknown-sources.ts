@@ -1,9 +1,13 @@
 /** What may create or use an object although no rendered manifest shows it. */
 import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
-import { isEqual } from '../../model/values.js';
-import { namespaceOf } from '../../input/read/desired-object.js';
+import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
+import type { Edge } from '../../model/edge.js';
+import { isEqual, textAt } from '../../model/values.js';
+import { namespaceOf, objectKey } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';
+import { isFluxSource } from '../external-changes.js';
+import { HEALTH_CHECKS } from './link-needs.js';
 import { shortName, sidesOf } from './sides.js';
 
 /** What decides the objects of a deployer. The files that hold the values do not. */
@@ -25,6 +29,31 @@ export function mayBeUnrendered(id: EntityId, cluster: ClusterChange): boolean {
     return omissions.length > 0 && omissions.every(({ isEncrypted }) => isEncrypted);
   };
   return !opaqueDeployers(id, cluster).every(hidesOnlyEncrypted);
+}
+
+/** The Flux objects that no controller generates. Installing Flux creates those that are named flux-system. */
+const ALWAYS_DECLARED = /^(?:Kustomization|HelmRelease|\w+Repository|Bucket)\.\w+\.toolkit\.fluxcd\.io (?!.*\/flux-system$)/;
+
+/** Whether a Kustomization deploys only what was rendered, and nothing that an operator may expand. */
+function deploysOnlyKnownObjects(id: string, { deployers, head }: ClusterChange): boolean {
+  const own = [...deployers.head.values()].filter((deployer) => deployer.id === id || deployer.object?.owners.includes(id));
+  const isCustom = (key: string): boolean => shortName(key) !== key && !key.includes('.fluxcd.io ');
+  const hasCustom = [...head].some(([key, { owners }]) => isCustom(key) && owners.includes(id));
+  return own.every(({ rendering }) => rendering === 'complete') && !hasCustom;
+}
+
+/** Whether a target that is not found would have a manifest if it existed, even for a new reference. */
+export function lacksManifest({ from, to, via }: Edge, cluster: ClusterChange): boolean {
+  if (!ALWAYS_DECLARED.test(to) && via !== HEALTH_CHECKS) return false;
+  const { kind, namespace, name } = nameOfEntity(to);
+  // The command that applies a manifest may give it its namespace.
+  const isOpen = (key: string): boolean => cluster.head.has(key) && !textAt(cluster.head.get(key)!.value, 'metadata.namespace');
+  if (isOpen(from) || isOpen(objectKey(kind, undefined, name)) || cluster.gaps.head.some((gap) => gap.kind !== 'skipped')) return false;
+  // A repository without any source is a part of an installation that is declared elsewhere.
+  if (to.includes('.source.toolkit.') && ![...cluster.head.values()].some(isFluxSource)) return false;
+  if (to.includes('.fluxcd.io ')) return ALWAYS_DECLARED.test(to);
+  const hasChart = opaqueDeployers(to, cluster).some(({ charts }) => charts.length > 0);
+  return !hasChart && !isSystemNamespace(namespace ?? '') && deploysOnlyKnownObjects(from, cluster);
 }
 
 /** A changed chart that was not rendered, or a changed custom resource, whose unknown output may include the entity. */

@@ -7,15 +7,17 @@ import { memoize } from '../../model/memoize.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';
 import { dnsNeeds } from './dns-needs.js';
+import { linkNeeds } from './link-needs.js';
+import { podNeeds } from './pod-needs.js';
 import { manifestNeeds, type Need } from './manifest-needs.js';
 import { probeNeeds } from '../validation/rollout/probes.js';
 import { type MergeSide, shortName, sidesOf } from './sides.js';
-import { mayBeUnrendered } from './unknown-sources.js';
+import { lacksManifest, mayBeUnrendered } from './unknown-sources.js';
 
 /**
  * `deleted`: the merge deletes the target. `abandoned`: it stays, but nothing updates it. `mismatch`: it lacks a port or key, or a policy
  * denies it. `absent`: the snapshot shows that it does not exist. `undeclared`: a reference moves from a declared object to
- * one that nothing in the repository can create, or the change creates the target in another namespace.
+ * one that nothing in the repository can create, the change creates the target in another namespace, or only a manifest could create it.
  * `unknown`: neither manifests nor a snapshot tell.
  */
 export type Failure = 'deleted' | 'abandoned' | 'mismatch' | 'absent' | 'undeclared' | 'unknown';
@@ -42,9 +44,8 @@ function needsOf(side: MergeSide, before: MergeSide): Need[] {
   const edges = inventory ? graphOf(inventory).edges : [];
   // A name in a value is an edge only while it resolves, so it is looked up in the earlier state too.
   const named = inventory && before.inventory && side !== before ? addressEdges(inventory, before.inventory) : [];
-  const all = [...edges, ...named, ...manifestNeeds(side, before), ...probeNeeds(side, before), ...dnsNeeds(side, before)].filter(
-    (need) => isCompared(need) && isRequired(need),
-  );
+  const ofManifests = [manifestNeeds, linkNeeds, podNeeds, probeNeeds, dnsNeeds].flatMap((find) => find(side, before));
+  const all = [...edges, ...named, ...ofManifests].filter((need) => isCompared(need) && isRequired(need));
   return uniqueBy(all, (need) => `${fieldOf(need)} ${targetOf(need)} ${need.type}`);
 }
 
@@ -70,10 +71,11 @@ function failureOn({ inventory, providers, objects }: MergeSide, need: Need): Fa
   return exists === false ? 'absent' : 'unknown';
 }
 
+const withoutNamespace = (key: string): string => key.replace(/ [^/]*\//, ' ');
+
 /** An object of the same kind and name that the change creates in another namespace, where nothing uses the object. */
 function misplacedNamesake(id: EntityId, cluster: ClusterChange): string | undefined {
   const { inventory, providers } = sidesOf(cluster).after;
-  const withoutNamespace = (key: string): string => key.replace(/ [^/]*\//, ' ');
   const isCreated = (key: string): boolean => !cluster.base.has(key) && !cluster.maybeOld.has(key);
   const isUnused = (other: EntityId): boolean => !inventory || !graphOf(inventory).neededBy.has(other);
   return [...providers].find(
@@ -86,8 +88,11 @@ export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
   const { gone, abandoned } = deletionsOf(cluster);
   const [old, now] = [needsOf(before, before), needsOf(after, before)];
   const createdNamespaces = new Set([...cluster.deployers.head.values()].map(({ createsNamespace }) => `Namespace ${createsNamespace}`));
+  // The dependency graph does not have every kind.
+  const isDeleted = (id: EntityId): boolean =>
+    gone.has(id) || (cluster.base.has(id) && !cluster.head.has(id) && !before.providers.has(id) && !after.providers.has(id));
   const failureAfter = (need: Need): Failure | undefined => {
-    if (gone.has(need.to)) return need.part === undefined ? 'deleted' : undefined;
+    if (isDeleted(need.to)) return need.part === undefined ? 'deleted' : undefined;
     if (abandoned.has(need.to)) return 'abandoned';
     return createdNamespaces.has(need.to) ? undefined : failureOn(after, need);
   };
@@ -117,21 +122,28 @@ export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
     const wasMet = earlier.some(({ to }) => to === need.to || !stillNeeded.has(`${fieldOf(need)} ${to}`));
     if (failure !== 'unknown') return [{ need, failure, wasMet }];
     const isMisplaced = need.basis === 'stated' && misplacedNamesake(need.to, cluster) !== undefined;
-    const isUndeclared = isMisplaced || (wasMet && !mayBeUnrendered(need.to, cluster));
+    const isUndeclared = isMisplaced || lacksManifest(need, cluster) || (wasMet && !mayBeUnrendered(need.to, cluster));
     return isUndeclared || need.basis === 'stated' ? [{ need, failure: isUndeclared ? 'undeclared' : failure, wasMet }] : [];
   });
 });
+
+function namesakeHint(id: EntityId, cluster: ClusterChange): string {
+  const created = misplacedNamesake(id, cluster);
+  if (created !== undefined) return ` (the change creates ${shortName(created)})`;
+  const isNamesake = (key: string): boolean => withoutNamespace(key) === withoutNamespace(id);
+  const declared = id.includes('.fluxcd.io ') ? [...cluster.head.keys()].find(isNamesake) : undefined;
+  return declared === undefined ? '' : ` (it has ${shortName(declared)})`;
+}
 
 export function describeFailure({ need, failure }: UnmetNeed, cluster: ClusterChange): string {
   const target = shortName(need.to);
   const { gone, abandoned } = deletionsOf(cluster);
   if (failure === 'mismatch') return need.problem!;
-  const namesake = misplacedNamesake(need.to, cluster);
-  const hint = namesake === undefined ? '' : ` (the change creates ${shortName(namesake)})`;
+  const hint = namesakeHint(need.to, cluster);
   if (failure === 'absent') return `${target} is neither in the snapshot nor in the repository${hint}`;
   if (failure === 'undeclared') return `${target} is not in the repository${hint}`;
   if (failure === 'abandoned') return `${target} is no longer updated by ${shortName(abandoned.get(need.to)!)}`;
-  const { cause } = gone.get(need.to)!;
+  const cause = gone.get(need.to)?.cause ?? need.to;
   if (cause === need.to) return `${target} is deleted`;
   return `${target} is deleted ${cluster.head.has(cause) ? 'by the change of' : 'with'} ${shortName(cause)}`;
 }

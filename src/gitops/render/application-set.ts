@@ -9,7 +9,8 @@ import { RESOURCES_FINALIZER } from '../policies.js';
 import { EVERY_CLUSTER, EXCEPTIONS, existsOnlyElsewhere, LISTED_AS } from './generators/clusters.js';
 import { expand } from './generators/expand.js';
 import { generateParameters, hasClusters, type GeneratorScope } from './generators/generate.js';
-import { fill, NotExpanded } from './generators/parameters.js';
+import { fill, NotExpanded, UnknownParameters } from './generators/parameters.js';
+import { sampleTemplates } from './generators/samples.js';
 
 interface Filled {
   readonly parameters: Json;
@@ -38,10 +39,14 @@ function patched(application: Json, patch: string): Json {
   return mergeValues(application, { ...changes, spec: omit(recordAt(changes, 'spec'), ['project']) });
 }
 
-/** The Applications of list, git, cluster, matrix and merge generators. */
+/** The first parameter that was not inserted. */
+const openTagOf = (filled: Json): string | undefined =>
+  /\{\{[ \w./[\]-]{0,60}\}{0,2}/.exec(JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]))?.[0];
+
+/** The Applications of list, git, cluster, matrix and merge generators. One whose results are not in the repository gives a sample. */
 export function renderApplicationSet(context: RenderContext, { value, place }: DesiredObject): DesiredObject[] {
-  const notExpanded = (reason: string): [] =>
-    skip(context, place, `the ApplicationSet ${reason}`, [value.spec, ...[...context.used].map((file) => context.tree.text(file))]);
+  const notExpanded = (reason: string, spec: unknown = value.spec): [] =>
+    skip(context, place, `the ApplicationSet ${reason}`, [spec, ...[...context.used].map((file) => context.tree.text(file))]);
   const isGo = valueAt(value, 'spec.goTemplate') === true;
   const isStrict = textsAt(value, 'spec.goTemplateOptions').includes('missingkey=error');
   const templatePatch = textAt(value, 'spec.templatePatch');
@@ -53,22 +58,35 @@ export function renderApplicationSet(context: RenderContext, { value, place }: D
     const own = Object.values(recordOf(generator)).map((options) => valueAt(options, 'template'));
     const template = own.reduce(overridden, shared) as Json;
     const scope = { context, template, clusters: [], selectors, isGo, isStrict, hasClusters: hasClusters(generator) };
+    const applicationOf = (filled: Json): DesiredObject => {
+      // The namespace of a template is ignored: `GenerateApplications` in `applicationset/controllers/template/template.go`.
+      const metadata = { ...recordAt(filled, 'metadata'), namespace: textAt(value, 'metadata.namespace') };
+      const application = { ...filled, metadata, apiVersion: value.apiVersion, kind: 'Application' };
+      return { value: application, place: generatedPlace(place, application), inputs: [...context.used], owners: [] };
+    };
+    const sampled = (reason: string): DesiredObject[] => {
+      const samples = templatePatch ? [] : sampleTemplates(scope, generator);
+      // A typical sample shows what an edit of the template does.
+      const isTypical = samples.length > 0 && samples.every(({ isGuessed }) => !isGuessed);
+      notExpanded(reason, isTypical ? omit(recordAt(value, 'spec'), ['template']) : value.spec);
+      return samples.map(({ filled, isGuessed }) => ({ ...applicationOf(filled), sample: isGuessed ? 'guessed' : 'typical' }));
+    };
     let templates: Filled[];
     try {
       templates = fillTemplates(scope, generator, templatePatch);
     } catch (error) {
+      if (error instanceof UnknownParameters) return sampled(error.message);
       if (error instanceof NotExpanded) return notExpanded(error.message);
       throw error;
     }
-    const inputs = [...context.used];
+    const lacksLabel = ({ filled }: Filled): boolean => /^\{\{ *metadata\./.test(openTagOf(filled) ?? '');
+    if (!isGo && scope.hasClusters && templates.length > 0 && templates.every(lacksLabel))
+      return sampled(`has no value for ${openTagOf(templates[0]!.filled)}`);
     const isPerCluster = scope.hasClusters && ['name', 'server'].some((key) => textAt(template, `spec.destination.${key}`)?.includes('{{'));
     return templates.flatMap(({ parameters, filled }): DesiredObject[] => {
-      const [tag] = (!isGo && /\{\{[ \w./[\]-]{0,60}\}{0,2}/.exec(JSON.stringify([filled.spec, valueAt(filled, 'metadata.name')]))) || [];
+      const tag = isGo ? undefined : openTagOf(filled);
       if (tag) return notExpanded(`has no value for ${tag}${/^\{\{ *\./.test(tag) ? ', which needs goTemplate' : ''}`);
-      // The namespace of a template is ignored: `GenerateApplications` in `applicationset/controllers/template/template.go`.
-      const metadata = { ...recordAt(filled, 'metadata'), namespace: textAt(value, 'metadata.namespace') };
-      const application = { ...filled, metadata, apiVersion: value.apiVersion, kind: 'Application' };
-      const generated = { value: application, place: generatedPlace(place, application), inputs, owners: [] };
+      const generated = applicationOf(filled);
       if (!isPerCluster) return [generated];
       const listed = parameters[LISTED_AS] as Json | undefined;
       const isRegistered = context.otherClusters?.some((other) => other.name === listed?.name) === true;

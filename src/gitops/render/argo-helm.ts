@@ -1,9 +1,10 @@
 /** The Helm options of an Argo CD source (argoproj/argo-cd `docs/user-guide/helm.md`). */
 import { type DesiredObject, nameOf } from '../../input/read/desired-object.js';
 import { asYaml11 } from '../../source/yaml/yaml-1-1.js';
+import { sourcesOf } from '../deployer-kinds.js';
 import { mergeValues } from '../desired/values.js';
 import { isRecord, type Json, listAt, recordAt, recordOf, textAt, textsAt, valueAt } from '../../model/values.js';
-import { type Parameter, type Release, type RenderContext, skip } from './context.js';
+import { type Parameter, type Release, type RenderContext } from './context.js';
 import { parseValues, readValues } from './helm-values.js';
 import { requireFile } from './kustomize-stage.js';
 import { joinPath } from '../tree.js';
@@ -42,7 +43,12 @@ export function releaseOf(context: RenderContext, application: DesiredObject, so
     if (file !== undefined && tree.kind(file) !== 'missing') return [file];
     if (helm.ignoreMissingValueFiles === true && !/[*?]|:\/\//.test(name) && file !== undefined) return [];
     hasUnknownValues = true;
-    return skip(context, application.place, 'a values file is not in this repository', name);
+    const owner = name.startsWith('$') ? sourcesOf(application).find(({ ref }) => ref === referenceIn(name)) : source;
+    const isPlainFile = file !== undefined && !/[*?[]|:\/\/|.\$/.test(name);
+    const absence = owner && isPlainFile && { absentValues: { file: written, source: owner } };
+    const reason = 'a values file is not in this repository';
+    context.gaps.push({ place: application.place, kind: 'skipped', reason, content: name, inputs: [], ...absence });
+    return [];
   };
   const files = textsAt(helm, 'valueFiles').flatMap(locate);
   const parameters = listAt(helm, 'parameters')

@@ -22,6 +22,10 @@ export function destinationOf({ value }: DesiredObject): string | undefined {
 
 export function renderApplication(context: RenderContext, application: DesiredObject): DesiredObject[] {
   const namespace = textAt(application.value, 'spec.destination.namespace');
+  if (application.sample === 'guessed') {
+    const reason = 'its parameters are samples';
+    context.gaps.push({ place: application.place, kind: 'skipped', hasAllObjects: true, lacksInput: true, reason, content: reason });
+  }
   const objects = sourcesOf(application).flatMap((source) => renderSource(context, application, source));
   return objects.map((object) => withDefaultNamespace(object, namespace));
 }
@@ -37,6 +41,7 @@ function renderSource(context: RenderContext, application: DesiredObject, source
     return renderRelease(context, releaseOf(context, application, source, chart));
   }
   if (declared === undefined && !source.plugin) return [];
+  if (declared?.startsWith('/')) return refusePath(context, application, declared, 'is absolute');
   // `IsOCI` in argoproj/argo-cd `pkg/apis/application/v1alpha1/types.go`: the path lies in the image, which may be a chart.
   if (url.startsWith('oci://')) {
     if (!source.helm || joinPath(declared ?? '.') !== '.') return skip(context, place, 'its source is an OCI image', source);
@@ -47,9 +52,16 @@ function renderSource(context: RenderContext, application: DesiredObject, source
   if (tree.kind(path) === 'outside') throw new RenderError(`${path} is outside the repository`);
   if (tree.kind(path) === 'missing' || (path === '.' && isOtherRepository(context, url)))
     return skip(context, place, 'its source path is not in this repository', source);
+  if (tree.kind(path) === 'file') return refusePath(context, application, declared ?? path, 'is not a directory');
   const merged = withOverrides(context, source, path, nameOf(application));
   const overrideFiles = [...context.used].filter((file) => posix.basename(file).startsWith('.argocd-source'));
   return renderPath(context, application, merged, path).map((object) => ({ ...object, inputs: [...object.inputs, ...overrideFiles] }));
+}
+
+/** `Path` in argoproj/argo-cd `util/app/path/path.go`. Flux accepts a leading slash. */
+function refusePath({ gaps }: RenderContext, { place }: DesiredObject, path: string, problem: string): [] {
+  gaps.push({ place, kind: 'skipped', reason: `its source path ${problem}`, content: path, refusedPath: { path, problem } });
+  return [];
 }
 
 /** Every repository has a root. A URL is that of another one if Applications take the folders of this one only from other URLs. */

@@ -26,8 +26,14 @@ export interface Gap {
   readonly hasAllObjects?: true;
   /** The objects are also as they will be deployed. Only a hook or a check was left out. */
   readonly hasExactObjects?: true;
+  /** The build failed, but its readable deployers were followed. */
+  readonly hasDeployers?: true;
   /** What was left out is a chart that was not downloaded. */
   readonly isRemoteChart?: true;
+  /** Argo CD refuses this path of a source. */
+  readonly refusedPath?: { readonly path: string; readonly problem: string };
+  /** What was left out is a values file of this source. Argo CD renders nothing if the source lacks it. */
+  readonly absentValues?: { readonly file: string; readonly source: Json };
   /** What was left out are the objects of encrypted files. */
   readonly isEncrypted?: true;
   /** The program that would render it is not installed, so a change of it fails the check. */
@@ -75,6 +81,8 @@ export interface RenderContext {
   readonly otherClusters?: readonly Json[];
   /** Set in a control render, which alters credentials. */
   readonly isControl?: boolean;
+  /** The resources of a kustomization that are missing or do not parse are left out, and do not fail the build. */
+  readonly omitsUnreadable?: true;
   readonly gaps: Gap[];
   readonly charts: InstalledChart[];
   readonly overrides: OverrideSet[];

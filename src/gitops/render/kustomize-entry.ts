@@ -11,6 +11,7 @@ export function stageEntry(stage: Stage, { resources, components = [], overrides
   for (const item of [...resources, ...components]) stageResource(stage, item);
   const fromEntry = (item: string): string => `../${stagedName(stage, item)}`;
   const patches = listAt(overrides, 'patches').map((patch) => pick(recordOf(patch), ['patch', 'target', 'options']));
+  if (listAt(overrides, 'patches').some((patch) => textAt(patch, 'path'))) stage.unapplied.push({ path: 'source.kustomize.patches.path' });
   const entry = { resources: resources.map(fromEntry), buildMetadata: ['originAnnotations'] };
   const file = path !== undefined && resources[0] === path ? stage.tree.kustomizationIn(path) : undefined;
   const own = file === undefined && { ...overrides, patches, components: components.map(fromEntry) };

@@ -58,6 +58,15 @@ export function stageResource(stage: Stage, path: string): void {
   stageFile(stage, path);
 }
 
+/** Whether a resource is left out because it cannot be read. It counts as used all the same. */
+export function isOmitted({ tree, used, omitsUnreadable }: RenderContext, path: string): boolean {
+  if (!omitsUnreadable) return false;
+  const file = tree.kustomizationIn(path) ?? path;
+  if (tree.kind(file) === 'file' && tree.parsed(file).problems.length === 0) return false;
+  if (tree.kind(file) !== 'outside') used.add(file);
+  return true;
+}
+
 function stageFile(stage: Stage, file: string): void {
   requireFile(stage, file);
   // An unchecked copy must never take the place of the rewritten one.
@@ -160,6 +169,7 @@ function rewriteResource(stage: Stage, file: string, reference: string): string[
     requireFile(stage, target);
     return skipEncrypted(stage, file, [target]);
   }
+  if (isOmitted(stage, target)) return skip(stage, startOf(file), 'a resource cannot be read', reference);
   stageResource(stage, target);
   return [localReference(stage, file, target)];
 }

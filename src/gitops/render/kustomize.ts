@@ -23,7 +23,7 @@ import { readValues } from './helm-values.js';
 import { stageEntry } from './kustomize-entry.js';
 import { checkLocalBases, shapingOfOmitted, withoutOmittedTargets } from './kustomize-omitted.js';
 import { findKustomize, lacksKustomize } from './kustomize-program.js';
-import { type ObjectName, requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
+import { isOmitted, type ObjectName, requireFile, resolveReference, type Stage, stagedName } from './kustomize-stage.js';
 import { RenderError, type StagedFiles, unlessRefused } from './tools.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
@@ -76,7 +76,8 @@ export const componentsAt = (tree: Tree, path: string, options: Json): string[] 
     .filter((component) => options.ignoreMissingComponents !== true || tree.kind(component) !== 'missing');
 
 /** Renders manifests, with kustomize if anything transforms them. Throws a RenderError. */
-export function renderResources(context: RenderContext, build: Build): DesiredObject[] {
+export function renderResources(context: RenderContext, given: Build): DesiredObject[] {
+  const build = { ...given, resources: given.resources.filter((path) => !isOmitted(context, path)) };
   const { resources, components = [], overrides = {} } = build;
   const onlyLists = components.length === 0 && Object.keys(overrides).every((key) => key === 'namespace');
   const listed = onlyLists
@@ -97,6 +98,7 @@ function listedObjects(
 ): DesiredObject[] | undefined {
   const { tree, used } = context;
   const lists = paths.map((path) => {
+    if (isOmitted(context, path)) return [];
     if (tree.kind(path) === 'file') {
       requireFile(context, path);
       if (isUnreadable(tree, path)) return skipEncrypted(context, parents.at(-1) ?? path, [path]);
@@ -107,7 +109,7 @@ function listedObjects(
       );
     }
     const file = tree.kustomizationIn(path);
-    if (file === undefined || parents.includes(file) || findKustomize(context)) return undefined;
+    if (file === undefined || parents.includes(file) || (findKustomize(context) && !context.omitsUnreadable)) return undefined;
     used.add(file);
     const [document] = tree.parsed(file).documents;
     if (!isRecord(document) || Object.keys(document).some((key) => !LIST_FIELDS.includes(key))) return undefined;

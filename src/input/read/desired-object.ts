@@ -20,6 +20,8 @@ export interface DesiredObject {
   readonly isObserved?: true;
   /** The deployer does not prune, so the object stays in the cluster when it leaves the repository. */
   readonly retained?: true;
+  /** Set on an Application whose ApplicationSet got sample parameters. `guessed`: they may not even have the right form. */
+  readonly sample?: 'typical' | 'guessed';
   /**
    * Set on an Application of a cluster generator, whose real destination is not known. With a `selector`, which may be empty, it stands
    * for the Applications of all matching clusters but the exceptions.

@@ -18,6 +18,7 @@ import { relativeToCwd } from '../discovery/files.js';
 import type { GitOpsSettings, LintOptions, ProjectOptions } from '../../model/options.js';
 import { isDumped, type Repository } from '../../gitops/repository.js';
 import { CommandError } from '../../model/command-error.js';
+import { sampleRemarks } from '../../gitops/samples.js';
 import { shortName } from '../../gitops/merge/sides.js';
 import { changedPlace, changedSubject } from '../../gitops/blame.js';
 import { compareRepositories, type RenderScope, type RepositoryChange } from '../../gitops/change.js';
@@ -105,6 +106,7 @@ export function prepareDiff(
       ...guessedSnapshotRemarks(change),
       ...snapshotRemarks(change),
       ...inventoryRemarks(change),
+      ...sampleRemarks(change),
       ...unjudgedRemarks(unjudged),
     ],
     attribute: (difference) => attribute(change, difference),

@@ -3,7 +3,7 @@ import type { Json } from '../../../model/values.js';
 import { mapStrings } from '../../desired/values.js';
 import type { RenderContext } from '../context.js';
 import { evaluateGoTemplates, type Evaluation } from './go-template.js';
-import { type Dialect, fill, NotExpanded } from './parameters.js';
+import { type Dialect, fill, NotExpanded, UnknownParameters } from './parameters.js';
 
 export interface Expansion extends Dialect {
   readonly context: RenderContext;
@@ -29,7 +29,7 @@ export function expand<T>(expansion: Expansion, part: T, sets: readonly Json[]):
   const filled = each((evaluation) => open.push(evaluation));
   if (open.length === 0) return filled;
   if (expansion.hasClusters && open.some(({ text }) => READS_CLUSTER.test(text)))
-    throw new NotExpanded('depends on the names or labels of registered clusters');
+    throw new UnknownParameters('depends on the names or labels of registered clusters');
   const results = evaluateGoTemplates(expansion.context.tools, open, expansion).values();
   return each(() => results.next().value);
 }

@@ -16,7 +16,7 @@ import {
 } from './clusters.js';
 import { expand, type Expansion } from './expand.js';
 import { gitParameters } from './git.js';
-import { fill, NotExpanded, parameterOf } from './parameters.js';
+import { fill, NotExpanded, parameterOf, UnknownParameters } from './parameters.js';
 
 export interface GeneratorScope extends Expansion {
   readonly template: Json;
@@ -24,6 +24,8 @@ export interface GeneratorScope extends Expansion {
   readonly clusters: readonly Json[];
   readonly selectors: Set<string>;
 }
+
+const EXTERNAL: readonly string[] = ['pullRequest', 'scmProvider', 'plugin', 'clusterDecisionResource'];
 
 export const hasClusters = (generator: unknown): boolean => JSON.stringify(generator).includes('"clusters":');
 const kindsOf = (generator: unknown): string[] =>
@@ -67,7 +69,9 @@ function generate(scope: GeneratorScope, generator: unknown): Json[] {
   if (has('clusters')) return withValues('clusters', clusterSets(scope, recordAt(generator, 'clusters')));
   if (has('merge')) return mergeSets(scope, listAt(generator, 'merge.generators'), textsAt(generator, 'merge.mergeKeys'));
   if (has('matrix')) return multiplySets(scope, listAt(generator, 'matrix.generators'));
-  throw new NotExpanded(`uses the generator ${kindsOf(generator)[0] ?? '{}'}, which is not supported`);
+  const [kind = '{}'] = kindsOf(generator);
+  if (EXTERNAL.includes(kind)) throw new UnknownParameters(`uses the generator ${kind}, whose results are not in the repository`);
+  throw new NotExpanded(`uses the generator ${kind}, which is not supported`);
 }
 
 function listSets({ isGo }: GeneratorScope, options: Json): Json[] {

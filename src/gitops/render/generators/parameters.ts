@@ -4,6 +4,9 @@ import { type Json, valueAt, valueAtKeys } from '../../../model/values.js';
 /** Argo CD may well generate Applications, but which ones is unknown. The message continues "the ApplicationSet". */
 export class NotExpanded extends Error {}
 
+/** Only a server or the cluster knows the parameters. */
+export class UnknownParameters extends NotExpanded {}
+
 export interface Dialect {
   readonly isGo: boolean;
   /** The option `missingkey=error` is set. */

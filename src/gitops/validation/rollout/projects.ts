@@ -80,7 +80,8 @@ export function projectDenials(change: RepositoryChange): Finding[] {
         const limits = own && projects[index]!.get(projectNameOf(own));
         return limits && denialsOf(own, limits.value, contents[index]!.get(key) ?? []);
       });
-      const lost: Denial[] = before && name !== 'default' ? [{ field: 'project', text: '' }] : [];
+      const lost: Denial[] =
+        name !== 'default' && (before || isNewProjectName(name, host, projects[1]!)) ? [{ field: 'project', text: '' }] : [];
       const fresh = (after ?? lost).filter((denial) => !before?.some((other) => isEqual(other, denial)));
       return [...groupBy(fresh, ({ field }) => field)].map(([field, group]) => {
         const { hasGlobal, hasScoped } = extensionsIn(host);
@@ -93,6 +94,10 @@ export function projectDenials(change: RepositoryChange): Finding[] {
     });
   });
 }
+
+/** Whether no Application used the name before, in a repository that declares its projects. */
+const isNewProjectName = (name: string, { base }: ClusterChange, declared: Projects): boolean =>
+  declared.size > 0 && ![...base.values()].some((object) => isApplication(object) && projectNameOf(object) === name);
 
 /** It stands at the project if the change edits that. */
 function findingOf(

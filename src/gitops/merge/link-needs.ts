@@ -1,0 +1,65 @@
+/** The needs that the tables of references and the health checks of Flux give. */
+import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../../input/read/desired-object.js';
+import { textAt } from '../../model/values.js';
+import { type HealthCheck, healthChecksOf } from '../references/health-checks.js';
+import { linksOf, podEntryOf } from '../references/links.js';
+import { BUILT_IN_KINDS } from '../validation/schema.js';
+import { keysOf, type Need, placeIn } from './manifest-needs.js';
+import { type MergeSide, shortName } from './sides.js';
+
+export const HEALTH_CHECKS = 'healthChecks';
+
+function needsOfLinks(object: DesiredObject, { providers }: MergeSide): Need[] {
+  return linksOf(object).flatMap(({ link, to, key, keys }): Need[] => {
+    const when = link.isWeak ? 'run' : podEntryOf(object) ? 'start' : 'request';
+    const via = link.path.replace(/\.(?:name|secretName|configMapName)$/, '');
+    const basis = link.isWeak ? 'inferred' : 'stated';
+    const need: Need = { from: keyOf(object), to, type: 'reference', basis, when, via, place: placeIn(object, keys) };
+    const source = key === undefined || key.includes('${') ? undefined : providers.get(to)?.object;
+    const known = source && keysOf(source);
+    if (!known) return [need];
+    return [need, { ...need, part: key!, ...(!known.includes(key!) && { problem: `${to} has no key ${key}` }) }];
+  });
+}
+
+/** Undefined if neither Kubernetes, Flux nor the repository defines the kind. */
+function isNamespaced(check: HealthCheck, objects: readonly DesiredObject[]): boolean | undefined {
+  const group = apiGroupOf(check);
+  if (group.endsWith('.toolkit.fluxcd.io')) return true;
+  const defines = ({ value }: DesiredObject): boolean =>
+    textAt(value, 'spec.group') === group && textAt(value, 'spec.names.kind') === kindOf(check);
+  const definition = objects.find((object) => kindOf(object) === 'CustomResourceDefinition' && defines(object));
+  if (definition) return textAt(definition.value, 'spec.scope') === 'Namespaced';
+  return BUILT_IN_KINDS[`${String(check.value.apiVersion)} ${kindOf(check)}`]?.namespaced;
+}
+
+function needOfCheck(object: DesiredObject, check: HealthCheck, side: MergeSide, before: MergeSide): Need {
+  const from = keyOf(object);
+  const place = placeIn(object, check.keys);
+  const consequence = 'it never becomes Ready';
+  const need: Need = { from, to: check.to, type: 'reference', basis: 'stated', when: 'run', via: HEALTH_CHECKS, place, consequence };
+  const hasNamespace = textAt(check.value, 'metadata.namespace') !== undefined;
+  if (hasNamespace && side.objects.has(check.to)) return need;
+  const objects = [...side.objects.values(), ...before.objects.values()];
+  const needsNamespace = isNamespaced(check, objects);
+  if (needsNamespace && !hasNamespace)
+    return {
+      ...need,
+      part: 'namespace',
+      problem: `${shortName(check.to).split(' ')[0]} ${nameOf(check)} is not found without a namespace`,
+    };
+  // kustomize gives a namespace to every kind that it does not know, and an Argo Rollout has the key of a Deployment.
+  const isNamed = (other: DesiredObject): boolean =>
+    kindOf(other) === kindOf(check) &&
+    apiGroupOf(other) === apiGroupOf(check) &&
+    nameOf(other) === nameOf(check) &&
+    (!hasNamespace || needsNamespace === false || textAt(other.value, 'metadata.namespace') === textAt(check.value, 'metadata.namespace'));
+  const named = objects.find(isNamed);
+  return named ? { ...need, to: keyOf(named) } : need;
+}
+
+export const linkNeeds = (side: MergeSide, before: MergeSide): Need[] =>
+  [...side.objects.values()].flatMap((object) => [
+    ...needsOfLinks(object, side),
+    ...healthChecksOf(object).map((check) => needOfCheck(object, check, side, before)),
+  ]);
