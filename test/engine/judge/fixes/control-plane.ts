@@ -145,11 +145,27 @@ export const CONTROL_PLANE: FixCases = {
       cures('use maxSurge: 0', beside('replicas', 'strategy: { maxSurge: 0, maxUnavailable: 1 }')),
     ),
   ],
-  'plan/call-fails': [cures('Move the step', from('plan/call-fails/good')), exempt('A webhook keeps working', EXPLAINS)],
+  'plan/call-fails': [
+    ...given(
+      [
+        steps(
+          'reboot, nodes: [cp-1, cp-2, cp-3], duration: 4m, async: true, wait: 2m',
+          'scale, workload: shop/api, replicas: 3, onFailure: stop',
+        ),
+      ],
+      cures('Repeat the call', swap(', onFailure: stop', '')),
+    ),
+    cures('Move the step', from('plan/call-fails/good')),
+    exempt('A webhook keeps working', EXPLAINS),
+  ],
+  'plan/deadline-too-short': [
+    cures('Raise the timeout ... attempts', from('plan/deadline-too-short/good')),
+    exempt('earlyEnd.howToState', 'states a fact, and changes no step'),
+  ],
   'plan/controller-cannot-act': [
     cures('Make the controller Ready', from('plan/controller-cannot-act/good')),
     exempt('Install the controller', 'belongs to a warning'),
-    exempt('Find out who has locked', 'belongs to a warning'),
+    exempt('Find out who has locked or paused', 'belongs to a warning'),
   ],
   'plan/left-degraded': [
     cures('Add a step that reverts the change', last('restart, component: kube-scheduler, operation: start')),

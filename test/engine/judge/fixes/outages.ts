@@ -312,7 +312,10 @@ export const OUTAGES: FixCases = {
     ),
     ...given(
       [
-        swap(/name: worker-(\d),(?! node)/g, '$& providerID: aws:///eu-west-1a/i-$1,'),
+        swap(
+          / {4}- \{ name: worker, count: 6.*\n/,
+          [1, 2, 3].map((n) => `    - { name: worker-${n}, providerID: 'aws:///eu-west-1a/i-${n}' }\n`).join(''),
+        ),
         swap('protocol: TCP', 'type: LoadBalancer'),
         steps('reboot, node: worker-3'),
       ],
