@@ -3,6 +3,10 @@ import { type DesiredObject, keyOf, namespaceOf } from '../input/read/desired-ob
 import { nameOfEntity } from '../kubernetes/dependencies/entity.js';
 import { isDeployer } from './deployer-kinds.js';
 import { isFluxSource } from './external-changes.js';
+import { uniqueBy } from '../model/collections.js';
+import { changedValues } from './desired/values.js';
+import { isDescriptive, ownerOfLabel } from './labels/readers.js';
+import { labelsOfObject } from './labels/selectors.js';
 import { healthChecksOf } from './references/health-checks.js';
 import { linksOf } from './references/links.js';
 import { movedWorkloads } from './desired/moved-workloads.js';
@@ -41,11 +45,28 @@ function ofReferences(before: readonly DesiredObject[], after: readonly DesiredO
   });
 }
 
+/** A selector that can name a label without its value. */
+const EXPRESSIONS = /matchExpressions/;
+
+/** What may select or read a label that an object gains, loses or changes. */
+function ofLabels(before: readonly DesiredObject[], after: readonly DesiredObject[]): Relation[] {
+  const former = new Map(before.map((object) => [keyOf(object), labelsOfObject(object)]));
+  const edits = after.flatMap((object) => {
+    const old = former.get(keyOf(object));
+    return old ? changedValues(old, labelsOfObject(object)) : [];
+  });
+  return uniqueBy(edits, JSON.stringify).map(({ path: [label = ''], before: old, after: now }): Relation => {
+    if (!isDescriptive(label)) return (sources) => sources.mentions(label) || sources.mentions(ownerOfLabel(label));
+    const values = [old, now].filter((value) => typeof value === 'string');
+    return (sources) => sources.mentions(label) && (sources.matches(EXPRESSIONS) || values.some((value) => sources.mentions(value)));
+  });
+}
+
 /** Takes the versions of the objects that differ between the sides, and all that is rendered of the head. */
 export function relationsOfEdits(
   before: readonly DesiredObject[],
   after: readonly DesiredObject[],
   rendered: readonly DesiredObject[],
 ): Relation[] {
-  return [...ofMoves(before, after), ...ofReferences(before, after, rendered)];
+  return [...ofMoves(before, after), ...ofReferences(before, after, rendered), ...ofLabels(before, after)];
 }

@@ -11,6 +11,7 @@ import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object
 import { significantContent, withoutByteOrderMark } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
 import { isDeployer } from './deployer-kinds.js';
+import { lostSelection } from './labels/edits.js';
 import { HEALTH_CHECKS } from './merge/link-needs.js';
 import { shortName, storedChanges } from './merge/sides.js';
 import { unmetNeedsOf } from './merge/unmet-needs.js';
@@ -141,8 +142,8 @@ function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, ke
     return { reason, isOfApplication: !now || deliversOnlyApplication(clusters, key, changedExternalFields(old!, now)) };
   }
   if (refusalOf(cluster, 'head', key)) return undefined;
-  const ofBalancer = whyBalancerIsUnjudged(cluster, key);
-  if (ofBalancer !== undefined) return { reason: ofBalancer };
+  const ofDependents = whyBalancerIsUnjudged(cluster, key) ?? lostSelection(cluster, key);
+  if (ofDependents !== undefined) return { reason: ofDependents };
   const reason = whyUnjudged(cluster, key) ?? whyPartIsUnjudged(cluster, key);
   return reason === undefined ? undefined : { reason, isOfApplication: editsOnlyApplication(cluster, key) };
 }

@@ -97,7 +97,7 @@ withTools('an empty build, a misspelt local chart and a broken root are named', 
   assert.match(diffOf(base, { 'release.yaml': release({}, { chart }) }).findings[0].message, 'chrat is not a chart of this repository');
   const broken = {
     'clusters/prod/root.yaml': fluxKustomization('root'),
-    'apps/root/kustomization.yaml': { resources: ['gone.yaml', 'web.yaml'] },
+    'apps/root/kustomization.yaml': { resources: ['web.yaml'], patches: [{ path: 'gone.yaml' }] },
     'apps/root/web.yaml': fluxKustomization('web'),
     'apps/web/web.yaml': deployment(2),
   };

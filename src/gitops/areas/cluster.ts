@@ -13,6 +13,8 @@ import { listAt, textAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';
 import { type MergeSide, sidesOf } from '../merge/sides.js';
+import { textsIn } from '../desired/values.js';
+import { opaqueDeployers } from '../merge/unknown-sources.js';
 import { type Area, areaNamedIn, areaOfImage } from './names.js';
 import { ownAreaOf, podSpecOf } from './objects.js';
 
@@ -92,14 +94,25 @@ const areasOn = memoize((side: MergeSide): Areas => {
   return areas;
 });
 
-const areaOfCharts = ({ charts }: Deployer): Area | undefined =>
-  findResult(charts, ({ chart, name }) => areaNamedIn(`${chart.split('/').at(-1)} ${name}`));
+/** The name of a release counts only while its images are not known. */
+const areaOfCharts = ({ charts, rendering }: Deployer): Area | undefined =>
+  findResult(charts, ({ chart, name }) => areaNamedIn(`${chart.split('/').at(-1)} ${rendering === 'partial' ? name : ''}`));
+
+/** A part whose chart was not rendered may use an object that its values name, or that is named after its release. */
+function areaOfUnrenderedUser(cluster: ClusterChange, key: string): Area | undefined {
+  const { name } = nameOfEntity(key);
+  return findResult(opaqueDeployers(key, cluster), (deployer) => {
+    const mayUse = deployer.charts.some((chart) => name.startsWith(chart.name) || textsIn(chart.values).has(name));
+    return mayUse ? areaOfCharts(deployer) : undefined;
+  });
+}
 
 /** The area of a declared object on either side of a change. Undefined for an object of an application. */
 export function areaOf(cluster: ClusterChange, key: string): Area | undefined {
   const { before, after } = sidesOf(cluster);
   const object = cluster.head.get(key) ?? cluster.base.get(key);
-  const ofCharts = object && ownAreaOf(object) !== 'application' ? areaOfCharts(object.delivery.deployer) : undefined;
+  const isOpen = object !== undefined && ownAreaOf(object) !== 'application';
+  const ofCharts = isOpen ? (areaOfCharts(object.delivery.deployer) ?? areaOfUnrenderedUser(cluster, key)) : undefined;
   return areasOn(after).get(key) ?? areasOn(before).get(key) ?? ofCharts;
 }
 

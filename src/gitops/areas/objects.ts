@@ -104,8 +104,8 @@ function areaOfKind(object: DesiredObject): Area | 'application' | undefined {
 
 /** `application` if the object is known to have no area, wherever it is deployed. Undefined if it shows nothing. */
 export function ownAreaOf(object: DesiredObject): Area | 'application' | undefined {
-  const namespace = namespaceOf(object);
-  const area = areaOfKind(object) ?? areaOfPods(object) ?? areaNamedIn(`${namespace} ${nameOf(object)}`);
-  const isOfSystem = isSystemNamespace(kindOf(object) === 'Namespace' ? nameOf(object) : namespace) || nameOf(object).startsWith('system:');
+  const namespace = kindOf(object) === 'Namespace' ? nameOf(object) : namespaceOf(object);
+  const area = areaOfKind(object) ?? areaOfPods(object) ?? areaNamedIn(namespace);
+  const isOfSystem = isSystemNamespace(namespace) || nameOf(object).startsWith('system:');
   return area ?? (isOfSystem ? 'control-plane' : undefined);
 }

@@ -4,6 +4,7 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { isEqual, listAt, lookUp, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { childrenOf, type FieldPath, fieldText } from '../desired/changed-fields.js';
+import { isIdleLabel } from '../labels/edits.js';
 import { isHarmlessCorefile } from './dns-needs.js';
 import { storedChanges } from './sides.js';
 import { observedObjects } from './volumes.js';
@@ -111,5 +112,7 @@ export function changesBeyondAdditions(cluster: ClusterChange, key: string): Fie
   const old = cluster.base.get(key)!;
   const now = cluster.head.get(key)!;
   const isAddition = lookUp(ADDITIONS, key.split(' ')[0]!)?.({ cluster, key, old, now });
-  return storedChanges(cluster, key).filter((path) => !isAddition?.(path) && !isHarmlessCorefile(old, now, path));
+  return storedChanges(cluster, key).filter(
+    (path) => !isAddition?.(path) && !isHarmlessCorefile(old, now, path) && !isIdleLabel(cluster, key, path),
+  );
 }
