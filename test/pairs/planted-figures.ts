@@ -67,6 +67,25 @@ export function printPlanted(mistakes: readonly Mistake[], runner: Runner, verbo
   );
 }
 
+/** Lints each mistake with its cluster and without. With `verbose`, the report of each miss comes first. */
+export function printPlantedWithoutCluster(mistakes: readonly Mistake[], runner: Runner, verbose: boolean): void {
+  if (mistakes.length === 0) return;
+  const results = mistakes.map((mistake) => lintMistake({ ...mistake, subject: mistake.subject.withoutCluster() }, runner));
+  const leading = results.filter((_, index) => leads(lintMistake(mistakes[index], runner)));
+  const misses = leading.filter((result) => !leads(result));
+
+  if (verbose) for (const miss of misses) console.log(`\n${describeMiss(miss)}\n\n${miss.output}`);
+  console.log('\nPlanted mistakes without their clusters');
+  printShare('The first item is the mistake, at its line', results, leads);
+  printShare('  of those that lead with a cluster', leading, leads);
+  for (const kind of KINDS) {
+    const ofKind = leading.filter(({ mistake }) => mistake.kind === kind);
+    printShare(`    ${kind}`, ofKind, leads);
+  }
+  printShare('Plans that pass', results, ({ status }) => status === 0);
+  printList('Planted mistakes that lead only with a cluster', misses.map(describeMiss));
+}
+
 function describeFalseMistakes({ subject, has }: SoundPlan, runner: Runner): string[] {
   const { findings } = reportOf(subject.run(STRICT_LINT, runner));
   return falseMistakes(findings, has).map(

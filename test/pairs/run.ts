@@ -1,4 +1,4 @@
-/** Usage: npm run pairs -- [--released] [--verbose] [--planted] [--public FOLDER] [--from FOLDER] [PART ...]. See CONTRIBUTING.md. */
+/** Usage: npm run pairs -- [--released] [--verbose] [--planted] [--no-cluster] [--public FOLDER] [--from FOLDER] [PART ...]. See CONTRIBUTING.md. */
 import { parseArgs } from 'node:util';
 import { memoize } from '../../src/model/memoize.js';
 import { kindOf, printCounts } from './concerns.js';
@@ -6,7 +6,7 @@ import { lintPlan, ownConcerns, runBuild, withoutMitigations } from './judge.js'
 import { LAST_RELEASE, lintWithLastRelease, runLastRelease } from './last-release.js';
 import { MUTATED_PAIRS, type Pair, type Plan, WRITTEN_PAIRS } from './pairs.js';
 import { PLANTED, soundPlansIn } from './planted.js';
-import { printPlanted, printSound } from './planted-figures.js';
+import { printPlanted, printPlantedWithoutCluster, printSound } from './planted-figures.js';
 import { printList, printShare } from './print.js';
 
 const { values: options, positionals: parts } = parseArgs({
@@ -14,6 +14,7 @@ const { values: options, positionals: parts } = parseArgs({
     released: { type: 'boolean' },
     verbose: { type: 'boolean' },
     planted: { type: 'boolean' },
+    'no-cluster': { type: 'boolean' },
     public: { type: 'string' },
     from: { type: 'string' },
   },
@@ -70,7 +71,7 @@ function printPairs(selected: readonly Pair[]): void {
   process.exitCode = Number(unexpected.length > 0);
 }
 
-const pairs = options.planted || options.from ? [] : [...WRITTEN_PAIRS, ...MUTATED_PAIRS].filter(isSelected);
+const pairs = options.planted || options.from || options['no-cluster'] ? [] : [...WRITTEN_PAIRS, ...MUTATED_PAIRS].filter(isSelected);
 const allSound = soundPlansIn(options.from ?? PLANTED, options.public);
 const sound = allSound.filter(({ subject }) => matches(subject));
 const mistakes = allSound.flatMap((plan) => plan.mistakes).filter(matches);
@@ -78,5 +79,11 @@ if (pairs.length + sound.length + mistakes.length === 0) throw new Error(`no pla
 
 const runner = options.released ? withoutMitigations(runLastRelease) : runBuild;
 printPairs(pairs);
-printPlanted(mistakes, runner, options.verbose === true);
-printSound(sound, runner);
+if (options['no-cluster']) {
+  const bare = sound.map((plan) => ({ ...plan, subject: plan.subject.withoutCluster() }));
+  printPlantedWithoutCluster(mistakes, runner, options.verbose === true);
+  printSound(bare, runner);
+} else {
+  printPlanted(mistakes, runner, options.verbose === true);
+  printSound(sound, runner);
+}

@@ -16,6 +16,17 @@ export interface Subject {
   readonly read: (file: string) => string;
   /** The edited files take the place of the originals, which stay as they are. */
   readonly run: (command: readonly string[], runner: Runner, edited?: Files) => Ended;
+  /** The same plan and arguments, without the files that describe its cluster. */
+  readonly withoutCluster: () => Subject;
+}
+
+function planWithoutCluster(plan: Plan): Plan {
+  const [file, ...rest] = plan.args;
+  const end = rest.includes('--') ? rest.indexOf('--') : rest.length;
+  const named = rest.slice(0, end).filter((arg) => arg in plan.files);
+  const isOfCluster = (name: string) => named.includes(name) || (name !== file && /^kind: ClusterInventory/m.test(plan.files[name]));
+  const files = Object.fromEntries(Object.entries(plan.files).filter(([name]) => !isOfCluster(name)));
+  return { ...plan, files, args: plan.args.filter((arg) => !named.includes(arg)) };
 }
 
 export const subjectOfPlan = (plan: Plan): Subject => ({
@@ -24,6 +35,7 @@ export const subjectOfPlan = (plan: Plan): Subject => ({
   isPublic: false,
   read: (file) => plan.files[file],
   run: (command, runner, edited) => runOnPlan({ ...plan, files: { ...plan.files, ...edited } }, command, runner),
+  withoutCluster: () => subjectOfPlan(planWithoutCluster(plan)),
 });
 
 function runOnCopy(procedure: Procedure, command: readonly string[], runner: Runner, edited: Files): Ended {
@@ -43,4 +55,5 @@ export const subjectOfProcedure = (procedure: Procedure): Subject => ({
   isPublic: true,
   read: (file) => readFileSync(join(procedure.checkout, file), 'utf8'),
   run: (command, runner, edited) => (edited ? runOnCopy(procedure, command, runner, edited) : runOnProcedure(procedure, command, runner)),
+  withoutCluster: () => subjectOfProcedure({ ...procedure, cluster: [] }),
 });
