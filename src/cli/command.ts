@@ -47,6 +47,7 @@ export interface Values {
   readonly verbose?: boolean;
   readonly 'fail-on'?: FailOn;
   readonly 'fail-on-doubt'?: boolean;
+  readonly 'assume-cluster'?: boolean;
   readonly 'fail-on-unknown'?: boolean;
   readonly 'no-mitigations'?: boolean;
   readonly gitops?: boolean;

@@ -1,3 +1,4 @@
+import type { AssumedCluster } from './assumed-cluster.js';
 import type { VersionTable } from '../generated/versions.js';
 import { append, sumOf } from './collections.js';
 import { normalizeReference, podReferences, workloadReferences } from './workload-ref.js';
@@ -113,6 +114,8 @@ export interface ApiUse extends Located {
  * are those of `ClusterInventory`; `configure` addresses them by the same path.
  */
 export interface Inventory extends Located {
+  /** Set if no input describes the cluster. */
+  readonly assumed?: AssumedCluster;
   readonly name: string;
   /** What tells the cluster from others in any snapshot: a name that is not just that of a folder, and the uid of kube-system. */
   readonly identity?: { readonly isNamed: boolean; readonly uid: string | undefined };

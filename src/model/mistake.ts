@@ -32,6 +32,8 @@ export interface Mistake {
   /** `place` in words, such as `line 6`. This and `edits` are added to the final report. */
   readonly position?: string;
   readonly edits?: readonly ShownEdit[];
+  /** On an assumed cluster, its consequences are no findings. They are these clauses, the worst first. */
+  readonly consequences?: readonly { readonly text: string; readonly severity: Severity }[];
 }
 
 /** The edit of one option of a command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. `limit` is a deadline, in milliseconds. */

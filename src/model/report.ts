@@ -49,6 +49,10 @@ export interface Report {
 export const isInvalid = ({ invalid, invalidFiles }: Pick<Report, 'invalid' | 'invalidFiles'>): boolean =>
   invalid || invalidFiles !== undefined;
 
+/** Whether a plan has no cluster, although nobody asked for an assumed one. Such a run never passes. */
+export const lacksCluster = ({ timelines }: Pick<Report, 'timelines'>): boolean =>
+  timelines.some(({ assumed }) => assumed?.isRequested === false);
+
 /** The findings of a report, followed by the suppressed ones. */
 export const allFindings = ({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): Finding[] => [
   ...findings,

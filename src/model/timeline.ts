@@ -1,4 +1,5 @@
 import type { EarlyEnd } from './deadline.js';
+import type { AssumedCluster } from './assumed-cluster.js';
 import type { Answers } from './answers.js';
 import type { DrainFlagName } from './drain-flags.js';
 import type { Certainty } from './finding.js';
@@ -380,6 +381,8 @@ export interface Timeline {
   readonly planFile: string;
   /** The files that describe the cluster. A stored report of an earlier version lacks them. */
   readonly clusterFiles?: readonly string[];
+  /** As in its inventory. */
+  readonly assumed?: AssumedCluster;
   /** As in its plan. */
   readonly defaults?: readonly string[];
   /** This, `stepNames` and `planText` are added to the final report. */

@@ -64,6 +64,8 @@ export interface Analysis extends Pick<Checked, 'costs'> {
 export interface AnalysisHooks {
   /** The repository's manifests, which are applied to the snapshots instead of being read as facts. */
   readonly desired?: DesiredState | undefined;
+  /** A runbook without a cluster gets an assumed one. Otherwise it is invalid. */
+  readonly assumesClusters?: boolean;
   /** Shares the parsed files with the other passes of a command. */
   readonly parse?: Parser;
   /** False skips the simulation of fixes, which is most of the work. */

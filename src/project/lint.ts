@@ -1,9 +1,9 @@
 import { withWaitingHarms } from '../engine/judge/findings/waiting-harms.js';
 import { decideRun } from '../engine/policy/outcome.js';
-import { thresholdsUnder } from '../engine/policy/thresholds.js';
+import { failsOnDoubt, thresholdsUnder } from '../engine/policy/thresholds.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
-import type { Report } from '../model/report.js';
+import { lacksCluster, type Report } from '../model/report.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
 import type { LintResult, MaskedLint } from './results.js';
@@ -39,11 +39,14 @@ export async function lintProject(
   hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses'> = {},
 ): Promise<LintedProject> {
   const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options, progress) : undefined;
-  const analysis = await analyzeProject(paths, options, progress, { diagnoses: true, ...hooks, desired });
-  const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired });
+  // The exit status of a shard is decided by `merge`, and manifests belong to a real cluster.
+  const assumesClusters = !options.shard && !desired;
+  const analysis = await analyzeProject(paths, options, progress, { diagnoses: true, ...hooks, desired, assumesClusters });
+  const checked = await enforceBasePolicy(analysis, paths, options, progress, { desired, assumesClusters });
   const whole = withScope(checked, options, desired?.hasObjects ?? false);
   const settings = {
     thresholdsAt: thresholdsUnder({ options, config: whole.configuration }),
+    failsOnDoubt: (file: string) => failsOnDoubt(whole.configuration.of(file), options),
     failOnUnknown: options.failOnUnknown,
     touched: whole.touched,
     needsNoPlan: options.shard !== undefined,
@@ -54,5 +57,7 @@ export async function lintProject(
   const masked = { ...scoped, report: maskReport(scoped.report, scoped.sources.mask) };
   const result = desired ? inViews(masked, desired.views) : masked;
   const { verdict, status, failure } = decideRun(scoped.report, settings);
-  return { ...result, verdict: verdict.code, ...(result.isInvalid ? { status: 2, failure: undefined } : { status, failure }) };
+  const isRefused = verdict.code === 'do-not-start' && status === 1;
+  const hasNoVerdict = result.isInvalid || (lacksCluster(scoped.report) && !isRefused);
+  return { ...result, verdict: verdict.code, ...(hasNoVerdict ? { status: 2, failure: undefined } : { status, failure }) };
 }

@@ -56,6 +56,7 @@ export const LINT_OPTIONS: Readonly<Record<keyof LintOptions, OptionType>> = {
   gitops: SWITCH,
   run: LIST,
   drill: LIST,
+  assumeCluster: SWITCH,
   failOnUnknown: SWITCH,
   changedSince: TEXT,
 };

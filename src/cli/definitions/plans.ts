@@ -33,12 +33,13 @@ export const LINT: Definition = {
   details: `PATH is a file, a directory, or - for standard input (default: the working directory).
 Plans and inventories are premortem documents. kubectl output and load balancer
 configurations are read unmodified. A script, playbook, Markdown file or step table
-that is named as PATH is read as a plan, and never executed.
+that is named as PATH is read as a plan, and never executed. Without a cluster, it is
+checked only for mistakes, on a typical one.
 
 To write several formats in one run: -f sarif -o a.sarif -f markdown -o b.md
 
 Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
-2 invalid input or usage; 70 a bug in premortem.`,
+2 invalid input or usage, or no cluster; 70 a bug in premortem.`,
   options: [
     { ...format, choices: FORMATS, paired: true },
     { ...output, paired: true },
@@ -46,6 +47,7 @@ Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
     quiet,
     config,
     inventory,
+    { name: 'assume-cluster', help: 'let a runbook without a cluster pass if it has no mistake on a typical one' },
     variable,
     run,
     drill,

@@ -28,6 +28,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   renderTimeout: renderTimeoutOf(values),
   run: values.run,
   drill: values.drill,
+  assumeCluster: values['assume-cluster'],
   failOnUnknown: values['fail-on-unknown'],
   changedSince: values['changed-since'],
   shard: shardOf(values),

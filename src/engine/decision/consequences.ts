@@ -53,12 +53,12 @@ export function harmsWithCause(cause: string, findings: readonly Finding[], time
   return distinctHarms(all);
 }
 
-export const consequencesOf = (cause: Finding, findings: readonly Finding[], timeline: Timeline): Consequence[] =>
-  harmsWithCause(
-    cause.mistake!.key,
-    findings.filter((finding) => isConsequence(finding, cause)),
-    timeline,
-  );
+export function consequencesOf(cause: Finding, findings: readonly Finding[], timeline: Timeline): Consequence[] {
+  const { key, consequences } = cause.mistake!;
+  if (consequences) return consequences.map((one) => ({ ...one, finding: cause, tier: 'other harm', isPartial: false }));
+  const own = findings.filter((finding) => isConsequence(finding, cause));
+  return harmsWithCause(key, own, timeline);
+}
 
 const subjectOf = ({ position }: Mistake): string => position ?? 'a step';
 
@@ -83,11 +83,12 @@ export function withCauses(reasons: readonly Reason[], findings: readonly Findin
   const leads = new Map<Reason['code'], { readonly reason: Reason; readonly lead: string }>();
   for (const cause of causes) {
     const consequences = consequencesOf(cause, findings, timeline).filter(({ isPartial }) => !isPartial);
-    const ofHarms = cause.mistake!.isQuestion
-      ? []
-      : consequences.flatMap((one) =>
-          reasons.filter((reason) => isSameHarm(reason, one)).map((reason) => ({ reason, lead: leadOf(cause, reason.text) })),
-        );
+    const ofHarms =
+      (cause.mistake!.isQuestion ?? cause.mistake!.consequences)
+        ? []
+        : consequences.flatMap((one) =>
+            reasons.filter((reason) => isSameHarm(reason, one)).map((reason) => ({ reason, lead: leadOf(cause, reason.text) })),
+          );
     const own = reasons
       .filter((reason) => isReasonOf(reason, cause))
       .map((reason) => ({ reason, lead: leadOf(cause, consequences[0]?.text) }));

@@ -64,6 +64,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
     ...conditional.flatMap(conditionsOf),
     ...reasonsOf('review-first', harmful, timeline),
     ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
+    ...missingCluster(timeline),
   ];
   return { open: withCauses(open, own.findings, timeline), accepted: acceptedRisks(own, [timeline]) };
 }
@@ -120,6 +121,13 @@ function invalidInput(findings: readonly Finding[], { invalid, invalidFiles = []
   const names = new Set([...findings.filter(isUnreadable).map(({ evidence }) => evidence[0].place.file), ...invalidFiles]);
   const files = [...names].map(reasonOfInvalidFile);
   return invalid && files.length === 0 ? [reasonAboutInput('no-verdict', 'the input is invalid')] : files;
+}
+
+/** It is no finding, so that nothing can accept it. */
+function missingCluster({ assumed }: Timeline): Reason[] {
+  if (!assumed) return [];
+  if (assumed.isRequested) return [reasonAboutInput('incomplete', 'the plan was checked only for mistakes, on an assumed cluster')];
+  return [reasonAboutInput('no-verdict', 'no cluster was given, so the plan was checked only for mistakes')];
 }
 
 /** A rule that is disabled or not selected gives no reason, so its impacts are not accepted. */

@@ -22,6 +22,8 @@ export interface Touched {
 
 export interface ExitSettings {
   readonly thresholdsAt: ThresholdsAt;
+  /** Whether the doubts about a plan fail the run. An assumed cluster is such a doubt, but no finding. */
+  readonly failsOnDoubt?: (planFile: string) => boolean;
   readonly failOnUnknown?: boolean | undefined;
   /** Set if only a change is checked. Missing facts that the change did not introduce then reach no severity. */
   readonly touched?: Touched | undefined;
@@ -83,11 +85,14 @@ function describeSeverities(all: readonly Finding[], { thresholdsAt }: ExitSetti
   return `${count} at or above the threshold, which is ${reachedBy(mostSevere)} here ${SETTING}`;
 }
 
-/** Undefined unless `--fail-on-unknown` fails the run. */
+/** Undefined unless an assumed cluster or `--fail-on-unknown` fails the run. */
 function describeUnknowns({ findings, summary, timelines }: Report, settings: ExitSettings): string | undefined {
-  const { failOnUnknown, touched } = settings;
+  const { failOnUnknown, failsOnDoubt, touched } = settings;
+  const assumed = timelines.filter((timeline) => timeline.assumed);
+  if (assumed.some(({ planFile }) => failsOnDoubt?.(planFile))) return 'the cluster is only assumed (--fail-on-doubt, failOnDoubt)';
   if (!failOnUnknown) return undefined;
   const given = 'and --fail-on-unknown was given';
+  if (assumed.length > 0) return `the cluster is only assumed, ${given}`;
   const facts = findings.filter((finding) => finding.rule === 'input/unknown' && isIntroduced(finding, settings));
   const rules = summary.rules.unknown;
   if (touched && facts.length > 0) return `${plural(facts.length, 'fact')} made unknown by this change, ${given}`;

@@ -143,6 +143,7 @@ export function applyProjectPolicy<Sources extends MaskedLines & { readonly whol
     folderOfRule: (rule) => ruleset.homes.get(rule),
     // An unknown rule is already reported as such.
     isFullyChecked: (suppression) =>
+      !parsed.some(({ assumed }) => assumed) &&
       namesKnownRule(suppression) &&
       isCovered(suppression) &&
       isForPlanAmong(suppression, planFiles) &&

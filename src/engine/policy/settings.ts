@@ -54,6 +54,7 @@ export interface Settings {
   readonly drills: readonly (Entry & { readonly folder: string; readonly home?: string })[];
   readonly failOn: FailOn;
   readonly failOnDoubt?: boolean;
+  readonly assumeCluster?: boolean;
   /** Runbooks to read as plans. */
   readonly plans?: readonly ConfiguredPlan[];
   /** Inventories for plans that name none. Defaults to the files next to the plan. */

@@ -90,6 +90,7 @@ export function* simulatePlan(
     plan: plan.name,
     cluster: inventory.name,
     clusterFiles: inventory.files,
+    ...(inventory.assumed && { assumed: inventory.assumed }),
     planFile: plan.at.file,
     ...(plan.defaults && { defaults: plan.defaults }),
     nodes: population.total,

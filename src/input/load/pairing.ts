@@ -7,7 +7,7 @@ import type { Place } from '../../model/place.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import { identified, type Wording } from '../../model/wording.js';
 import { didYouMean } from '../../source/nearest.js';
-import { isPlan } from './documents.js';
+import { isPlan, readFile } from './documents.js';
 import { problem, unusedInput } from '../read/explain/problem.js';
 import type { Parsed, Reading } from '../read/fragment.js';
 import { isInventoryOf } from './inventory-files.js';
@@ -36,6 +36,11 @@ function replacementFor(plan: Plan, { commandLine, inventory }: Parsed): readonl
   return plan.inventory.length === 0 ? inventory : undefined;
 }
 
+function assumedInventory({ cluster, inventory }: NonNullable<Parsed['assumed']>): Inventory {
+  const { inventories } = joinFragments(readFile(inventory).fragments);
+  return { ...inventories[0]!, assumed: cluster };
+}
+
 /** Pairs each plan with the cluster inventories to check it against. `override` replaces the inventory files that the plans name. */
 export function pairPlans(readings: readonly FileReading[], override: readonly string[] | undefined): Pairing {
   const findings = new Set<Finding>();
@@ -61,6 +66,8 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   }
 
   const pairs = plans.flatMap(({ plan, home: planFile, given }) => {
+    const { assumed } = planFile.parsed;
+    if (assumed) return { plan, inventory: assumedInventory(assumed) };
     const added = new Set(planFile.parsed.commandLine?.files);
     const files = readings.filter(({ parsed }) => added.has(parsed.file) || isInventoryOf(parsed.file, plan, given));
     const standsAlone = given === undefined && plan.inventory.length === 0 && selfContained.has(planFile);
@@ -142,7 +149,7 @@ function missingInventory(plan: Plan, readings: readonly FileReading[], overridd
   if (named === undefined)
     return report(
       identified(
-        `there is no inventory for ${name}: the plan names none, and its directory contains none (set inventory in premortem.yaml)`,
+        `there is no inventory for ${name}: the plan names none, and its directory contains none (run premortem collect -o snapshot.json, or set inventory in premortem.yaml)`,
         'no-inventory',
         name,
       ),

@@ -65,7 +65,8 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
     files,
   );
   // The files that a runbook includes are known only after it has been expanded.
-  const sources = new Map(withIncludes(files).map(({ file, source }) => [file, source]));
+  const assumed = files.flatMap((file) => file.assumed?.inventory ?? []);
+  const sources = new Map([...withIncludes(files), ...assumed].map(({ file, source }) => [file, source]));
   const canonical = runbooks.pairs.map(({ plan, inventory }) => ({ ...canonicalPlan(plan, inventory, sources), inventory }));
   const findings = [
     ...withinOwnClusters([...readings.flatMap(({ problems }) => problems), ...pairing.findings], pairing.inventories),

@@ -32,7 +32,9 @@ export interface Recorded {
 
 /** A context for reading one runbook. `answerTo` looks up the user's answer to a guess. */
 export function createContext(
-  given: Partial<Pick<RunbookContext, 'inventory' | 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'invocations'>> & {
+  given: Partial<
+    Pick<RunbookContext, 'inventory' | 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'listHosts' | 'invocations'>
+  > & {
     readonly answerTo?: RunbookContext['guess'];
   } = {},
   operations: number = LIMITS.operations,
@@ -53,6 +55,7 @@ export function createContext(
     secrets: given.secrets ?? new Set(),
     aliases: given.aliases ?? new Map(),
     trace: given.trace,
+    listHosts: given.listHosts,
     invocations: given.invocations ?? [],
     otherInvocations: [],
     loops: [],

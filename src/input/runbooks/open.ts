@@ -1,4 +1,5 @@
 /** A runbook as an input file. Its steps depend on the cluster, so until it is paired with one it is a plan without steps. */
+import type { AssumedCluster } from '../../model/assumed-cluster.js';
 import { excerptUpTo, runbookTooLarge } from '../../source/limits.js';
 import { firstLine } from '../../source/lines.js';
 import { withOffsets } from '../read/explain/problem.js';
@@ -9,7 +10,7 @@ import { NO_FILES } from './context.js';
 import type { KustomizationRenderer } from './objects/manifests.js';
 import type { RunbookContext, RunbookReader } from './runbook.js';
 
-export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace'> {
+export interface Runbook extends Pick<RunbookContext, 'files' | 'variables' | 'args' | 'secrets' | 'aliases' | 'trace' | 'listHosts'> {
   readonly reader: RunbookReader;
   /** The limit that its text exceeds. Only an excerpt is then kept. */
   readonly refusal: string | undefined;
@@ -21,6 +22,10 @@ declare module '../read/fragment.js' {
   interface Parsed {
     /** Set if the file is a runbook that was named as a plan. */
     readonly runbook?: Runbook;
+    /** Nothing names a cluster for the runbook, and no file beside it describes one. */
+    readonly lacksCluster?: true;
+    /** The cluster that is assumed instead, and its ClusterInventory. */
+    readonly assumed?: { readonly cluster: AssumedCluster; readonly inventory: Parsed };
     /** Set for a plan whose commands may call Ansible or apply manifests. */
     readonly repository?: Runbook['files'];
     /** Set for a plan whose commands may upgrade a local Helm chart. */

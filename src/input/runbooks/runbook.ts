@@ -184,6 +184,15 @@ export interface RunbookLoop {
   readonly steps: readonly RunbookStep[];
 }
 
+export type HostRole = 'control-plane' | 'worker' | 'etcd' | 'balancer';
+
+/** A host as a runbook or its Ansible inventory lists it. */
+export interface ListedHost {
+  readonly name: string;
+  readonly address?: string | undefined;
+  readonly role?: HostRole | undefined;
+}
+
 export interface RunbookContext {
   /** Readers add each loop and play, so that a finding can point at its hosts. */
   readonly loops: RunbookLoop[];
@@ -195,6 +204,8 @@ export interface RunbookContext {
   readonly otherInvocations: Invocation[];
   /** Set while a translation of the runbook is checked. */
   readonly trace?: ((entry: Traced) => void) | undefined;
+  /** Set while a cluster is assumed for the runbook. Readers pass the Ansible inventories that they find. */
+  readonly listHosts?: ((file: string, hosts: readonly ListedHost[]) => void) | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */
   readonly inventory: Inventory | undefined;
   readonly files: RepositoryFiles;
@@ -224,6 +235,8 @@ export interface RunbookReader {
   readonly format: string;
   /** The format is written for people, so what cannot be read is reported apart from the risks. */
   readonly isProse?: true;
+  /** The file means nothing without its real cluster, so none is assumed. */
+  readonly needsCluster?: true;
   /** Whether a file that the user named is of this format. Must be cheap, and false for cluster data. */
   readonly accepts: (input: Input) => boolean;
   /** Called once for each cluster. May throw `RunbookError`. */

@@ -48,7 +48,7 @@ export async function enforceBasePolicy(
   paths: readonly string[],
   options: RunOptions,
   progress: Progress,
-  hooks: Pick<AnalysisHooks, 'desired'>,
+  hooks: Pick<AnalysisHooks, 'desired' | 'assumesClusters'>,
 ): Promise<Analysis> {
   const { since, report } = result;
   if (!since) return result;

@@ -117,6 +117,7 @@ function merge(layers: readonly Layer[], above: readonly Layer[], file: string):
     drills: entries('drills'),
     plans: [...above, ...layers].flatMap(plansIn),
     failOn: last('failOn')?.value ?? 'error',
+    assumeCluster: last('assumeCluster')?.value ?? false,
     failOnDoubt: last('failOnDoubt')?.value ?? false,
     ...(inventory && {
       inventory: [inventory.value].flat().map((value, i) => ({

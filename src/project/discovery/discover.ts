@@ -1,3 +1,4 @@
+import { setStrayFilesAside } from './stray-files.js';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
@@ -65,7 +66,9 @@ export function discoverInputs(
       parsed[index] = commandLine ? { ...plan, commandLine } : plan;
     }
   }
-  const { unrecognizedFiles, notes } = reviewSkippedFiles(loader, configuration);
+  const strays = override === undefined ? setStrayFilesAside(loader, named, asked) : [];
+  const { unrecognizedFiles, notes: skipped } = reviewSkippedFiles(loader, configuration);
+  const notes = [...skipped, ...strays];
   const scoped = withVersionFiles(loader, configuration, [...paths, ...(inventory ?? [])]);
   return { parsed: scoped, problems, unrecognizedFiles, ignored: [...loader.gitIgnored], inventory: override, asked, namedFacts, notes };
 

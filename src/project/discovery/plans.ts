@@ -1,3 +1,4 @@
+import { withAssumedClusters } from './assumed-clusters.js';
 import { withDrills } from './drills.js';
 import { withHiddenPlanFindings } from '../changes/hidden-plans.js';
 import { affectedInputs } from '../changes/affected-inputs.js';
@@ -17,12 +18,13 @@ export function discoverPlans(
   options: RunOptions,
   config: Configuration,
   progress: Progress,
-  { since, baseSettings, desired, parse }: AnalysisHooks = {},
+  { since, baseSettings, desired, parse, assumesClusters }: AnalysisHooks = {},
 ): DiscoveredInputs {
   if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, progress, desired);
   const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress, baseSettings, desired ?? { parse }), options);
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
   const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, baseSettings);
   if (desired) return { ...plans, parsed: [...plans.parsed, ...desired.extraPlans(plans, config)] };
-  return since ? plans : withRunbookHint(withUnusedFiles(plans), paths);
+  const inputs = since ? plans : withRunbookHint(withUnusedFiles(plans), paths);
+  return assumesClusters ? withAssumedClusters(inputs, options, config) : inputs;
 }

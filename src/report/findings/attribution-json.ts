@@ -23,9 +23,10 @@ export function attributionJson(finding: Finding, report: Pick<Report, 'findings
     .map(({ finding: cause, index, fingerprint }) => ({ finding: index, fingerprint, targets: targetsOf(finding, cause.mistake!.key) }));
   const consequences = mistake && report.findings.flatMap((other, index) => (isConsequence(other, finding) ? index : []));
   const repair = mistake && { repair: mistake.repair, verified: mistake.isVerified, caveats: mistake.caveats, edits: mistake.edits };
+  const harms = mistake?.consequences?.map(({ text }) => text);
   return definedFields({
-    mistake: mistake && !mistake.isQuestion ? { ...repair, consequences, derived: isDerived(finding) } : undefined,
-    question: mistake?.isQuestion && { asks: `does this line ${mistake.repair}?`, consequences },
+    mistake: mistake && !mistake.isQuestion ? { ...repair, consequences, harms, derived: isDerived(finding) } : undefined,
+    question: mistake?.isQuestion && { asks: `does this line ${mistake.repair}?`, consequences, harms },
     causedBy: causedBy.length > 0 ? causedBy : undefined,
     standingRisk: attributions.some(({ cause }) => cause === STANDING) ? { targets: targetsOf(finding, STANDING) } : undefined,
   });

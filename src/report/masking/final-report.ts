@@ -1,4 +1,5 @@
 /** A report under the policy of its project, with the sources that its reporters need. */
+import { withoutAssumedResults } from '../findings/assumed-cluster.js';
 import { type Project, type ReportUnderPolicy, applyProjectPolicy } from '../../engine/policy/project-policy.js';
 import type { Checked } from '../../engine/judge/checked.js';
 import type { Masked } from '../../model/masked.js';
@@ -29,5 +30,5 @@ export function finalReport(checked: Checked, project: Project): MaskedReport {
     return { ...timeline, inputs, planText, ...(stepNames.length > 0 && { stepNames }) };
   });
   const findings = withRepairLines(result.report.findings, checked, project.inputs.parsed, result.sources);
-  return { ...result, report: maskReport({ ...result.report, findings, timelines }, result.sources.mask) };
+  return { ...result, report: maskReport(withoutAssumedResults({ ...result.report, findings, timelines }), result.sources.mask) };
 }

@@ -51,15 +51,19 @@ export function header(
 }
 
 /** The plan, its cluster, their size and the duration. */
-export const planSentence = (timeline: Timeline): string =>
-  `Plan ${timeline.plan} on ${timeline.cluster}: ${counted(timeline)}, ${plural(timeline.nodes, 'node')}, ${length(timeline)}`;
+export function planSentence(timeline: Timeline): string {
+  const { plan, cluster, nodes, assumed } = timeline;
+  if (assumed) return `Plan ${plan}: ${counted(timeline)}`;
+  return `Plan ${plan} on ${cluster}: ${counted(timeline)}, ${plural(nodes, 'node')}, ${length(timeline)}`;
+}
 
 /** That sentence, the files of the cluster, and the defaults that the steps use. */
 export function planTitle(timeline: Timeline, columns: number, maxFiles: number = FILES): Line[] {
-  const { clusterFiles = [], defaults } = timeline;
+  const { clusterFiles = [], defaults, assumed } = timeline;
+  const assumption = assumed ? hanging('Assumed: ', assumed.description, columns, 2) : [];
   const files = clusterFiles.length > 0 ? hanging('Cluster from ', firstOf(clusterFiles, maxFiles), columns, 2) : [];
   const invocation = defaults ? hanging('Linted with its defaults: ', defaults.join(' '), columns, 2) : [];
-  return [...wrap(planSentence(timeline), columns).map((text) => line(text, 'bold')), ...files, ...invocation];
+  return [...wrap(planSentence(timeline), columns).map((text) => line(text, 'bold')), ...files, ...assumption, ...invocation];
 }
 
 /** How each row of the plan was understood. */

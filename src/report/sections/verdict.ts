@@ -30,6 +30,7 @@ export const verdict = (group: Group, report: Report, columns: number, grouped: 
 /** The verdict of one group as plain text, for formats that have no lines of a width. */
 export function sentence(group: Group, report: Report): string {
   const text = headlineText(verdictOf(group, report));
+  if (group.timeline?.assumed) return `${group.timeline.plan} on ${group.timeline.assumed.description}: ${text}`;
   if (group.timeline) return `${group.timeline.plan} on ${group.timeline.cluster}: ${text}`;
   return report.timelines.length > 0 ? `Outside the plans: ${text}` : text;
 }
@@ -46,6 +47,8 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   if (!timeline) return headlineOf(verdictWithoutPlan(report), [[...counts, ...rules(report)].join(', ')]);
   const decided = report.timelines.length === 1 ? verdictOfReport(report) : verdictOfPlan(report, timeline);
   const steps = stepCountText(countAndNameSteps([timeline], report.suppressed));
+  if (timeline.assumed)
+    return headlineOf(decided, [`${counts.join(', ')}; ${steps}`, ...(report.timelines.length === 1 ? snapshotAdvice(report) : [])]);
   if (decided.code === 'no-impact-predicted') {
     const hasAdvice = [...findings, ...arrange(report, group).causes.map(({ finding }) => finding)].some(
       ({ severity }) => severity === 'warning',
@@ -57,6 +60,12 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   const exception = condition === undefined ? [] : [`No error is predicted if ${condition}`];
   return headlineOf(decided, [...exception, `${counts.join(', ')}; ${steps} (${scenarioCount(timeline)})`]);
 }
+
+/** The last sentence of a report with an assumed cluster. */
+const snapshotAdvice = ({ timelines }: Report): string[] =>
+  timelines.some(({ assumed }) => assumed)
+    ? ['To check your own workloads, budgets and versions too, run `premortem collect -o snapshot.json`']
+    : [];
 
 /** What a clean verdict could not check, because the input says nothing about it. */
 function limitsOf({ timeline, unknown }: Group): string[] {
@@ -79,7 +88,11 @@ export function overallOf(groups: readonly Group[], report: Report, grouped: rea
   const affected = timelines.filter((timeline) => verdictOfPlan(report, timeline).code === worst.code).length;
   const share = affected > 0 ? [`${affected} of ${plural(timelines.length, 'plan')} ${affected === 1 ? 'has' : 'have'} this verdict`] : [];
   const counts = [...tally(groups, report, grouped), ...rules(report)];
-  return headlineOf(worst, [...share, `${counts.join(', ')}; ${stepCountText(countAndNameSteps(timelines, suppressed))}`]);
+  return headlineOf(worst, [
+    ...share,
+    `${counts.join(', ')}; ${stepCountText(countAndNameSteps(timelines, suppressed))}`,
+    ...snapshotAdvice(report),
+  ]);
 }
 
 /** The headline and the steps, for outputs that have only part of a line. */

@@ -20,6 +20,7 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
     plan: timeline.plan,
     cluster: timeline.cluster,
     clusterFiles: timeline.clusterFiles,
+    assumedCluster: timeline.assumed?.description,
     defaults: timeline.defaults,
     nodes: timeline.nodes,
     duration: { least: seconds(duration.least), likely: seconds(duration.likely), most: seconds(duration.most) },

@@ -97,7 +97,8 @@ export function footer(report: Report, sources: Sources, columns: number, hasEnt
   const { findings, summary, timelines } = report;
   const { unknown } = summary.rules;
   const unchecked = `${plural(unknown, 'rule')} ${unknown === 1 ? 'needs' : 'need'} more data`;
-  const next = timelines.length > 0 ? nextCommand(report) : undefined;
+  // `fix` and `review` need a real cluster.
+  const next = timelines.length > 0 && !timelines.some(({ assumed }) => assumed) ? nextCommand(report) : undefined;
   const entries = !hasEntries && hasRisksToAccept(report) ? ', and the entries that accept a risk' : '';
   return [
     ...(summary.suppressed > 0 ? [line(`${summary.suppressed} suppressed`, 'dim')] : []),

@@ -1,4 +1,4 @@
-import { appliances, balancerServices, vendorsDeployedAs } from '../../../kubernetes/balancers/vendors.js';
+import { vendorsDeployedAs } from '../../../kubernetes/balancers/vendors.js';
 import { hasTrait } from '../../../model/actions.js';
 import type { Finding } from '../../../model/finding.js';
 import { list } from '../../../model/list.js';
@@ -8,7 +8,7 @@ import { type Place, placeOf } from '../../../model/place.js';
 import type { ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js';
 import { machinesOf } from '../../../model/machines.js';
 import { isPattern } from '../../../model/pattern.js';
-import { lazyRegexWith } from '../../../model/regex.js';
+import { balancerHostPattern } from '../../runbooks/host-roles.js';
 import { isControlRole, targetMatchesNode } from '../../../model/targets.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { didYouMean, nearest } from '../../../source/nearest.js';
@@ -189,9 +189,6 @@ function nodeMissing(name: string, place: Place, inventory: Inventory): Finding 
 
 /** The load balancer vendors that have no hosts of their own, because a provider runs them or they run as pods. */
 const hostlessBalancerVendors = lazy((): ReadonlySet<string | undefined> => new Set(vendorsDeployedAs('managed', 'pod')));
-
-const applianceMakers = lazy(() => appliances().map(({ maker }) => maker));
-const balancerHostPattern = lazyRegexWith('i')`(?:^|[^a-z])(?:s?lb|${applianceMakers}|vip)(?![a-z])|balanc|proxy|${balancerServices}`;
 
 /** A hint for a name that may be a balancer host, which no cluster dump contains. */
 function balancerHostHint(name: string, { loadBalancers }: Inventory): string {

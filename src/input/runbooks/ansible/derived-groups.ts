@@ -79,10 +79,10 @@ export function deriveInventory(cluster: Inventory | undefined, example: HostInv
   return inventory;
 }
 
-const isControlPlaneRole = (role: Members | undefined): boolean => role?.endsWith('control-plane') === true;
+export const isControlPlaneRole = (role: Members | undefined): boolean => role?.endsWith('control-plane') === true;
 
 /** The qualifier of a pair such as `pi_masters` and `pi_workers`, which names the cluster. */
-function sharedQualifier(names: readonly string[]): string {
+export function sharedQualifier(names: readonly string[]): string {
   const withRole = (matches: (role: Members | undefined) => boolean): string[] =>
     names.filter((name) => matches(membersByName(name, qualifierOf(name)))).map(qualifierOf);
   const ofWorkers = withRole((role) => role === 'workers' || role === 'nodes');

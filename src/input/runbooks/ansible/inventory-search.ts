@@ -1,4 +1,5 @@
 /** Chooses the inventory of an Ansible run. */
+import { listHosts } from './listed-hosts.js';
 import { showUnknown } from '../../../source/shell.js';
 import { type FileSpan, type RunbookContext, RunbookError } from '../runbook.js';
 import { deriveInventory, deriveVariableGroups } from './derived-groups.js';
@@ -79,8 +80,10 @@ function substitute(
 ): HostInventory {
   const candidates = search(folders, at, context);
   const [best, second] = candidates;
+  const hasRoles = ({ inventory }: Candidate): boolean => [...inventory.groups.keys()].some((name) => membersByName(name));
+  const real = best?.nodes ? best : candidates.find((candidate) => !EXAMPLE.test(candidate.file) && hasRoles(candidate));
+  if (real) listHosts(real.file, real.inventory, at, context);
   if (!best?.nodes) {
-    const hasRoles = ({ inventory }: Candidate): boolean => [...inventory.groups.keys()].some((name) => membersByName(name));
     const example = candidates.find((candidate) => EXAMPLE.test(candidate.file) && hasRoles(candidate));
     return derive(cause, variableFolders, example, at, context);
   }
@@ -130,9 +133,10 @@ export function findInventory(
   const inventory = load(sources, context);
   for (const host of named.flatMap((source) => (source.includes(',') ? namesOf(source) : []))) inventory.addHost('ungrouped', host);
   inventory.reconcile();
-  if (named.length > 0 || !context.inventory || countNodes(inventory, at, context) > 0) return inventory;
   const isPlaceholder = inventory.hosts.size === 0 || files.every((file) => EXAMPLE.test(file));
   const isForOthers = nodeGroups.length > 0 && !nodeGroups.some((name) => inventory.groups.has(name) || inventory.hosts.has(name));
+  if (named.length > 0 || !(isPlaceholder || isForOthers)) listHosts(files[0] ?? '-i', inventory, at, context);
+  if (named.length > 0 || !context.inventory || countNodes(inventory, at, context) > 0) return inventory;
   const cause = `${files[0]} lists no node of this cluster`;
   if (isPlaceholder || isForOthers || search(folders, at, context)[0]?.nodes) return replace(cause);
   context.report({ at, severity: 'warning', message: cause, advice: 'check the names and addresses of the nodes, or pass -- -i FILE' });

@@ -10,10 +10,14 @@ const ALIASES = ['kube_override_hostname', 'ansible_host', 'ansible_ssh_host', '
 /** Variables by which projects give a host its node name or internal address. */
 const namingPattern = lazyRegex`^(?:(?:k8s|${distributionNames}|kube|kubernetes|host|new|ansible)_)?(?:node_?name|hostname|node_ip|(?:private|internal)_ip)$`;
 
-/** `own`: the variables of the host itself, without those of its groups. */
-export function nodeByAlias(cluster: Inventory | undefined, host: string, own: Mapping): string | undefined {
+/** The variables that may name the node of a host, with their values. `own` are those of the host itself, and not of its groups. */
+export function aliasesOfHost(own: Mapping): (readonly [variable: string, value: unknown])[] {
   const names = [...ALIASES, ...Object.keys(own).filter((name) => namingPattern().test(name))];
-  for (const alias of [host, ...names.flatMap((name) => own[name] ?? []), host.replaceAll('_', '-')]) {
+  return names.flatMap((name) => [own[name] ?? []].flat().map((value) => [name, value] as const));
+}
+
+export function nodeByAlias(cluster: Inventory | undefined, host: string, own: Mapping): string | undefined {
+  for (const alias of [host, ...aliasesOfHost(own).map(([, value]) => value), host.replaceAll('_', '-')]) {
     const node = resolveHost(cluster, textOf(alias));
     if (node !== undefined) return node;
   }

@@ -66,6 +66,7 @@ export function applySteps(
 
 export const terraformReader: RunbookReader = {
   format: 'terraform',
+  needsCluster: true,
   accepts: ({ text }) => isTerraformJson(text),
   read: (input, context) =>
     applySteps(readChanges(input), { at: { file: input.file, start: 0, end: 1 } }, { ...context, inventory: context.inventory! }),

@@ -1,0 +1,189 @@
+/** Makes up a typical cluster for a runbook that has none. See docs/reference/assumed-cluster.md. */
+import { ASSUMED, type AssumedCluster, namesInventedObject } from '../../../model/assumed-cluster.js';
+import { uniqueBy } from '../../../model/collections.js';
+import { list, plural } from '../../../model/list.js';
+import { type ActionStep, actionsOf, everyStep } from '../../../model/plan.js';
+import { escapeRegex } from '../../../model/regex.js';
+import type { Parsed } from '../../read/fragment.js';
+import { parseInput } from '../../read/parse.js';
+import type { Runbook } from '../../runbooks/open.js';
+import type { HostRole } from '../../runbooks/runbook.js';
+import { inventoryDocument } from './document.js';
+import { hostsIn } from './hosts.js';
+import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
+import { platformIn, vendorIn } from './products.js';
+import { readOnDraft, type Trial } from './trial.js';
+import { nodeVariables, type Variables } from './variables.js';
+import { currentVersions, versionsBefore } from './versions.js';
+
+/** The least for a highly available cluster (https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/). */
+const TYPICAL_SIZE = 3;
+/** Enough workers to tell a large batch from one of all workers. The project's own choice. */
+const LARGE_SIZE = 12;
+/** A host that is known may lead the runbook to further ones. The project's own limit. */
+const MAX_TRIALS = 4;
+
+/** What the trials so far have shown. */
+interface Clues {
+  readonly text: string;
+  readonly hosts: readonly Host[];
+  /** The Ansible inventory that lists the hosts. */
+  readonly listedIn?: string | undefined;
+  readonly workers: number;
+  readonly upgrades: readonly { readonly to: string | undefined; readonly hosts: readonly string[] }[];
+  readonly workloads: readonly NamedWorkload[];
+}
+
+/** A script may select nodes by a word in their names. */
+function inventedName(role: HostRole, number: number, text: string): string {
+  const word = role === 'control-plane' && /master/.test(text) ? 'master-control-plane' : role;
+  return `${ASSUMED}-${word}-${number}`;
+}
+
+/** An Ansible inventory lists every host of a role. */
+function withInventedHosts(role: HostRole, size: number, found: Clues): Host[] {
+  const named = hostsWithRole(found.hosts, role);
+  const missing = named.length > 0 && found.listedIn !== undefined ? 0 : Math.max(0, size - named.length);
+  const invented = Array.from({ length: missing }, (_, index) => ({
+    name: inventedName(role, named.length + index + 1, found.text),
+    role,
+  }));
+  return [...named, ...invented];
+}
+
+/** An upgrade covers the whole control plane, so no further node is invented beside those that it upgrades. */
+function serversOf(found: Clues): Host[] {
+  const servers = withInventedHosts('control-plane', TYPICAL_SIZE, found);
+  const isUpgraded = ({ name }: Host): boolean => found.upgrades.some(({ hosts }) => hosts.includes(name));
+  return servers.some(isUpgraded) ? servers.filter((server) => isUpgraded(server) || found.hosts.includes(server)) : servers;
+}
+
+function outlineOf(found: Clues): Outline {
+  const { text, upgrades, workloads } = found;
+  const platform = platformIn(text);
+  const servers = platform?.isManaged ? [] : serversOf(found);
+  const others = found.hosts.filter((host) => !isNode(host));
+  const isOnServer = (name: string): boolean => servers.some((server) => server.name === name);
+  const upgradesControlPlane = upgrades.some(({ hosts }) => hosts.length === 0 || hosts.some(isOnServer));
+  const targets = upgrades.flatMap(({ to }) => to ?? []);
+  const versions = targets.length > 0 ? versionsBefore(targets, upgradesControlPlane) : currentVersions();
+  const hosts = [...servers, ...withInventedHosts('worker', found.workers, found), ...others];
+  return { platform, versions, vendor: vendorIn(text), hosts, workloads };
+}
+
+/** The name is that of no file, but in the folder of the runbook, so that the same configuration applies to both. */
+const inventoryFor = ({ file }: Parsed, outline: Outline): Parsed =>
+  parseInput({ file: `${file} <assumed cluster>`, text: JSON.stringify(inventoryDocument(outline), undefined, 1) });
+
+const upgradesKubernetes = ({ action, component = '' }: ActionStep): boolean =>
+  action === 'upgrade' && !/etcd|containerd|dns/.test(component);
+
+function upgradesIn({ steps, uses }: Trial): Clues['upgrades'] {
+  const hostsOf = (step: ActionStep): string[] => uses.filter((use) => use.steps.includes(step)).map(({ name }) => name);
+  return actionsOf(steps)
+    .filter(upgradesKubernetes)
+    .map((step) => ({ to: step.to, hosts: hostsOf(step) }));
+}
+
+/** kube-system has the components of the cluster, which are no applications. */
+function workloadsIn({ steps }: Trial): NamedWorkload[] {
+  const names = actionsOf(steps).flatMap(({ workload }) => workload ?? []);
+  return [...new Set(names)].flatMap((written) => {
+    const [, namespace, name] = /^([a-z\d-]+)\/(?:\w+\/)?([a-z\d.-]+)$/.exec(written) ?? [];
+    return namespace && name && namespace !== 'kube-system' && namespace !== ASSUMED ? { namespace, name } : [];
+  });
+}
+
+function withTrial(found: Clues, trial: Trial): Clues {
+  const added = hostsIn(trial);
+  const listedIn = found.listedIn ?? (added.some(isNode) ? trial.listedIn : undefined);
+  return {
+    ...found,
+    text: trial.text,
+    hosts: uniqueBy([...found.hosts, ...added], ({ name }) => name),
+    listedIn,
+    upgrades: upgradesIn(trial),
+    workloads: uniqueBy([...found.workloads, ...workloadsIn(trial)], ({ namespace, name }) => `${namespace}/${name}`),
+  };
+}
+
+/** The most invented workers that one loop maintains at once. */
+function largestBatch({ steps }: Trial): number {
+  const isInventedWorker = (name: string): boolean => name.startsWith(`${ASSUMED}-worker`);
+  const loops = everyStep(steps).filter((step) => step.kind === 'each');
+  return Math.max(0, ...loops.map(({ nodes, batch = 1 }) => Math.min(batch, nodes.names.filter(isInventedWorker).length)));
+}
+
+function descriptionOf({ platform, hosts }: Outline, { listedIn, hosts: named }: Clues, variables: Variables): string {
+  const nouns = { 'control-plane': 'control-plane node', worker: 'worker' } as const;
+  const sizes = (['control-plane', 'worker'] as const).flatMap((role) => {
+    const { length } = hostsWithRole(hosts, role);
+    return length > 0 ? plural(length, nouns[role]) : [];
+  });
+  const source = listedIn ?? (named.some(({ name }) => !namesInventedObject(name)) ? 'the plan' : undefined);
+  const names = [...variables.keys()].map((name) => `$${name}`);
+  const details = [...(source ? [`hosts from ${source}`] : []), ...(names.length > 0 ? [`a node for ${list(names)}`] : [])];
+  const cluster = `a typical ${platform ? `${platform.title} ` : ''}cluster of ${list(sizes)}`;
+  return details.length > 0 ? `${cluster} (${details.join('; ')})` : cluster;
+}
+
+/** Undefined if the runbook names that minor version itself. */
+function inventedVersionOf({ versions: { workers } }: Outline, { text }: Clues): string | undefined {
+  const minor = workers.slice(0, workers.lastIndexOf('.'));
+  return new RegExp(`(?<![\\d.])${escapeRegex(minor)}(?!\\d)`).test(text) ? undefined : workers;
+}
+
+export interface Assumption extends Omit<AssumedCluster, 'isRequested'> {
+  /** The ClusterInventory. */
+  readonly inventory: Parsed;
+  /** Those of the runbook, and a node for each that should name one. */
+  readonly variables: Variables;
+  /** The runbook as it was last read. */
+  readonly trial: Trial;
+}
+
+interface Reading {
+  readonly found: Clues;
+  readonly trial: Trial;
+}
+
+const documentOf = (found: Clues): string => JSON.stringify(inventoryDocument(outlineOf(found)));
+
+/** Reads the runbook again as long as that changes the cluster. */
+function settle(start: Clues, readFor: (found: Clues) => Trial): Reading {
+  let found = start;
+  for (let trials = 1; ; trials++) {
+    const trial = readFor(found);
+    const next = withTrial(found, trial);
+    if (trials === MAX_TRIALS || documentOf(next) === documentOf(found)) return { found: next, trial };
+    found = next;
+  }
+}
+
+/** A runbook with batches of five is written for a cluster that can spare five workers. */
+function workersFor({ found, trial }: Reading, readFor: (found: Clues) => Trial): number {
+  const batch = largestBatch(largestBatch(trial) === TYPICAL_SIZE ? readFor({ ...found, workers: LARGE_SIZE }) : trial);
+  return batch < LARGE_SIZE ? Math.max(TYPICAL_SIZE, 2 * batch) : TYPICAL_SIZE;
+}
+
+export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
+  const withGiven = (filled: Variables): Variables => new Map([...filled, ...runbook.variables]);
+  const readerWith = (filled: Variables) => (found: Clues) =>
+    readOnDraft(parsed, { ...runbook, variables: withGiven(filled) }, inventoryFor(parsed, outlineOf(found)));
+
+  const start: Clues = { text: parsed.source.text, hosts: [], workers: TYPICAL_SIZE, upgrades: [], workloads: [] };
+  const first = settle(start, readerWith(new Map()));
+  const readFirstWith = (filled: Variables): Trial => readerWith(filled)(first.found);
+  const filled = runbook.reader.isProse ? new Map() : nodeVariables(first.trial, outlineOf(first.found).hosts, readFirstWith);
+  const last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
+
+  const found = { ...last.found, workers: workersFor(last, readerWith(filled)) };
+  const outline = outlineOf(found);
+  return {
+    inventory: inventoryFor(parsed, outline),
+    variables: withGiven(filled),
+    description: descriptionOf(outline, found, filled),
+    inventedVersion: inventedVersionOf(outline, found),
+    trial: last.trial,
+  };
+}

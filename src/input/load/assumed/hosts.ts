@@ -1,0 +1,119 @@
+/** Which of the hosts that a runbook names are part of its cluster, and in which role. */
+import { nodeApiClients, nodePrograms, serverUnits } from '../../../kubernetes/platforms/names.js';
+import { hasTrait } from '../../../model/actions.js';
+import type { ActionStep } from '../../../model/plan.js';
+import { isPattern } from '../../../model/pattern.js';
+import { escapeRegex, lazyRegex } from '../../../model/regex.js';
+import { roleInHostName } from '../../runbooks/host-roles.js';
+import type { HostRole, ListedHost } from '../../runbooks/runbook.js';
+import { type Host, isNode } from './outline.js';
+import { platformIn } from './products.js';
+import type { HostUse, Trial } from './trial.js';
+
+/** The project's own limit. Further hosts stay unknown. */
+const MAX_HOSTS = 500;
+
+/** A DNS subdomain or an IPv4 address. An unknown value is neither. */
+const HOST_NAME = /^[a-z\d][\w.-]{0,252}$/i;
+const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
+
+const controlPlanePattern = lazyRegex`etcd|apiserver|kube-scheduler|controller-manager|/etc/kubernetes/(?:manifests|pki/(?!ca\.crt))|upgrade apply|certs renew|--control-plane|(?:restart|stop|start) ${serverUnits}(?![\w-])`;
+const nodeSoftwarePattern = lazyRegex`kubelet|containerd|crictl|/etc/kubernetes|${nodePrograms}|${nodeApiClients}`;
+
+/** What is done on a host or to it, as words. */
+const wordsOf = ({ steps, commands }: HostUse): string =>
+  [...commands, ...steps.flatMap(({ component, command }) => component ?? command ?? [])].join('\n');
+
+const awaitsControlPlane = ({ gates }: ActionStep): boolean => gates.includes('etcd-healthy') || gates.includes('apiserver-ready');
+
+export const actsOnControlPlane = (use: HostUse): boolean => controlPlanePattern().test(wordsOf(use));
+
+const isNodeObject = ({ steps }: HostUse): boolean => steps.some(({ action }) => hasTrait(action, 'targetsNodeObject'));
+/** `remove` may be only the deletion of a Node object. */
+const isStopped = ({ steps }: HostUse): boolean =>
+  steps.some(({ action }) => action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess')));
+const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gates.includes('node-ready'));
+
+/** An installer on an unknown host also reads as a join, but only a real one is told where to join. */
+function joins(use: HostUse): boolean {
+  const first = use.steps.find(({ action }) => action !== 'run' && action !== 'gate');
+  return first?.action === 'add' && /join|token|_URL=/i.test(wordsOf(use));
+}
+
+/** The role in the first line that lists a host under one, as in `MASTERS="10.0.0.1 10.0.0.2"`. */
+function roleInLines(name: string, text: string): HostRole | undefined {
+  const mention = new RegExp(`(?<![\\w.-])${escapeRegex(name)}(?![\\w-])`);
+  const lines = text.split('\n').filter((line) => line.includes(name) && mention.test(line));
+  const lists = lines.filter((line) => /^\s*(?:\||(?:\w+ (?:-\w+ )?)?\w+=)/.test(line));
+  const roles = lists.map((line) => roleInHostName(line.startsWith('|') ? line.replace(mention, '') : line.split('=', 1)[0]!));
+  return roles.find((role) => role === 'control-plane' || role === 'worker');
+}
+
+function roleOf(use: HostUse, text: string): HostRole | undefined {
+  const named = roleInHostName(use.name) ?? roleInLines(use.name, text);
+  const words = wordsOf(use);
+  const isKnownNode = isNodeObject(use) || isAwaited(use) || nodeSoftwarePattern().test(words);
+  if (named === 'control-plane' || named === 'worker' || (named && !isKnownNode)) return named;
+  if (actsOnControlPlane(use) || (!isNodeObject(use) && use.steps.some(awaitsControlPlane))) return 'control-plane';
+  return isKnownNode || /node|kube|k8s/i.test(use.name) ? 'worker' : undefined;
+}
+
+const stemOf = (name: string): string => name.replaceAll(/\d+/g, '');
+
+/**
+ * Whether a machine may be one of the Node objects under another name, as after `kubectl drain worker-1; ssh 10.0.0.21 reboot`.
+ * As a node of its own it would seem to lack its drain, so it stays unknown.
+ */
+function mayBeAlias(use: HostUse, { uses }: Trial): boolean {
+  if (isNodeObject(use) || use.steps.length + use.commands.length === 0) return false;
+  const role = roleInHostName(use.name);
+  const unmatched = uses.filter((other) => isNodeObject(other) && !isStopped(other) && other.commands.length === 0);
+  const alike = unmatched.filter(({ name }) => (roleInHostName(name) ?? role) === (role ?? roleInHostName(name)));
+  const isOfSameSeries = ({ name }: HostUse): boolean => stemOf(name) === stemOf(use.name);
+  return alike.length > 0 && !uses.some((other) => isNodeObject(other) && isOfSameSeries(other));
+}
+
+/** `worker-1.example.com` and `worker-1` are one host. The name of the Node object is kept. */
+function isOtherSpelling(use: HostUse, all: readonly HostUse[]): boolean {
+  const isQualified = (long: HostUse, short: HostUse): boolean => long.name.startsWith(`${short.name}.`);
+  const other = all.find((one) => isQualified(one, use) || isQualified(use, one));
+  if (!other) return false;
+  return isNodeObject(other) === isNodeObject(use) ? isQualified(use, other) : isNodeObject(other);
+}
+
+const hostOf = ({ name, address }: ListedHost, role: HostRole): Host => ({
+  name,
+  role,
+  address: address ?? (ADDRESS.test(name) ? name : undefined),
+});
+
+/** The hosts of an Ansible inventory whose groups or tasks show a role. */
+function listedHosts({ listed = [], uses, text }: Trial, fallback: HostRole | undefined): Host[] {
+  return listed.flatMap((host) => {
+    const use = uses.find(({ name }) => name === host.name);
+    const role = host.role ?? (use && (roleOf(use, text) ?? (isStopped(use) ? fallback : undefined)));
+    return role ? hostOf(host, role) : [];
+  });
+}
+
+function namedHosts(trial: Trial, fallback: HostRole | undefined): Host[] {
+  const unknown = trial.uses.filter((use) => !use.isKnown && !isPattern(use.name) && !joins(use)).slice(0, MAX_HOSTS);
+  return unknown.flatMap((use) => {
+    const role = roleOf(use, trial.text) ?? (isStopped(use) ? fallback : undefined);
+    if (!role || isOtherSpelling(use, unknown)) return [];
+    return role === 'balancer' || role === 'etcd' || !mayBeAlias(use, trial) ? hostOf(use, role) : [];
+  });
+}
+
+/**
+ * The hosts that a trial has found. The other machines that the runbook stops are taken for workers if it acts on no evident node,
+ * or if it manages them through the API of their operating system.
+ */
+export function hostsIn(trial: Trial): Host[] {
+  const find = (fallback?: HostRole): Host[] =>
+    (trial.listed ? listedHosts(trial, fallback) : namedHosts(trial, fallback)).filter(({ name }) => HOST_NAME.test(name));
+  const evident = find();
+  const hasNodes = evident.some(isNode) || trial.uses.some(({ isKnown }) => isKnown);
+  const hasOnlyNodes = platformIn(trial.text)?.commands?.nodeApi !== undefined;
+  return (hasNodes && !hasOnlyNodes ? evident : find('worker')).slice(0, MAX_HOSTS);
+}

@@ -1,0 +1,71 @@
+/** Reads a runbook for a draft of its cluster, to see which hosts, versions and workloads it names. Nothing is simulated. */
+import { groupBy } from '../../../model/collections.js';
+import type { Finding } from '../../../model/finding.js';
+import { machinesOf } from '../../../model/machines.js';
+import type { ActionStep, Step } from '../../../model/plan.js';
+import type { Parsed } from '../../read/fragment.js';
+import { joinFragments } from '../../read/join/join.js';
+import { resolveCommands } from '../../runbooks/commands/resolve/resolve.js';
+import { pendingPlan, expandRunbooks } from '../../runbooks/expand.js';
+import { resolveHost } from '../../runbooks/hosts.js';
+import type { Runbook } from '../../runbooks/open.js';
+import type { ListedHost } from '../../runbooks/runbook.js';
+import { readFile } from '../documents.js';
+import { hostsInProse } from './prose-hosts.js';
+
+/** What a runbook does with one name. */
+export interface HostUse {
+  readonly name: string;
+  /** The draft has this host. */
+  readonly isKnown: boolean;
+  readonly steps: readonly ActionStep[];
+  /** The commands that run on it. */
+  readonly commands: readonly string[];
+}
+
+export interface Trial {
+  /** That of the runbook and of the files that it includes. */
+  readonly text: string;
+  /** False if the runbook is invalid. */
+  readonly isRead: boolean;
+  readonly steps: readonly Step[];
+  readonly findings: readonly Finding[];
+  readonly uses: readonly HostUse[];
+  /** The Ansible inventory that the runbook uses, and its hosts. */
+  readonly listedIn: string | undefined;
+  readonly listed: readonly ListedHost[] | undefined;
+}
+
+/** Each action with the names of its nodes, which may be those of the loop around it. */
+function targetsOf(steps: readonly Step[], outer: readonly string[] = []): { name: string; step: ActionStep }[] {
+  return steps.flatMap((step) => {
+    if (step.kind !== 'action') return targetsOf(step.steps, step.kind === 'each' ? step.nodes.names : outer);
+    return (step.nodes?.names ?? outer).map((name) => ({ name, step }));
+  });
+}
+
+export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Trial {
+  const inventory = joinFragments(readFile(draft).fragments).inventories[0]!;
+  const inventories = new Map<string, readonly ListedHost[]>();
+  const own: Runbook = { ...runbook, included: new Map(), aliases: new Map(), listHosts: (file, hosts) => inventories.set(file, hosts) };
+  const pending = { plan: pendingPlan(parsed).plans[0]!, inventory };
+  const { pairs, findings } = expandRunbooks([pending], [{ ...parsed, runbook: own }]);
+  const [pair] = pairs;
+  const steps = pair ? resolveCommands(pair.plan, inventory).steps : [];
+  const calls = (pair?.source?.invocations ?? []).flatMap((call) =>
+    call.hosts.map((host) => ({ name: host.slice(host.lastIndexOf('@') + 1), call })),
+  );
+  const callsByHost = groupBy(calls, ({ name }) => name);
+  const machines = machinesOf(inventory);
+  const stepsByHost = groupBy(targetsOf(steps), ({ name }) => name);
+  const inProse = runbook.reader.isProse ? hostsInProse(parsed.source.text) : [];
+  const uses = [...new Set([...inProse, ...stepsByHost.keys(), ...callsByHost.keys()])].map((name) => ({
+    name,
+    isKnown: resolveHost(inventory, name) !== undefined || machines.has(name),
+    steps: (stepsByHost.get(name) ?? []).map(({ step }) => step),
+    commands: (callsByHost.get(name) ?? []).map(({ call }) => call.texts().join(' ')),
+  }));
+  const [listedIn, listed] = [...inventories][0] ?? [];
+  const text = [parsed, ...own.included.values()].map(({ source }) => source.text).join('\n');
+  return { text, isRead: pair !== undefined, steps, findings, uses, listedIn, listed };
+}
