@@ -237,6 +237,8 @@ export interface RunbookReader {
   readonly isProse?: true;
   /** The file means nothing without its real cluster, so none is assumed. */
   readonly needsCluster?: true;
+  /** The file holds several procedures, of which the arguments select one. */
+  readonly needsArguments?: true;
   /** Whether a file that the user named is of this format. Must be cheap, and false for cluster data. */
   readonly accepts: (input: Input) => boolean;
   /** Called once for each cluster. May throw `RunbookError`. */

@@ -12,6 +12,8 @@ import { ansibleReader } from '../../input/runbooks/ansible/reader.js';
 import { LIMITS } from '../../input/runbooks/context.js';
 import { markdownReader } from '../../input/runbooks/markdown/reader.js';
 import { openRunbook } from '../../input/runbooks/open.js';
+import { recipeReader } from '../../input/runbooks/recipes/reader.js';
+import { templateReaderFor } from '../../input/runbooks/templates/reader.js';
 import type { RunbookReader } from '../../input/runbooks/runbook.js';
 import { shellReader } from '../../input/runbooks/shell/reader.js';
 import { tableReader } from '../../input/runbooks/tables/reader.js';
@@ -55,9 +57,18 @@ export function configuredPlans(folder: string, configs: readonly string[], conf
 }
 
 /** Every runbook format, in the order in which they are asked whether a file is theirs. */
-export const READERS: readonly RunbookReader[] = [terraformReader, markdownReader, tableReader, workbookReader, ansibleReader, shellReader];
+export const READERS: readonly RunbookReader[] = [
+  terraformReader,
+  markdownReader,
+  tableReader,
+  workbookReader,
+  recipeReader,
+  ansibleReader,
+  shellReader,
+];
 
-export const readerFor = (input: Input): RunbookReader | undefined => READERS.find((reader) => reader.accepts(input));
+export const readerFor = (input: Input): RunbookReader | undefined =>
+  templateReaderFor(input, READERS) ?? READERS.find((reader) => reader.accepts(input));
 
 function decoded(file: string): string | undefined {
   const bytes = readFileSync(file);
@@ -90,7 +101,10 @@ export function withRunbookOptions(
   discovered: DiscoveredInputs,
   { vars = {}, args }: Pick<ProjectOptions, 'vars' | 'args'>,
 ): DiscoveredInputs {
-  if (args && discovered.problems.length === 0 && !discovered.parsed.some(({ runbook }) => runbook))
+  // A file that cannot be parsed may be the runbook, and reports its own error.
+  const mayBeRunbook = ({ file, runbook, problems }: Parsed): boolean =>
+    runbook !== undefined || (problems.length > 0 && discovered.asked.has(file));
+  if (args && discovered.problems.length === 0 && !discovered.parsed.some(mayBeRunbook))
     throw new CommandError('arguments after -- are for a runbook, and none is named');
   const parsed = discovered.parsed.map((file): Parsed => {
     const { runbook } = file;

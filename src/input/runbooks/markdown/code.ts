@@ -1,4 +1,5 @@
 /** Reads a code block. */
+import { machineNamed } from './machines.js';
 import { upTo } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
 import { FAILURE, type Reason } from './accounting/labels.js';
@@ -91,7 +92,9 @@ export function readCode(outline: Outline, block: Block, survey: Survey): void {
       continue;
     }
     if (startsWithWait(excerpt.text)) doNotAwait(outline, true);
-    const prompted = group.host && (nodeNamed(session.inventory, group.host) ?? (unknownHost(group.host) && group.host));
+    const prompted =
+      group.host &&
+      (nodeNamed(session.inventory, group.host) ?? machineNamed(session.inventory, group.host) ?? (unknownHost(group.host) && group.host));
     // A line that an answer has made a step goes between the commands.
     const isInterrupted = outline.deferred.some(({ after }) => after > excerpt.at.start && after <= group.lines.at(-1)!.at.end);
     for (const { lines: part, cue } of splitByCues(session, group.lines, survey.code, outline.visited))

@@ -1,11 +1,12 @@
 /** Tracks which nodes the current section, list item or lead-in is about. */
+import { leadingMachines } from './machines.js';
 import type { FailurePassage } from './recoveries.js';
 import type { RunbookContext } from '../runbook.js';
 import type { Block, ListItem } from './blocks.js';
 import type { Exclusion, Role } from './exclusions.js';
 import { inEnglish } from './languages.js';
 import { nodeNamed, paceOf, type Target, targetOf, unknownHost, withoutPace } from './prose/targets.js';
-import { isFiller, VERBS } from './prose/vocabulary.js';
+import { isFiller, VERBS, withoutNumber } from './prose/vocabulary.js';
 import type { Instruction, InstructionScope } from './schedule.js';
 import type { Sentence } from './sentences.js';
 import { type Excerpt, openSession, report, type Session, setAside } from './session.js';
@@ -122,7 +123,11 @@ export function applyLeadIn(
   const frame = frameOf(outline);
   const find = (phrase: string): Target | undefined => targetOf(withoutPace(phrase), session.inventory, visited);
   const place = PLACE.exec(words)?.[1] ?? '';
-  const target = find(place) ?? (kind === 'place' ? undefined : find(words));
+  const machines = leadingMachines(place || (kind === 'heading' ? withoutNumber(words) : ''), session.inventory);
+  const isInSectionOfNodes = kind !== 'heading' && (frame.inherited?.nodes.length ?? 0) > 0;
+  if (machines.length === 1 && isInSectionOfNodes) return void Object.assign(frame, { scope: frame.inherited, host: machines[0] });
+  const ofMachines: Target | undefined = machines.length > 0 ? { nodes: machines, kind: 'named', rest: '' } : undefined;
+  const target = ofMachines ?? find(place) ?? (kind === 'place' ? undefined : find(words));
   const unknown =
     unknownHost(target?.rest ?? (kind === 'heading' ? words : place)) ??
     (target ? undefined : /^on ([a-z]+-\d+)(?:[:,]|$)/i.exec(words)?.[1]);

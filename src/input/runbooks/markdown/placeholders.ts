@@ -1,8 +1,10 @@
 /** Fills in the placeholders of commands: `<node-name>`, `{{ node }}`, `NODE_NAME`, an unset `$NODE`, and versions such as `1.34.x`. */
+import { findNode } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { lazyRegex, lazyRegexWith } from '../../../model/regex.js';
 import { distributionNames, fromPlatforms, kubeletPackages, nodeApiClients, platformsWith } from '../../../kubernetes/platforms/names.js';
 import { unknownValue } from '../../../source/shell.js';
+import { partOfName } from './name-parts.js';
 import {
   isNodeList,
   isNodeName,
@@ -30,7 +32,7 @@ export interface Binding {
 }
 
 const PLACEHOLDER =
-  /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) ?\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
+  /(?<!<)<(\p{L}(?:[\p{L}\d_ ./+-]{0,60}[\p{L}\d])?)>|\{\{ ?((?!end|else)[a-zA-Z][\w-]*) {0,40}\}\}|\$\{(\w+)\}|\$(\w+)|(?<=[ /@=])[[{]?((?:NODE|WORKER)(?:[_-]?(?:NAME|IP))?|node[_-](?:name|ip))[\]}]?(?=\s|$)/gu;
 const partialVersionPattern = lazyRegexWith(
   'gi',
 )`(${() => fromPlatforms(({ installerImage }) => installerImage)}[\w/.-]*:v?)?(?<![\d.])(?:1|x+)\.(\d+|x+|y+|n+)\.(?:x+|y+|z+|n+|(?<=[xyn]\.)\d+)\b`;
@@ -134,9 +136,11 @@ export function fill(session: Session, line: Excerpt, binding: Binding): string 
   if (line.text.length > MAX_LINE) return renamed;
   const text = withPlaceholders(renamed.replaceAll('\u00A0', ' '), session.inventory).replace(KUBECTL_ALIAS, '$1kubectl ');
   return text
-    .replaceAll(PLACEHOLDER, (...match: string[]) =>
-      valueOf(session, placeholderOf(match, text, Number(match[6])), { ...line, text }, binding),
-    )
+    .replaceAll(PLACEHOLDER, (...match: string[]) => {
+      const start = Number(match[6]);
+      const value = valueOf(session, placeholderOf(match, text, start), { ...line, text }, binding);
+      return findNode(session.inventory, value) ? partOfName(value, text.slice(0, start), text.slice(start + match[0]!.length)) : value;
+    })
     .replaceAll(/\bvv(?=1\.\d)/g, 'v')
     .replaceAll(packageVersionPrefixPattern(), '')
     .replaceAll(partialVersionPattern(), (_, image = '', minor: string) => image + completeVersion(session, line, image, minor));

@@ -1,15 +1,16 @@
 import { lookUp } from '../../../model/values.js';
 import { shellComments, unknownValue } from '../../../source/shell.js';
+import type { Input } from '../../read/fragment.js';
 import { startsCommand } from '../commands/programs.js';
 import { leavesOf, onlyWaits } from '../groups.js';
 import { resolveHost } from '../hosts.js';
-import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
+import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader, type RunbookStep } from '../runbook.js';
 import { isShellFile, shebangOptions } from './calls.js';
 import { partsByNode } from './pasted-lines.js';
 import { absolutePath, loadScript } from './script.js';
 import { mostCompleteRun, type Run, type Start } from './search.js';
 import { initialState, reportDefaults } from './shell.js';
-import type { ShellProblem, State } from './state.js';
+import type { Script, ShellProblem, State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor } from './unknowns.js';
 import { emptyLoopAround, leavesNodesOut } from './unreached.js';
@@ -123,29 +124,32 @@ const withPlaceholders = (text: string): string =>
         ),
   );
 
+/** `locate` gives the place in the user's file from which a part of the text comes. */
+export function readScript({ file, text }: Input, locate: Script['locate'], context: RunbookContext): readonly RunbookStep[] {
+  const loaded = loadScript(withPlaceholders(text), locate);
+  const script = { ...loaded, parts: partsByNode(loaded.text, loaded.statements) };
+  if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
+  const host = context.variables.get('HOSTNAME');
+  const variables = new Map([['0', absolutePath(file)]]);
+  const start: Start = (own, options, addedArguments) => {
+    const state = initialState(own, script, { isSupervised: false, variables, ...options });
+    state.session.scripts.set(file, script);
+    const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
+    return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
+  };
+  const run = withFixedBranches(mostCompleteRun(context, start), context, start);
+  reportDefaults(run.state, context);
+  for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
+  reportAddedArguments(run, context);
+  const replayed = resolveFailures(run.initial, run.state);
+  for (const note of replayed) context.report(note);
+  reportEnd({ ...run, problems: [...run.problems, ...replayed] }, context);
+  return withFailureFields(run.state.steps);
+}
+
 export const shellReader: RunbookReader = {
   format: 'shell',
   accepts: ({ file, text }) => isShellFile(file, text),
   comments: ({ text }) => shellComments(text),
-  read({ file, text }, context) {
-    const loaded = loadScript(withPlaceholders(text), (span) => ({ file, ...span }));
-    const script = { ...loaded, parts: partsByNode(loaded.text, loaded.statements) };
-    if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
-    const host = context.variables.get('HOSTNAME');
-    const variables = new Map([['0', absolutePath(file)]]);
-    const start: Start = (own, options, addedArguments) => {
-      const state = initialState(own, script, { isSupervised: false, variables, ...options });
-      state.session.scripts.set(file, script);
-      const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
-      return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
-    };
-    const run = withFixedBranches(mostCompleteRun(context, start), context, start);
-    reportDefaults(run.state, context);
-    for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
-    reportAddedArguments(run, context);
-    const replayed = resolveFailures(run.initial, run.state);
-    for (const note of replayed) context.report(note);
-    reportEnd({ ...run, problems: [...run.problems, ...replayed] }, context);
-    return withFailureFields(run.state.steps);
-  },
+  read: (input, context) => readScript(input, (span) => ({ file: input.file, ...span }), context),
 };
