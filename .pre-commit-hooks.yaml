@@ -18,3 +18,13 @@
   always_run: true
   pass_filenames: false
   require_serial: true
+# Each changed runbook is checked against its cluster. Without one, it is checked for mistakes on a typical cluster.
+- id: premortem-runbooks
+  name: premortem runbooks
+  description: Finds the mistakes in scripts, playbooks and Markdown runbooks that maintain a Kubernetes cluster
+  entry: src/tooling/pre-commit.mjs lint --only-runbooks --assume-cluster --quiet --format pretty
+  language: script
+  types: [text]
+  # A script may have no extension.
+  files: (?i)(^|/)[^./]+$|\.(sh|bash|md|markdown|mdx|ya?ml|csv|tsv|just|j2|jinja2?|erb|tpl|tmpl|tftpl|gotmpl)$
+  require_serial: true

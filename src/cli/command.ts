@@ -48,6 +48,7 @@ export interface Values {
   readonly 'fail-on'?: FailOn;
   readonly 'fail-on-doubt'?: boolean;
   readonly 'assume-cluster'?: boolean;
+  readonly 'only-runbooks'?: boolean;
   readonly 'fail-on-unknown'?: boolean;
   readonly 'no-mitigations'?: boolean;
   readonly gitops?: boolean;

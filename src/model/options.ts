@@ -59,6 +59,8 @@ export interface LintOptions extends ProjectOptions {
 export interface RunOptions extends LintOptions {
   /** Check only this share of the clusters; `index` counts from 1. */
   readonly shard?: { readonly index: number; readonly of: number } | undefined;
+  /** Pass over the paths that are no runbooks, or that change no cluster. */
+  readonly onlyRunbooks?: boolean | undefined;
   /** Measure the time that each rule takes. */
   readonly stats?: boolean | undefined;
 }

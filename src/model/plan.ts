@@ -331,6 +331,8 @@ export interface Plan extends Located {
   readonly endsEarly?: true;
   /** The defaults of its script on which a step depends, each as `NAME=VALUE`. */
   readonly defaults?: readonly string[];
+  /** The commands of its runbook that run on a host which is no node. */
+  readonly otherHosts?: readonly { readonly host: string; readonly at: Place }[];
   readonly recoveries?: readonly Recovery[];
   /** Only a runbook has one. */
   readonly outline?: Outline;

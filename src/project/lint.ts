@@ -19,7 +19,7 @@ function scopeOf(hasManifests: boolean, isChange: boolean): Report['scope'] {
 /** A report without a simulated plan says what was checked instead. */
 function withScope(analysis: Analysis, options: RunOptions, hasManifests: boolean): Analysis {
   if (options.shard || analysis.report.timelines.length > 0) return analysis;
-  const scope = scopeOf(hasManifests, options.changedSince !== undefined);
+  const scope = scopeOf(hasManifests, options.changedSince !== undefined || options.onlyRunbooks === true);
   return scope ? { ...analysis, report: { ...analysis.report, scope } } : analysis;
 }
 

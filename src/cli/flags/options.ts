@@ -32,6 +32,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   failOnUnknown: values['fail-on-unknown'],
   changedSince: values['changed-since'],
   shard: shardOf(values),
+  onlyRunbooks: values['only-runbooks'],
   stats: values.stats,
 });
 

@@ -10,6 +10,7 @@ import type { Parsed, Reading } from '../read/fragment.js';
 import { type PlanSource, withWorkContent } from './content/work-content.js';
 import { readPlan } from './plan/plan.js';
 import { runbookSteps } from './interpret.js';
+import { commandsOnOtherHosts } from './new-hosts.js';
 import { planName, type Runbook } from './open.js';
 import { outlineOf } from './outline.js';
 import { asksOf, placeAt, problemFinding, unresolvedFindings } from './problems.js';
@@ -55,6 +56,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
     const unconfirmed = unconfirmedFindings(reading.guesses, problems);
     const { isProse } = runbook.reader;
     const found = problems.map((one) => findingOf(one, plan));
+    const otherHosts = commandsOnOtherHosts(invocations, inventory);
     const endsEarly = problems.some(({ endsRunbook }) => endsRunbook);
     const reported = [...(isProse ? found.map(asUnread) : found), ...unconfirmed];
     return {
@@ -69,6 +71,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
           ...(isProse && { isProse }),
           ...(endsEarly && { endsEarly }),
           ...(defaults.length > 0 && { defaults }),
+          ...(otherHosts.length > 0 && { otherHosts }),
         },
       }),
       findings: [...invalid, ...reported.map((finding) => ({ ...finding, ...about }))],

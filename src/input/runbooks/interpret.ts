@@ -16,6 +16,7 @@ import { createContext, LIMITS, unlessRefused } from './context.js';
 import { withIds } from './documents.js';
 import { leavesOf } from './groups.js';
 import { caveatsOf, withAllVariables } from './missing-variables.js';
+import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
@@ -130,7 +131,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
     return {
       steps: named,
-      problems: withConditionDoubts(problems, leaves),
+      problems: withConditionDoubts(withoutJoinedHosts(problems, leaves), leaves),
       reading,
       invocations: context.invocations,
       otherInvocations: context.otherInvocations,

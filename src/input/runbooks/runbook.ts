@@ -112,6 +112,8 @@ export interface RunbookProblem {
   readonly clearedMembers?: readonly FileSpan[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
   readonly missingVariables?: readonly string[];
+  /** It only says that this host is no node. */
+  readonly unknownHost?: string;
   /** An Ansible inventory would resolve it. */
   readonly lacksInventory?: boolean;
   /** The hosts or batches of the plan are a guess. */

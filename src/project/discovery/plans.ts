@@ -4,12 +4,13 @@ import { withHiddenPlanFindings } from '../changes/hidden-plans.js';
 import { affectedInputs } from '../changes/affected-inputs.js';
 import type { Configuration } from '../../engine/policy/settings.js';
 import { discoverInputs } from './discover.js';
-import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
+import { type DiscoveredInputs, NO_FACTS } from '../../input/load/discovered-inputs.js';
 import type { Progress } from '../../model/progress.js';
 import { discoverAdHocInputs } from './ad-hoc-plans.js';
 import { hasAdHocPlans, type RunOptions } from '../../model/options.js';
 import type { AnalysisHooks } from '../analyze.js';
 import { withRunbookHint, withRunbookOptions } from './runbooks.js';
+import { selectRunbooks } from './select-runbooks.js';
 import { withUnusedFiles } from './unused-files.js';
 
 /** The plans and drills to simulate, with the files that describe their clusters. */
@@ -21,9 +22,11 @@ export function discoverPlans(
   { since, baseSettings, desired, parse, assumesClusters }: AnalysisHooks = {},
 ): DiscoveredInputs {
   if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, progress, desired);
-  const found = withRunbookOptions(discoverInputs(paths, options.inventory, config, progress, baseSettings, desired ?? { parse }), options);
+  const named = options.onlyRunbooks ? selectRunbooks(paths, options, config) : paths;
+  if (options.onlyRunbooks && named.length === 0) return NO_FACTS;
+  const found = withRunbookOptions(discoverInputs(named, options.inventory, config, progress, baseSettings, desired ?? { parse }), options);
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
-  const plans = withDrills(desired?.overlay(selected) ?? selected, config, paths, baseSettings);
+  const plans = withDrills(desired?.overlay(selected) ?? selected, config, named, baseSettings);
   if (desired) return { ...plans, parsed: [...plans.parsed, ...desired.extraPlans(plans, config)] };
   const inputs = since ? plans : withRunbookHint(withUnusedFiles(plans), paths);
   return assumesClusters ? withAssumedClusters(inputs, options, config) : inputs;

@@ -122,7 +122,7 @@ function descriptionOf({ platform, hosts }: Outline, { listedIn, hosts: named }:
   });
   const source = listedIn ?? (named.some(({ name }) => !namesInventedObject(name)) ? 'the plan' : undefined);
   const names = [...variables.keys()].map((name) => `$${name}`);
-  const details = [...(source ? [`hosts from ${source}`] : []), ...(names.length > 0 ? [`a node for ${list(names)}`] : [])];
+  const details = [...(source ? [`hosts from ${source}`] : []), ...(names.length > 0 ? [`nodes for ${list(names)}`] : [])];
   const cluster = `a typical ${platform ? `${platform.title} ` : ''}cluster of ${list(sizes)}`;
   return details.length > 0 ? `${cluster} (${details.join('; ')})` : cluster;
 }
@@ -174,7 +174,7 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   const start: Clues = { text: parsed.source.text, hosts: [], workers: TYPICAL_SIZE, upgrades: [], workloads: [] };
   const first = settle(start, readerWith(new Map()));
   const readFirstWith = (filled: Variables): Trial => readerWith(filled)(first.found);
-  const filled = runbook.reader.isProse ? new Map() : nodeVariables(first.trial, outlineOf(first.found).hosts, readFirstWith);
+  const filled = nodeVariables(first.trial, outlineOf(first.found).hosts, runbook.reader.isProse === true, readFirstWith);
   const last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
 
   const found = { ...last.found, workers: workersFor(last, readerWith(filled)) };

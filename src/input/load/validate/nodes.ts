@@ -1,11 +1,12 @@
 import { vendorsDeployedAs } from '../../../kubernetes/balancers/vendors.js';
-import { hasTrait } from '../../../model/actions.js';
+import { actionsWith, hasTrait } from '../../../model/actions.js';
+import { runsUnknownProgram } from '../../../model/effects.js';
 import type { Finding } from '../../../model/finding.js';
 import { list } from '../../../model/list.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { lazy } from '../../../model/memoize.js';
 import { type Place, placeOf } from '../../../model/place.js';
-import type { ActionStep, NodeTarget, Plan, Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../../model/plan.js';
 import { machinesOf } from '../../../model/machines.js';
 import { isPattern } from '../../../model/pattern.js';
 import { balancerHostPattern } from '../../runbooks/host-roles.js';
@@ -13,11 +14,13 @@ import { isControlRole, targetMatchesNode } from '../../../model/targets.js';
 import { identified, type Wording } from '../../../model/wording.js';
 import { didYouMean, nearest } from '../../../source/nearest.js';
 import { candidates } from '../../read/explain/candidates.js';
-import { problem, unusedInput } from '../../read/explain/problem.js';
+import { overlaps, problem, unusedInput } from '../../read/explain/problem.js';
 import { addsItsNodes } from '../plan/new-nodes.js';
 import { namesMatching } from '../../runbooks/plan/patterns.js';
 import { removedTargetError, missingTargetError } from './references.js';
 import { externalServersOf, isExternalServer } from '../../../kubernetes/dependencies/servers.js';
+
+const DISRUPTIVE = actionsWith('stopsHost', 'restartsProcess', 'evictsPods');
 
 /** Reports steps with no node, or with one that does not exist or no longer does. Such a step would silently do nothing. */
 export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[] {
@@ -25,6 +28,8 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
   /** The nodes that earlier steps added and removed. */
   const added = new Set<string>();
   const removed = new Map<string, Step>();
+  /** The hosts on which an earlier step has run a program that may be a join. */
+  const mayHaveJoined = new Set<string>();
   const machines = machinesOf(inventory);
   let isEmptinessReported = false;
 
@@ -43,6 +48,7 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
       return;
     }
     if (step.action === 'add') return visitAdd(step, inEach);
+    if (runsUnknownProgram(step)) for (const { host, at } of plan.otherHosts ?? []) if (overlaps(at, step.at)) mayHaveJoined.add(host);
     if (hasTrait(step.action, 'targetsNodeObject'))
       for (const [index, name] of (step.nodes?.names ?? []).entries())
         if ((machines.has(name) && !findNode(inventory, name)) || (!added.has(name) && isExternalServer(inventory, name))) {
@@ -88,7 +94,9 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
   function targetProblems(step: Step, target: NodeTarget): Finding[] {
     const place = placeOf(step, 'nodes');
     const named = target.names.flatMap((name, index) => [
-      ...nameProblems(name, locateNodeName(step, index)),
+      ...(mayHaveJoined.has(name) && isMissing(name)
+        ? possiblyNewNode(step, name, index)
+        : nameProblems(name, locateNodeName(step, index))),
       ...(target.names.indexOf(name) < index ? [duplicateName(step, name, index)] : []),
     ]);
     if (target.role === undefined && target.labels === undefined)
@@ -98,21 +106,42 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
     return [...named, problem('input/reference', place, noMatchMessage(target, inventory), 'matches nothing')];
   }
 
+  function isMissing(name: string): boolean {
+    if (isPattern(name)) return namesMatching(name, inventory).length === 0;
+    return !(added.has(name) || machines.has(name) || findNode(inventory, name) || isExternalServer(inventory, name));
+  }
+
   function nameProblems(name: string, place: Place): Finding[] {
     const step = removed.get(name);
     if (step) {
       const message = identified(`node ${name} no longer exists: ${step.id} removed it`, 'removed-node', name, step.id);
       return [removedTargetError(step, place, message, 'no such node')];
     }
-    const exists = isPattern(name)
-      ? namesMatching(name, inventory).length > 0
-      : added.has(name) || machines.has(name) || findNode(inventory, name) || isExternalServer(inventory, name);
-    if (exists) return [];
+    if (!isMissing(name)) return [];
     return inventory.nodes.length === 0 ? noNodes(place, 'unknown node') : [nodeMissing(name, place, inventory)];
   }
 
   for (const step of plan.steps) visit(step, false);
   return found;
+}
+
+/** An error if the step is disruptive, because the name may as well be mistyped. The unknown program has a doubt of its own. */
+function possiblyNewNode(step: Step, name: string, index: number): Finding[] {
+  if (step.kind === 'action' && runsUnknownProgram(step)) return [];
+  const disrupts = actionsOf([step]).some(({ action }) => DISRUPTIVE.has(action));
+  const message = identified(
+    `${name} is no node unless an earlier command on that host joins it, so this step is not simulated`,
+    'plan/possibly-new-node',
+    name,
+  );
+  const remediation = `correct the name, or describe that command with the comment "# premortem: { action: add, node: ${name} }"`;
+  return [
+    unusedInput('input/plan', locateNodeName(step, index), message, 'not a known node', {
+      severity: disrupts ? 'error' : 'warning',
+      doubt: {},
+      remediation,
+    }),
+  ];
 }
 
 function duplicateName(step: Step, name: string, index: number): Finding {

@@ -131,7 +131,14 @@ export function applyLeadIn(
   const unknown =
     unknownHost(target?.rest ?? (kind === 'heading' ? words : place)) ??
     (target ? undefined : /^on ([a-z]+-\d+)(?:[:,]|$)/i.exec(words)?.[1]);
-  if (unknown) report(session, at, 'warning', `${unknown} is not a node of this cluster`, 'use the name or address from the inventory');
+  if (unknown)
+    session.context.report({
+      at,
+      severity: 'warning',
+      message: `${unknown} is not a node of this cluster`,
+      advice: 'use the name or address from the inventory',
+      unknownHost: unknown,
+    });
   if (!target) {
     if (!unknown && hasUnknownRole(words, frame) && !outline.frames.some(({ scope }) => scope && isGiven(scope)))
       Object.assign(frame, { scope: { nodes: [], kind: 'any', isUnknown: true, at, batch: paceOf(words, Infinity) }, host: undefined });

@@ -13,7 +13,13 @@ export function nodeBehind({ session: { context } }: State, destination: string)
 export function suggestAlias(state: State, host: string): void {
   const { inventory } = state.session.context;
   if (inventory && !hasUnknown(host) && !isEtcdMachine(inventory, host))
-    report(state, 'info', `${host} is not the name or the address of a node`, `if it stands for one, pass --var ${host}=NODE`);
+    state.problems.push({
+      at: state.at,
+      severity: 'info',
+      message: `${host} is not the name or the address of a node`,
+      advice: `if it stands for one, pass --var ${host}=NODE`,
+      unknownHost: host,
+    });
 }
 
 export const HYPERVISOR = /^(?:qm|pct|virsh)$/;

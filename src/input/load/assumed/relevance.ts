@@ -1,0 +1,46 @@
+/** Whether a script, playbook or document changes a cluster at all. Most files of a repository do not. */
+import { osNames, nodePrograms, fromPlatforms } from '../../../kubernetes/platforms/names.js';
+import { hasTrait } from '../../../model/actions.js';
+import { callsOf, isReadOnlyCall } from '../../../model/effects.js';
+import { type ActionStep, actionsOf } from '../../../model/plan.js';
+import { lazyRegexWith } from '../../../model/regex.js';
+import type { Parsed } from '../../read/fragment.js';
+import { traitsOf } from '../../runbooks/commands/programs.js';
+import { looksDisruptive } from '../../runbooks/commands/steps.js';
+import type { Runbook } from '../../runbooks/open.js';
+import { assumeCluster } from './assume.js';
+import type { Trial } from './trial.js';
+
+const clusterPattern = lazyRegexWith(
+  'i',
+)`kube|k8s|etcd|\bhelm\b|\boc adm\b|${nodePrograms}|${osNames}|control[-_ ]?plane|\b(?:worker|master|cp)-?\d`;
+
+const mentionsCluster = (text: string): boolean =>
+  clusterPattern().test(text) ||
+  fromPlatforms(({ clusterCommand }) => clusterCommand).some((pattern) =>
+    text.split('\n').some((line) => pattern.test(line.slice(0, 300))),
+  );
+
+function changesCluster(step: ActionStep): boolean {
+  const { action, nodes } = step;
+  if (action !== 'run') return !hasTrait(action, 'onlyWaits');
+  const changing = callsOf(step).filter((call) => !isReadOnlyCall(call) && call.effect.kind !== 'inert');
+  return changing.some(({ program }) => nodes !== undefined || traitsOf(program).callsApi);
+}
+
+/** A disruptive command that lacks a value, or that is in an invalid file, has become no step. */
+function hasUnreadDisruption({ text, findings, isRead }: Trial): boolean {
+  const hasGap = !isRead || findings.some(({ severity, asks }) => severity === 'error' && asks !== undefined);
+  return hasGap && text.split('\n').some((line) => clusterPattern().test(line) && looksDisruptive(line.slice(0, 1000)));
+}
+
+export function touchesCluster(parsed: Parsed, runbook: Runbook): boolean {
+  // A playbook may show its cluster only in its roles or its inventory.
+  if (runbook.reader.format !== 'ansible' && !mentionsCluster(parsed.source.text) && !/^\s*(?:source|\.) /m.test(parsed.source.text))
+    return false;
+  const { trial } = assumeCluster(parsed, runbook);
+  if (!mentionsCluster(trial.text)) return false;
+  return (
+    actionsOf(trial.steps).some(changesCluster) || hasUnreadDisruption(trial) || (!trial.isRead && runbook.reader.format === 'ansible')
+  );
+}

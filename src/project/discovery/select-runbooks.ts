@@ -1,0 +1,28 @@
+/** `--only-runbooks`: of any files, such as those of a commit, the runbooks that change a cluster. */
+import { statSync } from 'node:fs';
+import type { Configuration } from '../../engine/policy/settings.js';
+import { touchesCluster } from '../../input/load/assumed/relevance.js';
+import { CommandError, quoted } from '../../model/command-error.js';
+import type { ProjectOptions } from '../../model/options.js';
+import { isWorkbookName } from '../../source/sheets.js';
+import { normalizePath, readTextFile } from './files.js';
+import { loadRunbook } from './runbooks.js';
+
+function isRelevant(path: string, { args, vars = {} }: ProjectOptions, config: Configuration): boolean {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile())
+    throw new CommandError(`--only-runbooks takes files, and ${quoted(path)} is none`);
+  const file = normalizePath(path);
+  const parsed = isWorkbookName(file) ? undefined : loadRunbook(file, readTextFile(file), true, config);
+  if (!parsed?.runbook) return false;
+  const runbook = {
+    ...parsed.runbook,
+    args: args ?? parsed.runbook.args,
+    variables: new Map([...parsed.runbook.variables, ...Object.entries(vars)]),
+  };
+  const { needsArguments, needsCluster } = runbook.reader;
+  if (needsCluster || (needsArguments && runbook.args.length === 0)) return false;
+  return touchesCluster(parsed, runbook);
+}
+
+export const selectRunbooks = (paths: readonly string[], options: ProjectOptions, config: Configuration): string[] =>
+  paths.filter((path) => isRelevant(path, options, config));
