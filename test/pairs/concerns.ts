@@ -15,7 +15,7 @@ export interface Outcome {
 }
 
 /** The date is fixed, so that the age of the version data changes no result. */
-const TODAY = ['--today', '2026-12-28'];
+export const TODAY = ['--today', '2026-12-28'];
 export const STRICT_LINT = ['lint', '--fail-on', 'review-first', '-f', 'json', ...TODAY];
 export const STRICT_TEXT_LINT = ['lint', '--fail-on', 'review-first', ...TODAY];
 

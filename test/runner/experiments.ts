@@ -80,6 +80,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       command: 'tsx test/input/runbooks/equivalence/run-modules.ts',
     },
     procedures: { purpose: 'Counts the concerns about public maintenance procedures', command: 'tsx test/pairs/run-procedures.ts' },
+    checkouts: {
+      purpose: 'Lints public maintenance procedures without a cluster, and prints the first item of each report',
+      command: 'tsx test/pairs/run-checkouts.ts',
+    },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
       command: 'STRIDE=1 tsx test/run.ts approval/thresholds',
