@@ -1,7 +1,7 @@
 /** The typical cluster on which a runbook is simulated if no file describes its own. See docs/reference/assumed-cluster.md. */
 
 export interface AssumedCluster {
-  /** A noun phrase, such as `a typical k3s cluster with 3 control-plane nodes and 3 workers`. */
+  /** A noun phrase, such as `a typical k3s cluster of 3 control-plane nodes and 3 workers`. */
   readonly description: string;
   /** The version of its kubelets, unless the runbook names that minor version. */
   readonly inventedVersion: string | undefined;
@@ -15,7 +15,10 @@ export const ASSUMED = 'assumed';
 /** TEST-NET-1, which no real network uses (RFC 5737, section 3). */
 export const ASSUMED_NETWORK = '192.0.2.';
 
-const INVENTED = /\bassumed(?:-[\w-]+-\d|\/\w)|(?:-n|--namespace)[ =]assumed\b|\b192\.0\.2\.\d/;
+/** The name of a node that no input has. A runbook may add a prefix or a domain to it. */
+export const INVENTED_NODE = /assumed-(?:worker|(?:master-)?control-plane)-\d+/;
+
+const INVENTED = /assumed-[\w-]+-\d|\bassumed\/\w|(?:-n|--namespace)[ =]assumed\b|\b192\.0\.2\.\d/;
 
 /** Whether a text has a name or an address of the assumed cluster that no input has. */
 export const namesInventedObject = (text: string): boolean => INVENTED.test(text);

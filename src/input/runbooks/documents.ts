@@ -1,4 +1,5 @@
 /** Runbook steps as the documents of a ChangePlan. */
+import { namesInventedObject } from '../../model/assumed-cluster.js';
 import { PATCHING, withoutCommand } from '../../model/stand-ins.js';
 import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
 import { showUnknown } from '../../source/shell.js';
@@ -26,7 +27,8 @@ function defaultId({ document, steps }: RunbookStep): string {
           .split(' ')
           .find((word) => !word.includes('='))
       : undefined;
-  const parts = [action, component ?? workload ?? program, nodes.length === 1 && nodes[0]].filter((part) => typeof part === 'string');
+  const isOnNamedNode = nodes.length === 1 && !namesInventedObject(nodes[0]!);
+  const parts = [action, component ?? workload ?? program, isOnNamedNode && nodes[0]].filter((part) => typeof part === 'string');
   return (
     parts
       .map((part) =>

@@ -24,8 +24,8 @@ declare module '../read/fragment.js' {
     readonly runbook?: Runbook;
     /** Nothing names a cluster for the runbook, and no file beside it describes one. */
     readonly lacksCluster?: true;
-    /** The cluster that is assumed instead, and its ClusterInventory. */
-    readonly assumed?: { readonly cluster: AssumedCluster; readonly inventory: Parsed };
+    /** The cluster that is assumed instead, its ClusterInventory, and the variables that were given its nodes. */
+    readonly assumed?: { readonly cluster: AssumedCluster; readonly inventory: Parsed; readonly variables: Runbook['variables'] };
     /** Set for a plan whose commands may call Ansible or apply manifests. */
     readonly repository?: Runbook['files'];
     /** Set for a plan whose commands may upgrade a local Helm chart. */

@@ -1,5 +1,4 @@
 /** The findings about a runbook that one answer settles become one question, which gives the command line with that answer. */
-import { namesInventedObject } from '../../model/assumed-cluster.js';
 import { uniqueBy } from '../../model/collections.js';
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import type { Pair } from '../../model/plan.js';
@@ -15,11 +14,11 @@ const nameOf = (answer: string): string => answer.split('=')[0]!;
 const namesIn = ({ asks = [] }: Finding): string[] => asks.map(nameOf);
 
 /** The call of this run with all answers added. A value that the user has given is replaced only if it is asked for again. */
-function commandLine(answers: readonly string[], { inventory }: Pair, { parsed: { file, runbook } }: PlanSource): string {
-  const given = [...runbook!.variables].flatMap(([name, value]) => (namesInventedObject(value) ? [] : `${name}=${value}`));
+function commandLine(answers: readonly string[], { inventory }: Pair, { parsed: { file, runbook, assumed } }: PlanSource): string {
+  const given = [...runbook!.variables].flatMap(([name, value]) => (assumed?.variables.has(name) ? [] : `${name}=${value}`));
   const variables = uniqueBy([...answers.filter((answer) => answer !== INVENTORY_OPTION), ...given], nameOf);
   const args = [...runbook!.args.map(quoteWord), ...(answers.includes(INVENTORY_OPTION) ? [INVENTORY_OPTION] : [])];
-  const files = inventory.files.filter((other) => other !== file && !inventory.assumed).map(quoteWord);
+  const files = inventory.files.filter((other) => other !== file && !assumed).map(quoteWord);
   return [
     `premortem lint ${quoteWord(file)}`,
     ...(files.length > MAX_FILES ? ['FILE...'] : files),

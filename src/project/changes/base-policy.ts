@@ -5,6 +5,7 @@ import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import { decideRun } from '../../engine/policy/outcome.js';
 import { LOWERED_RULE, thresholdsUnder } from '../../engine/policy/thresholds.js';
 import type { Finding } from '../../model/finding.js';
+import { lacksCluster } from '../../model/report.js';
 import { cached } from '../../model/memoize.js';
 import { known } from '../../input/read/draft.js';
 import { problem } from '../../input/read/explain/problem.js';
@@ -44,30 +45,32 @@ export function isKeptFromBase({ rule, plan, isRaised }: Finding): boolean {
  * only there. A change to the configuration alone is checked under the new one.
  */
 export async function enforceBasePolicy(
-  result: Analysis,
+  current: Analysis,
   paths: readonly string[],
   options: RunOptions,
   progress: Progress,
   hooks: Pick<AnalysisHooks, 'desired' | 'assumesClusters'>,
 ): Promise<Analysis> {
-  const { since, report } = result;
-  if (!since) return result;
-  const isPolicyFile = policyFileMatcher(result, since.files);
+  const { since } = current;
+  if (!since) return current;
+  const isPolicyFile = policyFileMatcher(current, since.files);
   const others = since.files.filter((file) => !isPolicyFile(file));
-  if (others.length === 0 || others.length === since.files.length) return result;
+  if (others.length === 0 || others.length === since.files.length) return current;
   const checkout = checkOutRevision(since.base, true);
   try {
     const baseConfig = loadBaseConfiguration(checkout.folder, checkout.root, options.config);
     const files = others.filter((file) => !drillFiles(baseConfig.settingsOf(file)).includes(file));
-    if (files.length === 0) return result;
+    if (files.length === 0) return current;
     const { changedSince: _, ...rest } = options;
     const underBasePolicy = await analyzeProject(paths, rest, progress, {
       ...hooks,
-      ...basePolicyHooks(baseConfig, result),
+      ...basePolicyHooks(baseConfig, current),
       since: { ...since, files },
       wholeChange: since,
       mitigations: false,
     });
+    const result = lacksCluster(underBasePolicy.report) ? withoutRequestedClusters(current) : current;
+    const { report } = result;
     const failing = ({ report: own, configuration: config }: Analysis): Finding[] =>
       decideRun(own, { thresholdsAt: thresholdsUnder({ options, config }) }).failing.filter(isKeptFromBase);
     const failingNow = new Set(failing(result).map(keyOf));
@@ -93,6 +96,14 @@ export async function enforceBasePolicy(
   } finally {
     checkout.remove();
   }
+}
+
+/** A change that removes a snapshot cannot itself ask for the assumed cluster. */
+function withoutRequestedClusters({ report, ...analysis }: Analysis): Analysis {
+  const timelines = report.timelines.map((timeline) =>
+    timeline.assumed ? { ...timeline, assumed: { ...timeline.assumed, isRequested: false } } : timeline,
+  );
+  return { ...analysis, report: { ...report, timelines } };
 }
 
 /** Matches the changed files that set the policy: configurations, baselines, drills, custom rules and .gitignore. */

@@ -13,7 +13,8 @@ export function withAssumedClusters(inputs: DiscoveredInputs, options: RunOption
     if (!runbook || !lacksCluster || runbook.reader.needsCluster) return file;
     const { inventory, variables, description, inventedVersion } = assumeCluster(file, runbook);
     const isRequested = options.assumeCluster === true || config.of(file.file).assumeCluster === true;
-    return { ...file, runbook: { ...runbook, variables }, assumed: { inventory, cluster: { description, inventedVersion, isRequested } } };
+    const assumed = { inventory, variables, cluster: { description, inventedVersion, isRequested } };
+    return { ...file, runbook: { ...runbook, variables: new Map([...variables, ...runbook.variables]) }, assumed };
   });
   return { ...inputs, parsed };
 }

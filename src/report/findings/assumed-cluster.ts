@@ -3,18 +3,22 @@ import { type Consequence, consequencesOf } from '../../engine/decision/conseque
 import { timelinesOf } from '../../engine/decision/doubt-scope.js';
 import { orderFindings } from '../../engine/judge/findings/order.js';
 import { withFindings } from '../../engine/policy/apply-policy.js';
+import { overlaps } from '../../input/read/explain/problem.js';
 import { namesInventedObject } from '../../model/assumed-cluster.js';
 import { type Finding, worstSeverity } from '../../model/finding.js';
+import { DRAIN_TIMEOUT, NO_DRAIN } from '../../model/mistake-rules.js';
 import type { Mistake } from '../../model/mistake.js';
+import { placeOf } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { omit } from '../../model/values.js';
 import { identityText } from '../../model/wording.js';
-import { generalConsequences, withoutInventedNames } from './general-wording.js';
+import { generalConsequences, withoutFigures, withoutInventedNames } from './general-wording.js';
 
 /** The results of the simulation that describe the cluster, and not the plan. */
-const withoutResults = (timeline: Timeline): Timeline => ({
-  ...omit(timeline, ['initialOutages', 'pods', 'stoppedWorkloads', 'written', 'answers', 'fullest', 'stuck', 'failedCalls']),
+const withoutResults = ({ defaults, ...timeline }: Timeline): Timeline => ({
+  ...omit(timeline, ['initialOutages', 'pods', 'stoppedWorkloads', 'written', 'answers', 'fullest', 'stuck', 'failedCalls', 'earlyEnds']),
+  ...(defaults && !defaults.every(namesInventedObject) && { defaults: defaults.filter((one) => !namesInventedObject(one)) }),
   stepNames: (timeline.stepNames ?? []).map((one) => ({ ...one, details: one.details.filter((detail) => !namesInventedObject(detail)) })),
   clusterFiles: [],
   inputs: [],
@@ -40,12 +44,13 @@ function generalMistake(written: Mistake, consequences: readonly Consequence[], 
   };
 }
 
-function generalFinding(finding: Finding, { clusterFiles = [] }: Timeline): Finding {
+function generalFinding(finding: Finding, timeline: Timeline): Finding {
+  const { clusterFiles = [] } = timeline;
   const [first, ...others] = finding.evidence.map((one) => ({ ...one, label: withoutInventedNames(one.label) }));
   const { remediation } = finding;
   return {
     ...omit(finding, ['attributions', 'impacts', 'leadImpacts', 'harms', 'targets', 'concerns', 'fix', 'causeOf']),
-    message: withoutInventedNames(finding.message),
+    message: withoutInventedNames(finding.mistake ? withoutFigures(finding.message, timeline) : finding.message),
     identity: identityText(finding),
     evidence: [first!, ...others.filter(({ place }) => !clusterFiles.includes(place.file))],
     ...(remediation !== undefined && { remediation: withoutInventedNames(remediation) }),
@@ -54,10 +59,10 @@ function generalFinding(finding: Finding, { clusterFiles = [] }: Timeline): Find
 }
 
 /** The real cluster may well have what the step names. */
-const asQuestion = ({ evidence: [{ place }], ...finding }: Finding): Finding => ({
+const asQuestion = ({ evidence: [{ place }], ...finding }: Finding, severity: Finding['severity']): Finding => ({
   ...finding,
   rule: 'input/plan',
-  severity: 'warning',
+  severity,
   meaning: 'doubt',
   message: 'this step is not simulated, because the assumed cluster does not have what it acts on',
   evidence: [{ place, label: '' }],
@@ -83,12 +88,36 @@ function generalCause(cause: Finding, all: readonly Finding[], timeline: Timelin
   return [{ ...generalFinding(located, timeline), severity, mistake: generalMistake(mistake, consequences, timeline) }];
 }
 
+/** The drain of a name that the assumed cluster lacks may be that of a host which it knows by another name. */
+function isUnknownDrain({ rule, evidence: [{ place }] }: Finding, { steps }: Timeline): boolean {
+  if (rule !== 'input/reference') return false;
+  return steps.some(({ step }) => step.action === 'drain' && overlaps(placeOf(step, 'nodes'), place));
+}
+
+/** The question about such a drain takes the place of the missing drains, and their severity. */
+function questionAbout(reference: Finding, all: readonly Finding[], timeline: Timeline): Finding {
+  const isOfMissingDrain = ({ rule, plan, severity }: Finding): boolean =>
+    rule === NO_DRAIN && plan === reference.plan && severity === 'error';
+  const isError = isUnknownDrain(reference, timeline) && all.some(isOfMissingDrain);
+  return generalFinding(asQuestion(reference, isError ? 'error' : 'warning'), timeline);
+}
+
+/** No input says how long the pods take to terminate. */
+const withDefaultGrace = (finding: Finding): Finding => ({
+  ...finding,
+  severity: 'warning',
+  message: `this drain ${finding.mistake!.fault}, which is less than the default termination grace period of a pod`,
+  mistake: { ...finding.mistake!, consequences: [{ text: 'the drain can fail, and leave its node cordoned', severity: 'warning' }] },
+});
+
 /** What the report of an assumed cluster makes of one finding. */
 function limited(finding: Finding, all: readonly Finding[], timeline: Timeline): Finding[] {
   const { mistake, rule, severity, evidence } = finding;
+  if (rule === NO_DRAIN && all.some((other) => isUnknownDrain(other, timeline))) return [];
+  if (rule === DRAIN_TIMEOUT && severity !== 'info') return generalCause(finding, all, timeline).map(withDefaultGrace);
   if (mistake && severity !== 'info') return generalCause(finding, all, timeline);
   if (timeline.clusterFiles?.includes(evidence[0].place.file)) return [];
-  if (rule === 'input/reference' && severity !== 'info') return [generalFinding(asQuestion(finding), timeline)];
+  if (rule === 'input/reference' && severity !== 'info') return [questionAbout(finding, all, timeline)];
   return isQuestion(finding) || rule === 'input/plan' ? [generalFinding(omit(finding, ['mistake']), timeline)] : [];
 }
 

@@ -8,7 +8,7 @@ import type { Mistake } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
 import { readableText } from './readable-names.js';
 
-const NODE = String.raw`(?<![\w-])(?:assumed-[a-z-]+-\d+(?:\.[\w.-]*\w)?|192\.0\.2\.\d+)`;
+const NODE = String.raw`(?<![\w-])(?:[\w-]{0,63}?assumed-[a-z-]+-\d+(?:[\w.-]*\w)?|192\.0\.2\.\d+)`;
 const NODES = new RegExp(String.raw`(?:\bnodes? )?${NODE}(?:(?:,| and| to|, and) ${NODE})*(?: and \d+ more)?`, 'g');
 const WORKLOAD = /(?:\b(?:Deployment|DaemonSet|Service) )?\bassumed\/[\w/-]+/g;
 
@@ -36,6 +36,9 @@ const CLAUSES: Readonly<Partial<Record<Harm['kind'], string>>> = {
 const isImpactKind = (kind: string): kind is ImpactKind => Object.hasOwn(KINDS, kind);
 
 function clauseOfHarm({ harm, finding }: Consequence, { impacts }: Timeline): string | undefined {
+  // The message of this rule counts the nodes that remain.
+  if (finding.rule === 'plan/stop-leaves-degraded')
+    return 'a stop here can leave the cluster degraded until someone undoes the earlier steps';
   if (!harm) return undefined;
   if (harm.kind !== 'service-unreachable')
     return CLAUSES[harm.kind] ?? (isImpactKind(harm.kind) ? KINDS[harm.kind].possibleNoun : undefined);
@@ -44,7 +47,7 @@ function clauseOfHarm({ harm, finding }: Consequence, { impacts }: Timeline): st
 }
 
 /** Removes the invented version and the times, which depend on the size of the cluster. */
-function withoutFigures(text: string, { assumed }: Timeline): string {
+export function withoutFigures(text: string, { assumed }: Timeline): string {
   const timeless = text.replaceAll(/ (?:from|at) T\+\w+/g, '');
   const version = assumed?.inventedVersion;
   return version === undefined ? timeless : timeless.replaceAll(new RegExp(` v?${escapeRegex(version)}[\\w+]*`, 'g'), '');

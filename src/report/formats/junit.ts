@@ -38,7 +38,7 @@ function suite(group: Group, report: Report, sources: Sources): { readonly count
   const name = timeline ? `${timeline.plan} on ${timeline.cluster}` : 'premortem';
   const standalone = [...new Set(outages.flatMap(({ severeCauses }) => severeCauses)), ...broken, ...others, ...unknown];
   const entries = [...outages.map((outage) => ({ finding: outage.finding, outage })), ...standalone.map((finding) => ({ finding }))];
-  const cases = entries.map((entry) => testCase(entry, timeline, name, sources));
+  const cases = [...entries.map((entry) => testCase(entry, timeline, name, sources)), ...assumedClusterCase(timeline, name)];
   const all =
     cases.length > 0 ? cases : [{ xml: `    <testcase classname="${attribute(name)}" name="nothing found"/>`, outcome: 'passed' }];
   const count = (wanted: string) => all.filter(({ outcome }) => outcome === wanted).length;
@@ -50,6 +50,14 @@ ${all.map(({ xml }) => xml).join('\n')}
     <system-out>${markup([...trialSentences(report).map(escape), sentence(group, report)].join('\n'))}</system-out>
   </testsuite>`,
   };
+}
+
+/** A plan on an assumed cluster never has only passing cases. */
+function assumedClusterCase(timeline: Timeline | undefined, suiteName: string): { readonly xml: string; readonly outcome: string }[] {
+  if (!timeline?.assumed) return [];
+  const outcome = timeline.assumed.isRequested ? 'skipped' : 'error';
+  const result = `<${outcome} message="no cluster was given, so the plan was checked only for mistakes"/>`;
+  return [{ outcome, xml: `    <testcase classname="${attribute(suiteName)}" name="the plan on its cluster">${result}</testcase>` }];
 }
 
 function testCase({ finding, outage }: ReportEntry, timeline: Timeline | undefined, suiteName: string, sources: Sources) {

@@ -2,7 +2,7 @@ import type { ReportingDescriptor } from 'sarif';
 import { escape } from '../../model/escape.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import type { Finding } from '../../model/finding.js';
-import type { Report } from '../../model/report.js';
+import { lacksCluster, type Report } from '../../model/report.js';
 import { groupsOf } from '../findings/grouping.js';
 import { printJson } from './json.js';
 import { cacheLocations, type FullReporter, type Sources, type ToolInfo } from '../reporter.js';
@@ -54,7 +54,7 @@ export function sarifLog(
         automationDetails: { id: 'premortem/' },
         invocations: [
           {
-            executionSuccessful: !report.invalid,
+            executionSuccessful: !report.invalid && !lacksCluster(report),
             ...(more > 0 && { toolExecutionNotifications: [{ level: 'warning', message: cut }] }),
           },
         ],

@@ -83,12 +83,13 @@ function mergedEntries(all: readonly { readonly plan?: string | undefined; reado
   });
 }
 
-function inputsOf({ planFile, planText, inputs = [] }: Timeline): Entry[] {
+function inputsOf({ planFile, planText, inputs = [], assumed }: Timeline): Entry[] {
   const files = (planText?.files ?? []).map(({ file, digest, isMasked }, index) => {
     const name = file.endsWith(COMMANDS_FILE) ? 'the commands of --run' : file;
     return `${name}: ${index === 0 ? 'the plan' : 'part of the plan'} (sha256 ${digest}${isMasked ? ', with credentials masked' : ''})`;
   });
-  return [...plainEntries(files.length > 0 ? files : [`${planFile}: the plan`]), ...inputs.map(inputEntry)];
+  const cluster = assumed ? [`assumed: ${assumed.description}`] : [];
+  return [...plainEntries([...(files.length > 0 ? files : [`${planFile}: the plan`]), ...cluster]), ...inputs.map(inputEntry)];
 }
 
 /** The opening for some groups of a report that has readable names. */

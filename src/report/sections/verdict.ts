@@ -64,7 +64,7 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
 /** The last sentence of a report with an assumed cluster. */
 const snapshotAdvice = ({ timelines }: Report): string[] =>
   timelines.some(({ assumed }) => assumed)
-    ? ['To check your own workloads, budgets and versions too, run `premortem collect -o snapshot.json`']
+    ? ['Add a snapshot to check your workloads, budgets and versions: `premortem collect -o snapshot.json`']
     : [];
 
 /** What a clean verdict could not check, because the input says nothing about it. */

@@ -36,12 +36,13 @@ type Host = Pick<Words, 'node' | 'ssh'> & { readonly usesSsh: boolean };
 
 const isVariable = (name: string): boolean => unknownNames(name).length === 1 && /^(?!-)[\w.-]+$/.test(replaceUnknown(name, () => '_'));
 
-/** The first word of an ssh call that is neither an option, its value nor a variable. */
-function remoteCommandIndex(names: readonly string[]): number {
+/** The first word of an ssh call that is neither an option, its value nor a variable. Or its last word, unless it reads its command. */
+function remoteCommandIndex(names: readonly string[], hasInput: boolean): number {
   const index = names.findIndex(
     (name, at) => at > 0 && !name.startsWith('-') && !SSH_VALUE_OPTION.test(names[at - 1]!) && !isVariable(name),
   );
-  return index < 0 ? names.length : index;
+  if (index >= 0) return index;
+  return hasInput ? names.length : names.length - 1;
 }
 
 /** Guesses how a command names its node: by a known name, or else by its last variable outside a remote command. */
@@ -51,7 +52,7 @@ function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Ho
   const literal = names.findIndex((name) => nodes.some((node) => node.name === name));
   const variables = names.flatMap((name, at) => (at > 0 && isVariable(name) && hasPlainExpansions(words[at]!) ? at : []));
   const usesSsh = names[0] === 'ssh';
-  const remoteStart = usesSsh ? remoteCommandIndex(names) : names.length;
+  const remoteStart = usesSsh ? remoteCommandIndex(names, text.includes('<')) : names.length;
   const index = literal >= 0 ? literal : (variables.findLast((at) => at < remoteStart) ?? variables.at(-1) ?? -1);
   if (index < 0) return undefined;
   const written = words.map(({ pos, end }) => text.slice(pos, end));

@@ -9,7 +9,7 @@ import { parseInput } from '../../read/parse.js';
 import type { Runbook } from '../../runbooks/open.js';
 import type { HostRole } from '../../runbooks/runbook.js';
 import { inventoryDocument } from './document.js';
-import { hostsIn } from './hosts.js';
+import { type Affixes, affixesIn, hostsIn } from './hosts.js';
 import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
 import { platformIn, vendorIn } from './products.js';
 import { readOnDraft, type Trial } from './trial.js';
@@ -32,12 +32,14 @@ interface Clues {
   readonly workers: number;
   readonly upgrades: readonly { readonly to: string | undefined; readonly hosts: readonly string[] }[];
   readonly workloads: readonly NamedWorkload[];
+  /** The text around a placeholder in the name of a node, as in `<worker>.lab.example`. */
+  readonly affixes?: Affixes | undefined;
 }
 
 /** A script may select nodes by a word in their names. */
-function inventedName(role: HostRole, number: number, text: string): string {
+function inventedName(role: HostRole, number: number, { text, affixes }: Clues): string {
   const word = role === 'control-plane' && /master/.test(text) ? 'master-control-plane' : role;
-  return `${ASSUMED}-${word}-${number}`;
+  return `${affixes?.prefix ?? ''}${ASSUMED}-${word}-${number}${affixes?.suffix ?? ''}`;
 }
 
 /** An Ansible inventory lists every host of a role. */
@@ -45,17 +47,23 @@ function withInventedHosts(role: HostRole, size: number, found: Clues): Host[] {
   const named = hostsWithRole(found.hosts, role);
   const missing = named.length > 0 && found.listedIn !== undefined ? 0 : Math.max(0, size - named.length);
   const invented = Array.from({ length: missing }, (_, index) => ({
-    name: inventedName(role, named.length + index + 1, found.text),
+    name: inventedName(role, named.length + index + 1, found),
     role,
   }));
   return [...named, ...invented];
 }
 
-/** An upgrade covers the whole control plane, so no further node is invented beside those that it upgrades. */
+/**
+ * A runbook that goes on to upgrade the workers has upgraded the whole control plane, so no node is invented beside those that it upgrades.
+ * Otherwise its workers would seem to be newer than an API server.
+ */
 function serversOf(found: Clues): Host[] {
   const servers = withInventedHosts('control-plane', TYPICAL_SIZE, found);
-  const isUpgraded = ({ name }: Host): boolean => found.upgrades.some(({ hosts }) => hosts.includes(name));
-  return servers.some(isUpgraded) ? servers.filter((server) => isUpgraded(server) || found.hosts.includes(server)) : servers;
+  const upgraded = new Set(found.upgrades.flatMap(({ hosts }) => hosts));
+  const upgradedServers = servers.filter(({ name }) => upgraded.has(name));
+  const upgradesWorkers = upgraded.size > upgradedServers.length;
+  if (upgradedServers.length === 0 || !upgradesWorkers) return servers;
+  return servers.filter((server) => upgradedServers.includes(server) || found.hosts.includes(server));
 }
 
 function outlineOf(found: Clues): Outline {
@@ -85,12 +93,15 @@ function upgradesIn({ steps, uses }: Trial): Clues['upgrades'] {
     .map((step) => ({ to: step.to, hosts: hostsOf(step) }));
 }
 
+const WORKLOAD = /^(?:(?<namespace>[a-z\d-]+)\/)?(?:(?<kind>Deployment|StatefulSet|DaemonSet)\/)?(?<name>[a-z\d.-]+)$/;
+
 /** kube-system has the components of the cluster, which are no applications. */
 function workloadsIn({ steps }: Trial): NamedWorkload[] {
   const names = actionsOf(steps).flatMap(({ workload }) => workload ?? []);
   return [...new Set(names)].flatMap((written) => {
-    const [, namespace, name] = /^([a-z\d-]+)\/(?:\w+\/)?([a-z\d.-]+)$/.exec(written) ?? [];
-    return namespace && name && namespace !== 'kube-system' && namespace !== ASSUMED ? { namespace, name } : [];
+    const { namespace = 'default', kind = 'Deployment', name } = WORKLOAD.exec(written)?.groups ?? {};
+    const isApplication = name !== undefined && name !== 'coredns' && namespace !== 'kube-system' && namespace !== ASSUMED;
+    return isApplication ? { namespace, kind, name } : [];
   });
 }
 
@@ -102,6 +113,7 @@ function withTrial(found: Clues, trial: Trial): Clues {
     text: trial.text,
     hosts: uniqueBy([...found.hosts, ...added], ({ name }) => name),
     listedIn,
+    affixes: found.affixes ?? affixesIn(trial),
     upgrades: upgradesIn(trial),
     workloads: uniqueBy([...found.workloads, ...workloadsIn(trial)], ({ namespace, name }) => `${namespace}/${name}`),
   };
@@ -109,7 +121,7 @@ function withTrial(found: Clues, trial: Trial): Clues {
 
 /** The most invented workers that one loop maintains at once. */
 function largestBatch({ steps }: Trial): number {
-  const isInventedWorker = (name: string): boolean => name.startsWith(`${ASSUMED}-worker`);
+  const isInventedWorker = (name: string): boolean => name.includes(`${ASSUMED}-worker`);
   const loops = everyStep(steps).filter((step) => step.kind === 'each');
   return Math.max(0, ...loops.map(({ nodes, batch = 1 }) => Math.min(batch, nodes.names.filter(isInventedWorker).length)));
 }
@@ -136,7 +148,7 @@ function inventedVersionOf({ versions: { workers } }: Outline, { text }: Clues):
 export interface Assumption extends Omit<AssumedCluster, 'isRequested'> {
   /** The ClusterInventory. */
   readonly inventory: Parsed;
-  /** Those of the runbook, and a node for each that should name one. */
+  /** A node for each open variable that should name one. */
   readonly variables: Variables;
   /** The runbook as it was last read. */
   readonly trial: Trial;
@@ -174,14 +186,15 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   const start: Clues = { text: parsed.source.text, hosts: [], workers: TYPICAL_SIZE, upgrades: [], workloads: [] };
   const first = settle(start, readerWith(new Map()));
   const readFirstWith = (filled: Variables): Trial => readerWith(filled)(first.found);
-  const filled = nodeVariables(first.trial, outlineOf(first.found).hosts, runbook.reader.isProse === true, readFirstWith);
+  const nodes = nodeVariables(first.trial, outlineOf(first.found).hosts, runbook.reader.isProse === true, readFirstWith);
+  const filled = new Map([...nodes].filter(([name]) => !runbook.variables.has(name)));
   const last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
 
   const found = { ...last.found, workers: workersFor(last, readerWith(filled)) };
   const outline = outlineOf(found);
   return {
     inventory: inventoryFor(parsed, outline),
-    variables: withGiven(filled),
+    variables: filled,
     description: descriptionOf(outline, found, filled),
     inventedVersion: inventedVersionOf(outline, found),
     trial: last.trial,

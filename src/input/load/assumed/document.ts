@@ -67,10 +67,16 @@ const podsOn = (nodes: readonly string[], owner: string): object[] =>
 const SHUTDOWN_DELAY_SECONDS = 5;
 const REDUNDANT = { spreading: 'preferred', budget: { maxUnavailable: 1 } } as const;
 
-function applicationOf({ namespace, name }: NamedWorkload, nodes: readonly string[]): object {
+const daemonSetOf = (workload: NamedWorkload, nodes: readonly string[]): object => ({
+  ...workload,
+  tolerations: [{ operator: 'Exists' }],
+  pods: podsOn(nodes, workload.name),
+});
+
+function applicationOf({ namespace, kind, name }: NamedWorkload, nodes: readonly string[]): object {
   const pods = podsOn(nodes, name);
   const labels = { app: name };
-  return { name, namespace, kind: 'Deployment', replicas: pods.length, labels, ...REDUNDANT, preStopSeconds: SHUTDOWN_DELAY_SECONDS, pods };
+  return { name, namespace, kind, replicas: pods.length, labels, ...REDUNDANT, preStopSeconds: SHUTDOWN_DELAY_SECONDS, pods };
 }
 
 /** A small application runs on the first two nodes, which are those that the runbook names. A large one runs on every node. */
@@ -80,17 +86,18 @@ function workloadsOf({ hosts, platform, workloads }: Outline): object {
   const servers = platform?.hasUntaintedServers ? hostsWithRole(hosts, 'control-plane').map(({ name }) => name) : [];
   const schedulable = [...workers, ...servers];
   const pair = [schedulable[0]!, schedulable[1] ?? schedulable[0]!];
-  const small = [{ namespace: ASSUMED, name: 'small' }, ...workloads];
-  const large = { namespace: ASSUMED, name: 'large' };
-  const agent = { name: 'agent', namespace: ASSUMED, kind: 'DaemonSet', tolerations: [{ operator: 'Exists' }] };
+  const small = { namespace: ASSUMED, kind: 'Deployment', name: 'small' };
+  const large = { namespace: ASSUMED, kind: 'Deployment', name: 'large' };
+  const agent = { namespace: ASSUMED, kind: 'DaemonSet', name: 'agent' };
   return {
     dns: { provider: 'coredns', replicas: 2, lameduck: `${SHUTDOWN_DELAY_SECONDS}s`, ...REDUNDANT, pods: podsOn(pair, 'dns') },
     workloads: [
-      ...small.map((workload) => applicationOf(workload, pair)),
+      applicationOf(small, pair),
+      ...workloads.map((workload) => (workload.kind === 'DaemonSet' ? daemonSetOf(workload, nodes) : applicationOf(workload, pair))),
       applicationOf(large, schedulable.length > pair.length ? schedulable : pair),
-      { ...agent, pods: podsOn(nodes, agent.name) },
+      daemonSetOf(agent, nodes),
     ],
-    services: [small[0]!, large].map(({ namespace, name }) => ({ name, namespace, selector: { app: name } })),
+    services: [small, large].map(({ namespace, name }) => ({ name, namespace, selector: { app: name } })),
   };
 }
 

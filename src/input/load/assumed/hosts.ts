@@ -1,6 +1,7 @@
 /** Which of the hosts that a runbook names are part of its cluster, and in which role. */
 import { nodeApiClients, nodePrograms, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { hasTrait } from '../../../model/actions.js';
+import { INVENTED_NODE, namesInventedObject } from '../../../model/assumed-cluster.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { isPattern } from '../../../model/pattern.js';
 import { escapeRegex, lazyRegex } from '../../../model/regex.js';
@@ -97,7 +98,8 @@ function listedHosts({ listed = [], uses, text }: Trial, fallback: HostRole | un
 }
 
 function namedHosts(trial: Trial, fallback: HostRole | undefined): Host[] {
-  const unknown = trial.uses.filter((use) => !use.isKnown && !isPattern(use.name) && !joins(use)).slice(0, MAX_HOSTS);
+  const isWritten = ({ name }: HostUse): boolean => !isPattern(name) && !namesInventedObject(name);
+  const unknown = trial.uses.filter((use) => !use.isKnown && isWritten(use) && !joins(use)).slice(0, MAX_HOSTS);
   return unknown.flatMap((use) => {
     const role = roleOf(use, trial.text) ?? (isStopped(use) ? fallback : undefined);
     if (!role || isOtherSpelling(use, unknown)) return [];
@@ -116,4 +118,16 @@ export function hostsIn(trial: Trial): Host[] {
   const hasNodes = evident.some(isNode) || trial.uses.some(({ isKnown }) => isKnown);
   const hasOnlyNodes = platformIn(trial.text)?.commands?.nodeApi !== undefined;
   return (hasNodes && !hasOnlyNodes ? evident : find('worker')).slice(0, MAX_HOSTS);
+}
+
+export interface Affixes {
+  readonly prefix: string;
+  readonly suffix: string;
+}
+
+/** What the runbook adds to the name of an invented node to make that of its Node object. */
+export function affixesIn({ uses }: Trial): Affixes | undefined {
+  const extended = uses.filter((use) => isNodeObject(use) && HOST_NAME.test(use.name)).map(({ name }) => name.split(INVENTED_NODE));
+  const [prefix, suffix] = extended.find((parts) => parts.length === 2 && parts.join('') !== '') ?? [];
+  return prefix === undefined || suffix === undefined ? undefined : { prefix, suffix };
 }

@@ -8,6 +8,7 @@ export interface Host extends ListedHost {
 
 export interface NamedWorkload {
   readonly namespace: string;
+  readonly kind: string;
   readonly name: string;
 }
 

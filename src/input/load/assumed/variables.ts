@@ -12,8 +12,11 @@ export type Variables = ReadonlyMap<string, string>;
 const MAX_VARIABLES = 4;
 const OWN_HOST = 'HOSTNAME';
 
-const mayNameNode = (name: string): boolean =>
-  /^(?:\d|target)$/i.test(name) || isNodeName(variableName(name)) || isNodeList(variableName(name));
+/** `groups_workers` is the variable for `groups['workers']` in a template. */
+const isList = (name: string): boolean =>
+  isNodeList(variableName(name)) || (name.startsWith('groups_') && roleInHostName(name) !== undefined);
+
+const mayNameNode = (name: string): boolean => /^(?:\d|target)$/i.test(name) || isNodeName(variableName(name)) || isList(name);
 
 /** The host on which a script runs is its node only if it is given no other. */
 function candidatesIn({ findings }: Trial, isProse: boolean): string[] {
@@ -40,7 +43,7 @@ export function nodeVariables(
   const servers = namesOf('control-plane').length > 0 ? namesOf('control-plane') : workers;
   const nodesFor = (name: string, isOfServer: boolean): string[] => {
     const role = roleInHostName(name) ?? (isOfServer ? 'control-plane' : 'worker');
-    return (role === 'control-plane' ? servers : workers).slice(0, isNodeList(variableName(name)) ? undefined : 1);
+    return (role === 'control-plane' ? servers : workers).slice(0, isList(name) ? undefined : 1);
   };
   const confirmed = candidatesIn(trial, isProse).flatMap((name) => {
     const nodes = nodesFor(name, false);

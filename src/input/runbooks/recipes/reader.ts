@@ -1,10 +1,12 @@
-/** Reads a Taskfile or justfile that is named as a plan. The arguments after `--` are those of `task` or `just`. */
+/** Reads a Taskfile, justfile or Makefile that is named as a plan. The arguments after `--` are those of `task`, `just` or `make`. */
 import { firstOf } from '../../../model/list.js';
+import { escapeRegex } from '../../../model/regex.js';
 import { shellWord } from '../../../model/shell-words.js';
 import { recordOf } from '../../../model/values.js';
 import { firstLine } from '../../../source/lines.js';
 import { baseName } from '../../../source/paths.js';
 import { shellComments } from '../../../source/shell.js';
+import type { Span } from '../../../source/source.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import type { Input } from '../../read/fragment.js';
 import { leavesOf } from '../groups.js';
@@ -36,12 +38,25 @@ function recipesIn({ text }: Input): string[] {
   return [...[...recipes].map(([, name]) => name!), ...[...modules].map(([, name]) => `${name}::*`)];
 }
 
+/** Special targets such as `.PHONY` and pattern rules are left out. */
+function targetsIn({ text }: Input): string[] {
+  const rules = text.matchAll(/^(\w[\w./ -]{0,500}?) *::?(?![:=])/gm);
+  return [...rules].flatMap(([, names]) => names!.split(/ +/));
+}
+
 const RUNNERS: readonly Runner[] = [
   { name: /^(?:[\w.-]+\.)?taskfile(?:[._-][\w.-]+)?\.ya?ml$/i, call: 'task --taskfile', noun: 'task', recipesIn: tasksIn },
   { name: /^\.?justfile$|\.just$/i, call: 'just --justfile', noun: 'recipe', recipesIn },
+  { name: /^(?:GNU)?makefile$|\.mk$/i, call: 'make -f', noun: 'target', recipesIn: targetsIn },
 ];
 
 const runnerOf = (file: string): Runner | undefined => RUNNERS.find(({ name }) => name.test(baseName(file)));
+
+/** The name in the line that defines a recipe. */
+function definitionOf(name: string, text: string): Span | undefined {
+  const match = new RegExp(`(?<=^[ @]{0,8})${escapeRegex(name)}(?=:|[ \\t].{0,500}:)`, 'm').exec(text);
+  return match ? { start: match.index, end: match.index + name.length } : undefined;
+}
 
 function readRecipe(input: Input, context: RunbookContext): readonly RunbookStep[] {
   const { file, text } = input;
@@ -51,9 +66,11 @@ function readRecipe(input: Input, context: RunbookContext): readonly RunbookStep
   const choice = recipes.length > 0 ? `name one of these after --: ${firstOf(recipes, MAX_LISTED)}` : `it has no ${noun}s`;
   if (context.args.length === 0) throw new RunbookError(at, `no ${noun} of this file is named; ${choice}`);
   const command = [call, ...[`./${baseName(file)}`, ...context.args].map(shellWord)].join(' ');
-  const steps = readScript({ file, text: command }, () => at, context);
+  const asked = context.args.find((word) => recipes.includes(word));
+  const definition = asked === undefined ? undefined : definitionOf(asked, text);
+  const steps = readScript({ file, text: command }, () => ({ ...at, ...definition }), context);
   const isUnread = leavesOf(steps).some(({ document }) => String(document.command).startsWith(call));
-  if (isUnread && context.args.every((word) => !recipes.includes(word) && !word.includes(':')))
+  if (isUnread && asked === undefined && !context.args.some((word) => word.includes(':')))
     throw new RunbookError(at, `the arguments name no ${noun} of this file; ${choice}`);
   return steps;
 }
