@@ -5,7 +5,7 @@ export interface AssumedCluster {
   readonly description: string;
   /** The version of its kubelets, unless the runbook names that minor version. */
   readonly inventedVersion: string | undefined;
-  /** An option or a setting asks for it, so a plan without a mistake has a verdict. */
+  /** An option or a setting asks for it, so a plan without an error has a verdict. */
   readonly isRequested: boolean;
 }
 

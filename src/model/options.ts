@@ -47,7 +47,7 @@ export interface LintOptions extends ProjectOptions {
   readonly run?: readonly string[] | undefined;
   /** Built-in drills or drill files to simulate instead of the project's plans. */
   readonly drill?: readonly string[] | undefined;
-  /** Let a runbook without a cluster pass if it has no mistake on an assumed one, as `assumeCluster` in the configuration does. */
+  /** Let a runbook without a cluster pass if it has no error on an assumed one, as `assumeCluster` in the configuration does. */
   readonly assumeCluster?: boolean | undefined;
   /** Also fail when a fact that a rule needs is missing. */
   readonly failOnUnknown?: boolean | undefined;

@@ -47,7 +47,7 @@ Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
     quiet,
     config,
     inventory,
-    { name: 'assume-cluster', help: 'let a runbook without a cluster pass if it has no mistake on a typical one' },
+    { name: 'assume-cluster', help: 'let a runbook without a cluster pass if it has no error on a typical one' },
     { name: 'only-runbooks', help: 'of the named files, check only the runbooks that change a cluster' },
     variable,
     run,

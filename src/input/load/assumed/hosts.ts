@@ -35,11 +35,19 @@ const isStopped = ({ steps }: HostUse): boolean =>
   steps.some(({ action }) => action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess')));
 const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gates.includes('node-ready'));
 
-/** An installer on an unknown host also reads as a join, but only a real one is told where to join. */
+/**
+ * Whether the runbook joins a host that was no node before. It may prepare the host first, but one that it drains is rebuilt.
+ * An installer on an unknown host also reads as a join, but only a real one is told where to join.
+ */
 function joins(use: HostUse): boolean {
-  const first = use.steps.find(({ action }) => action !== 'run' && action !== 'gate');
-  return first?.action === 'add' && /join|token|_URL=/i.test(wordsOf(use));
+  const join = use.steps.findIndex(({ action }) => action === 'add');
+  const wasNode = ({ action }: ActionStep): boolean => hasTrait(action, 'targetsNodeObject');
+  return join >= 0 && !use.steps.slice(0, join).some(wasNode) && /join|token|_URL=/i.test(wordsOf(use));
 }
+
+/** The same for a join command that may be an unknown value. */
+export const mayJoin = (use: HostUse): boolean =>
+  /join/i.test(wordsOf(use)) && !use.steps.some(({ action }) => action === 'drain' || action === 'cordon');
 
 /** The role in the first line that lists a host under one, as in `MASTERS="10.0.0.1 10.0.0.2"`. */
 function roleInLines(name: string, text: string): HostRole | undefined {
@@ -92,6 +100,7 @@ const hostOf = ({ name, address }: ListedHost, role: HostRole): Host => ({
 function listedHosts({ listed = [], uses, text }: Trial, fallback: HostRole | undefined): Host[] {
   return listed.flatMap((host) => {
     const use = uses.find(({ name }) => name === host.name);
+    if (use && joins(use)) return [];
     const role = host.role ?? (use && (roleOf(use, text) ?? (isStopped(use) ? fallback : undefined)));
     return role ? hostOf(host, role) : [];
   });

@@ -2,7 +2,7 @@
 import { roleInHostName } from '../../runbooks/host-roles.js';
 import { isNodeList, isNodeName, variableName } from '../../runbooks/markdown/placeholder-names.js';
 import type { HostRole } from '../../runbooks/runbook.js';
-import { actsOnControlPlane } from './hosts.js';
+import { actsOnControlPlane, mayJoin } from './hosts.js';
 import { type Host, hostsWithRole } from './outline.js';
 import type { HostUse, Trial } from './trial.js';
 
@@ -50,6 +50,8 @@ export function nodeVariables(
     const use = useOf(nodes[0]!, readWith(new Map([[name, nodes.join()]])));
     return use && countSteps(use) > countSteps(useOf(use.name, trial)) ? { name, use } : [];
   });
+  // A host that is joined is none of the assumed nodes.
+  if (confirmed.some(({ use }) => mayJoin(use))) return new Map();
   // `NODE_NAME` and `NODE_IP` are one node, of which only one may show the role.
   const isOfServer = confirmed.some(({ name, use }) => roleInHostName(name) === undefined && actsOnControlPlane(use));
   return new Map(confirmed.map(({ name }) => [name, nodesFor(name, isOfServer).join()]));

@@ -30,6 +30,7 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
   const removed = new Map<string, Step>();
   /** The hosts on which an earlier step has run a program that may be a join. */
   const mayHaveJoined = new Set<string>();
+  const joining = new Set(actionsOf(plan.steps).flatMap(({ action, nodes }) => (action === 'add' ? (nodes?.names ?? []) : [])));
   const machines = machinesOf(inventory);
   let isEmptinessReported = false;
 
@@ -94,9 +95,7 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
   function targetProblems(step: Step, target: NodeTarget): Finding[] {
     const place = placeOf(step, 'nodes');
     const named = target.names.flatMap((name, index) => [
-      ...(mayHaveJoined.has(name) && isMissing(name)
-        ? possiblyNewNode(step, name, index)
-        : nameProblems(name, locateNodeName(step, index))),
+      ...problemsOfTarget(step, name, index),
       ...(target.names.indexOf(name) < index ? [duplicateName(step, name, index)] : []),
     ]);
     if (target.role === undefined && target.labels === undefined)
@@ -104,6 +103,14 @@ export function checkNodeReferences(plan: Plan, inventory: Inventory): Finding[]
     if (inventory.nodes.some((node) => targetMatchesNode(target, node))) return named;
     if (inventory.nodes.length === 0) return [...named, ...noNodes(place, 'matches nothing')];
     return [...named, problem('input/reference', place, noMatchMessage(target, inventory), 'matches nothing')];
+  }
+
+  /** A host that a later step joins may be prepared before that, but it has no Node object yet. */
+  function problemsOfTarget(step: Step, name: string, index: number): Finding[] {
+    const isPreparation = step.kind === 'action' && joining.has(name) && !hasTrait(step.action, 'targetsNodeObject');
+    if (isPreparation && isMissing(name)) return step.action === 'remove' ? [resetOfNewHost(step, name, index)] : [];
+    if (mayHaveJoined.has(name) && isMissing(name)) return possiblyNewNode(step, name, index);
+    return nameProblems(name, locateNodeName(step, index));
   }
 
   function isMissing(name: string): boolean {
@@ -142,6 +149,17 @@ function possiblyNewNode(step: Step, name: string, index: number): Finding[] {
       remediation,
     }),
   ];
+}
+
+/** A reset and a join are also how an existing node is rebuilt, which the runbook may know by another name. */
+function resetOfNewHost(step: Step, name: string, index: number): Finding {
+  const message = identified(`${name} is no node of this cluster yet, so its reset is not simulated`, 'plan/reset-of-new-host', name);
+  const remediation = `if ${name} stands for an existing node, pass --var ${name}=NODE`;
+  return unusedInput('input/plan', locateNodeName(step, index), message, 'not a known node', {
+    severity: 'warning',
+    doubt: {},
+    remediation,
+  });
 }
 
 function duplicateName(step: Step, name: string, index: number): Finding {
