@@ -3,7 +3,7 @@
  * more about the machine. Run by `npm run bench`; no test asserts any of it. Each pair takes turns, and medians are compared.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -121,6 +121,26 @@ function runbook(): void {
   );
 }
 
+/** The example runbooks without their clusters. */
+function withoutCluster(): void {
+  const copy = join(folder, 'runbooks');
+  cpSync(join(root, 'examples/runbooks'), copy, { recursive: true, filter: (file) => !/(?:cluster|premortem)\.yaml$/.test(file) });
+  const runbooks = {
+    script: ['shell/reboot-control-plane.sh'],
+    playbook: ['ansible/reboot.yml', '--', '-i', join(copy, 'ansible/hosts.ini')],
+    Markdown: ['markdown/kernel-update.md'],
+  };
+  for (const [name, [file, ...args]] of Object.entries(runbooks)) {
+    const ours = [cli, 'lint', '--assume-cluster', join(copy, file), ...args];
+    compare(`${name}, no cluster / the example`, ours, [cli, 'lint', 'examples/master-reboot'], 7, 2);
+  }
+}
+
+if (process.argv[2] === 'assumed') {
+  withoutCluster();
+  process.exit();
+}
+
 if (process.argv[2] === 'runbook') {
   runbook();
   process.exit();
@@ -222,6 +242,7 @@ try {
   writeFileSync(steps, plan('nodes.json'));
   compare('lint 10,000 nodes, JSON / the same', [cli, 'lint', json, steps], [load, yaml], 3, 1.6, 350);
   runbook();
+  withoutCluster();
   judging();
   await simulation();
 } finally {

@@ -158,4 +158,15 @@ test('the schema rejects extra, invalid and missing fields', () => {
   assert.throws(() => report({ ...lint, findings: [without] }, 'lint'), /findings\/0 .*"location"/);
 });
 
+test('the report of a runbook without a cluster fits the schema', () => {
+  const lines = ['ssh worker-1 sudo reboot', 'for node in cp-1 cp-2 cp-3; do ssh "$node" sudo reboot; ./wait.sh "$node"; done'];
+  for (const line of lines) {
+    const { folder, remove } = folderWith({ 'plan.sh': `${line}\n` });
+    const printed = JSON.parse(premortem(['lint', 'plan.sh', '-f', 'json'], { cwd: folder }).stdout);
+    remove();
+    assert.ok(printed.findings.some(({ mistake, question }) => (mistake ?? question)?.harms));
+    report(printed, line);
+  }
+});
+
 test.run();

@@ -84,7 +84,8 @@ function generalCause(cause: Finding, all: readonly Finding[], timeline: Timelin
   const isLowered = mistake.isDerived && consequences.length < predicted.length;
   if (isLowered && consequences.length === 0) return [];
   const located: Finding = mistake.isQuestion ? cause : { ...cause, evidence: [{ place: mistake.place, label: '' }] };
-  const severity = isLowered ? worstSeverity(consequences) : cause.severity;
+  const own = mistake.isQuestion ? worstSeverity([cause, ...consequences]) : cause.severity;
+  const severity = isLowered ? worstSeverity(consequences) : own;
   return [{ ...generalFinding(located, timeline), severity, mistake: generalMistake(mistake, consequences, timeline) }];
 }
 

@@ -185,10 +185,17 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
 
   const start: Clues = { text: parsed.source.text, hosts: [], workers: TYPICAL_SIZE, upgrades: [], workloads: [] };
   const first = settle(start, readerWith(new Map()));
-  const readFirstWith = (filled: Variables): Trial => readerWith(filled)(first.found);
-  const nodes = nodeVariables(first.trial, outlineOf(first.found).hosts, runbook.reader.isProse === true, readFirstWith);
-  const filled = new Map([...nodes].filter(([name]) => !runbook.variables.has(name)));
-  const last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
+  const variablesFor = (found: Clues): Variables => {
+    const nodes = nodeVariables(first.trial, outlineOf(found).hosts, (filled) => readerWith(filled)(found));
+    return new Map([...nodes].filter(([name]) => !runbook.variables.has(name)));
+  };
+  let filled = variablesFor(first.found);
+  let last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
+  // The hosts that show only now take the places of invented ones.
+  if (last.found.hosts.length > first.found.hosts.length) {
+    filled = variablesFor(last.found);
+    last = settle(last.found, readerWith(filled));
+  }
 
   const found = { ...last.found, workers: workersFor(last, readerWith(filled)) };
   const outline = outlineOf(found);

@@ -134,9 +134,14 @@ export interface Affixes {
   readonly suffix: string;
 }
 
-/** What the runbook adds to the name of an invented node to make that of its Node object. */
-export function affixesIn({ uses }: Trial): Affixes | undefined {
-  const extended = uses.filter((use) => isNodeObject(use) && HOST_NAME.test(use.name)).map(({ name }) => name.split(INVENTED_NODE));
-  const [prefix, suffix] = extended.find((parts) => parts.length === 2 && parts.join('') !== '') ?? [];
-  return prefix === undefined || suffix === undefined ? undefined : { prefix, suffix };
+/** What a runbook for people writes around the placeholder of a node. In `ssh <node>-bmc` that makes another host, but a domain does not. */
+export function affixesIn({ uses, isProse }: Trial): Affixes | undefined {
+  if (!isProse) return undefined;
+  const extended = uses.flatMap((use) => {
+    const [prefix, suffix] = HOST_NAME.test(use.name) ? use.name.split(INVENTED_NODE) : [];
+    if (prefix === undefined || suffix === undefined || prefix + suffix === '') return [];
+    const isDomain = prefix === '' && suffix.startsWith('.');
+    return isDomain || isNodeObject(use) || isAwaited(use) ? { prefix, suffix } : [];
+  });
+  return extended[0];
 }

@@ -26,6 +26,7 @@ export interface HostUse {
 export interface Trial {
   /** That of the runbook and of the files that it includes. */
   readonly text: string;
+  readonly isProse: boolean;
   /** False if the runbook is invalid. */
   readonly isRead: boolean;
   readonly steps: readonly Step[];
@@ -58,7 +59,8 @@ export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Tr
   const callsByHost = groupBy(calls, ({ name }) => name);
   const machines = machinesOf(inventory);
   const stepsByHost = groupBy(targetsOf(steps), ({ name }) => name);
-  const inProse = runbook.reader.isProse ? hostsInProse(parsed.source.text) : [];
+  const isProse = runbook.reader.isProse === true;
+  const inProse = isProse ? hostsInProse(parsed.source.text) : [];
   const uses = [...new Set([...inProse, ...stepsByHost.keys(), ...callsByHost.keys()])].map((name) => ({
     name,
     isKnown: resolveHost(inventory, name) !== undefined || machines.has(name),
@@ -67,5 +69,5 @@ export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Tr
   }));
   const [listedIn, listed] = [...inventories][0] ?? [];
   const text = [parsed, ...own.included.values()].map(({ source }) => source.text).join('\n');
-  return { text, isRead: pair !== undefined, steps, findings, uses, listedIn, listed };
+  return { text, isProse, isRead: pair !== undefined, steps, findings, uses, listedIn, listed };
 }

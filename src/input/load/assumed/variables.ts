@@ -19,7 +19,7 @@ const isList = (name: string): boolean =>
 const mayNameNode = (name: string): boolean => /^(?:\d|target)$/i.test(name) || isNodeName(variableName(name)) || isList(name);
 
 /** The host on which a script runs is its node only if it is given no other. */
-function candidatesIn({ findings }: Trial, isProse: boolean): string[] {
+function candidatesIn({ findings, isProse }: Trial): string[] {
   const asked = findings.flatMap(({ asks = [] }) => asks.filter((ask) => ask.includes('=')).map((ask) => ask.split('=')[0]!));
   const names = [...new Set(asked)].filter((name) => !name.startsWith('groups.') && mayNameNode(name));
   // The sections of a document are for several hosts, so only its placeholder for the current node is filled in.
@@ -32,12 +32,7 @@ const useOf = (node: string, { uses }: Trial): HostUse | undefined => uses.find(
 const countSteps = (use: HostUse | undefined): number => use?.steps.filter(({ action }) => action !== 'run').length ?? 0;
 
 /** The open variables that turn out to name nodes, each with nodes of the fitting role. */
-export function nodeVariables(
-  trial: Trial,
-  hosts: readonly Host[],
-  isProse: boolean,
-  readWith: (variables: Variables) => Trial,
-): Variables {
+export function nodeVariables(trial: Trial, hosts: readonly Host[], readWith: (variables: Variables) => Trial): Variables {
   const namesOf = (role: HostRole): string[] => hostsWithRole(hosts, role).map(({ name }) => name);
   const workers = namesOf('worker');
   const servers = namesOf('control-plane').length > 0 ? namesOf('control-plane') : workers;
@@ -45,7 +40,7 @@ export function nodeVariables(
     const role = roleInHostName(name) ?? (isOfServer ? 'control-plane' : 'worker');
     return (role === 'control-plane' ? servers : workers).slice(0, isList(name) ? undefined : 1);
   };
-  const confirmed = candidatesIn(trial, isProse).flatMap((name) => {
+  const confirmed = candidatesIn(trial).flatMap((name) => {
     const nodes = nodesFor(name, false);
     const use = useOf(nodes[0]!, readWith(new Map([[name, nodes.join()]])));
     return use && countSteps(use) > countSteps(useOf(use.name, trial)) ? { name, use } : [];

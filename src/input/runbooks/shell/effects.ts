@@ -167,7 +167,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
       state,
       'warning',
       'this command acts on workloads that the inventory does not have, and is not simulated',
-      'add them to the inventory',
+      session.context.inventory?.assumed ? 'lint the plan with a snapshot' : 'add them to the inventory',
     );
     return 0;
   }

@@ -1,0 +1,99 @@
+/** What the assumed cluster takes from a runbook. */
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, READY, REBOOT, UNCORDON } from './helpers.js';
+
+const test = suite('the assumed cluster');
+
+const script = (...lines: string[]) => ({ 'plan.sh': `set -e\n${lines.join('\n')}\n` });
+const nodesOf = ({ report }) => [...new Set(report.timelines[0].steps.flatMap(({ nodes = [] }) => nodes))];
+
+test('it has three control-plane nodes and three workers by default', () => {
+  const result = lint({ 'plan.sh': loop(ALL_WORKERS, DRAIN, REBOOT, NOT_READY, READY, UNCORDON) });
+  assert.is(result.cluster, 'a typical cluster of 3 control-plane nodes and 3 workers');
+  assert.equal(result.items, []);
+  assert.is(nodesOf(result).length, 3);
+});
+
+test('the names in a runbook give its hosts and their roles', () => {
+  const result = lint({ 'plan.sh': loop('k8s-master-a k8s-master-b', REBOOT, READY) });
+  assert.match(result.cluster, '3 control-plane nodes and 3 workers (hosts from the plan)');
+  assert.ok(result.open[0].mistake.harms.includes('etcd may have no quorum'));
+  assert.match(lint({ 'plan.sh': loop('w1 w2 w3 w4 w5', DRAIN, UNCORDON) }).cluster, '5 workers');
+});
+
+const PLAYBOOK = {
+  'plan.yml': '- hosts: control_plane\n  tasks:\n    - reboot:\n',
+  'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
+  'hosts.ini': '[control_plane]\nalpha\nbeta\ngamma\n[workers]\ndelta\nepsilon\n[databases]\nzeta\n',
+};
+
+test('an Ansible inventory gives them by its groups', () => {
+  const { cluster, items, status } = lint(PLAYBOOK);
+  assert.is(cluster, 'a typical cluster of 3 control-plane nodes and 2 workers (hosts from hosts.ini)');
+  assert.equal([status, items], [1, ['plan/no-wait:3', 'plan/too-many-at-once:1']]);
+});
+
+test('a host of another group is no node, so its reboot needs no drain', () => {
+  const { open } = lint({ ...PLAYBOOK, 'plan.yml': PLAYBOOK['plan.yml'].replace('control_plane', 'databases') });
+  assert.not.ok(open.some(({ mistake }) => mistake));
+});
+
+test('the commands give the distribution', () => {
+  const commands = {
+    k3s: 'ssh agent-1 sudo systemctl restart k3s-agent',
+    RKE2: 'ssh agent-1 sudo systemctl restart rke2-agent',
+    Talos: 'talosctl -n worker-1 reboot',
+    kubeadm: 'ssh cp-1 sudo kubeadm certs renew all',
+    EKS: 'aws eks update-nodegroup-version --cluster-name a --nodegroup-name b',
+  };
+  for (const [title, command] of Object.entries(commands)) assert.match(lint(script(command)).cluster, `a typical ${title} cluster`);
+});
+
+test('an upgrade starts from the minor version before its target', () => {
+  const upgrade = (version: string) => script(`ssh cp-1 sudo kubeadm upgrade apply -y ${version}`);
+  for (const version of ['v1.29.4', 'v1.34.1']) assert.equal(lint(upgrade(version)).items, []);
+  assert.match(lint(upgrade('v1.34.1')).cluster, '3 control-plane nodes');
+});
+
+test('a script that is given its node is linted for one, and --var overrules that', () => {
+  const files = script('kubectl cordon "$NODE"', 'ssh "$NODE" sudo reboot');
+  const result = lint(files);
+  assert.match(result.cluster, 'nodes for $NODE');
+  assert.equal(result.items, ['plan/no-drain:2']);
+  assert.equal(nodesOf(lint(files, '--var', 'NODE=worker-7')), ['worker-7']);
+});
+
+test('the nodes have the prefix and the domain that stand around a placeholder', () => {
+  for (const name of ['<worker>.lab.example', 'k8s-<worker>']) {
+    const lines = [DRAIN, REBOOT, NOT_READY, READY, UNCORDON].map((line) => line.replace(/"(node\/)?\$node"/, `$1${name}`));
+    const runbook = (own: string[]) => ({ 'plan.md': `On each worker, one at a time:\n\n\`\`\`sh\n${own.join('\n')}\n\`\`\`\n` });
+    assert.equal(lint(runbook(lines)).items, [], name);
+    assert.equal(lint(runbook(lines.slice(1, -1))).items, ['plan/no-drain:4'], name);
+  }
+});
+
+test('it has the workloads that the runbook names, but no made-up component of the cluster', () => {
+  const restarts = ['deploy/web', '-n db sts/pg', '-n logs ds/agent'].map((name) => `kubectl rollout restart ${name}`);
+  assert.equal(lint(script(...restarts)).items, []);
+  assert.equal(lint(script('kubectl -n kube-system rollout restart ds/cilium')).items, ['input/plan:2']);
+});
+
+test('a machine that may be a drained node under another name does not lack its drain', () => {
+  const byAddress = script('kubectl drain worker-1 --ignore-daemonsets', 'ssh 10.0.0.21 sudo reboot', 'kubectl uncordon worker-1');
+  const playbook = {
+    'plan.yml':
+      '- hosts: masters\n  tasks:\n    - command: kubectl drain node1 --ignore-daemonsets\n- hosts: workers\n  tasks:\n    - reboot:\n',
+    'ansible.cfg': PLAYBOOK['ansible.cfg'],
+    'hosts.ini': '[masters]\n10.0.0.1\n[workers]\n10.0.0.2\n',
+  };
+  for (const files of [byAddress, playbook]) {
+    const { items, status } = lint(files);
+    assert.is(status, 2);
+    assert.not.match(items.join(), 'no-drain');
+    assert.match(items.join(), 'input/plan');
+  }
+  assert.is(lint(playbook, '--assume-cluster').status, 1, 'the question has the severity of the missing drain');
+});
+
+test.run();
