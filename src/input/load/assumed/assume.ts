@@ -123,7 +123,7 @@ function withTrial(found: Clues, trial: Trial): Clues {
 function largestBatch({ steps }: Trial): number {
   const isInventedWorker = (name: string): boolean => name.includes(`${ASSUMED}-worker`);
   const loops = everyStep(steps).filter((step) => step.kind === 'each');
-  return Math.max(0, ...loops.map(({ nodes, batch = 1 }) => Math.min(batch, nodes.names.filter(isInventedWorker).length)));
+  return Math.max(0, ...loops.map(({ nodes, batch }) => Math.min(batch, nodes.names.filter(isInventedWorker).length)));
 }
 
 function descriptionOf({ platform, hosts }: Outline, { listedIn, hosts: named }: Clues, variables: Variables): string {

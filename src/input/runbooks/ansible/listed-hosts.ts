@@ -38,7 +38,7 @@ export function listHosts(file: string, inventory: HostInventory, at: FileSpan, 
     if (isLocalhost(host)) return [];
     const own = merge([written, ...inventory.folders.map((folder) => variables(joinPath(folder, `host_vars/${host}`)))]);
     const aliases = aliasesOfHost(own);
-    const name = aliases.find(([variable, value]) => /name$/.test(variable) && /^[\w.-]+$/.test(textOf(value)))?.[1] ?? host;
+    const name = aliases.find(([variable, value]) => variable.endsWith('name') && /^[\w.-]+$/.test(textOf(value)))?.[1] ?? host;
     const address = aliases.map(([, value]) => textOf(value)).find((value) => ADDRESS.test(value));
     return { name: textOf(name), address, role: roleOf(host, inventory, qualifier) };
   });

@@ -9,7 +9,7 @@ import { nodeNamed, paceOf, type Target, targetOf, unknownHost, withoutPace } fr
 import { isFiller, VERBS, withoutNumber } from './prose/vocabulary.js';
 import type { Instruction, InstructionScope } from './schedule.js';
 import type { Sentence } from './sentences.js';
-import { type Excerpt, openSession, report, type Session, setAside } from './session.js';
+import { type Excerpt, openSession, type Session, setAside } from './session.js';
 import { pattern, says, sourceOf } from './words/words.js';
 
 export interface Frame {

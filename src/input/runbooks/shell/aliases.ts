@@ -3,7 +3,7 @@ import { nodeApiClients } from '../../../kubernetes/platforms/names.js';
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { resolveKnownHost } from '../hosts.js';
 import { isEtcdMachine } from '../../../model/inventory.js';
-import { report, type State } from './state.js';
+import type { State } from './state.js';
 
 export function nodeBehind({ session: { context } }: State, destination: string): string | undefined {
   const host = destination.slice(destination.lastIndexOf('@') + 1);
