@@ -123,6 +123,8 @@ export interface Finding {
   readonly attributions?: readonly Attribution[];
   /** The index of the finding that stands for it in reports, because one step causes both. Set when the report is built. */
   readonly sameCauseAs?: number;
+  /** In a comparison: identifies the edit of a manifest that causes it. The findings of one edit are one item. */
+  readonly edit?: string;
   /** The messages of the findings that it stands for. */
   readonly similar?: readonly string[];
   /** For `outage/*`: index of the impacts of the timeline it tells of. */

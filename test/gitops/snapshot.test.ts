@@ -183,7 +183,7 @@ test('an uncommitted snapshot is used for both sides of the diff', () => {
   );
   for (const args of [['HEAD'], ['.old', 'a', '--inventory', 'live.json']]) {
     const { stdout } = premortem(['diff', ...args], { cwd: folder });
-    assert.equal(stdout.match(/(?<=^ {2}new .*: error .*\[).*(?=\]$)/gm), ['outage/drain-blocked', BLOCKS], stdout);
+    assert.equal(stdout.match(/(?<=^ +(?:new .*:|-) error .*\[).*(?=\]$)/gm), [BLOCKS, 'outage/drain-blocked'], stdout);
   }
   remove();
 });

@@ -4,7 +4,7 @@ import { workloadsById } from '../../kubernetes/dependencies/objects.js';
 import type { Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import { firstOf } from '../../model/list.js';
-import { identified } from '../../model/wording.js';
+import { identified, type Worded } from '../../model/wording.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import type { DesiredObject } from '../../input/read/desired-object.js';
@@ -26,6 +26,22 @@ export function brokenDependencies(cluster: ClusterChange): Finding[] {
   const unmet = unmetNeedsOf(cluster).filter((one) => isLasting(one) && one.failure !== 'unknown');
   const causes = groupBy(unmet, (one) => describeFailure(one, cluster));
   return [...deletedContents(cluster), ...[...causes].map(([cause, group]) => findingOf(cause, group, cluster))];
+}
+
+const wordingOf = (text: string, need: Need): Required<Worded> => identified(text, 'broken-dependency', need.to, need.port, need.part);
+
+/** The changed manifest whose removal or edit takes away what a finding misses. Undefined if the user of the target is to blame. */
+export function breakerOf({ rule, identity }: Finding, cluster: ClusterChange): string | undefined {
+  const unmet = rule === RULE ? unmetNeedsOf(cluster).find(({ need }) => wordingOf('', need).identity === identity) : undefined;
+  if (!unmet) return undefined;
+  const { from, to } = unmet.need;
+  const { gone, abandoned } = deletionsOf(cluster);
+  const { providers } = sidesOf(cluster).after;
+  const isChanged = (key: string | undefined): boolean => key !== undefined && cluster.changed.includes(key);
+  const edited = isChanged(providers.get(from)?.key) ? undefined : providers.get(to)?.key;
+  const key = gone.get(to)?.cause ?? abandoned.get(to) ?? edited;
+  const deployer = key === undefined ? undefined : cluster.removals.get(key)?.withDeployer?.id;
+  return [deployer, key].find(isChanged);
 }
 
 /** Objects that the repository still declares in a deleted Namespace, or of a deleted CustomResourceDefinition. */
@@ -59,7 +75,7 @@ function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterC
   const text = `${cause}, but ${uses}${effect}${source === undefined ? '' : `, unless ${shortName(source)} creates it`}`;
   const more = others.slice(0, NAMED).map((one) => ({ place: one.need.place, label: `also needs ${what}` }));
   const severity = certain.length > 0 && source === undefined ? 'error' : 'warning';
-  return problem(RULE, need.place, identified(text, 'broken-dependency', need.to, need.port, need.part), `needs ${what}`, severity, more);
+  return problem(RULE, need.place, wordingOf(text, need), `needs ${what}`, severity, more);
 }
 
 function consequenceOf({ from, when, via, consequence }: Need, { head }: ClusterChange): string {

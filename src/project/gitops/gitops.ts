@@ -3,13 +3,11 @@ import { failsOnDoubt } from '../../engine/policy/thresholds.js';
 import type { Difference } from '../../report/compare/difference.js';
 import type { Finding } from '../../model/finding.js';
 import { uniqueBy } from '../../model/collections.js';
-import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
 import { identityOf } from '../../engine/judge/findings/fingerprint.js';
 import { versionBumps } from '../../gitops/bumps/bumps.js';
 import { clusterVersions, scopeOfBumps } from '../../gitops/bumps/clusters.js';
 import { declaredSides } from '../../gitops/bumps/declared.js';
-import { isAtBump } from '../../gitops/bumps/plan.js';
 import { changedSince } from '../changes/git.js';
 import { findJobEdits, repeatInBase } from '../changes/job-edits.js';
 import { configFrom, inFolder, locateSide, type SideLocation } from '../changes/load-side.js';
@@ -19,8 +17,7 @@ import type { GitOpsSettings, LintOptions, ProjectOptions } from '../../model/op
 import { isDumped, type Repository } from '../../gitops/repository.js';
 import { CommandError } from '../../model/command-error.js';
 import { sampleRemarks } from '../../gitops/samples.js';
-import { shortName } from '../../gitops/merge/sides.js';
-import { changedPlace, changedSubject } from '../../gitops/blame.js';
+import { attribute } from './attribution.js';
 import { compareRepositories, type RenderScope, type RepositoryChange } from '../../gitops/change.js';
 import { desiredState, type DesiredState, withMoreFindings } from './desired-state.js';
 import { cachingParser, type Parser } from '../../gitops/parser.js';
@@ -187,10 +184,12 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): O
 }
 
 const guessedSnapshotRemarks = ({ clusters }: RepositoryChange): string[] =>
-  clusters.flatMap(({ name, guessedTarget, changed }) =>
+  clusters.flatMap(({ name, guessedTarget, changed, snapshot }) =>
     guessedTarget === undefined || changed.length === 0
       ? []
-      : [`The snapshot ${name} is assumed to be of ${guessedTarget}: set gitops.clusters in premortem.yaml if it is not.`],
+      : [
+          `The ${isDumped(snapshot) ? 'snapshot' : 'inventory'} ${name} is assumed to be of ${guessedTarget}: set gitops.clusters in premortem.yaml if it is not.`,
+        ],
   );
 
 function snapshotRemarks({ clusters, head }: RepositoryChange): string[] {
@@ -209,50 +208,4 @@ function inventoryRemarks({ clusters }: RepositoryChange): string[] {
   return [
     `Only the manifests and the inventory of ${firstOf(names, 5)} were checked: a snapshot (premortem collect) would add the namespaces, workloads and Services that exist there.`,
   ];
-}
-
-/** The fields of an inventory that manifests alter. The changed objects describe that better. */
-const DECLARED_FIELDS: ReadonlySet<string> = new Set<keyof Inventory>([
-  'workloads',
-  'clients',
-  'dns',
-  'services',
-  'webhooks',
-  'nodes',
-  'apiUses',
-  'noBudgets',
-  'resources',
-]);
-
-function attribute(change: RepositoryChange, difference: Difference): Difference {
-  const merged = change.clusters.find(({ name }) => name === difference.cluster);
-  const cluster = merged?.afterPruning ?? merged;
-  if (!cluster || cluster.changed.length === 0) return difference;
-  const regressions = [...difference.fresh, ...difference.worse.map(({ after }) => after)];
-  const blamed = [...new Set(regressions.flatMap((finding) => changedSubject(finding, cluster) ?? []))];
-  const suspects = blamed.length > 0 ? blamed : cluster.changed;
-  const isOnlyManifests = ![...change.changedFiles].some((file) => change.head.ownFiles.has(file));
-  const relocate = (finding: Finding): Finding => {
-    if (isAtBump(finding)) return finding;
-    // An indirect effect names no changed object, but a single suspect must be its cause.
-    const isIndirect = isOnlyManifests && suspects.length === 1 && !change.changedFiles.has(finding.evidence[0].place.file);
-    const key = changedSubject(finding, cluster) ?? (isIndirect ? suspects[0] : undefined);
-    const place = key === undefined ? undefined : changedPlace(change, cluster, key, finding.evidence[0].place);
-    return place ? { ...finding, evidence: [{ place, label: `changes ${key}` }, ...finding.evidence] } : finding;
-  };
-  const describe = (key: string): string =>
-    `${!cluster.base.has(key) ? 'adds' : cluster.head.has(key) ? 'changes' : merged?.head.has(key) ? 'removes' : 'deletes'} ${shortName(key)}`;
-  const snapshotChanged =
-    cluster.snapshot?.inventory.files.some((file) => change.changedFiles.has(file) && change.base.tree.kind(file) !== 'outside') ?? false;
-  const declared = snapshotChanged ? [] : (difference.inventoryChanges ?? []).filter(({ field }) => DECLARED_FIELDS.has(field));
-  const replaced = new Set(declared.map(({ clause }) => clause));
-  const others = difference.changes.filter((clause) => !replaced.has(clause));
-  const hasEffect = [difference.fresh, difference.worse, difference.gone, difference.better].flat().some((one) => !('missing' in one));
-  return {
-    ...difference,
-    ...(declared.length > 0 && { inventoryChanges: difference.inventoryChanges!.filter(({ clause }) => !replaced.has(clause)) }),
-    changes: hasEffect ? [...others, ...suspects.map(describe)] : others,
-    fresh: difference.fresh.map(relocate),
-    worse: difference.worse.map((shift) => ({ ...shift, after: relocate(shift.after) })),
-  };
 }

@@ -4,8 +4,9 @@ import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import { inline } from '../text/markdown.js';
 import { type Difference, originalSeverity } from './difference.js';
+import { editGroupsOf, findingMatcher, FURTHER_HEADING, furtherLines, isQuestion } from './edits.js';
 import type { Shown } from './print.js';
-import { findingMatcher, locationOf, mostSevereFirst, type Row, rowsOf } from './rows.js';
+import { locationOf, mostSevereFirst, type Row, rowsOf } from './rows.js';
 import { subjectOf } from './sentence.js';
 import { inputErrorsOf, isDoubt } from './verdict.js';
 
@@ -17,6 +18,9 @@ interface Cause {
   readonly location: string;
   /** The plan and the cluster, if any. */
   readonly subject: string;
+  /** What else the same edit causes. */
+  readonly further?: readonly string[];
+  readonly isQuestion?: boolean;
 }
 
 const LABELS: Partial<Record<Row['word'], string>> = { new: 'New', worse: 'Worse', open: 'Open', accepted: 'Accepted', lost: 'Lost' };
@@ -32,7 +36,10 @@ function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
   const isFailing = findingMatcher(shown.failing);
   const decides = ({ word, finding }: Row): boolean =>
     shown.status === 0 ? word === 'accepted' || originalSeverity(finding) !== 'info' : isFailing(finding) && !isInputError(finding);
-  const rows = differences.flatMap((one) => rowsOf(one, shown)).filter((row) => row.word in LABELS && decides(row));
+  const groups = editGroupsOf(differences);
+  const deciding = differences.flatMap((one) => rowsOf(one, shown)).filter((row) => row.word in LABELS && decides(row));
+  const covered = new Set(deciding.flatMap(({ finding }) => groups.further.get(finding) ?? []));
+  const rows = deciding.filter(({ finding }) => !covered.has(finding));
   return [
     ...inputErrors.map((finding) => ({
       label: 'Input error',
@@ -54,6 +61,8 @@ function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
       text,
       location,
       subject: subjectOf(finding),
+      further: furtherLines(finding, groups),
+      isQuestion: word !== 'accepted' && isQuestion(finding),
     })),
   ];
 }
@@ -65,16 +74,18 @@ const MAX_NAME_LENGTH = 200;
 
 /** One item for causes that differ only in their plan, cluster or location. */
 function itemOf(same: readonly Cause[]): string {
-  const { label, rule, text, location } = same[0]!;
+  const { label, rule, text, location, further = [] } = same[0]!;
   const subjects = firstOf([...new Set(same.flatMap(({ subject }) => subject || []))], MAX_SUBJECTS);
   const places = new Set(same.map((cause) => cause.location)).size;
   const where = [subjects, places > 1 ? `${location} and ${places - 1} more` : location, rule].filter((part) => part !== '');
-  return `- **${label}:** ${inline(text, MAX_TEXT_LENGTH)} (${where.map((part) => inline(part, MAX_NAME_LENGTH)).join('; ')})`;
+  const item = `- **${label}:** ${inline(text, MAX_TEXT_LENGTH)} (${where.map((part) => inline(part, MAX_NAME_LENGTH)).join('; ')})`;
+  if (further.length === 0) return item;
+  return [`${item}. ${FURTHER_HEADING}`, ...further.map((line) => `  - ${inline(line, MAX_NAME_LENGTH)}`)].join('\n');
 }
 
 /** A Markdown list, of about `room` characters at most. Each rule gets an item before any gets a second, and the rest is counted by rule. */
-export function causeList(differences: readonly Difference[], shown: Shown, room: number): string {
-  const groups = [...groupBy(causesOf(differences, shown), ({ label, rule, text }) => JSON.stringify([label, rule, text])).values()];
+function listOf(causes: readonly Cause[], room: number): string {
+  const groups = [...groupBy(causes, ({ label, rule, text }) => JSON.stringify([label, rule, text])).values()];
   const firstOfEachRule = [...groupBy(groups, (same) => `${same[0]!.label} ${same[0]!.rule}`).values()].map(([first]) => first!);
   const chosen = new Set<readonly Cause[]>();
   let left = room;
@@ -87,4 +98,20 @@ export function causeList(differences: readonly Difference[], shown: Shown, room
   const counts = [...countBy(others, ({ rule }) => rule)].map(([rule, count]) => `${rule} (${count})`);
   const more = others.length > 0 ? [`- **${others.length} more:** ${inline(counts.join(', '), 2 * MAX_TEXT_LENGTH)}`] : [];
   return [...groups.filter((same) => chosen.has(same)).map(itemOf), ...more].join('\n');
+}
+
+/** Two Markdown lists, which share the room. */
+export function causeLists(differences: readonly Difference[], shown: Shown, room: number): Record<'harms' | 'questions', string> {
+  const causes = causesOf(differences, shown);
+  const harms = listOf(
+    causes.filter((cause) => !cause.isQuestion),
+    room,
+  );
+  return {
+    harms,
+    questions: listOf(
+      causes.filter((cause) => cause.isQuestion),
+      room - harms.length,
+    ),
+  };
 }

@@ -3,13 +3,14 @@ import { plural } from '../../model/list.js';
 import type { MergeEffect } from '../../model/merge.js';
 import { fenced, inline, inlineHtml } from '../text/markdown.js';
 import { fitToLimit, type Piece } from '../text/size-limit.js';
-import { causeList } from './causes.js';
+import { causeLists } from './causes.js';
+import { QUESTIONS_HEADING } from './edits.js';
 import type { Difference } from './difference.js';
 import { mergeOverview } from './merge-overview.js';
 import { mergeHeading, type MergeSection, mergeSections } from './merge-summary.js';
 import { acceptanceText, type Shown, excuseSentences } from './print.js';
 import { isUnjudgedRemark, NOT_JUDGED, renderedDiffPieces } from './rendered-diff.js';
-import { rowLines, selectSections } from './rows.js';
+import { rowLines, rowsOf, selectSections } from './rows.js';
 import { sentence } from './sentence.js';
 import { acceptedWords, counted, coverageAfter, headline, regressionsOf, isKnown, unreadWords } from './verdict.js';
 
@@ -34,7 +35,7 @@ const SHORT_ROWS = 5;
 const SHORT_LENGTH = 160;
 
 /**
- * The verdict, its causes, the effect of the merge and the limits, and then the rest in collapsed blocks, with user text escaped. The comment is empty if the change
+ * The verdict, the harms, the effect of the merge, the questions and the limits, and then the rest in collapsed blocks, with user text escaped. The comment is empty if the change
  * passes, reaches no cluster and changes no finding.
  */
 export function differenceMarkdown(differences: readonly Difference[], shown: Shown): string {
@@ -52,12 +53,14 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
   ].map((remark) => inline(remark, MAX_ROW_LENGTH));
   const inView = remarks.filter((_, index) => remarks.slice(0, index).join(' ').length < REMARKS_ROOM);
   const effect = effectOf(effects);
+  const causes = causeLists(differences, shown, CAUSES_ROOM);
   const opening = [
     '<!-- premortem diff -->',
     `### ${inline(headline(differences, shown), MAX_SENTENCE_LENGTH)}`,
     excuseList(excuses),
-    causeList(differences, shown, CAUSES_ROOM),
+    causes.harms,
     effect.inView,
+    causes.questions && `**${QUESTIONS_HEADING}**\n\n${causes.questions}`,
     inView.join(' '),
   ].filter((part) => part !== '');
   const entries = acceptanceText(shown);
@@ -124,7 +127,7 @@ function listPiece(rank: number, heading: string, items: readonly ((most: number
 function findingPieces(differences: readonly Difference[], shown: Shown): Piece[] {
   const { listed, summarized } = selectSections(differences, shown);
   const lists = listed.map((one) => {
-    const items = rowLines(one, shown).map((row) => (most: number) => inline(row, most));
+    const items = rowLines(rowsOf(one, shown)).map((row) => (most: number) => inline(row, most));
     return listPiece(rankOf(one), sentence(one, shown), items);
   });
   return [...lists, ...[...summarized, ...acceptedWords(differences)].map((text) => paragraph(inline(text, MAX_SENTENCE_LENGTH)))];

@@ -3,7 +3,7 @@ import { sarifLog } from '../formats/sarif.js';
 import type { ToolInfo } from '../reporter.js';
 import type { Difference } from './difference.js';
 import type { Shown } from './print.js';
-import { findingMatcher } from './rows.js';
+import { findingMatcher } from './edits.js';
 import { headline, inputErrorsOf, regressionsOf } from './verdict.js';
 
 /** The findings that are new or worse, and the input errors. Accepted findings are left out. */

@@ -10,8 +10,9 @@ import { acceptanceBlock } from '../sections/acceptances.js';
 import type { Difference } from './difference.js';
 import { mergeLines, mergeSections } from './merge-summary.js';
 import { hasRenderedDiff, isUnjudgedRemark, renderedDiffSummary, renderedDiffText } from './rendered-diff.js';
-import { rowLines, selectSections } from './rows.js';
-import { sentence } from './sentence.js';
+import { type EditGroups, editGroupsOf, FURTHER_HEADING, furtherLines, isQuestion, QUESTIONS_HEADING } from './edits.js';
+import { type Row, rowLines, rowsOf, selectSections } from './rows.js';
+import { sentence, subjectOf } from './sentence.js';
 import { verdict } from './verdict.js';
 import { paint } from '../text/paint.js';
 
@@ -66,14 +67,32 @@ export function excuseSentences({ excuses = [], after }: Shown): string[] {
   });
 }
 
-/** A comparison as text: the effect of the merge, a sentence for each plan and cluster, its changed findings, and then the verdict. */
+const isOpenQuestion = ({ word, finding }: Row): boolean => ['new', 'worse', 'open'].includes(word) && isQuestion(finding);
+
+/** A sentence for each plan and cluster with its changed findings, and apart from them the questions. */
+function findingLines(listed: readonly Difference[], groups: EditGroups, shown: Shown): Record<'findings' | 'questions', string[]> {
+  const below = (finding: Finding): string[] => {
+    const lines = furtherLines(finding, groups);
+    return lines.length === 0 ? [] : [FURTHER_HEADING, ...lines.map((line) => `- ${line}`)].map((line) => `       ${line}`);
+  };
+  const indented = (rows: readonly Row[]): string[] => rowLines(rows, below).map((line) => `  ${escape(line)}`);
+  const sections = listed.map((difference) => ({ difference, rows: rowsOf(difference, shown) }));
+  const findings = sections.flatMap(({ difference, rows }) => {
+    const own = rows.filter((row) => !isOpenQuestion(row) && !groups.folded.has(row.finding));
+    const isCovered = own.length === 0 && rows.length > 0 && (difference.only ?? difference.unread) === undefined;
+    return isCovered ? [] : ['', inert(escape(sentence(difference, shown))), ...indented(own)];
+  });
+  const asked = sections.flatMap(({ difference, rows }) => {
+    const subject = subjectOf(difference);
+    return rows.filter(isOpenQuestion).map((row) => (subject === '' ? row : { ...row, text: `${row.text} (${subject})` }));
+  });
+  return { findings, questions: asked.length === 0 ? [] : ['', QUESTIONS_HEADING, ...indented(asked)] };
+}
+
+/** A comparison as text: the changed findings, the effect of the merge, the questions, and then the verdict. */
 export function differenceText(differences: readonly Difference[], shown: Shown): string {
   const { listed, summarized } = selectSections(differences, shown);
-  const lines = listed.flatMap((one) => [
-    '',
-    inert(escape(sentence(one, shown))),
-    ...rowLines(one, shown).map((row) => `  ${escape(row)}`),
-  ]);
+  const { findings, questions } = findingLines(listed, editGroupsOf(differences), shown);
   const effects = mergeSections(shown.effects ?? []).flatMap((section) => ['', ...mergeLines(section).map((line) => inert(escape(line)))]);
   const diff = shown.showDiff ? renderedDiffText(shown) : [];
   const count = hasRenderedDiff(shown) && !shown.showDiff ? [`${renderedDiffSummary(shown)}. Use --show-diff for details.`] : [];
@@ -81,7 +100,7 @@ export function differenceText(differences: readonly Difference[], shown: Shown)
   const rest = [...summarized.flatMap((one) => ['', one]), '', ...ending].map((one) => inert(escape(one)));
   const entries = acceptanceText(shown);
   const excuses = excuseSentences(shown).map((one) => inert(escape(one)));
-  return `${[...excuses, ...diff, ...effects, ...lines, ...(entries ? ['', entries] : []), ...rest].join('\n').trimStart()}\n`;
+  return `${[...excuses, ...diff, ...findings, ...effects, ...questions, ...(entries ? ['', entries] : []), ...rest].join('\n').trimStart()}\n`;
 }
 
 /** Beside a rendered diff, what was not judged is only counted. */

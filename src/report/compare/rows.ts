@@ -2,6 +2,7 @@
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import type { Acceptance, Difference } from './difference.js';
+import { findingMatcher } from './edits.js';
 import type { Shown, ShownSide } from './print.js';
 import { describeAcceptance, subjectOf } from './sentence.js';
 import { isKnown } from './verdict.js';
@@ -14,13 +15,6 @@ export interface Row {
   readonly location: string;
   /** The finding's message, and how the finding changed. */
   readonly text: string;
-}
-
-/** Matches the given findings, also after they were masked or moved to an edited line. */
-export function findingMatcher(findings: readonly Finding[]): (finding: Finding) => boolean {
-  const keyOf = ({ rule, plan, cluster, severity, message }: Finding): string => JSON.stringify([rule, plan, cluster, severity, message]);
-  const keys = new Set(findings.map(keyOf));
-  return (finding) => keys.has(keyOf(finding));
 }
 
 export function locationOf(finding: Finding, { sources }: ShownSide): string {
@@ -60,12 +54,15 @@ export const mostSevereFirst = (a: Row, b: Row): number => SEVERITY_RANK[b.findi
 /** Further findings are only counted. */
 const MAX_ROWS = 30;
 
-/** The rows as lines of text, which are not yet escaped. */
-export function rowLines(difference: Difference, shown: Shown): string[] {
-  const all = rowsOf(difference, shown).map(
-    ({ word, location, finding, text }) => `${word.padEnd(6)} ${location}: ${finding.severity} ${text} [${finding.rule}]`,
-  );
-  return all.length > MAX_ROWS ? [...all.slice(0, MAX_ROWS), `and ${all.length - MAX_ROWS} more`] : all;
+/** Rows as lines of text, which are not yet escaped. `below` gives the lines that follow a row. */
+export function rowLines(rows: readonly Row[], below: (finding: Finding) => readonly string[] = () => []): string[] {
+  const lines = rows
+    .slice(0, MAX_ROWS)
+    .flatMap(({ word, location, finding, text }) => [
+      `${word.padEnd(6)} ${location}: ${finding.severity} ${text} [${finding.rule}]`,
+      ...below(finding),
+    ]);
+  return rows.length > MAX_ROWS ? [...lines, `and ${rows.length - MAX_ROWS} more`] : lines;
 }
 
 /** Up to this many changes without effect get their own section. */

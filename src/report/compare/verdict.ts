@@ -2,6 +2,7 @@ import { firstOf, plural, list } from '../../model/list.js';
 import { type Acceptance, type Difference, originalSeverity } from './difference.js';
 import type { Finding } from '../../model/finding.js';
 import { isInputError } from '../findings/grouping.js';
+import { editGroupsOf, findingMatcher } from './edits.js';
 import type { Shown } from './print.js';
 import { isRegression } from './sentence.js';
 import { countAndNameSteps } from '../../model/coverage.js';
@@ -44,7 +45,10 @@ export function verdict(differences: readonly Difference[], shown: Shown): strin
   return [
     ...(shown.status === 2 ? [noVerdict(shown)] : []),
     ...unreadWords(before.unread, after.unread),
-    ...failingWords(failing.filter(({ evidence }) => !after.unread.has(evidence[0].place.file))),
+    ...failingWords(
+      failing.filter(({ evidence }) => !after.unread.has(evidence[0].place.file)),
+      differences,
+    ),
     counted(differences, shown),
     ...acceptedWords(differences),
     ...remarks,
@@ -55,12 +59,12 @@ export function verdict(differences: readonly Difference[], shown: Shown): strin
 /** The exit status as a sentence. A pass names its reservations. */
 export function headline(differences: readonly Difference[], shown: Shown): string {
   if (shown.status === 2) return noVerdict(shown);
-  if (shown.status === 1) return failingWords(shown.failing).join('');
+  if (shown.status === 1) return failingWords(shown.failing, differences).join('');
   const regressions = regressionsOf(differences).filter((one) => isKnown(one) && originalSeverity(one) !== 'info');
   const { accepted, lost } = summaryOf(differences);
   const isComplete = !isPartial(shown) && lost === 0 && !isIncomplete(shown.after.report);
   const reservations = [
-    ...(regressions.length > 0 ? [`introduces ${countBySeverity(regressions)}`] : []),
+    ...(regressions.length > 0 ? [`introduces ${countItems(regressions, differences)}`] : []),
     ...(accepted > 0 ? [`has ${plural(accepted, 'accepted finding')}`] : []),
     ...(isComplete ? [] : ['was not judged in full']),
   ];
@@ -117,14 +121,24 @@ function countBySeverity(findings: readonly Finding[]): string {
   return list(grades);
 }
 
+/** `1 error (8 findings)`: the findings of one edit count once. */
+function countItems(findings: readonly Finding[], differences: readonly Difference[]): string {
+  const { further } = editGroupsOf(differences);
+  const isCounted = findingMatcher(findings);
+  const isFolded = findingMatcher([...further].flatMap(([first, others]) => (isCounted(first) ? others : [])));
+  const isFirst = findingMatcher([...further.keys()]);
+  const items = findings.filter((finding) => isFirst(finding) || !isFolded(finding));
+  return countBySeverity(items) + (items.length < findings.length ? ` (${plural(findings.length, 'finding')})` : '');
+}
+
 /** Describes the findings that cause exit status 1. */
-function failingWords(failing: readonly Finding[]): string[] {
+function failingWords(failing: readonly Finding[], differences: readonly Difference[]): string[] {
   const checked = failing.filter(({ rule }) => rule !== 'manifest/not-rendered');
   const harms = checked.filter((finding) => !isDoubt(finding));
   const doubts = checked.length - harms.length;
   const unchecked = failing.length - checked.length;
   const causes = [
-    ...(harms.length > 0 ? [`it introduces ${countBySeverity(harms)}, new or worse than before`] : []),
+    ...(harms.length > 0 ? [`it introduces ${countItems(harms, differences)}, new or worse than before`] : []),
     ...(doubts > 0 ? [`it leaves ${plural(doubts, 'doubt')} for a person to review`] : []),
     ...(unchecked > 0 ? [`${plural(unchecked, 'build')} could not be checked`] : []),
   ];

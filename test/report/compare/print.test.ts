@@ -149,7 +149,7 @@ test('a doubt that fails a change is not called an error', () => {
   const doubt = { ...finding('input/unjudged', 'error', 'an edit was not judged'), doubt: {}, isRaised: true };
   const linesOf = (...failing: object[]) => inView(differenceMarkdown([{ ...NOTHING, fresh: failing }], { ...PASSED, status: 1, failing }));
   assert.is(linesOf(doubt)[0], 'THIS CHANGE FAILS: it leaves 1 doubt for a person to review.');
-  assert.match(linesOf(doubt)[1], /^New doubt: an edit was not judged/);
+  assert.match(linesOf(doubt).slice(1).join('\n'), /^Questions for the reviewer:\nNew doubt: an edit was not judged/);
   assert.match(linesOf(doubt, finding('a/b', 'error', 'a fault'))[0], /introduces 1 error, .* and it leaves 1 doubt/);
 });
 
