@@ -33,12 +33,21 @@ function isNamespaced(check: HealthCheck, objects: readonly DesiredObject[]): bo
   return BUILT_IN_KINDS[`${String(check.value.apiVersion)} ${kindOf(check)}`]?.namespaced;
 }
 
+/** The schemas have all kinds of `apps`, which is the default of a check, but not all of the core group. */
+function hasWrongGroup(check: HealthCheck): boolean {
+  const isOfApps = `apps/v1 ${kindOf(check)}` in BUILT_IN_KINDS;
+  const group = apiGroupOf(check);
+  return group === 'apps' ? !isOfApps : isOfApps && (group === '' || group === 'batch');
+}
+
 function needOfCheck(object: DesiredObject, check: HealthCheck, side: MergeSide, before: MergeSide): Need {
   const from = keyOf(object);
   const place = placeIn(object, check.keys);
   const consequence = 'it never becomes Ready';
   const need: Need = { from, to: check.to, type: 'reference', basis: 'stated', when: 'run', via: HEALTH_CHECKS, place, consequence };
   const hasNamespace = textAt(check.value, 'metadata.namespace') !== undefined;
+  if (hasWrongGroup(check))
+    return { ...need, part: 'apiVersion', problem: `the API ${String(check.value.apiVersion)} has no kind ${kindOf(check)}` };
   if (hasNamespace && side.objects.has(check.to)) return need;
   const objects = [...side.objects.values(), ...before.objects.values()];
   const needsNamespace = isNamespaced(check, objects);

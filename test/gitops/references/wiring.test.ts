@@ -29,6 +29,15 @@ test('a health check names something that is declared, also when it is new or `w
   assert.match(said(mergeManifests({ web: web() }, { [APPS]: checked({ kind: 'StatefulSet' }) })), /StatefulSet shop\/web is not in/);
 });
 
+test('a health check has the API group of its kind, which is apps by default', () => {
+  const base = { web: web(), db: release('db') };
+  assert.match(
+    said(mergeManifests(base, { [APPS]: checked({ kind: 'HelmRelease', name: 'db' }) })),
+    /^error the API apps\/v1 has no kind HelmRelease/,
+  );
+  assert.match(said(mergeManifests(base, { [APPS]: checked({ apiVersion: 'v1' }) })), /^error the API v1 has no kind Deployment/);
+});
+
 test('a health check that Flux ignores, or that names a kind without a namespace, passes', () => {
   const issuer = { apiVersion: 'cert-manager.io/v1', kind: 'ClusterIssuer', name: 'acme' };
   const base = { web: web(), issuer: object(issuer.apiVersion, issuer.kind, issuer.name, {}) };
