@@ -280,6 +280,7 @@ export function buildReport(
       invalid,
     },
     sources: withRuleSources(sources, rules, ordered),
+    readings,
     simulated: results.map(({ plan, diagnosis }, i) => ({
       plan,
       inventory: pairs[i]!.inventory,

@@ -1,5 +1,6 @@
 /** How the lines of a runbook were read, and what the user said about the guesses among them. */
 import type { Place } from './place.js';
+import type { EffectKind } from './question.js';
 
 /** What the user said about a guess. `run` makes a step of text that was set aside. */
 export type Answer =
@@ -35,19 +36,42 @@ export interface Guess extends GuessSummary {
   readonly variable?: string;
 }
 
-export interface LineStatus {
+/**
+ * What a line was taken for. `harmless`: it changes nothing that the cluster relies on. `call`: it runs other lines, which have their own
+ * readings. `declaration`: a comment or an answer says what it is. `text`: prose or sample output. `unreached`: the plan never runs it.
+ */
+export type Reading = 'step' | 'query' | 'harmless' | 'call' | 'declaration' | 'question' | 'text' | 'unreached';
+
+/** Text that spans several lines counts at its first one. */
+export interface LineReading {
   readonly file: string;
   readonly line: number;
   readonly status: 'read' | 'guessed' | 'skipped' | 'not understood';
   readonly reason?: string;
+  readonly reading: Reading;
+  /** The actions of its steps. A question or a declaration may have some too. */
+  readonly actions?: readonly string[];
+  /** The ids of its steps in the timeline, and their nodes. */
+  readonly steps?: readonly string[];
+  readonly nodes?: readonly string[];
+  /** If it is not part of the simulated path: when it runs, as a clause. */
+  readonly condition?: string;
+  /** What a comment can say about its unknown commands. */
+  readonly statable?: readonly EffectKind[];
 }
+
+type Position = Pick<LineReading, 'file' | 'line'>;
+
+export const lineKey = ({ file, line }: Position): string => `${line}:${file}`;
+
+export const byPosition = (a: Position, b: Position): number => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1);
 
 /** The reading of one runbook for one cluster. */
 export interface RunbookReading {
   readonly file: string;
   readonly cluster: string;
   readonly guesses: readonly Guess[];
-  readonly lines: readonly LineStatus[];
+  readonly lines: readonly LineReading[];
   /** The answers file, and its text if it exists. */
   readonly answers: { readonly file: string; readonly text: string | undefined };
 }

@@ -9,9 +9,10 @@ import type { ImpactKind } from './impacts/kinds.js';
 import type { InferredFact, LoadBalancer } from './inventory.js';
 import type { NodePart } from './node-set.js';
 import type { Place } from './place.js';
-import type { LineStatus } from './reading.js';
+import type { LineReading } from './reading.js';
 import type { ActionStep } from './plan.js';
 import type { PlanText } from './plan-text.js';
+import type { LineAnswers } from './question.js';
 import type { Site } from './site.js';
 import type { StepPods, StoppedWorkloads } from './step-pods.js';
 import type { Wording } from './wording.js';
@@ -181,7 +182,9 @@ export interface Coverage {
   readonly unrecognizedIds?: readonly string[];
   /** The unconfirmed guesses of a runbook or an imported plan. */
   readonly guesses?: readonly Place[];
-  readonly lines?: readonly LineStatus[];
+  readonly lines?: readonly LineReading[];
+  /** For each line with an open question. Added to the final report. */
+  readonly answers?: readonly LineAnswers[];
   readonly isProse?: true;
 }
 

@@ -15,8 +15,10 @@ import type { Subject } from './subject.js';
 type Destination = AcceptScreen['into'];
 
 /** One narrow entry to write: into the configuration of a place, or as a comment above that place. */
-interface Target {
+export interface Target {
   readonly entry: NarrowEntry;
+  /** As in its concern. */
+  readonly target?: string | undefined;
   readonly place: Place;
   readonly into: Destination;
 }
@@ -66,7 +68,10 @@ export function acceptanceOf(subject: Subject, finding: Finding, into: Destinati
 
   const targets = [...accepted].flatMap((one): Target[] => {
     const takesComments = one === finding || isCommentable(subject, one.evidence[0].place.file);
-    return openConcerns(one).map((concern) => targetOf(subject, one, concern, takesComments ? into : 'config'));
+    return openConcerns(one).map((concern) => ({
+      ...targetOf(subject, one, concern, takesComments ? into : 'config'),
+      target: concern.target,
+    }));
   });
   const errors = findings.filter(({ severity }) => severity === 'error');
   const rises =

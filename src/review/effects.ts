@@ -57,13 +57,17 @@ export function describeCosts(change: Counterfactual): string[] {
   ];
 }
 
+/** A change that also makes something worse is a trade, which its costs state. */
+export const reducesAny = (change: Counterfactual, outages: readonly Outage[]): boolean =>
+  !change.stalls && outages.some(({ effectOf }) => effectCell(effectOf(change)) !== 'same');
+
 /** A change's effect on each outage that it reduces, and its costs, as clauses. */
 export function describeHelp(change: Counterfactual, outages: readonly Outage[]): string[] {
   if (change.stalls) return ['no help: the plan would wait indefinitely'];
   const effects = outages.flatMap(({ noun, effectOf }) =>
     effectCell(effectOf(change)) === 'same' ? [] : `${noun}: ${describeEffect(effectOf(change))}`,
   );
-  const verdict = change.helps ? (effects.length === 0 ? ['little effect on the reported outages'] : []) : ['no help'];
+  const verdict = effects.length > 0 ? [] : [change.helps ? 'little effect on the reported outages' : 'no help'];
   const costs = describeCosts(change);
   return [...verdict, ...effects, ...(costs.length > 0 ? [costs.join('; ')] : [])];
 }

@@ -1,12 +1,11 @@
-/** The guesses of the runbooks under review, and the answers that are not saved yet. */
+/** The guesses of the runbooks under review. */
 import { parseAnswer } from '../model/answer.js';
 import { uniqueBy } from '../model/collections.js';
 import { findNode } from '../model/inventory.js';
 import type { Answer, Guess, RunbookReading } from '../model/reading.js';
-import { type AnswerEntry, answersChange } from '../advice/repair/answers.js';
+import type { AnswerEntry } from '../advice/repair/answers.js';
 import { escape } from '../model/escape.js';
 import { shorten } from '../report/text/escape.js';
-import { type Next, opened, type State, withNotice } from './state.js';
 import type { Subject } from './subject.js';
 
 export interface GuessItem {
@@ -28,12 +27,6 @@ export function guessItems({ readings, sources }: Subject): GuessItem[] {
       .sort((a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1)),
   );
   return uniqueBy(items, (item) => item.id);
-}
-
-export const answerOf = ({ answers }: State, { id, guess }: GuessItem): Answer | undefined => answers?.get(id) ?? guess.answer;
-
-export function withAnswers(state: State, items: readonly GuessItem[], answer: Answer): State {
-  return { ...state, answers: new Map([...(state.answers ?? []), ...items.map(({ id }) => [id, answer] as const)]) };
 }
 
 /** Parses `action=drain nodes=cp-1,cp-2 batch=1`. Node names must exist, unless no plan was simulated. */
@@ -61,25 +54,8 @@ export function describeAnswer(answer: Answer | undefined): string {
   return [action && `action=${action}`, nodes && `nodes=${nodes.join()}`, batch && `batch=${batch}`].filter(Boolean).join(' ');
 }
 
-/** Shows the diff of the answers files. `back` is the number of screens to close once it is written. */
-export function savingAnswers(state: State, back: number): Next {
-  const { subject, answers } = state;
-  const answered = guessItems(subject).filter(({ id }) => answers?.has(id));
-  if (answered.length === 0) return withNotice(state, 'no new answers to save');
-  const files = [...new Map(answered.map((item) => [item.answers.file, item.answers])).values()];
-  const entryOf = (item: GuessItem): AnswerEntry => ({
-    key: item.guess.key,
-    answer: answerOf(state, item)!,
-    comment: shorten(escape(subject.sources.line(item.file, item.line)?.trim().replaceAll('\t', ' ') ?? ''), COMMENT_WIDTH, '...'),
-  });
-  const changes = files.map((one) => answersChange(one, answered.filter((item) => item.answers.file === one.file).map(entryOf)));
-  const refused = files.find((_, index) => !changes[index]);
-  if (refused) return withNotice(state, `cannot add answers to ${refused.file}: write it as one KEY: ANSWER per line`, true);
-  return opened(state, {
-    name: 'diff',
-    title: 'Save the answers',
-    changes: changes.filter((change) => change !== undefined),
-    top: 0,
-    back,
-  });
+/** The entry repeats the line, for the people who read the answers file. */
+export function answerEntry({ sources }: Subject, { guess, file, line }: GuessItem, answer: Answer): AnswerEntry {
+  const text = sources.line(file, line)?.trim().replaceAll('\t', ' ') ?? '';
+  return { key: guess.key, answer, comment: shorten(escape(text), COMMENT_WIDTH, '...') };
 }

@@ -23,6 +23,9 @@ export interface Files {
   readonly simulate: (waiting: ProgressListener) => Promise<Subject>;
 }
 
+/** Changes that are applied in memory, and their summaries for the report. */
+export type Unsaved = Pick<Trial, 'names' | 'changes'>;
+
 /** The result of `premortem fix`. */
 export interface FixOffer {
   readonly summary: readonly string[];
@@ -34,7 +37,11 @@ export interface ReviewHost {
   /** The files as read at the start. Throws if the command line is invalid. */
   readonly open: () => Files;
   /** Reads the files again, or says why the configuration can no longer be read. */
-  readonly read: () => Files | { readonly why: string };
+  readonly read: (unsaved?: Unsaved) => Files | { readonly why: string };
+  /** The files as they were read, with other unsaved changes. */
+  readonly withUnsaved: (unsaved: Unsaved) => Files | { readonly why: string };
+  /** Lets the screen be drawn, and waiting keys be handled. */
+  readonly pause: () => Promise<void>;
   /** The files with a trial applied in memory. Their report names it. */
   readonly withChanges: (trial: Trial) => Files;
   /** Runs the search of `premortem fix` on the files as they were read. */

@@ -29,7 +29,7 @@ export const IN_TABLES: readonly KeyHelp[] = [
 /** Keys that work on every screen without a text field. */
 export const EVERYWHERE: readonly KeyHelp[] = [
   ['1 2 3 4', 'findings, timeline, plan, what if'],
-  ['5', 'the guesses of a runbook'],
+  ['5', 'the text of a runbook, with what each line was taken for'],
   ['6 7 8 9', 'the nodes, the workloads in their way, the waves, the staged choices'],
   ['[ ]', 'previous, next plan or cluster'],
   ['F', 'fix: search for a plan that passes, and show its diff'],
@@ -89,7 +89,21 @@ export const KEYS: Readonly<Record<Screen['name'], readonly KeyHelp[]>> = {
     ['j k', 'choose'],
     ['J K', 'scroll'],
   ],
-  guesses: [['y', 'confirm'], ['c', 'correct'], ['s', 'skip'], ['r', 'make it a step'], ['W', 'save'], ['1', 'findings'], ...MOVE],
+  runbook: [
+    ['n N', 'next, previous item, the worst first'],
+    ['r', 'apply the repair of a mistake'],
+    ['h', 'answer: the command changes nothing in the cluster'],
+    ['s', 'answer: it stops a node, a component or a workload'],
+    ['w', 'answer: it waits for something'],
+    ['y s r c', 'a guess about prose: it is right, no step, a step, or to be corrected'],
+    ['a', 'accept it for this plan, with a reason'],
+    ['t', 'list the standing risks'],
+    ['e', 'open $EDITOR at this line'],
+    ['Enter', 'the item in full'],
+    ...STAGING,
+    ...MOVE,
+  ],
+  standing: [['t', 'tolerate'], ['T', 'all outages'], ['Space', 'mark'], ...STAGING],
   nodes: [['Enter', 'open'], ['t', 'its harms'], ['/', 'filter'], ['s', 'sort'], ['Space', 'mark'], ...STAGING],
   workloads: [
     ['Enter', 'open'],

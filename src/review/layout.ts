@@ -20,9 +20,6 @@ export const isTall = ({ rows }: Size): boolean => rows >= TALL;
 /** Rows below the plan's text that describe the selected step. */
 export const stepRows = (size: Size): number => (bodyRows(size) < 13 ? 3 : Math.min(10, Math.max(7, Math.floor(bodyRows(size) / 3))));
 
-/** Rows of the table of guesses. The rest of the screen shows the runbook around the selected one. */
-export const guessRows = (size: Size): number => Math.max(1, Math.floor((bodyRows(size) - 2) / 2));
-
 /** Rows below the node table that show the selected node in full. */
 export const nodePaneRows = (size: Size): number => (bodyRows(size) < 10 ? 0 : Math.min(6, Math.floor(bodyRows(size) / 5)));
 

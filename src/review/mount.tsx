@@ -3,7 +3,7 @@ import type { DisplayOptions } from '../report/reporter.js';
 import type { Colour, Line } from '../report/text/paint.js';
 import { App, Rows, type Schedule } from './app.js';
 import type { ReviewHost } from './host.js';
-import { openSession, type Session } from './session.js';
+import { openSession, type Session, type SessionEvents } from './session.js';
 import { begin } from './state.js';
 import type { Subject } from './subject.js';
 
@@ -14,6 +14,7 @@ export interface Terminal {
   readonly look: DisplayOptions;
   /** Releases the terminal until the shell resumes the process. */
   readonly suspend: () => void;
+  readonly edit: SessionEvents['edit'];
   /** Subscribes to size changes, and returns the function that unsubscribes. */
   readonly resizes: (changed: () => void) => () => void;
   readonly schedule: Schedule;
@@ -23,7 +24,7 @@ export interface Terminal {
 export async function mount(
   host: ReviewHost,
   first: Subject,
-  { stdin, stdout, look, suspend, resizes, schedule }: Terminal,
+  { stdin, stdout, look, suspend, edit, resizes, schedule }: Terminal,
   watch: (saved: () => void) => () => void,
 ): Promise<void> {
   const size = () => ({ columns: Math.max(20, stdout.columns ?? 80), rows: Math.max(6, stdout.rows ?? 24) });
@@ -48,6 +49,7 @@ export async function mount(
       },
       quit: () => app.unmount(),
       suspend,
+      edit,
       failed: (error) => {
         crash = error instanceof Error ? error : new Error(String(error));
         app.unmount();

@@ -2,6 +2,8 @@ import { nextTopic, questionOf, withMaintenance, withoutAnswers, withRows } from
 import { followCluster, withAnswer } from './cluster/staging.js';
 import type { FixOffer, ProgressListener, ReviewHost } from './host.js';
 import { tried } from './perform.js';
+import { withMovedCursor } from './runbook/cursor.js';
+import { draftOf } from './runbook/draft.js';
 import { choose } from './screens/findings.js';
 import { type Busy, isEditing, opened, type State, withNotice } from './state.js';
 import type { Subject } from './subject.js';
@@ -11,6 +13,7 @@ export type UpdateState = (update: (state: State) => State) => void;
 
 export function hasPendingWork(state: State): boolean {
   const { stale, fixing, trial, subject, tried: after } = state;
+  if (state.decisions !== state.simulatedDecisions) return true;
   return (stale ?? fixing ?? nextTopic(state) ?? trial ?? subject.search ?? after?.search) !== undefined;
 }
 
@@ -22,8 +25,29 @@ function withFixOffer({ fixing: _, ...state }: State, { summary, changes }: FixO
   return opened(state, { name: 'diff', title: 'Fix', summary, changes, top: 0, back: 1 }).state;
 }
 
+/** Simulates the files with the unsaved decisions. One that no longer applies to them is dropped, with a notice. */
+async function reload({ stale, decisions }: State, tell: UpdateState, host: ReviewHost, waiting: ProgressListener): Promise<void> {
+  // The screen shows the key's effect first, and keys that were typed ahead supersede this work.
+  if (!stale) await host.pause();
+  if (waiting.signal.aborted) return;
+  const { changes, dropped } = draftOf(decisions, host.text);
+  const kept = dropped.length > 0 ? decisions.filter((one) => !dropped.some(({ decision }) => decision === one)) : decisions;
+  const unsaved = { changes, names: kept.map(({ summary }) => summary) };
+  const files = stale ? host.read(unsaved) : host.withUnsaved(unsaved);
+  const drafted = { decisions: kept, simulatedDecisions: kept };
+  const complain = (state: State, text: string): State => withNotice(state, text, true).state;
+  if ('why' in files)
+    return tell(({ stale: _, ...state }) => complain({ ...state, ...drafted }, `${files.why}: showing the previous results`));
+  const subject = await files.simulate(waiting);
+  tell((state) => {
+    const next = received({ ...withMovedCursor(state, subject), ...drafted }, subject, host);
+    const current = stale ? followCluster(withMaintenance(withoutAnswers(next), { lastWaves: undefined })) : next;
+    return dropped[0] ? complain(current, `dropped: ${dropped[0].decision.summary}, because ${dropped[0].why}`) : current;
+  });
+}
+
 /**
- * Does the pending work in order of urgency: reload saved files, run `fix`, answer about the cluster, simulate trial changes, search for fixes.
+ * Does the pending work in order of urgency: reload saved files, simulate decisions, run `fix`, answer about the cluster, simulate trial changes, search for fixes.
  * Each result updates the state at once. After an abort, nothing is updated.
  */
 export async function runPendingWork(now: () => State, tell: UpdateState, host: ReviewHost, signal: AbortSignal): Promise<void> {
@@ -37,14 +61,8 @@ export async function runPendingWork(now: () => State, tell: UpdateState, host: 
   while (!signal.aborted && hasPendingWork(now())) {
     const { stale, fixing, trial, subject, tried: after } = now();
     const topic = nextTopic(now());
-    if (stale) {
-      const files = host.read();
-      if ('why' in files) {
-        alone(({ stale: _, ...state }) => ({ ...state, notice: { text: `${files.why}: showing the previous results`, bad: true } }));
-        continue;
-      }
-      const next = await files.simulate(waiting('reload'));
-      alone((state) => followCluster(withMaintenance(withoutAnswers(received(state, next, host)), { lastWaves: undefined })));
+    if (stale ?? now().decisions !== now().simulatedDecisions) {
+      await reload(now(), alone, host, waiting(stale ? 'reload' : 'decisions'));
     } else if (fixing) {
       const offer = await host.fix(waiting('fix'));
       alone((state) => withFixOffer(state, offer));

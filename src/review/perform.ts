@@ -1,17 +1,21 @@
 import { repair, type Repaired } from '../advice/repair/repair.js';
+import type { Wanted } from '../advice/repair/effect.js';
 import type { WhatIf } from '../advice/repair/what-if.js';
 import { afterSaving } from './cluster/staging.js';
 import type { ReviewHost } from './host.js';
 import { back } from './press.js';
-import { type Effect, type Notice, opened, screenOf, type State } from './state.js';
+import { draftOf } from './runbook/draft.js';
+import { type Effect, NO_DECISIONS, type Notice, opened, screenOf, type State } from './state.js';
 import type { Subject } from './subject.js';
 import { savingTrials, trialPatch } from './saving.js';
 import { exportedText } from './screens/export.js';
 
-/** Carries out an effect. Long work is left to `runPendingWork`, and `quit` and `suspend` to the caller. */
+/** Carries out an effect. Long work is left to `runPendingWork`, and `quit`, `suspend` and `edit` to the caller. */
 export function perform(state: State, effect: Effect, host: ReviewHost): State | Promise<State> {
   switch (effect.do) {
     case 'ask':
+    case 'decide':
+    case 'edit':
     case 'quit':
     case 'suspend':
       return state;
@@ -21,17 +25,10 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
       return tried(state, effect.tries, host);
     case 'patch':
       return savingTrials(state);
-    case 'write': {
-      const why = host.write(effect.changes);
-      if (why !== undefined) return noted(state, why, true);
-      const files = effect.changes.map(({ file }) => file).join(', ');
-      const saved = effect.changes.every(({ file }) => state.subject.documents.has(file)) && effect.back === 1;
-      const screen = screenOf(state);
-      const { answers, ...rest } = screen.name === 'diff' && screen.saves ? afterSaving(state, screen.saves) : state;
-      const answersSaved = state.subject.readings.some((reading) => effect.changes.some(({ file }) => file === reading.answers.file));
-      const next = back({ ...rest, ...(answers && !answersSaved && { answers }), tries: saved ? [] : state.tries }, effect.back);
-      return { ...next, stale: 'written', notice: { text: `written: ${files}`, bad: false } };
-    }
+    case 'save-draft':
+      return savingDraft(state, host);
+    case 'write':
+      return written(state, effect, host);
     case 'copy':
       host.copy(effect.text);
       return noted(
@@ -61,6 +58,27 @@ export function perform(state: State, effect: Effect, host: ReviewHost): State |
   }
 }
 
+function savingDraft(state: State, host: ReviewHost): State {
+  const { changes, dropped } = draftOf(state.decisions, host.text);
+  const summary = dropped.map(({ decision, why }) => `NOT SAVED: ${decision.summary}, because ${why}.`);
+  if (changes.length === 0) return noted(state, summary[0] ?? 'nothing to save', true);
+  const screen = { name: 'diff', title: 'Save the answers', changes, top: 0, back: 1, isDraft: true } as const;
+  return opened(state, { ...screen, ...(summary.length > 0 && { summary }) }).state;
+}
+
+function written(state: State, { changes, back: depth }: Extract<Effect, { do: 'write' }>, host: ReviewHost): State {
+  const screen = screenOf(state);
+  const { isDraft = false, saves } = screen.name === 'diff' ? screen : {};
+  const drafted = new Set(isDraft ? [] : state.decisions.flatMap(({ edits }) => edits.map(({ file }) => file)));
+  const shared = changes.find(({ file }) => drafted.has(file));
+  const why = shared ? `${shared.file} has unsaved answers: 5, then W saves them first` : host.write(changes);
+  if (why !== undefined) return noted(isDraft ? back(state) : state, isDraft ? `${why}; W shows the new diff` : why, true);
+  const savesTrials = !isDraft && depth === 1 && changes.every(({ file }) => state.subject.documents.has(file));
+  const saved = saves ? afterSaving(state, saves) : state;
+  const next = back({ ...saved, tries: savesTrials ? [] : state.tries, decisions: isDraft ? NO_DECISIONS : state.decisions }, depth);
+  return { ...next, stale: 'written', notice: { text: `written: ${changes.map(({ file }) => file).join(', ')}`, bad: false } };
+}
+
 /** Applies trial changes to a copy of the files. Those that cannot be applied are dropped, and the first reason is shown. */
 export function tried(state: State, tries: readonly WhatIf[], host: ReviewHost): State {
   const { trial: _, ...rest } = state;
@@ -77,11 +95,16 @@ export function tried(state: State, tries: readonly WhatIf[], host: ReviewHost):
   return { ...rest, tries: kept, tried: undefined, trial: files, repaired, ...notice };
 }
 
-function applyTries({ simulated: pairs, documents, wanted }: Subject, timeline: number, tries: readonly WhatIf[]): Repaired | undefined {
+function applyTries(
+  { simulated: pairs, documents, wanted, runbookChanges }: Subject,
+  timeline: number,
+  tries: readonly WhatIf[],
+): Repaired | undefined {
   const pair = pairs[timeline];
   if (!pair) return undefined;
   const proposals = wanted(timeline);
-  return repair(tries, { ...pair, pairs, documents, proposed: (change) => proposals.find((one) => one.change === change) });
+  const proposed = (change: string): Wanted | undefined => proposals.find((one) => one.change === change);
+  return repair(tries, { ...pair, pairs, documents, proposed, runbookChanges: (plan) => runbookChanges(timeline, plan) });
 }
 
 const noted = (state: State, text: string, bad = false): State => ({ ...state, notice: { text, bad } });

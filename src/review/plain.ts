@@ -23,8 +23,7 @@ import { markdownOf } from './markdown.js';
 import { shownDiff } from '../report/text/shown-diff.js';
 import { finishPendingWork } from './pending-work.js';
 import { perform } from './perform.js';
-import { savingAnswers } from './guesses.js';
-import { answerGuess, listGuesses } from './plain-guesses.js';
+import { answerOnRunbook, RUNBOOK_HELP } from './runbook/plain.js';
 import { back, press, withItsCluster } from './press.js';
 import { describeHelp } from './effects.js';
 import { measuredOutages, rowsOf } from './proposals.js';
@@ -59,7 +58,7 @@ ${CLUSTER_HELP}
 changes           list proposed fixes; try N or try set PATH VALUE simulates one; drop discards all
 fix               search for a plan that passes, and show its diff
 with, without     show results with or without the trial changes
-guesses           list the guesses of a runbook; guess N confirm, skip, run or nodes=A,B answers one
+${RUNBOOK_HELP}
 accept N REASON   accept a finding; owner=NAME ticket=ID until=DATE may precede the reason;
                   start with "document" to write an ignore comment
 accepted          list accepted findings with reason and expiry; withdraw N removes one
@@ -104,6 +103,12 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
     const result = verb === 'yes' && below.name === 'drain' ? `\n${screenText(next, below)}` : '';
     // A failed write is not offered again.
     return say(escape(notice?.text ?? '') + result, { ...after, stack: [FINDINGS] });
+  }
+  const settled = answerOnRunbook(state, verb, rest);
+  if (typeof settled === 'string') return say(settled);
+  if (settled) {
+    const { notice, ...next } = await finishPendingWork(settled.state, host);
+    return say(`${escape(notice?.text ?? '')}\n${settled.effects.length > 0 ? verdictOf(next) : ''}`, next);
   }
   const reply = await answerOnCluster(
     state,
@@ -188,14 +193,10 @@ export async function answer({ state }: Plain, typed: string, host: ReviewHost):
     }
     case 'drop':
       return say('Trial changes discarded.', await perform(state, { do: 'try', tries: [] }, host));
-    case 'guesses':
-      return say(listGuesses(state));
-    case 'guess':
-      return say(...answerGuess(state, rest));
     case 'save':
       if (isSnapshotOnly(state.subject) || countUnsaved(state.maintenance) > 0 || waiting.name === 'waves')
         return asked(await finishPendingWork(withMaintenance(state, { saving: 'all' }), host), say);
-      return asked(state.answers?.size ? savingAnswers(state, 1).state : await perform(state, { do: 'patch' }, host), say);
+      return asked(await perform(state, { do: state.decisions.length > 0 ? 'save-draft' : 'patch' }, host), say);
     case 'accept':
       return asked(accepted(state, rest), say);
     case 'accepted':

@@ -12,7 +12,8 @@ import { press as diff } from './screens/diff.js';
 import { exportScreen, press as exporting } from './screens/export.js';
 import { press as finding } from './screens/finding.js';
 import { choose, press as findings, rowOf } from './screens/findings.js';
-import { press as guesses } from './screens/guesses.js';
+import { press as runbook } from './runbook/screen.js';
+import { press as standing } from './runbook/standing.js';
 import { press as help } from './screens/help.js';
 import { planAt, press as plan } from './screens/plan.js';
 import { press as pods } from './screens/pods.js';
@@ -22,7 +23,7 @@ import { press as tries } from './screens/what-if.js';
 import { markdownOf } from './markdown.js';
 import {
   FINDINGS,
-  GUESSES,
+  RUNBOOK,
   type Next,
   isSnapshotOnly,
   opened,
@@ -42,7 +43,7 @@ import { isPaste } from './key.js';
  * screen, then the global keys.
  */
 export function press(given: State, key: string): Next {
-  if (key === 'ctrl-c') return quit(given, 'Ctrl-C', given.leaving ?? countUnsaved(given.maintenance) === 0);
+  if (key === 'ctrl-c') return quit(given, 'Ctrl-C', given.leaving ?? countUnsaved(given.maintenance) + given.decisions.length === 0);
   if (key === 'ctrl-z') return { state: given, effects: [{ do: 'suspend' }] };
   const { notice: _, leaving, ...state } = given;
   const screen = screenOf(state);
@@ -55,9 +56,9 @@ export function press(given: State, key: string): Next {
   return asksAnew ? { ...next, effects: [...next.effects, { do: 'ask' }] } : next;
 }
 
-function unsavedWork({ maintenance, answers, tries }: State): { readonly what: string; readonly tabKey: number } | undefined {
+function unsavedWork({ maintenance, decisions, tries }: State): { readonly what: string; readonly tabKey: number } | undefined {
   if (countUnsaved(maintenance) > 0) return { what: 'staged choices are', tabKey: 9 };
-  if (answers?.size) return { what: 'answers are', tabKey: 5 };
+  if (decisions.length > 0) return { what: 'answers are', tabKey: 5 };
   return tries.length > 0 ? { what: `${tries.length}`, tabKey: 4 } : undefined;
 }
 
@@ -81,8 +82,10 @@ function ofScreen(state: State, screen: Screen, key: string): Next | undefined {
       return pods(state, screen, key);
     case 'tries':
       return tries(state, screen, key);
-    case 'guesses':
-      return guesses(state, screen, key);
+    case 'runbook':
+      return runbook(state, screen, key);
+    case 'standing':
+      return standing(state, screen, key);
     case 'nodes':
     case 'workloads':
     case 'waves':
@@ -173,7 +176,7 @@ function tab(state: State, name: TabName): Next {
   const selected = shown(state).report.timelines[state.timeline];
   const screens = {
     findings: FINDINGS,
-    guesses: GUESSES,
+    runbook: RUNBOOK,
     nodes: tableScreen('nodes'),
     workloads: tableScreen('workloads'),
     waves: tableScreen('waves'),

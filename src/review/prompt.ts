@@ -6,7 +6,8 @@ import { stageWithReason, stageWork } from './cluster/staging.js';
 import { isTable } from './cluster/state.js';
 import { shortened, textOfKey } from './key.js';
 import { searched } from './screens/findings.js';
-import { correctSelected } from './screens/guesses.js';
+import { decided } from './runbook/actions.js';
+import type { Decision } from './runbook/draft.js';
 import { type Next, type Prompt, withNotice, screenOf, type State, stay, withScreen } from './state.js';
 
 /** Handles a key while the prompt is open. */
@@ -16,7 +17,7 @@ export function typed(state: State, prompt: Prompt, key: string): Next {
     case 'esc':
       return prompt.asks === 'search' ? stay(retyped(rest, prompt, prompt.before, false)) : stay(rest);
     case 'enter':
-      return done(rest, prompt);
+      return prompt.settle ? settled(rest, prompt, prompt.settle(prompt.text.trim())) : done(rest, prompt);
     case 'backspace':
       return stay(retyped(state, prompt, shortened(prompt.text)));
     case 'ctrl-u':
@@ -24,15 +25,25 @@ export function typed(state: State, prompt: Prompt, key: string): Next {
     case 'ctrl-w':
       return stay(retyped(state, prompt, prompt.text.replace(/\S+\s*$/, '')));
     case 'tab':
-      return prompt.asks === 'try' ? stay(completed(state, prompt)) : stay(state);
+      return stay(prompt.asks === 'try' ? completed(state, prompt) : withNextChoice(state, prompt));
     default:
-      return textOfKey(key) ? stay(retyped(state, prompt, prompt.text + textOfKey(key))) : stay(state);
+      return textOfKey(key) ? stay(retyped(state, prompt, (prompt.isProposed ? '' : prompt.text) + textOfKey(key))) : stay(state);
   }
+}
+
+function withNextChoice(state: State, prompt: Prompt): State {
+  const { choices = [] } = prompt;
+  const text = choices[(choices.indexOf(prompt.text) + 1) % choices.length];
+  return text === undefined ? state : { ...state, prompt: { ...prompt, text, isProposed: true } };
+}
+
+function settled(state: State, prompt: Prompt, decision: Decision | string): Next {
+  return typeof decision === 'string' ? withNotice({ ...state, prompt }, decision, true) : decided(state, decision);
 }
 
 function retyped(state: State, prompt: Prompt, text: string, open = true): State {
   const screen = screenOf(state);
-  const next: State = open ? { ...state, prompt: { ...prompt, text } } : state;
+  const next: State = open ? { ...state, prompt: { ...prompt, text, isProposed: false } } : state;
   if (prompt.asks !== 'search') return next;
   if (screen.name === 'drain') return searchedDrain(next, screen, text);
   if (isTable(screen)) return withScreen(next, { ...screen, query: text });
@@ -49,7 +60,6 @@ function done(state: State, { asks, text, proposal }: Prompt): Next {
     if ('trouble' in one) return stay({ ...state, prompt: { asks, text, before: '' }, notice: { text: one.trouble, bad: true } });
     return { state, effects: [{ do: 'try', tries: [...state.tries, one] }] };
   }
-  if (screen.name === 'guesses') return correctSelected(state, screen, text);
   return screen.name === 'text'
     ? { state, effects: [{ do: 'preview', file: text.trim(), text: screen.text, title: screen.title }] }
     : withNotice(state, 'nothing to save here', true);

@@ -4,7 +4,9 @@ import type { ReviewHost } from './host.js';
 import { perform } from './perform.js';
 import { press } from './press.js';
 import { choose } from './screens/findings.js';
-import { screenOf, type Size, type State } from './state.js';
+import type { Position } from './runbook/items.js';
+import { movedLine } from './runbook/rebase.js';
+import { screenOf, type Size, type State, withNotice } from './state.js';
 
 /** A running review, driven by keys, resizes and saved files. */
 export interface Session {
@@ -15,20 +17,20 @@ export interface Session {
   readonly reread: () => void;
 }
 
+export interface SessionEvents {
+  readonly changed: () => void;
+  readonly quit: () => void;
+  readonly suspend: () => void;
+  /** Runs the user's editor until it ends. Returns why it could not. */
+  readonly edit: (file: string, line: number) => string | undefined;
+  readonly failed: (error: unknown) => void;
+}
+
 /**
  * Starts a session. `changed` is called for every new state. Long work runs in the background while keys are handled.
  * Only an export, and a choice that needs a pending answer, delay the keys that follow.
  */
-export function openSession(
-  start: State,
-  host: ReviewHost,
-  {
-    changed,
-    quit,
-    suspend,
-    failed,
-  }: { readonly changed: () => void; readonly quit: () => void; readonly suspend: () => void; readonly failed: (error: unknown) => void },
-): Session {
+export function openSession(start: State, host: ReviewHost, { changed, quit, suspend, edit, failed }: SessionEvents): Session {
   let state = start;
   let over = false;
   let isExporting = false;
@@ -60,6 +62,13 @@ export function openSession(
     work.abort();
     quit();
   };
+  /** The editor gets the file as it is on disk. The unsaved decisions are applied again afterwards. */
+  const runEditor = ({ file, line }: Position): void => {
+    const saved = host.text(file);
+    const why = 'why' in saved ? saved.why : edit(file, movedLine(state.subject.textOf(file) ?? '', saved.text ?? '', line));
+    become(why === undefined ? { ...state, stale: 'written' } : withNotice(state, why, true).state);
+    resume();
+  };
   const run = (key: string): void => {
     if (over) return;
     const { state: next, effects } = press(state, key);
@@ -70,11 +79,16 @@ export function openSession(
         suspend();
         continue;
       }
+      if (effect.do === 'edit') {
+        runEditor(effect);
+        continue;
+      }
       const { trial, stale, fixing } = state;
       const done = perform(state, effect, host);
       if (!(done instanceof Promise)) {
         become(done);
-        if (done.trial !== trial || done.stale !== stale || done.fixing !== fixing || effect.do === 'ask') resume();
+        if (done.trial !== trial || done.stale !== stale || done.fixing !== fixing || effect.do === 'ask' || effect.do === 'decide')
+          resume();
       } else {
         isExporting = true;
         done.then((then) => {

@@ -1,5 +1,4 @@
 import type { Severity } from '../model/finding.js';
-import type { Answer } from '../model/reading.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import type { Change } from '../advice/repair/change.js';
 import type { WhatIf } from '../advice/repair/what-if.js';
@@ -7,6 +6,8 @@ import type { Topic } from './cluster/questions.js';
 import { type ClusterScreen, type Maintenance, newMaintenance, tableScreen } from './cluster/state.js';
 import type { Proposal } from './cluster/tolerating.js';
 import type { Files } from './host.js';
+import type { Decision } from './runbook/draft.js';
+import { type Position, runbookOf } from './runbook/items.js';
 import type { Subject } from './subject.js';
 import type { Repaired } from '../advice/repair/repair.js';
 
@@ -105,6 +106,8 @@ export interface DiffScreen {
   readonly back: number;
   /** The staged choices that the changes save. */
   readonly saves?: Maintenance['saving'];
+  /** The changes are those of `decisions`. */
+  readonly isDraft?: true;
 }
 
 export interface TextScreen {
@@ -123,10 +126,20 @@ export interface ExportScreen {
   readonly row: number;
 }
 
-export interface GuessesScreen {
-  readonly name: 'guesses';
+/** The cursor is on a line if `at` is set. Otherwise it follows an item, by default the worst. */
+export interface RunbookScreen {
+  readonly name: 'runbook';
+  readonly item?: string | undefined;
+  readonly at?: Position;
+  /** Where the cursor rests once no item is left. */
+  readonly last?: Position | undefined;
+}
+
+export interface StandingScreen {
+  readonly name: 'standing';
   readonly row: number;
-  readonly top: number;
+  /** The keys of the marked risks. */
+  readonly marked: readonly string[];
 }
 
 export interface HelpScreen {
@@ -141,7 +154,8 @@ export type Screen =
   | PlanScreen
   | PodsScreen
   | WhatIfScreen
-  | GuessesScreen
+  | RunbookScreen
+  | StandingScreen
   | ClusterScreen
   | AcceptScreen
   | AcceptedScreen
@@ -152,17 +166,25 @@ export type Screen =
 
 /** The input line at the bottom. */
 export interface Prompt {
-  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason' | 'run' | 'max-wave';
+  readonly asks: 'search' | 'try' | 'file' | 'correction' | 'reason' | 'run' | 'max-wave' | 'acceptance' | 'stops' | 'waits';
   readonly text: string;
   /** The text that Esc restores. */
   readonly before: string;
   /** What a reason is for. */
   readonly proposal?: Proposal;
+  /** Shown above the prompt. */
+  readonly about?: string;
+  /** The text is a proposal, which typing replaces. */
+  readonly isProposed?: boolean;
+  /** The texts that Tab goes through. */
+  readonly choices?: readonly string[];
+  /** The decision that the text makes, or why it makes none. */
+  readonly settle?: (text: string) => Decision | string;
 }
 
 /** The background work in progress. */
 export interface Busy {
-  readonly with: 'reload' | 'tries' | 'search' | 'fix' | Topic['asks'];
+  readonly with: 'reload' | 'decisions' | 'tries' | 'search' | 'fix' | Topic['asks'];
   /** Its progress, if known. */
   readonly far?: string;
 }
@@ -183,8 +205,10 @@ export interface State {
   readonly tries: readonly WhatIf[];
   /** What the trial changes do to the plan on which they were tried. */
   readonly repaired?: Repaired | undefined;
-  /** Answers to guesses that are not saved yet, by `GuessItem.id`. */
-  readonly answers?: ReadonlyMap<string, Answer>;
+  /** What has been decided about a runbook and is not saved yet, the latest last. */
+  readonly decisions: readonly Decision[];
+  /** The decisions that `subject` has been simulated with. */
+  readonly simulatedDecisions: readonly Decision[];
   /** The files with the trial changes, while they are being simulated. */
   readonly trial?: Files;
   /** Files need reloading, because an editor saved them or the review wrote them. */
@@ -212,6 +236,9 @@ export type Effect =
   | { readonly do: 'try'; readonly tries: readonly WhatIf[] }
   | { readonly do: 'write'; readonly changes: readonly Change[]; readonly back: number }
   | { readonly do: 'patch' }
+  | { readonly do: 'decide' }
+  | { readonly do: 'save-draft' }
+  | { readonly do: 'edit'; readonly file: string; readonly line: number }
   | { readonly do: 'fix' }
   | { readonly do: 'ask' }
   | { readonly do: 'export'; readonly format: string; readonly file: string }
@@ -226,15 +253,15 @@ export interface Next {
 
 export const FINDINGS: FindingsScreen = { name: 'findings', order: 'severity', query: '', least: 'info', chosen: '', row: 0, top: 0 };
 
-export const GUESSES: GuessesScreen = { name: 'guesses', row: 0, top: 0 };
+export const RUNBOOK: RunbookScreen = { name: 'runbook' };
+
+export const NO_DECISIONS: readonly Decision[] = [];
 
 /** Whether the files are a valid snapshot or dump with pods, and have no plan, drill or runbook. */
 export const isSnapshotOnly = ({ report, readings, clusters }: Subject): boolean =>
   report.timelines.length + readings.length === 0 && !report.invalid && clusters.some(({ hasPods }) => hasPods);
 
-export const hasGuesses = ({ readings }: Subject): boolean => readings.some(({ guesses }) => guesses.length > 0);
-
-/** The initial state. Unconfirmed guesses come first, because the findings depend on them. A snapshot alone opens on its nodes. */
+/** The initial state. A runbook opens on its text, and a snapshot alone on its nodes. */
 export const begin = (subject: Subject, size: Size, look: DisplayOptions): State => ({
   size,
   look,
@@ -243,7 +270,9 @@ export const begin = (subject: Subject, size: Size, look: DisplayOptions): State
   tries: [],
   shows: 'written',
   timeline: 0,
-  stack: subject.readings.some(({ guesses }) => guesses.some(({ answer }) => !answer)) ? [FINDINGS, GUESSES] : [FINDINGS],
+  decisions: NO_DECISIONS,
+  simulatedDecisions: NO_DECISIONS,
+  stack: [runbookOf(subject, 0) ? RUNBOOK : FINDINGS],
   maintenance: newMaintenance(subject.report.timelines[0]?.cluster ?? subject.clusters[0]?.name),
   ...(isSnapshotOnly(subject) && { stack: [tableScreen('nodes')] }),
 });
@@ -253,7 +282,8 @@ export const shown = ({ subject, tried, shows }: State): Subject => (shows === '
 
 /** Says which results are still being computed; undefined if they are complete. */
 export function unfinished(state: State): string | undefined {
-  if (state.trial && state.shows === 'tried') return 'still simulating the changes: try again shortly';
+  if (state.decisions !== state.simulatedDecisions || (state.trial && state.shows === 'tried'))
+    return 'still simulating the changes: try again shortly';
   return shown(state).search ? 'still searching for fixes: try again shortly' : undefined;
 }
 

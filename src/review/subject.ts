@@ -1,3 +1,5 @@
+import type { Change } from '../advice/repair/change.js';
+import type { Finding } from '../model/finding.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Masked } from '../model/masked.js';
 import type { Plan } from '../model/plan.js';
@@ -58,6 +60,16 @@ export interface Subject {
   readonly clusters: readonly ReviewedCluster[];
   /** How each runbook was read. */
   readonly readings: readonly RunbookReading[];
+  /** The files that were named as runbooks. */
+  readonly runbooks: readonly string[];
+  /** The real text of an input or an included file, to compute edits. Never print it. */
+  readonly textOf: (file: string) => string | undefined;
+  /** Why the words of a `premortem:` comment cannot be read. */
+  readonly problemOfComment: (timeline: number, words: string) => string | undefined;
+  /** The repair of a mistake. Empty if it cannot be written. */
+  readonly repairOf: (mistake: Finding) => readonly Change[];
+  /** The edits that turn the runbook of a timeline into another plan. Empty if they cannot be written. */
+  readonly runbookChanges: (timeline: number, plan: Plan) => readonly Change[];
   readonly documents: ReadonlyMap<string, Document>;
   /** The configuration that applies to an input file. */
   readonly configFor: (file: string) => Configuration;

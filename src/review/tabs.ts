@@ -2,14 +2,15 @@
 import { selectedCluster } from './cluster/answers.js';
 import { hasWorkloadRows } from './cluster/tables.js';
 import { noTimelineReason } from './no-timeline.js';
-import { hasGuesses, isSnapshotOnly, shown, type State } from './state.js';
+import { runbookOf } from './runbook/items.js';
+import { isSnapshotOnly, shown, type State } from './state.js';
 
 export const TABS = [
   { key: '1', title: 'Findings', name: 'findings' },
   { key: '2', title: 'Timeline', name: 'timeline' },
   { key: '3', title: 'Plan', name: 'plan' },
   { key: '4', title: 'What if', name: 'tries' },
-  { key: '5', title: 'Guesses', name: 'guesses' },
+  { key: '5', title: 'Runbook', name: 'runbook' },
   { key: '6', title: 'Nodes', name: 'nodes' },
   { key: '7', title: 'Workloads', name: 'workloads' },
   { key: '8', title: 'Waves', name: 'waves' },
@@ -28,8 +29,8 @@ export function whyHidden(state: State, name: TabName): string | undefined {
     case 'plan':
     case 'tries':
       return subject.report.timelines.length === 0 ? noTimelineReason(subject) : undefined;
-    case 'guesses':
-      return hasGuesses(subject) ? undefined : 'nothing was guessed';
+    case 'runbook':
+      return runbookOf(state.subject, state.timeline) ? undefined : 'the plan is no script, playbook or runbook';
     case 'nodes':
     case 'waves':
       return selectedCluster(state)?.hasPods ? undefined : 'the input has no pods with their nodes';
@@ -38,4 +39,10 @@ export function whyHidden(state: State, name: TabName): string | undefined {
     case 'staged':
       return state.maintenance.staged.length > 0 ? undefined : 'nothing is staged';
   }
+}
+
+/** The tabs of the title. They depend only on the input, so they are the same on every screen. */
+export function titledTabs(state: State): (typeof TABS)[number][] {
+  const has = (name: TabName): boolean => whyHidden(state, name) === undefined;
+  return TABS.filter(({ name }) => has(name === 'workloads' || name === 'staged' ? 'nodes' : name));
 }

@@ -6,16 +6,20 @@ import { selectedCluster } from './cluster/answers.js';
 import { view as drain } from './cluster/drain-screen.js';
 import { view as table } from './cluster/table-screen.js';
 import { view as workload } from './cluster/workload-screen.js';
-import { KEYS, keyWords } from './keys.js';
+import { uniqueBy } from '../model/collections.js';
+import { type KeyHelp, KEYS, keyWords } from './keys.js';
 import { choicesOf } from './prompt.js';
-import { bodyRows, type Busy, type Prompt, type Screen, screenOf, type State } from './state.js';
+import { bodyRows, type Busy, type Prompt, type RunbookScreen, type Screen, screenOf, type State } from './state.js';
 import { view as accept } from './views/accept.js';
 import { view as accepted } from './views/accepted.js';
 import { view as diff } from './views/diff.js';
 import { view as exporting } from './views/export.js';
 import { view as findings } from './views/findings.js';
 import { findingLines } from './views/finding.js';
-import { view as guesses } from './views/guesses.js';
+import { actionsAt } from './runbook/actions.js';
+import { cursorOf } from './runbook/cursor.js';
+import { view as standing } from './runbook/standing.js';
+import { view as runbook } from './runbook/view.js';
 import { view as help } from './views/help.js';
 import { view as plan } from './views/plan.js';
 import { view as pods } from './views/pods.js';
@@ -23,7 +27,7 @@ import { exactly, filled } from './views/row.js';
 import { view as text } from './views/text.js';
 import { view as timeline } from './views/timeline.js';
 import { view as tries } from './views/what-if.js';
-import { title } from './views/title.js';
+import { statusLine, title } from './views/title.js';
 import { TABS } from './tabs.js';
 import { verdictLine } from './views/verdict.js';
 
@@ -58,8 +62,10 @@ function body(state: State, screen: Screen): Line[] {
       return pods(state, screen);
     case 'tries':
       return tries(state, screen);
-    case 'guesses':
-      return guesses(state, screen);
+    case 'runbook':
+      return runbook(state, screen);
+    case 'standing':
+      return standing(state, screen);
     case 'nodes':
     case 'workloads':
     case 'waves':
@@ -91,6 +97,9 @@ const PROMPTS: Readonly<Record<Prompt['asks'], { readonly lead: string; readonly
   reason: { lead: 'reason: ', enter: 'stage it' },
   run: { lead: 'run for each node: ', enter: 'stage it' },
   'max-wave': { lead: 'most nodes of a wave: ', enter: 'stage it' },
+  acceptance: { lead: 'reason: ', enter: 'accept it' },
+  stops: { lead: 'it stops ', enter: 'answer', hint: 'NODE, kubelet on NODE, or NAMESPACE/NAME' },
+  waits: { lead: 'it waits for ', enter: 'answer', hint: 'or a duration' },
   correction: { lead: 'correct: ', enter: 'correct it', hint: 'any of action=NAME nodes=A,B batch=N|all' },
 };
 
@@ -100,11 +109,11 @@ const NOTICE_ROWS = 6;
 /** The prompt, the notice or the progress line. A notice is wrapped instead of cut. */
 function statusLines(state: State): Line[] {
   const { prompt, notice, size } = state;
-  const message = notice?.text ?? prompt?.proposal?.summary;
+  const message = notice?.text ?? prompt?.proposal?.summary ?? prompt?.about;
   const wrapped = message ? wrap(message, size.columns).slice(0, NOTICE_ROWS) : [];
   if (notice && !prompt) return wrapped.map((text) => line(text, notice.bad ? 'warning' : 'bold'));
   const decided = state.busy?.with === 'nodes' && { far: `${state.maintenance.rows.size} of ${selectedCluster(state)?.nodes ?? '?'}` };
-  if (!prompt) return [line(state.busy ? busyWords({ ...state.busy, ...decided }) : '', 'dim')];
+  if (!prompt) return [statusLine(state, state.busy && busyWords({ ...state.busy, ...decided }))];
   const { lead, hint = '' } = PROMPTS[prompt.asks];
   const hints = notice ? '' : prompt.asks === 'try' ? choicesOf(state, prompt.text).slice(0, 8).join('  ') : hint;
   const room = state.size.columns - cells(escape(prompt.text)) - lead.length - 3;
@@ -126,6 +135,7 @@ function statusLines(state: State): Line[] {
 
 const BUSY: Readonly<Record<Busy['with'], string>> = {
   reload: 'files changed: reloading and simulating',
+  decisions: 'simulating with your answers',
   tries: 'simulating all scenarios with the changes',
   search: 'searching for fixes',
   fix: 'searching for a plan that passes',
@@ -142,26 +152,44 @@ export const busyWords = ({ with: what, far }: Busy): string => `${BUSY[what]}${
 /** The keys to fix and to export are never crowded out of a tab, unless the terminal is narrower than usual. */
 function actionKeys({ size }: State, { name }: Screen): string {
   if (size.columns < 80 || !(name === 'finding' || TABS.some((tab) => tab.name === name))) return '';
-  // The tab of the workloads is where a cluster is fixed, and guesses are answered before anything else.
-  if (name === 'guesses') return '';
+  // The tab of the workloads is where a cluster is fixed, and a runbook has keys for each of its items.
+  if (name === 'runbook') return '';
   return name === 'workloads' ? 'x export  ' : 'F fix  x export  ';
+}
+
+/** What settles the item under the cursor comes first. */
+function runbookKeys(state: State, screen: RunbookScreen): readonly KeyHelp[] {
+  const own = actionsAt(state, screen).map(({ key, label }): KeyHelp => [key, label]);
+  const isStanding = cursorOf(state, screen).item?.kind === 'standing';
+  const draft: readonly KeyHelp[] =
+    state.decisions.length > 0
+      ? [
+          ['W', 'save'],
+          ['u', 'undo'],
+        ]
+      : [];
+  return [...own, ...(isStanding ? [['t', 'list them'] as const] : []), ['e', 'edit'], ['n', 'next'], ...draft, ['Enter', 'details']];
+}
+
+function promptKeys({ asks, choices = [] }: Prompt): readonly KeyHelp[] {
+  const tab: readonly KeyHelp[] = asks === 'try' ? [['Tab', 'complete']] : choices.length > 1 ? [['Tab', 'another answer']] : [];
+  return [['Enter', PROMPTS[asks].enter], ...tab, ['Esc', 'back']];
+}
+
+function keysOf(state: State, screen: Screen): readonly KeyHelp[] {
+  if (state.prompt) return promptKeys(state.prompt);
+  if (screen.name === 'runbook') return runbookKeys(state, screen);
+  if (screen.name === 'accept' || screen.name === 'diff') return KEYS[screen.name];
+  const back: readonly KeyHelp[] = state.stack.length > 1 ? [['Esc', 'back']] : [];
+  return uniqueBy([...KEYS[screen.name].slice(0, 6), ...back], ([key]) => key);
 }
 
 /** The keys that work here, as many as fit; `?` lists all. */
 function keys(state: State): Line {
   const screen = screenOf(state);
-  const own = state.prompt
-    ? ([
-        ['Enter', PROMPTS[state.prompt.asks].enter],
-        ...(state.prompt.asks === 'try' ? [['Tab', 'complete'] as const] : []),
-        ['Esc', 'back'],
-      ] as const)
-    : screen.name === 'accept' || screen.name === 'diff'
-      ? KEYS[screen.name]
-      : [...KEYS[screen.name].slice(0, 6), ...(state.stack.length > 1 ? [['Esc', 'back'] as const] : [])].filter(
-          ([key], i, all) => all.findIndex(([other]) => other === key) === i,
-        );
-  const last = state.prompt || screen.name === 'accept' ? '' : `${actionKeys(state, screen)}q quit  ? all keys`;
+  const own = keysOf(state, screen);
+  const last =
+    state.prompt || screen.name === 'accept' ? '' : screen.name === 'runbook' ? '? keys' : `${actionKeys(state, screen)}q quit  ? all keys`;
   let text = '';
   for (const [key, does] of own) {
     const next = `${text}${text === '' ? '' : '  '}${keyWords(key, state.look.unicode)} ${does}`;

@@ -1,4 +1,5 @@
 /** What one what-if does to a plan and its cluster, and whether that can be saved. */
+import type { Change } from './change.js';
 import { type Difference, differences } from '../../model/differences.js';
 import type { Inventory } from '../../model/inventory.js';
 import { samePlace } from '../../model/place.js';
@@ -30,6 +31,8 @@ export interface RepairInput {
   readonly documents: ReadonlyMap<string, { readonly source: Source; readonly syntax: 'yaml' | 'json' | 'other'; readonly made?: true }>;
   /** Looks up a proposed mitigation by its text. */
   readonly proposed: (change: string) => Wanted | undefined;
+  /** The edits that turn a runbook into another plan. Without them, only YAML and JSON are edited. */
+  readonly runbookChanges?: (plan: Plan) => readonly Change[];
 }
 
 /** What one what-if does. */
@@ -125,10 +128,23 @@ function setStep(path: string, value: unknown, material: RepairInput): Outcome {
   return atStep(step.id, material, (document) => setValue(document, step.at.pointer, field, value));
 }
 
-function editsOfPlan(wanted: Plan, { plan, documents }: RepairInput): Outcome {
+/** One edit, from the first difference to the last. */
+function editOfChange({ file, before = '', after }: Change): Edit {
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < shorter && before[start] === after[start]) start++;
+  let kept = 0;
+  while (kept < shorter - start && before.at(-kept - 1) === after.at(-kept - 1)) kept++;
+  return { file, start, end: before.length - kept, text: after.slice(start, after.length - kept) };
+}
+
+function editsOfPlan(wanted: Plan, { plan, documents, runbookChanges }: RepairInput): Outcome {
   if (wanted === plan) return { edits: [] };
   const document = editable(documents.get(plan.at.file));
-  return document ? planEdits(document, plan, wanted) : editFailure(`${plan.at.file} cannot be edited`);
+  if (document) return planEdits(document, plan, wanted);
+  const changes = runbookChanges?.(wanted) ?? [];
+  const isWritten = changes.length > 0 && changes.every(({ file }) => documents.has(file));
+  return isWritten ? { edits: changes.map(editOfChange) } : editFailure(`${plan.at.file} cannot be edited`);
 }
 
 /** Why the plan cannot take a step that changes its cluster, as a clause. */

@@ -7,6 +7,7 @@ import { openReviewHost } from '../../project/review/host.js';
 import { outputCapabilities, printRuleProblems, replaceFile } from '../output.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
 import { showStatus, waitOrQuit, withStatus } from '../terminal/loading.js';
+import { runEditor } from '../terminal/editor.js';
 import { openScreen } from '../terminal/screen.js';
 import { streamOf } from '../terminal/streams.js';
 import { clearScreen, copyToClipboard, enterFullScreen, prepareInk } from '../terminal/terminal.js';
@@ -70,15 +71,27 @@ async function runFullScreen(host: Host, paths: readonly string[], look: Display
     return () => stdout.off('resize', resized);
   };
   let leave = enterFullScreen();
-  const suspend = () => {
+  const release = () => {
     screen.pause();
     leave();
+  };
+  const retake = () => {
+    leave = enterFullScreen();
+    stdin.setRawMode(true);
+    screen.again();
+  };
+  const edit = (file: string, line: number) => {
+    release();
+    const failure = runEditor(file, line);
+    retake();
+    return failure;
+  };
+  const suspend = () => {
+    release();
     const resume = () => {
       clearTimeout(unstopped);
       process.off('SIGCONT', resume);
-      leave = enterFullScreen();
-      stdin.setRawMode(true);
-      screen.again();
+      retake();
     };
     process.on('SIGCONT', resume);
     process.kill(process.pid, 'SIGTSTP');
@@ -86,7 +99,7 @@ async function runFullScreen(host: Host, paths: readonly string[], look: Display
     const unstopped = setTimeout(resume, 50);
   };
   try {
-    await mount(host, first, { stdin, stdout: screen.stdout, look, suspend, resizes, schedule }, (saved) =>
+    await mount(host, first, { stdin, stdout: screen.stdout, look, suspend, edit, resizes, schedule }, (saved) =>
       watchFiles(host.texts, paths.length > 0 ? paths : ['.'], saved),
     );
   } finally {

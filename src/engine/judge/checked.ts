@@ -2,6 +2,7 @@ import type { Cost } from './judge.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Repair } from '../../model/mistake.js';
+import type { RunbookReading } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
 import type { Source } from '../../source/source.js';
 
@@ -9,6 +10,7 @@ import type { Source } from '../../source/source.js';
 export interface Checked {
   readonly report: Report;
   readonly sources: ReadonlyMap<string, Source>;
+  readonly readings?: readonly RunbookReading[];
   /** The cost of each rule, over all plans and clusters. */
   readonly costs: readonly Cost[];
   /** The plan and inventory of each timeline. `written` is the plan before `adapt`. */

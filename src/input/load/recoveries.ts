@@ -1,4 +1,5 @@
 /** Prepares the recoveries of a runbook for their simulation, and reports what is not understood in them. */
+import { identityText } from '../../model/wording.js';
 import { type Call, callsOf, isHarmlessCall, risksOf } from '../../model/effects.js';
 import { type Finding, isMoreSevere } from '../../model/finding.js';
 import type { WorkRisk } from '../../model/footprint.js';
@@ -59,8 +60,11 @@ function harmDoubt({ doubt, stepIds }: WrittenRecovery, variant: Pair, source: P
 
 /** The steps of a recovery have no names in a report, and the place of the finding shows which one is meant. */
 function withoutStepId(finding: Finding, stepIds: readonly string[]): Finding {
-  const id = stepIds.find((one) => finding.message.startsWith(`${one} `));
-  return id === undefined ? finding : { ...finding, message: `this step${finding.message.slice(id.length)}` };
+  const { message } = finding;
+  const label = stepIds.map((one) => `${one}: `).find((one) => message.startsWith(one));
+  if (label !== undefined) return { ...finding, identity: identityText(finding), message: message.slice(label.length) };
+  const id = stepIds.find((one) => message.startsWith(`${one} `));
+  return id === undefined ? finding : { ...finding, message: `this step${message.slice(id.length)}` };
 }
 
 /** Routine work is settled by the plan's own simulation, so it stands only for routine work in another branch. */

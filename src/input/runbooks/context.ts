@@ -3,6 +3,7 @@ import { MAX_RUNBOOK_CHARACTERS } from '../../source/limits.js';
 import {
   type Answer,
   type FileSpan,
+  type LineRole,
   type RepositoryFiles,
   type RunbookContext,
   RunbookError,
@@ -28,6 +29,7 @@ export interface Recorded {
   readonly guesses: readonly (RunbookGuess & { readonly answer: Answer | undefined })[];
   readonly skipped: readonly { readonly at: FileSpan; readonly reason: string }[];
   readonly commands: ReadonlyMap<string, FileSpan>;
+  readonly roles: ReadonlyMap<string, readonly [FileSpan, LineRole]>;
 }
 
 /** A context for reading one runbook. `answerTo` looks up the user's answer to a guess. */
@@ -42,6 +44,7 @@ export function createContext(
   const guesses: Recorded['guesses'][number][] = [];
   const skipped: Recorded['skipped'][number][] = [];
   const commands = new Map<string, FileSpan>();
+  const roles = new Map<string, readonly [FileSpan, LineRole]>();
   const answers = new Map<string, Answer | undefined>();
   const problems: RunbookProblem[] = [];
   const reported = new Set<string>();
@@ -65,6 +68,8 @@ export function createContext(
     skipped,
     commands,
     interpreted: (at) => void commands.set(`${at.start}:${at.file}`, at),
+    roles,
+    noteRole: (at, role) => void roles.set(`${at.start}:${role}:${at.file}`, [at, role]),
     guess(guess) {
       const key = `${guess.at.file}:${guess.at.start}:${guess.at.end}`;
       if (answers.has(key)) return answers.get(key);

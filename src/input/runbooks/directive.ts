@@ -10,6 +10,7 @@ import { type FileSpan, RunbookError, type RunbookStep, type StepDocument } from
 import { shellComments } from '../../source/shell.js';
 import { unlessRefused } from './context.js';
 import { declaredSteps } from './documents.js';
+import { parseEffect, type StatedEffect, statesEffect, stepOfEffect } from './stated-effects.js';
 
 const ON_HOSTS: ReadonlySet<unknown> = new Set([...actionsWith('requiresNodes', 'restartsProcess'), 'gate', 'run']);
 
@@ -42,15 +43,23 @@ function writtenSteps(text: string, at: FileSpan): StepDocument[] {
   if (problems.length > 0 || !text.includes(':') || !steps.every(isRecord))
     throw new RunbookError(
       at,
-      'expected "premortem: skip", "premortem: waits for ..." or a step, as in "premortem: { action: reboot, node: cp-1 }"',
+      'expected "changes nothing in the cluster", "stops ...", "waits for ...", "skip" or a step such as { action: reboot, node: cp-1 }',
     );
   return declaredSteps(steps);
 }
 
+const textOf = (comment: string): string => comment.slice(comment.indexOf(':') + 1).trim();
+
+/** What a comment says about the unknown commands of a line, which is then read as usual. Undefined if the comment replaces the line. */
+export const effectIn = (comment: string, at: FileSpan): StatedEffect | undefined =>
+  statesEffect(comment) ? parseEffect(textOf(comment), at) : undefined;
+
 /** The steps that a comment declares; undefined for an ordinary comment. Steps that name no nodes apply to `hosts`. */
 export function directiveSteps(comment: string, at: FileSpan, hosts?: readonly string[], inventory?: Inventory): RunbookStep[] | undefined {
   if (!isDirective(comment)) return undefined;
-  const text = comment.slice(comment.indexOf(':') + 1).trim();
+  const text = textOf(comment);
+  const effect = effectIn(comment, at);
+  if (effect) return [stepOfEffect(effect, hosts)];
   if (/^skip(?:$|\s+--\s)/.test(text)) return [];
   const [, awaited] = WAITS.exec(text) ?? [];
   const steps = awaited === undefined ? writtenSteps(text, at) : waitsOf(awaited, at, inventory);
@@ -60,7 +69,18 @@ export function directiveSteps(comment: string, at: FileSpan, hosts?: readonly s
   }));
 }
 
-/** The fields that a comment such as `# premortem: { affects: {} }` declares at the end of a command of one line. */
+/** Why the words after `premortem:` cannot be read. The names of nodes and workloads are checked with the plan. */
+export function problemOfComment(words: string, inventory: Inventory | undefined): string | undefined {
+  try {
+    directiveSteps(`premortem: ${words}`, { file: '', start: 0, end: 0 }, ['node'], inventory);
+    return undefined;
+  } catch (error) {
+    if (error instanceof RunbookError) return error.message;
+    throw error;
+  }
+}
+
+/** The fields that a comment such as `# premortem: changes nothing in the cluster` declares at the end of a command of one line. */
 function declaredFields(command: unknown): StepDocument | undefined {
   if (typeof command !== 'string' || !command.includes('premortem:') || command.trim().includes('\n')) return undefined;
   const [comment] = shellComments(command);

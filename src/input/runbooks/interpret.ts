@@ -21,7 +21,7 @@ import { type Runbook, runbookText } from './open.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
-import { lineStatuses } from './readings/lines.js';
+import { lineReadings } from './readings/lines.js';
 import {
   type RunbookContext,
   RunbookError,
@@ -103,7 +103,8 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
   const context = createContext({ ...runbook, inventory, answerTo, files: { ...files, read, peek: files.read } });
   const at = { file, ...firstLine(text) };
   try {
-    const steps = simplify(withBalancerSteps(reader.read({ file, text }, context), inventory), inventory);
+    const written = withBalancerSteps(reader.read({ file, text }, context), inventory);
+    const steps = simplify(written, inventory);
     const leaves = leavesOf(steps);
     if (leaves.length > LIMITS.steps)
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);
@@ -127,7 +128,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       ...(guess.answer && { answer: guess.answer }),
       ...(guess.variable !== undefined && { variable: guess.variable }),
     }));
-    const lines = lineStatuses(steps, context, (span) => locationOf(sourceOf(span.file), span).line);
+    const lines = lineReadings({ steps, written }, context, (span) => locationOf(sourceOf(span.file), span).line);
     const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
     return {
       steps: named,

@@ -195,6 +195,12 @@ export interface ListedHost {
   readonly role?: HostRole | undefined;
 }
 
+/**
+ * `written`: the text exists, whether or not it runs. `loop`: a whole `while` or `until`. `acts`: it gave a step, which the plan may lack.
+ * `unexplained`: a task that is no step, and about which nothing is known. `call`: it runs a function, a script or an include.
+ */
+export type LineRole = 'written' | 'loop' | 'acts' | 'unexplained' | 'unreached' | 'harmless' | 'query' | 'call' | 'declaration';
+
 export interface RunbookContext {
   /** Readers add each loop and play, so that a finding can point at its hosts. */
   readonly loops: RunbookLoop[];
@@ -227,6 +233,8 @@ export interface RunbookContext {
   readonly skip: (at: FileSpan, reason: string) => void;
   /** Records a command that was interpreted, whether or not it became a step. */
   readonly interpreted: (at: FileSpan) => void;
+  /** Records what a command or task is, for the reading of its line. */
+  readonly noteRole: (at: FileSpan, role: LineRole) => void;
   /** Counts work against the limit on operations. Call it in every loop that the input controls. */
   readonly spend: (at: FileSpan, operations?: number) => void;
   /** Runs an include or a call under the limit on nesting. */

@@ -34,9 +34,9 @@ export class Layers {
   readonly #known = new Map<string, readonly Layer[]>();
   readonly problems: Finding[] = [];
   readonly parsed: Parsed[] = [];
-  readonly #unsaved: UnsavedFile | undefined;
+  readonly #unsaved: readonly UnsavedFile[];
 
-  constructor(unsaved?: UnsavedFile) {
+  constructor(unsaved: readonly UnsavedFile[] = []) {
     this.#unsaved = unsaved;
   }
 
@@ -49,7 +49,7 @@ export class Layers {
   of(file: string): readonly Layer[] {
     const known = this.#known.get(file);
     if (known) return known;
-    const content = this.#unsaved && resolve(this.#unsaved.file) === resolve(file) ? this.#unsaved.text : readTextFile(file);
+    const content = this.#unsaved.find((one) => resolve(one.file) === resolve(file))?.text ?? readTextFile(file);
     if (typeof content !== 'string') throw new CommandError(`cannot read the configuration ${file}: ${content.why}`);
     return this.#read(file, content, []);
   }
@@ -104,12 +104,12 @@ export class Layers {
 export const resolveBeside = (file: string, named: string): string => (isAbsolute(named) ? named : join(dirname(file), named));
 
 /** The configurations in a folder and above it, up to `top` or the root, nearest first, relative to the working directory. */
-export function upward(folder: string, top?: string, unsaved?: string): string[] {
+export function upward(folder: string, top?: string, unsaved: readonly UnsavedFile[] = []): string[] {
   const found: string[] = [];
   for (let here = resolve(folder); ; here = dirname(here)) {
     refuseMisnamedConfiguration(here);
     const candidate = join(here, 'premortem.yaml');
-    if (existsSync(candidate) || (unsaved !== undefined && resolve(unsaved) === candidate))
+    if (existsSync(candidate) || unsaved.some(({ file }) => resolve(file) === candidate))
       found.push(normalizePath(relative('.', candidate)));
     if (here === top || dirname(here) === here) return found;
   }

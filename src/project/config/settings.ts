@@ -24,7 +24,7 @@ const STALE_FACTS_AFTER = 90;
  * Each document uses the named configuration, or else the nearest `premortem.yaml` above it, up to `top`. Rules that are `locked` further
  * up stay locked, even without `extends`. Throws a CommandError if a file cannot be read.
  */
-export function loadConfiguration(named: string | undefined, top?: string, unsaved?: UnsavedFile): Configuration {
+export function loadConfiguration(named: string | undefined, top?: string, unsaved?: readonly UnsavedFile[]): Configuration {
   const layers = new Layers(unsaved);
   const byFolder = new Map<string, { readonly layers: readonly Layer[]; readonly above: readonly Layer[] }>();
   const byFile = new Map<string, Settings>();
@@ -32,7 +32,7 @@ export function loadConfiguration(named: string | undefined, top?: string, unsav
 
   const layersOf = (folder: string) =>
     cached(byFolder, folder, () => {
-      const [nearest, ...rest] = named === undefined ? upward(folder, top, unsaved?.file) : [named];
+      const [nearest, ...rest] = named === undefined ? upward(folder, top, unsaved) : [named];
       return { layers: nearest === undefined ? [] : layers.of(nearest), above: rest.flatMap((file) => layers.of(file)) };
     });
   return {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import type { Checked } from '../../engine/judge/checked.js';
 import { buildReport, type JudgedPair, judgePair, readInputs } from '../../check.js';
 import { lazy, memoize } from '../../model/memoize.js';
@@ -11,13 +11,12 @@ import { unlessThrows } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { DRILLS } from '../../input/read/native/drills.js';
 import type { Read } from '../../input/load/read.js';
-import { parseInput } from '../../input/read/parse.js';
 import { explain } from '../../report/rules/explain.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { pretty } from '../../report/formats/pretty.js';
 import { PLAIN_DISPLAY, type ToolInfo } from '../../report/reporter.js';
 import { isFormat, reporters } from '../../report/reporters.js';
-import type { ReviewHost, Files, FixOffer, ProgressListener } from '../../review/host.js';
+import type { ReviewHost, Files, FixOffer, ProgressListener, Unsaved } from '../../review/host.js';
 import type { Document, Subject } from '../../review/subject.js';
 import { proposedMitigations, proposalsForConditions } from '../../advice/catalogue/registry.js';
 import { withFault } from '../../engine/simulate/plan/fault.js';
@@ -45,7 +44,10 @@ import { discoverPlans } from '../discovery/plans.js';
 import { finalReport } from '../../report/masking/final-report.js';
 import type { LintOptions } from '../../model/options.js';
 import { NO_PROGRESS } from '../../model/progress.js';
-import { runbookText, withIncludes } from '../../input/runbooks/open.js';
+import { repairChanges, runbookChanges } from '../../report/findings/repair-lines.js';
+import { type ProjectFiles, withChangedInputs, withUnsaved } from './unsaved.js';
+import { problemOfComment } from '../../input/runbooks/directive.js';
+import { withIncludes } from '../../input/runbooks/open.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
@@ -54,6 +56,8 @@ import { wavesPage } from '../../report/maintenance/waves-page.js';
 
 /** From this many pairs of plan and cluster, they are judged on all cores. */
 const FLEET = 4;
+/** The milliseconds in which a frame is drawn. Our own allowance. */
+const FRAME = 40;
 
 export interface ProjectReviewHost extends ReviewHost {
   /** The texts that were read, by file. */
@@ -78,8 +82,13 @@ export function openReviewHost(
   const { seed } = options;
   const applied = selectRules(ruleset, options.only);
   const selection = { ...planRules(ruleset, options.only), rules: applied };
-  let config: Configuration = loadConfiguration(options.config);
-  let inputs: DiscoveredInputs = discoverPlans(paths, options, config, NO_PROGRESS);
+  function readFiles(): ProjectFiles {
+    const config = loadConfiguration(options.config);
+    return { config, inputs: discoverPlans(paths, options, config, NO_PROGRESS), unsaved: [] };
+  }
+  /** The files on disk, and those with the unsaved decisions. */
+  let saved = readFiles();
+  let drafted = saved;
   const day = options.today ?? today();
   const task: FleetTask = { folders: selection.folders, only: options.only, options: { seed, today: day } };
   const fixOffers = new WeakMap<DiscoveredInputs, FixOffer>();
@@ -90,7 +99,7 @@ export function openReviewHost(
 
   /** `search` adds the fixes later. */
   function subjectOf(
-    documents: DiscoveredInputs,
+    { inputs: documents, config, unsaved }: ProjectFiles,
     read: Read,
     judged: readonly JudgedPair[],
     trial: Trial | undefined,
@@ -104,7 +113,8 @@ export function openReviewHost(
       paths,
       options: { ...options, today: day },
     });
-    const report = trial ? maskReport({ ...linted, trials: trial.names.map((name) => withoutSecrets(name)) }, sources.mask) : linted;
+    const trials = [...unsaved, ...(trial?.names ?? [])].map((name) => withoutSecrets(name));
+    const report = trial || trials.length > 0 ? maskReport({ ...linted, trials }, sources.mask) : linted;
     const { simulated } = checked;
     const pods = simulated.map(({ plan, inventory }, i) =>
       lazy(() => sources.mask(judged[i]!.timeline.pods ?? podsOfSteps(inventory, plan))),
@@ -119,6 +129,11 @@ export function openReviewHost(
       simulated,
       clusters: clustersOf(read, documents),
       readings: read.readings.map((one) => ({ ...sources.mask(one), answers: one.answers })),
+      runbooks: documents.parsed.flatMap(({ file, runbook }) => (runbook ? file : [])),
+      textOf: (file) => checked.sources.get(file)?.text,
+      problemOfComment: (timeline, words) => problemOfComment(words, simulated[timeline]?.inventory),
+      repairOf: (mistake) => repairChanges(mistake, checked, documents.parsed),
+      runbookChanges: (timeline, plan) => runbookChanges(simulated[timeline]!, plan, checked, documents.parsed),
       documents: documentsOf(documents.parsed),
       configFor: configsOf(config, checked, paths),
       pathFrom: config.pathFrom,
@@ -141,10 +156,13 @@ export function openReviewHost(
   }
 
   /** The documents as files to simulate. `first` is set before a screen is open. */
-  function filesOf(documents: DiscoveredInputs, first: boolean, trial?: Trial): Files {
+  function filesOf(files: ProjectFiles, first: boolean, trial?: Trial): Files {
+    const { inputs: documents, config } = files;
     const lost = trial?.lost ?? [];
     const { parsed, inventory } = documents;
-    const checkOptions = { seed, today: day, ...(inventory !== undefined && { inventory }) };
+    // The text of a runbook shows its mistakes. A plan has the table of changes instead.
+    const diagnoses = parsed.some(({ runbook }) => runbook);
+    const checkOptions = { seed, today: day, diagnoses, ...(inventory !== undefined && { inventory }) };
     const assume = memoize((cluster: Inventory) => (trial ? withAssumedValues(cluster, trial) : cluster));
     const all = readInputs(parsed, { ...checkOptions, assume, declarations: declarationsUnder(config, options) }, ruleset.rules);
     reads.set(documents, all);
@@ -159,10 +177,10 @@ export function openReviewHost(
     const wrong = read.findings.find(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
     const likely = new Map<string, Timeline | undefined>();
     // The pods of a small cluster are listed when they are first shown.
-    const ways = { seed, today: day, ...(pairs.some(isLarge) && { pods: true }) };
+    const ways = { seed, today: day, diagnoses, ...(pairs.some(isLarge) && { pods: true }) };
     async function search(waiting: ProgressListener): Promise<Subject> {
       const [judged] = await Promise.all([beside().judge(pairs, ways, waiting), replayAhead(pairs.find(isLarge), waiting.signal)]);
-      return subjectOf(documents, read, judged, trial);
+      return subjectOf(files, read, judged, trial);
     }
     return {
       ...(read.invalid && { wrong: maskerFor(parsed, pairs)(wrong?.message ?? 'this cannot be read') }),
@@ -177,13 +195,13 @@ export function openReviewHost(
         const progress = { stage: waiting.report, end: () => undefined };
         // Many clusters are simulated on all cores, including the search for fixes.
         if (first && pairs.length >= FLEET)
-          return subjectOf(documents, read, await judgePairs(pairs, selection, checkOptions, progress), trial);
+          return subjectOf(files, read, await judgePairs(pairs, selection, checkOptions, progress), trial);
         const quick = { ...ways, changes: false };
         const judged: JudgedPair[] = [];
         const onThisThread = first && !pairs.some(isLarge);
         if (onThisThread) for (const pair of pairs) judged.push(await runWork(judgePair(pair, applied, quick), progress));
         return subjectOf(
-          documents,
+          files,
           read,
           onThisThread ? judged : await beside().judge(pairs, quick, waiting),
           trial,
@@ -193,50 +211,41 @@ export function openReviewHost(
     };
   }
 
+  function draftedFiles(unsaved: Unsaved): Files {
+    drafted = withUnsaved(saved, unsaved, options.config);
+    return filesOf(drafted, false);
+  }
+
   return {
     // Generated input, such as a built-in drill, has no file to watch.
     texts: () =>
       new Map(
-        [...withIncludes(inputs.parsed), ...config.parsed()]
+        [...withIncludes(saved.inputs.parsed), ...saved.config.parsed()]
           .filter(({ file, source }) => isUserFile(file) && !source.streamed)
           .map(({ file, source }) => [file, source.text]),
       ),
-    open: () => filesOf(inputs, true),
-    read() {
-      try {
-        const next = loadConfiguration(options.config);
-        inputs = discoverPlans(paths, options, next, NO_PROGRESS);
-        config = next;
+    open: () => filesOf(saved, true),
+    read: (unsaved) =>
+      unlessInvalid(() => {
+        saved = readFiles();
         clusterThread?.close();
         clusterThread = undefined;
-      } catch (error) {
-        if (error instanceof CommandError) return { why: error.message };
-        throw error;
-      }
-      return filesOf(inputs, false);
-    },
-    withChanges(trial) {
-      const parsed = inputs.parsed.map((one) => {
-        const change = trial.changes.find(({ file }) => file === one.file);
-        if (change && one.runbook)
-          return { ...one, source: runbookText({ file: one.file, text: change.after }, one.runbook.reader).source };
-        return change
-          ? {
-              ...parseInput({ file: one.file, text: change.after }),
-              ...(one.factsOnly && { factsOnly: true as const }),
-              ...(one.inventory && { inventory: one.inventory }),
-            }
-          : one;
-      });
-      return filesOf({ ...inputs, parsed }, false, trial);
-    },
+        // The files that a runbook includes are known once it has been read.
+        const files = filesOf((drafted = saved), false);
+        return unsaved?.changes.length ? draftedFiles(unsaved) : files;
+      }),
+    withUnsaved: (unsaved) => unlessInvalid(() => draftedFiles(unsaved)),
+    pause: () => setTimeout(FRAME),
+    withChanges: (trial) => filesOf({ ...drafted, inputs: withChangedInputs(drafted.inputs, trial.changes) }, false, trial),
     async fix(waiting) {
+      const { config, inputs } = drafted;
       const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };
-      const offer = fixOffers.get(context.inputs) ?? (await (await import('./fix-offer.js')).fixOffer(context, waiting));
-      fixOffers.set(context.inputs, offer);
+      const offer = fixOffers.get(inputs) ?? (await (await import('./fix-offer.js')).fixOffer(context, waiting));
+      fixOffers.set(inputs, offer);
       return offer;
     },
     ask(...question) {
+      const { config, inputs } = saved;
       const read = reads.get(inputs);
       const files = read?.plans.length === 0 && read.readings.length === 0 ? { parsed: inputs.parsed, read } : undefined;
       clusterThread ??= openClusterThread(
@@ -264,6 +273,15 @@ export function openReviewHost(
       return print(report, sources, PLAIN_DISPLAY, await withHtmlAssets(about, format));
     },
   };
+}
+
+function unlessInvalid(read: () => Files): Files | { readonly why: string } {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof CommandError) return { why: error.message };
+    throw error;
+  }
 }
 
 function clustersOf({ inventories }: Read, { parsed }: DiscoveredInputs): Subject['clusters'] {

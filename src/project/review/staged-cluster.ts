@@ -79,7 +79,7 @@ const withSettings = memoizePerKey(
     if (settings.length === 0) return { configured: cluster };
     const { context, files, inventory } = cluster;
     const change = settingsChange(cluster, file, settings);
-    const config = loadConfiguration(context.options.config, undefined, { file, text: change.after });
+    const config = loadConfiguration(context.options.config, undefined, [{ file, text: change.after }]);
     for (const one of files.parsed) config.of(one.file);
     const declarations = settings.flatMap((one) => declarationsOf(one, file));
     const read = { ...files.read, inventories: [withDeclarations(inventory, declarations)] };

@@ -17,7 +17,7 @@ const SLICE = 12;
 const PROGRESS_INTERVAL = 200;
 
 /** The options that may differ between requests. */
-export type BackgroundOptions = Pick<Options, 'changes' | 'pods' | 'today' | 'seed'>;
+export type BackgroundOptions = Pick<Options, 'changes' | 'diagnoses' | 'pods' | 'today' | 'seed'>;
 
 /** A pair to analyze, or the number of a cancelled request. */
 export type BackgroundRequest =

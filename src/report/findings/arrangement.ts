@@ -41,7 +41,7 @@ export interface Arrangement {
 type BareCause = Omit<Cause, 'entries'>;
 
 /** A doubt about a line of the plan. A note that states an assumption asks nothing. */
-function isQuestion(finding: Finding): boolean {
+export function isQuestion(finding: Finding): boolean {
   const { guess, rule, doubt, severity } = finding;
   return guess !== undefined || isUnreadText(finding) || (rule === 'input/plan' && doubt !== undefined && severity !== 'info');
 }

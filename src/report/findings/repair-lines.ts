@@ -8,7 +8,7 @@ import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Finding } from '../../model/finding.js';
 import type { Mistake, Repair, ShownEdit } from '../../model/mistake.js';
-import { isExcerpt } from '../../model/plan.js';
+import { isExcerpt, type Plan } from '../../model/plan.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { Sources } from '../reporter.js';
 import { shownDiff } from '../text/shown-diff.js';
@@ -28,30 +28,59 @@ function shownChange(change: Change, sources: Sources, isOwnFile: boolean): Show
   return { ...(!isOwnFile && { instruction: `in ${change.file}` }), lines };
 }
 
-function editsOf(repair: Repair, pair: Simulated, parsed: Parsed | undefined, checked: Checked, sources: Sources): ShownEdit[] {
-  const { repaired, option, mistake } = repair;
-  if (repair.needsConsent || !parsed || !isUserFile(parsed.file) || isExcerpt(pair.plan)) return [];
-  const shown = (changes: readonly Change[]): ShownEdit[] =>
-    changes.map((change) => shownChange(change, sources, change.file === mistake.place.file));
-  const { runbook } = parsed;
-  if (!runbook) {
+const isEditable = (parsed: Parsed | undefined, { plan }: Simulated): parsed is Parsed =>
+  parsed !== undefined && isUserFile(parsed.file) && !isExcerpt(plan);
+
+const parsedPlan = ({ plan }: Simulated, files: readonly Parsed[]): Parsed | undefined => files.find(({ file }) => file === plan.at.file);
+
+/** The edits that turn a runbook into another plan. A part of a diff is not safe to apply, so there are all or none. */
+export function runbookChanges(pair: Simulated, wanted: Plan, { sources }: Checked, files: readonly Parsed[]): readonly Change[] {
+  const parsed = parsedPlan(pair, files);
+  if (!isEditable(parsed, pair) || !parsed.runbook) return [];
+  const { reader, aliases } = parsed.runbook;
+  const { changes, instructions } = suggest(pair, wanted, sources, { format: reader.format, aliases }, true);
+  return instructions.length > 0 ? [] : changes;
+}
+
+function changesOf(
+  { repaired, option, mistake, needsConsent }: Repair,
+  pair: Simulated,
+  checked: Checked,
+  files: readonly Parsed[],
+): readonly Change[] {
+  const parsed = parsedPlan(pair, files);
+  if (needsConsent || !isEditable(parsed, pair)) return [];
+  if (!parsed.runbook) {
     const document = editable(parsed);
     const change = document && planChange(document, pair.plan, repaired);
-    return change && !('trouble' in change) ? shown([change]) : [];
+    return change && !('trouble' in change) ? [change] : [];
   }
-  const { format } = runbook.reader;
-  if (option) return shown(suggestOption(mistake.place, option, checked.sources, format));
-  const { changes, instructions } = suggest(pair, repaired, checked.sources, { format, aliases: runbook.aliases }, true);
-  // A part of a diff is not safe to paste.
-  const whole =
-    instructions.length > 0 && changes.length > 0
-      ? suggest(pair, repaired, checked.sources, { format, aliases: runbook.aliases }, false)
-      : { changes, instructions };
-  const withLines = whole.instructions.some(({ lines }) => lines.length > 0) ? whole.instructions : [];
-  return [
-    ...shown(whole.changes),
-    ...withLines.map(({ text, lines }) => ({ instruction: text, lines: lines.map((one) => withoutSecrets(one)) })),
-  ];
+  if (option) return suggestOption(mistake.place, option, checked.sources, parsed.runbook.reader.format);
+  return runbookChanges(pair, repaired, checked, files);
+}
+
+/** A repair that cannot be a diff is given as instructions with lines. */
+function editsOf(repair: Repair, pair: Simulated, checked: Checked, files: readonly Parsed[], sources: Sources): ShownEdit[] {
+  const changes = changesOf(repair, pair, checked, files);
+  if (changes.length > 0) return changes.map((change) => shownChange(change, sources, change.file === repair.mistake.place.file));
+  const parsed = parsedPlan(pair, files);
+  if (repair.needsConsent || repair.option || !isEditable(parsed, pair) || !parsed.runbook) return [];
+  const { reader, aliases } = parsed.runbook;
+  const { instructions } = suggest(pair, repair.repaired, checked.sources, { format: reader.format, aliases }, false);
+  if (instructions.every(({ lines }) => lines.length === 0)) return [];
+  return instructions.map(({ text, lines }) => ({ instruction: text, lines: lines.map((one) => withoutSecrets(one)) }));
+}
+
+function repairOf({ mistake, plan, cluster }: Finding, { simulated }: Checked): { pair: Simulated; repair: Repair } | undefined {
+  const pair = simulated.find((one) => one.plan.name === (plan ?? one.plan.name) && one.inventory.name === (cluster ?? one.inventory.name));
+  const repair = mistake && pair?.repairs.find((one) => one.mistake.key === mistake.key);
+  return pair && repair && { pair, repair };
+}
+
+/** The repair of a mistake with the real text of its files. Never print it. */
+export function repairChanges(finding: Finding, checked: Checked, files: readonly Parsed[]): readonly Change[] {
+  const found = repairOf(finding, checked);
+  return found ? changesOf(found.repair, found.pair, checked, files) : [];
 }
 
 function positionOf({ place }: Mistake, { plan }: Simulated, sources: Sources): string {
@@ -62,21 +91,13 @@ function positionOf({ place }: Mistake, { plan }: Simulated, sources: Sources): 
 /** Gives each mistake its position and its lines, and each question the position of the line that it asks about. */
 export function withRepairLines(findings: readonly Finding[], checked: Checked, files: readonly Parsed[], sources: Sources): Finding[] {
   return findings.map((finding) => {
-    const { mistake, plan, cluster, evidence } = finding;
-    const pair =
-      mistake &&
-      checked.simulated.find((one) => one.plan.name === (plan ?? one.plan.name) && one.inventory.name === (cluster ?? one.inventory.name));
-    const repair = pair?.repairs.find((one) => one.mistake.key === mistake!.key);
-    if (!mistake || !pair || !repair) return finding;
+    const { mistake, evidence } = finding;
+    const found = mistake && repairOf(finding, checked);
+    if (!mistake || !found) return finding;
+    const { pair, repair } = found;
     if (mistake.isQuestion)
       return { ...finding, mistake: { ...mistake, position: positionOf({ ...mistake, place: evidence[0].place }, pair, sources) } };
-    const edits = editsOf(
-      repair,
-      pair,
-      files.find(({ file }) => file === pair.plan.at.file),
-      checked,
-      sources,
-    );
+    const edits = editsOf(repair, pair, checked, files, sources);
     return { ...finding, mistake: { ...mistake, position: positionOf(mistake, pair, sources), edits } };
   });
 }

@@ -9,6 +9,7 @@ import { escapeJson } from '../../model/escape.js';
 import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { attributionJson } from '../findings/attribution-json.js';
+import { questionsJson } from '../findings/questions-json.js';
 import { acceptanceJson } from '../sections/acceptances.js';
 import { readinessVerdict } from '../sections/readiness.js';
 import { locationJson, timelineJson } from '../simulation/timeline-json.js';
@@ -36,6 +37,7 @@ export const json: Reporter = (report, given) => {
       steps: countSteps(timelines, suppressed),
     },
     findings: findings.map((finding, i) => findingJson(finding, names.findings[i]!, report, sources)),
+    questions: questionsJson(report, sources),
     suppressed: suppressed.map(({ finding, suppression }, i) => ({
       ...findingJson(finding, names.suppressed[i]!, report, sources),
       suppression: suppressionJson(suppression, sources),

@@ -7,6 +7,10 @@ import type { Report } from '../../model/report.js';
 import { maskReport } from './secrets.js';
 import { reportSources, type MaskedSources } from './sources.js';
 import { withAges } from '../../input/load/input-ages.js';
+import type { Pair } from '../../model/plan.js';
+import type { Timeline } from '../../model/timeline.js';
+import { asksAbout, completeReadings } from '../findings/line-readings.js';
+import { possibleAnswers } from '../findings/possible-answers.js';
 import { planTextOf } from '../findings/plan-text.js';
 import { withRepairLines } from '../findings/repair-lines.js';
 import { stepNamesOf } from '../findings/step-names.js';
@@ -19,6 +23,15 @@ export type MaskedReport = FinalReport & { readonly report: Masked<Report> };
 export const unmaskedReport = (checked: Checked, project: Project): FinalReport =>
   applyProjectPolicy(checked, project, (others) => reportSources(project.inputs.parsed, checked.sources, others, checked.simulated));
 
+function withReadings(timeline: Timeline, { plan, inventory }: Pair, checked: Checked, { report, sources }: FinalReport): Timeline {
+  const reading = checked.readings?.find(({ file, cluster }) => file === plan.at.file && cluster === timeline.cluster);
+  if (!reading || !timeline.coverage) return timeline;
+  const lines = completeReadings(plan, timeline, [...report.findings, ...report.suppressed.map(({ finding }) => finding)], sources);
+  const findings = report.findings.filter((finding) => asksAbout(finding, timeline));
+  const answers = possibleAnswers({ findings, lines, reading, inventory, texts: checked.sources, sources });
+  return { ...timeline, coverage: { ...timeline.coverage, lines, answers } };
+}
+
 /** The report that may be shown: with the policy applied, and without credentials. */
 export function finalReport(checked: Checked, project: Project): MaskedReport {
   const result = unmaskedReport(checked, project);
@@ -27,7 +40,8 @@ export function finalReport(checked: Checked, project: Project): MaskedReport {
     const stepNames = stepNamesOf(plan, result.sources);
     const planText = planTextOf(plan, timeline, checked.sources, result.sources);
     const inputs = withAges(timeline.clusterFiles ?? [], project.inputs.parsed, project.options.today);
-    return { ...timeline, inputs, planText, ...(stepNames.length > 0 && { stepNames }) };
+    const read = withReadings(timeline, checked.simulated[index]!, checked, result);
+    return { ...read, inputs, planText, ...(stepNames.length > 0 && { stepNames }) };
   });
   const findings = withRepairLines(result.report.findings, checked, project.inputs.parsed, result.sources);
   return { ...result, report: maskReport(withoutAssumedResults({ ...result.report, findings, timelines }), result.sources.mask) };

@@ -1,5 +1,5 @@
 /** The table of a runbook's unconfirmed guesses, and the statuses of its lines. */
-import type { GuessSummary, LineStatus } from '../../model/reading.js';
+import type { GuessSummary, LineReading } from '../../model/reading.js';
 import { hang } from '../text/wrap.js';
 import { type Column, tableText } from '../text/table.js';
 
@@ -26,10 +26,11 @@ export function guessTable(rows: readonly GuessRow[], columns: number): string[]
   return tableText({ columns: COLUMNS, rows: rows.map((row) => ({ cells: cellsOf(positionOf(row), row.guess) })) }, { width: columns });
 }
 
-const STATUSES: readonly LineStatus['status'][] = ['read', 'guessed', 'skipped', 'not understood'];
+const STATUSES: readonly LineReading['status'][] = ['read', 'guessed', 'skipped', 'not understood'];
 
 /** The number of lines with each status, then each skipped line with its reason. */
-export function lineStatusText(lines: readonly LineStatus[], columns: number): string[] {
+export function lineStatusText(all: readonly LineReading[], columns: number): string[] {
+  const lines = all.filter(({ reading, reason }) => reading !== 'unreached' || reason !== undefined);
   if (lines.length === 0) return [];
   const counts = STATUSES.map((wanted) => `${lines.filter(({ status }) => status === wanted).length} ${wanted}`);
   return [

@@ -4,6 +4,7 @@ import { escape } from '../../model/escape.js';
 import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import { placeOf, samePlace } from '../../model/place.js';
+import { CHANGES_NOTHING, commentOf } from '../../model/question.js';
 import type { GuessSummary } from '../../model/reading.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Location } from '../../source/source.js';
@@ -16,6 +17,8 @@ import { type Line, line } from '../text/paint.js';
 import { capitalized } from './mistakes.js';
 
 export interface QuestionRow {
+  /** The most severe first. */
+  readonly findings: readonly Finding[];
   /** The file and the line. */
   readonly position: string;
   readonly text: string;
@@ -26,7 +29,7 @@ export interface QuestionRow {
   readonly isUrgent: boolean;
 }
 
-const DESCRIBE = 'say so in a `# premortem:` comment. If it drains nodes, see `premortem drainable`';
+const DESCRIBE = `write \`${commentOf(CHANGES_NOTHING)}\` or \`${commentOf('stops NODE')}\` above it. If it drains nodes, see \`premortem drainable\``;
 
 /** A longer text, such as a here-document, is shown by its first line. */
 const MAX_LINES = 6;
@@ -44,7 +47,7 @@ function linesAt({ file, line: first, column, endLine, endColumn }: Location, so
   );
 }
 
-function textAt(location: Location, sources: Sources): string {
+export function textAt(location: Location, sources: Sources): string {
   const lines = linesAt(location, sources)
     .map((text) => text.replace(/\\$/, '').trim())
     .filter((text) => text !== '');
@@ -67,7 +70,7 @@ function questionOf(finding: Finding, timeline: Timeline | undefined): Pick<Ques
   }
   const name = step && timeline && stepName(step.id, timeline).replace(/ \([^`]*$/, '');
   const subject = name && message.startsWith(name) ? /^(?: \([^()]*\))?/.exec(message.slice(name.length))![0] : undefined;
-  const text = subject === undefined ? message : `it${message.slice(name!.length + subject.length)}`;
+  const text = subject === undefined ? message : `it${message.slice(name!.length + subject.length)}`.replace(/^it: /, '');
   return { question: capitalized(text).replace(/[^.?]$/, '$&.'), fix: remediation ?? evidence[0].label };
 }
 
@@ -82,7 +85,14 @@ export function questionRows(questions: Arrangement['questions'], timeline: Time
     const own = (doubts.length > 0 ? doubts : all).toSorted(
       (a, b) => SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity],
     );
-    return { position, own, at: own[0]!.at, isError: own.some(({ finding }) => isOwnError(finding)), isGuess: doubts.length === 0 };
+    return {
+      findings,
+      position,
+      own,
+      at: own[0]!.at,
+      isError: own.some(({ finding }) => isOwnError(finding)),
+      isGuess: doubts.length === 0,
+    };
   });
   const sorted = byLine.toSorted(
     (a, b) =>
@@ -90,11 +100,12 @@ export function questionRows(questions: Arrangement['questions'], timeline: Time
       Number(a.isGuess) - Number(b.isGuess) ||
       (a.at.file === b.at.file ? a.at.line - b.at.line : 0),
   );
-  return sorted.map(({ position, own, at, isError }) => {
+  return sorted.map(({ findings, position, own, at, isError }) => {
     const asked = own.map(({ finding }) => questionOf(finding, timeline));
     const question = [...new Set(asked.map((one) => one.question))].join(' ');
     const isUrgent = isError || own.some(({ finding }) => finding.isQuestion === true || finding.guess !== undefined);
     return {
+      findings: [...new Set([...own.map(({ finding }) => finding), ...findings])],
       position,
       text: textAt(at, sources),
       question: isError ? `${question} (error)` : question,

@@ -7,7 +7,7 @@ import type { Obstacle, Offer } from '../../model/staging.js';
 import { type Allowance, combineAllowances, describeAllowance, outageName } from '../../model/toleration.js';
 
 /** The schema refuses white space in `workloads`, and `*` would also match other workloads. */
-const LITERAL_NAME = /^[^\s/*]+\/[^\s/*]+$/;
+export const LITERAL_NAME = /^[^\s/*]+\/[^\s/*]+$/;
 
 function describeAccepted(allowance: Allowance, entries: readonly NarrowEntry[]): string {
   const { downtime, dataLoss } = combineAllowances([allowance, ...entries.map(allowanceIn)]);

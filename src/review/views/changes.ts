@@ -2,7 +2,7 @@ import { OPERATOR } from '../../model/timeline.js';
 import { cells, pad } from '../../report/text/escape.js';
 import { commandLines, hanging } from '../../report/text/frame.js';
 import type { Line } from '../../report/text/paint.js';
-import { describeHelp, effectCell, type Outage } from '../effects.js';
+import { describeHelp, effectCell, type Outage, reducesAny } from '../effects.js';
 import { measuredOutages, type Row } from '../proposals.js';
 import type { State } from '../state.js';
 import { chosen, ends } from './row.js';
@@ -36,11 +36,11 @@ export function rowLine({ one, words, on, proposal }: Row, is: boolean, state: S
   const { size, look } = state;
   const columns = columnsOf(state);
   const width = columns.reduce((sum, outage) => sum + widthOf(outage), 0);
-  const effects =
-    proposal?.helps === true
-      ? columns.map((outage) => pad(effectCell(outage.effectOf(proposal)), widthOf(outage))).join('')
-      : pad(proposal ? 'no help' : one.kind === 'proposed' ? '' : 'typed', width);
-  const style = on ? 'bold' : proposal?.helps === false ? 'dim' : undefined;
+  const helps = proposal !== undefined && (proposal.helps || reducesAny(proposal, measuredOutages(state)));
+  const effects = helps
+    ? columns.map((outage) => pad(effectCell(outage.effectOf(proposal)), widthOf(outage))).join('')
+    : pad(proposal ? 'no help' : one.kind === 'proposed' ? '' : 'typed', width);
+  const style = on ? 'bold' : proposal && !helps ? 'dim' : undefined;
   const left: Line = [{ text: `${is ? '>' : ' '} [${on ? 'x' : ' '}] ` }, { text: words, ...(style && { style }) }];
   return chosen(ends(left, [{ text: effects }], size.columns, look.unicode ? '…' : '...'), is);
 }

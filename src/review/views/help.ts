@@ -12,7 +12,8 @@ const TITLES: Readonly<Record<Screen['name'], string>> = {
   plan: 'PLAN',
   pods: 'PODS OF A STEP',
   tries: 'WHAT IF',
-  guesses: 'GUESSES',
+  runbook: 'RUNBOOK',
+  standing: 'STANDING RISKS',
   nodes: 'NODES',
   workloads: 'WORKLOADS',
   waves: 'WAVES',
@@ -38,7 +39,7 @@ const ABOUT: readonly string[] = [
   'No file is written until you confirm its diff with y. A file that has changed on disk is never overwritten.',
 ];
 
-/** All keys of all screens, and how changes are typed. The keys of an open node table come first. */
+/** All keys of all screens, and how changes are typed. The keys of an open node table or runbook come first. */
 export function helpLines({ size, look, stack }: State): readonly Line[] {
   const columns = Math.min(size.columns, 110);
   const part = (title: string, keys: readonly KeyHelp[]): Line[] => [
@@ -47,7 +48,8 @@ export function helpLines({ size, look, stack }: State): readonly Line[] {
     line(''),
   ];
   const screens = Object.keys(KEYS) as Screen['name'][];
-  const first: Screen['name'][] = stack.some(isClusterScreen) ? screens.filter((name) => isClusterScreen({ name })) : [];
+  const ofRunbook: Screen['name'][] = stack.at(-2)?.name === 'runbook' || stack.at(-2)?.name === 'standing' ? ['runbook', 'standing'] : [];
+  const first = stack.some(isClusterScreen) ? screens.filter((name) => isClusterScreen({ name })) : ofRunbook;
   const parts = (names: readonly Screen['name'][]): Line[] =>
     names.flatMap((name) => [...part(TITLES[name], KEYS[name]), ...(name === 'nodes' ? part('EVERY TABLE', IN_TABLES) : [])]);
   return [

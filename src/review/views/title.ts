@@ -6,37 +6,49 @@ import { escape } from '../../model/escape.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { plural } from '../../model/list.js';
 import { nodeRows, selectedCluster } from '../cluster/answers.js';
-import { isClusterScreen, isTable } from '../cluster/state.js';
-import { isSnapshotOnly, type Screen, screenOf, shown, type State, FINDINGS } from '../state.js';
-import { type TabName, TABS, whyHidden } from '../tabs.js';
+import { isClusterScreen } from '../cluster/state.js';
+import { type Screen, screenOf, shown, type State, FINDINGS } from '../state.js';
+import { type TabName, TABS, titledTabs } from '../tabs.js';
 import { ends } from './row.js';
 import { isCountedSeparately } from '../../model/finding.js';
 import type { Report } from '../../model/report.js';
 import { acceptedIn } from '../../report/findings/grouping.js';
 import { itemsOf } from '../list.js';
 
-const PARENTS: Partial<Record<Screen['name'], TabName>> = { finding: 'findings', drain: 'nodes', workload: 'workloads' };
+const PARENTS: Partial<Record<Screen['name'], TabName>> = {
+  finding: 'findings',
+  standing: 'runbook',
+  drain: 'nodes',
+  workload: 'workloads',
+};
 
 const SPECIAL: Partial<Record<Screen['name'], string>> = {
   accept: 'Accept a finding',
   accepted: 'Accepted findings',
   pods: 'Pods of a step',
+  standing: 'Standing risks',
   export: 'Export',
   help: 'Help',
 };
 
 const tabOf = ({ name }: Screen): (typeof TABS)[number] | undefined => TABS.find((tab) => tab.name === (PARENTS[name] ?? name));
 
-/** The screens of a plan show its tabs, and those of a cluster its own and the way back. */
+/** If the titles do not fit, the last tabs have only their numbers. A screen that is no tab has that of the screen below it. */
 function tabsOf(state: State): Line {
-  const screen = screenOf(state);
-  const here = tabOf(screen);
-  if (!here) return line(` ${screen.name === 'text' || screen.name === 'diff' ? screen.title : (SPECIAL[screen.name] ?? '')} `, 'bold');
-  const [ofPlan, ofCluster] = [TABS.filter((tab) => !isTable(tab)), TABS.filter((tab) => isTable(tab))];
-  const tabs = isClusterScreen(screen) || isSnapshotOnly(shown(state)) ? [...ofCluster, TABS[0]] : ofPlan;
-  return tabs
-    .filter((tab) => tab === here || whyHidden(state, tab.name) === undefined)
-    .flatMap((tab) => (tab === here ? line(`[${tab.key} ${tab.title}]`, 'bold') : line(` ${tab.key} ${tab.title} `, 'dim')));
+  const here = tabOf(state.stack.findLast(tabOf) ?? state.stack[0]);
+  const tabs = titledTabs(state);
+  const labelsWith = (titled: number): string[] => tabs.map(({ key, title }, index) => (index < titled ? `${key} ${title}` : key));
+  const spaced = labelsWith(tabs.length).flatMap((label, index) =>
+    tabs[index] === here ? line(`[${label}]`, 'bold') : line(` ${label} `, 'dim'),
+  );
+  if (widthOf(spaced) <= state.size.columns) return spaced;
+  let titled = tabs.length;
+  while (titled > 0 && labelsWith(titled).join(' ').length + 2 > state.size.columns) titled--;
+  const pieces = labelsWith(titled).flatMap((label, index): Line => {
+    const gap = tabs[index - 1] === here ? '' : ' ';
+    return tabs[index] === here ? line(`[${label}]`, 'bold') : line(gap + label, 'dim');
+  });
+  return tabs.at(-1) === here ? pieces : [...pieces, { text: ' ' }];
 }
 
 const widthOf = (pieces: Line): number => sumOf(pieces, ({ text }) => text.length);
@@ -73,6 +85,7 @@ function findingCounts(state: State): Line {
     ? `WITH ${plural(state.tries.length, 'change').toUpperCase()} `
     : state.trial && 'AS WRITTEN, SIMULATING CHANGES ';
   return [
+    ...(state.decisions.length > 0 ? line(`${state.decisions.length} UNSAVED `, 'warning') : []),
     ...(state.shows === 'tried' && changes ? line(changes, 'warning') : []),
     ...line(plural(error, 'error'), error > 0 ? 'error' : undefined),
     { text: ', ' },
@@ -84,15 +97,38 @@ function findingCounts(state: State): Line {
 /** Whether the innermost open tab is about a cluster, as opposed to a plan. */
 export const showsCluster = ({ stack }: State): boolean => isClusterScreen(stack.findLast(tabOf) ?? stack[0]);
 
-export function title(state: State): Line {
-  const { columns } = state.size;
-  const [tabs, ellipsis] = [tabsOf(state), state.look.unicode ? '…' : '...'];
-  if (showsCluster(state)) return ends(tabs, resultCounts(state, columns - widthOf(tabs)), columns, ellipsis);
+function nameOf(state: State): string {
   const { timelines } = shown(state).report;
   const at = timelines[state.timeline];
-  const isWide = columns >= 100;
   const several = timelines.length > 1 ? ` (${state.timeline + 1}/${timelines.length} [ ])` : '';
-  const name = at === undefined ? '' : `${escape(at.plan)}${isWide ? ` on ${escape(at.cluster)}` : ''}${several}`;
-  if (isWide) return ends(tabs, [{ text: `${name}  ` }, ...findingCounts(state)], columns, ellipsis);
-  return ends([...tabs, ...line(`  ${name}`, 'dim')], findingCounts(state), columns, ellipsis);
+  return at === undefined ? '' : `${escape(at.plan)}${state.size.columns >= 100 ? ` on ${escape(at.cluster)}` : ''}${several}`;
+}
+
+function countsOf(state: State, room: number): Line {
+  if (showsCluster(state)) return resultCounts(state, room);
+  return [...line(`${nameOf(state)}  `, 'dim'), ...findingCounts(state)];
+}
+
+/** The counts, if they fit beside the tabs. */
+function countsInTitle(state: State): Line | undefined {
+  const room = state.size.columns - widthOf(tabsOf(state));
+  const counts = countsOf(state, room);
+  return widthOf(counts) < room ? counts : undefined;
+}
+
+const ellipsisOf = ({ look }: State): string => (look.unicode ? '…' : '...');
+
+export function title(state: State): Line {
+  const counts = countsInTitle(state);
+  return counts ? ends(tabsOf(state), counts, state.size.columns, ellipsisOf(state)) : tabsOf(state);
+}
+
+/** The line above the keys, while it has no notice: the title of a screen that is no tab, the work in progress, and the counts. */
+export function statusLine(state: State, progress: string | undefined): Line {
+  const screen = screenOf(state);
+  const heading = screen.name === 'text' || screen.name === 'diff' ? screen.title : SPECIAL[screen.name];
+  const left = [...(heading === undefined ? [] : line(`${heading}  `, 'bold')), ...line(progress ?? '', 'dim')];
+  const room = state.size.columns - widthOf(left);
+  const counts = countsInTitle(state) ? [] : countsOf(state, room);
+  return widthOf(counts) < room ? ends(left, counts, state.size.columns, ellipsisOf(state)) : left;
 }

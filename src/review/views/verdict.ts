@@ -28,6 +28,7 @@ function clusterVerdict(state: State): Line {
 export function verdictLine(state: State): Line {
   if (showsCluster(state) || isSnapshotOnly(state.subject)) return clusterVerdict(state);
   const subject = (screenOf(state).name === 'tries' ? state.tried : undefined) ?? shown(state);
+  if (state.decisions !== state.simulatedDecisions) return line('No verdict yet: simulating with your answers.', 'dim');
   const lead = subject === state.tried ? 'With the changes, ' : '';
   const { words, more, grade } = headlineOfPlan(subject.report)(state.timeline);
   return line(`${lead}${words}${more}`, grade === 'bold' ? 'good' : grade);

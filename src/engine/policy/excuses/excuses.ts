@@ -108,7 +108,7 @@ function newInConfig(parsed: Parsed, earlierText: string): Excuse[] {
   return [...added, ...newTolerations(allTolerationsIn(before, file), allTolerationsIn(after, file))];
 }
 
-const HARMLESS_STEP = /premortem: *skip\b|\baffects"?: *\{ *\}/g;
+const HARMLESS_STEP = /premortem: *(?:skip|changes +nothing|stops +nothing)\b|\baffects"?: *\{ *\}/g;
 
 /** A comment is new if its text occurs more often than before. */
 function newInDocument(parsed: Parsed, earlierText: string): Excuse[] {

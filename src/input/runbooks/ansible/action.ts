@@ -5,7 +5,8 @@ import { isOrdinary } from '../../../source/secrets/values.js';
 import { simpleCommands } from '../../../source/shell.js';
 import { isKnownCommand } from '../commands/steps.js';
 import { detached } from '../delays.js';
-import { directiveSteps } from '../directive.js';
+import { directiveSteps, effectIn } from '../directive.js';
+import { remainingSteps } from '../stated-effects.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import { markSecret, markVariable } from '../secrets.js';
@@ -18,7 +19,7 @@ import { type Iteration, iterationsOf, keywordOf, loopKeyOf } from './iterations
 import { render } from './jinja/evaluate.js';
 import { isUnknown, isYes, listOf, mappingOf, Missing, type OpenMapping, partlyKnown, textOf } from './jinja/values.js';
 import { type Call, type Outcome, resultOf, SKIPPED, waitSteps } from './modules/call.js';
-import { isPassive, runModule } from './modules/modules.js';
+import { isPassive, isQueryModule, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
 import { namesRepository, noteRepository } from './modules/versions.js';
 import { withinTaskLimit } from './modules/waits.js';
@@ -51,8 +52,8 @@ function callOf(iteration: Iteration): Call {
 }
 
 /** In a `premortem:` comment, `$NODE` is the node of the play's host, and `"$name"` is the value of a variable. */
-function expandDirective({ task, scope, target, environment }: Call): string | undefined {
-  return task.directive
+function expandComment(comment: string | undefined, { scope, target, environment }: Call): string | undefined {
+  return comment
     ?.replace(/\$NODE\b/g, () => nodeOf(scope.batch, target.host))
     .replace(/"\$(\w+)"/g, (written, name: string) => {
       const value = environment.variable(name);
@@ -90,15 +91,25 @@ function recordNodeState({ stopped, drains }: Run, step: RunbookStep): void {
   }
 }
 
+function runWithEffect(call: Call): Outcome {
+  const comment = expandComment(call.task.effectComment, call);
+  const statedEffect = comment === undefined ? undefined : effectIn(comment, call.at);
+  if (!statedEffect) return runModule(call);
+  const outcome = runModule({ ...call, statedEffect });
+  return { ...outcome, steps: [...outcome.steps, ...remainingSteps(statedEffect, call.node === undefined ? undefined : [call.node])] };
+}
+
 /** Adds the possible failures of its steps to `failures`. */
 function perform(call: Call, failures: Failure[]): Outcome {
   const { task, run, node, at } = call;
   noteTaskRun(run, task);
+  run.context.noteRole(at, isQueryModule(task.module) ? 'query' : 'harmless');
   noteRepository(call);
-  const directive = expandDirective(call);
+  const directive = expandComment(task.directive, call);
   const declared = directive && directiveSteps(directive, at, node === undefined ? undefined : [node], run.context.inventory);
   const expectsFailure = 'ignore_errors' in call.scope.keywords || 'failed_when' in task.fields;
-  const outcome = declared ? { steps: expectsFailure ? withUnknownTimeouts(declared) : declared } : runModule(call);
+  const outcome = declared ? { steps: expectsFailure ? withUnknownTimeouts(declared) : declared } : runWithEffect(call);
+  if (task.directive ?? task.effectComment) run.context.noteRole(at, 'declaration');
   markCredentials(call, outcome);
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');
@@ -173,10 +184,11 @@ export function runAction(task: Task, scope: TaskScope, targets: readonly Target
   const { run, tasks } = scope.batch;
   noteFailingCheck(task, scope, targets[0]!);
   requireTaskOperands(task, scope, targets[0]!);
+  if (isPassive(task.module)) run.context.noteRole(task.at, isQueryModule(task.module) ? 'query' : 'harmless');
   if (
     isPassive(task.module) &&
     !namesRepository(task) &&
-    !task.directive &&
+    !(task.directive ?? task.effectComment) &&
     !task.fields['register'] &&
     !task.fields['until'] &&
     !scope.keywords['notify']

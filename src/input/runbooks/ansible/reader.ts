@@ -1,9 +1,10 @@
+import { noteTasksOf } from './tasks.js';
 import { parseYaml } from '../../../source/yaml/parse.js';
 import type { Input } from '../../read/fragment.js';
 import { type FileSpan, type RunbookContext, RunbookError, type RunbookReader } from '../runbook.js';
 import { openShell } from '../shell/shell.js';
 import { CREATES_GROUPS, deriveGroupsOf, deriveSoleGroup, nodeGroupsOf } from './derived-groups.js';
-import { joinPath, type Located, parseDocument } from './documents.js';
+import { children, joinPath, type Located, parseDocument } from './documents.js';
 import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { parseOptions } from './options.js';
 import { dirName } from '../../../source/paths.js';
@@ -74,6 +75,8 @@ export const ansibleReader: RunbookReader = {
     const folders = projectFolders(dirName(file));
     const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(whole) }, at, context);
     if (project.inventory.isDerived) completeGroups(project, whole, at);
-    return withRun(project, openShell, at, (run) => runPlaybook(run, playbook));
+    const steps = withRun(project, openShell, at, (run) => runPlaybook(run, playbook));
+    for (const play of children(playbook, 'plays')) noteTasksOf(play, context);
+    return steps;
   },
 };

@@ -1,4 +1,5 @@
 /** The syntax of a task: its module, arguments and keywords. */
+import { statesEffect } from '../stated-effects.js';
 import { memoizePerKey } from '../../../model/memoize.js';
 import { type FileSpan, RunbookError } from '../runbook.js';
 import { child, type Located, spanOf } from './documents.js';
@@ -14,8 +15,10 @@ export interface Task {
   readonly module: string;
   readonly args: unknown;
   readonly at: FileSpan;
-  /** A `premortem:` comment above the task, or on the line of its name or module. */
+  /** A `premortem:` comment that replaces the task. It stands above the task, or on the line of its name or module. */
   readonly directive?: string | undefined;
+  /** Such a comment that says what its unknown commands do. */
+  readonly effectComment?: string | undefined;
 }
 
 /** From `ansible-doc -t keyword -l`, and `sudo`, `sudo_user`, `static` and `always_run` of older versions. */
@@ -54,7 +57,9 @@ function readTask(node: Located): Task {
   if (other !== undefined)
     throw new RunbookError(spanOf(child(node, other), true), `a task has one module, but neither ${key} nor ${other} is a task keyword`);
   const at = spanOf(child(node, key), true);
-  const task = { fields, at, directive: directiveOf(node, at), module: shortName(key), args: fields[key] };
+  const comment = directiveOf(node, at);
+  const declared = comment !== undefined && statesEffect(comment) ? { effectComment: comment } : { directive: comment };
+  const task = { fields, at, ...declared, module: shortName(key), args: fields[key] };
   if (key !== 'action' && key !== 'local_action') return task;
   const { module: written = task.args, ...named } = mappingOf(task.args);
   const [, module = '', args = ''] = /^(\{\{.*?\}\}|\S*)(.*)$/s.exec(textOf(written).trim()) ?? [];

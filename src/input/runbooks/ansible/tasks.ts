@@ -17,15 +17,27 @@ import { type Batch, report, type TaskScope, type Target } from './state.js';
 import { argumentsOf, enter, parseTask, type Task, isBlockKeyword } from './task.js';
 import { traceTask } from './trace.js';
 import { environmentOf } from './variables.js';
-import { RunbookError, type RunbookProblem } from '../runbook.js';
+import { unlessRefused } from '../context.js';
+import { type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
 import { beforeTask } from './failures/following.js';
 import { followBlock } from './failures/handling.js';
 import { followHandler, resumeHandlers } from './failures/notifications.js';
 
+const TASK_LISTS = ['pre_tasks', 'tasks', 'post_tasks', 'handlers', 'block', 'rescue', 'always'];
 const IMPORTS = wordSet('import_tasks import_role');
 const INCLUDES = wordSet('include include_tasks include_role');
 /** A block that only checks this fails if a reboot is needed, which is no error. */
 const REBOOT_CHECK = /needs-restarting|needs-rebooting|needrestart|reboot-required/;
+
+/** Records the tasks of a play or a block, so that those which never run have a reading too. */
+export function noteTasksOf(owner: Located, context: RunbookContext): void {
+  for (const key of TASK_LISTS)
+    for (const node of unlessRefused(() => children(child(owner, key), 'tasks')) ?? []) {
+      const task = child(node, 'block').value === undefined ? unlessRefused(() => parseTask(node)) : undefined;
+      if (task) context.noteRole(task.at, 'written');
+      else noteTasksOf(node, context);
+    }
+}
 
 export function runTasks(list: Located, scope: TaskScope, targets: readonly Target[]): void {
   for (const node of children(list, 'tasks')) runNode(node, scope, targets);
@@ -40,6 +52,7 @@ function runNode(node: Located, outer: TaskScope, candidates: readonly Target[])
   const scope = enter(outer, task.fields);
   run.context.spend(task.at);
   traceTask(task, scope);
+  run.context.noteRole(task.at, IMPORTS.has(task.module) ? 'call' : 'written');
   if (IMPORTS.has(task.module) && !task.directive)
     return runIncluded(task, argumentsOf(task, scope, environmentOf(scope, targets[0]!, task.at)), scope, targets);
   noteTask(task, scope, targets[0]!, INCLUDES.has(task.module));
@@ -49,7 +62,10 @@ function runNode(node: Located, outer: TaskScope, candidates: readonly Target[])
   beforeTask(task, scope, targets);
   if (task.directive || !(INCLUDES.has(task.module) || task.module === 'meta')) return runAction(task, scope, targets);
   const iterations = targets.map((target) => [...iterationsOf(task, scope, target)]);
-  if (iterations.some(({ length }) => length > 0)) noteTaskRun(run, task);
+  if (iterations.some(({ length }) => length > 0)) {
+    noteTaskRun(run, task);
+    run.context.noteRole(task.at, task.module === 'meta' ? 'harmless' : 'call');
+  }
   if (task.module === 'meta') runMeta(task, scope.batch, iterations.flat());
   else runInclude(task, task.module === 'include' ? scope : outer, isYes(scope.keywords['run_once']) ? iterations.slice(0, 1) : iterations);
 }

@@ -26,6 +26,7 @@ const REPLACED = 'replaced by a premortem: comment';
 function readDirective(outline: Outline, { text, at }: Excerpt): void {
   const run: Instruction['run'] = ({ host, rename }) =>
     directiveSteps(rename?.(text) ?? text, at, host ? [host] : outline.session.latest, outline.session.inventory)!;
+  outline.session.context.noteRole(at, 'declaration');
   addInstruction(outline, { text, at }, run);
 }
 

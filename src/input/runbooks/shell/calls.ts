@@ -104,6 +104,7 @@ export function source(state: State, [path = '', ...args]: readonly string[]): S
 }
 
 export function callScript(state: State, script: Script, args: readonly string[], name?: string, options?: readonly string[]): Status {
+  state.session.context.noteRole(state.at, 'call');
   // A script may start itself again, as root or under a lock. It does not do so for ever.
   const call = JSON.stringify([script.locate({ start: 0, end: 0 }), script.text.length, args]);
   if (state.script === script && state.callStack.includes(call)) return 1;

@@ -93,6 +93,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   if (manifest !== undefined) return print(state, manifest);
   const observed = state.observations.length;
   const output = query(state, program, args);
+  if (output ?? (state.hosts && lookUp(FILTERS, program))) context.noteRole(state.at, 'query');
   if (output && !attemptCheck(state, program, args, observed)) return 1;
   if (output || lookUp(FILTERS, program)) {
     print(state, output?.text ?? `${UNKNOWN_OUTPUT}\n`);
@@ -121,6 +122,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
     directory,
   });
   if (!steps) return runProgram(state, withSelectedNodes(state, program, located));
+  context.noteRole(state.at, 'call');
   if (!attemptSteps(state, steps)) return 1;
   return print(state, `${UNKNOWN_OUTPUT}\n`);
 }
@@ -156,6 +158,7 @@ export function dispatch(state: State, called: SimpleCommand, findsFunctions = t
   // As in `if $dry_run`.
   if (state.isTested && args.length === 0 && hasUnknown(name) && !/[/.]/.test(name) && !state.hosts) return undefined;
   const defined = findsFunctions ? state.functions.get(name) : undefined;
+  if (defined) context.noteRole(state.at, 'call');
   if (defined) return afterWriting(state, command.writes, () => callFunction(state, defined, args));
   const respelled = withUsualName(state, command);
   if (respelled) return call(state, { ...command, words: respelled });

@@ -1,5 +1,6 @@
 /** Adds the steps of a program call to the plan. */
 import { machinesOf } from '../../../model/machines.js';
+import { onlyReads } from '../../../model/footprint.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { nodePrograms } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
@@ -122,6 +123,11 @@ export function afterWriting(state: State, writes: readonly string[], run: () =>
   return run();
 }
 
+function isQuery(state: State, command: SimpleCommand): boolean {
+  if (traitsOf(command.words[0]!).informsOperator || isLogging(state, command.words)) return false;
+  return onlyReads(footprintOf(formatCommand(command)));
+}
+
 export function runProgram(state: State, called: SimpleCommand): Status {
   const command = {
     ...called,
@@ -149,6 +155,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   if (documents.some((document) => document.action === 'cordon' || isDisruptive({ document }))) noteCluster(state, command);
   const stopped = idiomStep(state, command);
   state.producer = formatCommand(command);
+  if (documents.length === 0 && isQuery(state, command)) session.context.noteRole(at, 'query');
   if (documents.length > 0 && isRefused(state.producer)) {
     addSteps(
       state,

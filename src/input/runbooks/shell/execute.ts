@@ -1,7 +1,9 @@
 /** Walks a syntax tree and collects the steps that it would carry out. No program is ever started. */
 import { hasUnknown, type Syntax, unknownValue, visitShell } from '../../../source/shell.js';
 import type { Comment } from '../../../source/source.js';
-import { directiveSteps } from '../directive.js';
+import { directiveSteps, effectIn } from '../directive.js';
+import { remainingSteps, type StatedEffect } from '../stated-effects.js';
+import { addSteps } from './steps.js';
 import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
 import { runAndOr, runCase, runIf } from './branches.js';
@@ -173,18 +175,29 @@ function maySkipWork(state: State, node: Syntax.Statement): boolean {
   return hasDefault && !isLogged && reachableTexts(state, textOf(state, node)).some(mayDisrupt);
 }
 
-function runDirective(state: State, comment: Comment, replaced: Syntax.Statement): Status {
-  visitShell(replaced, (node) => void (node.type === 'Command' && state.session.visited.add(node)));
+function runDirective(state: State, comment: Comment, statement: Syntax.Statement): Status {
+  const { context, visited } = state.session;
   const at = state.script.locate(comment.span);
   const text = comment.text.replaceAll(/\$(?:\w+|\{\w+\})/g, (reference) => {
     const name = reference.replaceAll(/\W/g, '');
     return scalarOf(state, name) ?? unknownValue(name);
   });
-  if (/^\s*premortem:\s*skip/.test(text)) state.session.context.skip(spanOf(state, replaced), 'premortem: skip');
-  if (hasUnknown(text) && !/^\s*premortem:\s*skip/.test(text))
-    report(state, 'error', 'this comment depends on an unknown value and is not simulated', variableAdvice(state, text), at);
-  else return runDeclared(state, directiveSteps(text, at, state.hosts, state.session.context.inventory) ?? [], replaced);
+  const skips = /^\s*premortem:\s*skip/.test(text);
+  const isUnknown = hasUnknown(text) && !skips;
+  for (const span of [at, spanOf(state, statement)]) context.noteRole(span, 'declaration');
+  const effect = isUnknown ? undefined : effectIn(text, at);
+  if (effect) return runWithEffect(state, effect, statement);
+  visitShell(statement, (node) => void (node.type === 'Command' && visited.add(node)));
+  if (skips) context.skip(spanOf(state, statement), 'premortem: skip');
+  if (!isUnknown) return runDeclared(state, directiveSteps(text, at, state.hosts, context.inventory) ?? [], statement);
+  report(state, 'error', 'this comment depends on an unknown value and is not simulated', variableAdvice(state, text), at);
   return 0;
+}
+
+function runWithEffect(state: State, statedEffect: StatedEffect, { command }: Syntax.Statement): Status {
+  const status = scoped(state, { statedEffect }, () => execute(state, command));
+  addSteps(state, remainingSteps(statedEffect, state.hosts));
+  return status;
 }
 
 /** The declared steps stand for the whole statement, except for a final `|| handler`. */

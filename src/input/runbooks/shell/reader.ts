@@ -13,7 +13,7 @@ import { initialState, reportDefaults } from './shell.js';
 import type { Script, ShellProblem, State } from './state.js';
 import { isDisruptive } from './steps.js';
 import { askFor } from './unknowns.js';
-import { emptyLoopAround, leavesNodesOut } from './unreached.js';
+import { emptyLoopAround, leavesNodesOut, noteCommands } from './unreached.js';
 import { withFixedBranches } from './variants.js';
 import { withFailureFields } from '../failures.js';
 import { resolveFailures } from './failures/replay.js';
@@ -139,6 +139,8 @@ export function readScript({ file, text }: Input, locate: Script['locate'], cont
   };
   const run = withFixedBranches(mostCompleteRun(context, start), context, start);
   reportDefaults(run.state, context);
+  for (const [at, role] of run.roles) context.noteRole(at, role);
+  noteCommands(script, run.unreached, context);
   for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
   reportAddedArguments(run, context);
   const replayed = resolveFailures(run.initial, run.state);

@@ -2,7 +2,7 @@
 import { unknownValue } from '../../../source/shell.js';
 import { createContext, unlessRefused } from '../context.js';
 import { leavesOf } from '../groups.js';
-import { type FileSpan, type RunbookContext } from '../runbook.js';
+import { type FileSpan, type LineRole, type RunbookContext } from '../runbook.js';
 import { placeOf } from './checks.js';
 import { runToEnd } from './shell.js';
 import type { Session, ShellProblem, State, Status } from './state.js';
@@ -25,6 +25,8 @@ export interface Run {
   readonly state: State;
   readonly status: Status;
   readonly problems: readonly ShellProblem[];
+  /** What it has found its commands to be. */
+  readonly roles: readonly (readonly [FileSpan, LineRole])[];
   readonly unreached: readonly FileSpan[];
 }
 
@@ -75,7 +77,8 @@ export function runOnce(outer: RunbookContext, start: Start, inputs: Inputs, opt
   const state = start({ ...context, spend: outer.spend }, options, inputs.addedArguments);
   const initial = { ...state, variables: new Map(state.variables) };
   const { status } = runToEnd(state);
-  return { initial, state, status, inputs, problems: context.problems, unreached: unreachedCommands(state) };
+  const roles = [...context.roles.values(), ...[...context.commands.values()].map((at) => [at, 'harmless'] as const)];
+  return { initial, state, status, inputs, roles, problems: context.problems, unreached: unreachedCommands(state) };
 }
 
 export function mostCompleteRun(outer: RunbookContext, start: Start): Run {

@@ -3,6 +3,7 @@ import type { Span } from '../../../source/source.js';
 import type { Connection } from '../commands/connections.js';
 import { inParallel } from '../groups.js';
 import type { Consequence, FileSpan, RunbookContext, RunbookStep } from '../runbook.js';
+import type { StatedEffect } from '../stated-effects.js';
 import { reportEarlyEnd } from './early-ends.js';
 import { execute } from './execute.js';
 import { analyzePoll } from './polling.js';
@@ -41,6 +42,8 @@ export interface ShellFragment {
   readonly directory?: string | undefined;
   /** The context and kubeconfig that a module is given. */
   readonly connection?: Connection | undefined;
+  /** What a comment says about its unknown commands. */
+  readonly statedEffect?: StatedEffect | undefined;
   /** It is repeated until it succeeds, so its checks are gates. */
   readonly polled?: boolean | undefined;
 
@@ -221,6 +224,7 @@ export function openShell(context: RunbookContext, options: ShellOptions = {}): 
           changes: withInterruptedServers(previous?.changes ?? new Map(), interrupted.splice(0)),
           connections: previous?.connections ?? {},
           taskConnection: fragment.connection,
+          statedEffect: fragment.statedEffect,
           script,
           at,
           hosts: targets,

@@ -1,4 +1,5 @@
 /** The state of the interpreter. It is cheap to copy, so that a branch can be tried and discarded. */
+import type { StatedEffect } from '../stated-effects.js';
 import type { Severity } from '../../../model/finding.js';
 import { showUnknown, type Syntax, unknownValue } from '../../../source/shell.js';
 import type { Comment, Span } from '../../../source/source.js';
@@ -201,6 +202,8 @@ export interface State {
   seconds: number;
   /** That of the `timeout` around the current command. */
   timeLimit?: { readonly seconds: number; isReached: boolean } | undefined;
+  /** What a comment says about the unknown commands of the current statement. */
+  statedEffect?: StatedEffect | undefined;
   changes: ClusterView['changes'];
   connections: ConnectionHistory;
   /** What the task that runs this fragment sets. */

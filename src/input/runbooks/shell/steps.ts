@@ -6,6 +6,8 @@ import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
 import { withUpdates } from '../cluster/outdated.js';
 import { ADDS_NODES, updatesOf } from '../cluster/step-updates.js';
 import { afterStep } from '../cluster/view.js';
+import { mapLeaves } from '../failures.js';
+import { withEffect } from '../stated-effects.js';
 import { hasTarget, onlyWaits } from '../groups.js';
 import type { FailureSite, RunbookStep, StepDocument } from '../runbook.js';
 import { attempt, splitLines } from '../text/evaluation.js';
@@ -42,10 +44,13 @@ function documentsIn({ document, steps }: RunbookStep, batch: StepDocument['node
 const changesCluster = (step: RunbookStep): boolean =>
   step.document.action === 'run' ? isDisruptive(step) || ADDS_NODES.test(String(step.document.command)) : !onlyWaits(step);
 
-export function addSteps(state: State, steps: readonly RunbookStep[], site?: FailureSite): void {
+export function addSteps(state: State, given: readonly RunbookStep[], site?: FailureSite): void {
+  const { statedEffect, session } = state;
+  const steps = statedEffect ? mapLeaves(given, (step) => withEffect(step, statedEffect, session.context.inventory)) : given;
   if (steps.length > 0) record(state, steps, site);
   for (const step of steps) {
     state.steps.push(step);
+    if (!step.steps && !onlyWaits(step)) session.context.noteRole(step.at, 'acts');
     for (const document of documentsIn(step, undefined))
       state.changes = afterStep({ changes: state.changes, inventory: state.session.context.inventory }, withNodeNames(state, document));
     if (changesCluster(step)) {

@@ -2,9 +2,9 @@ import { type Syntax, visitShell } from '../../../source/shell.js';
 import { lazy } from '../../../model/memoize.js';
 import { looksDisruptive } from '../commands/steps.js';
 import { nodesOf } from '../hosts.js';
-import type { FileSpan } from '../runbook.js';
+import type { FileSpan, RunbookContext } from '../runbook.js';
 import { isLogging } from './effects.js';
-import type { Session, State } from './state.js';
+import type { Script, Session, State } from './state.js';
 
 const HAS_SUBSTITUTION = /[(`]|<</;
 
@@ -42,6 +42,17 @@ export function unreachedCommands(state: State): FileSpan[] {
       });
     }
   return spans;
+}
+
+/** Records all commands of a script, so that those which never run have a reading too. */
+export function noteCommands({ statements, locate }: Script, unreached: readonly FileSpan[], context: RunbookContext): void {
+  for (const at of unreached) context.noteRole(at, 'unreached');
+  for (const statement of statements)
+    visitShell(statement, (node) => {
+      const role = node.type === 'Command' ? 'written' : node.type === 'While' && 'loop';
+      if (role) context.noteRole(locate({ start: node.pos, end: node.end }), role);
+      return !/^(?:Command|TestCommand|Word)$/.test(node.type);
+    });
 }
 
 /** Whether the inventory has a node that no step has touched. */

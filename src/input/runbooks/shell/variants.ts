@@ -85,5 +85,5 @@ export function withFixedBranches(root: Run, context: RunbookContext, start: Sta
   const notes = others.flatMap((other) => notesOf(other, main));
   const sampled = variants.sampled ? [{ ...SAMPLED, at: variants.sampled.at }] : [];
   const unreached = main.run.unreached.filter((at) => runs.every((run) => run.unreached.some((other) => placeOf(other) === placeOf(at))));
-  return { ...main.run, unreached, problems: [...main.run.problems, ...notes, ...sampled] };
+  return { ...main.run, unreached, roles: runs.flatMap(({ roles }) => roles), problems: [...main.run.problems, ...notes, ...sampled] };
 }

@@ -104,6 +104,7 @@ export function rowSteps(row: StepRow, current: string | undefined): readonly Ru
   const listed = targetOf(withoutPace(fields.target.normalize('NFKC')), session.inventory, visited);
   if (fields.directive) {
     const steps = directiveSteps(fields.directive, at, listed?.nodes ?? (current ? [current] : undefined), session.inventory)!;
+    session.context.noteRole(at, 'declaration');
     if (steps.length === 0) session.context.skip(at, 'premortem: skip');
     return steps;
   }

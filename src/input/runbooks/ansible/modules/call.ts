@@ -2,6 +2,7 @@
 import { hasUnknown, replaceUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
 import { onlyWaits } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
+import type { StatedEffect } from '../../stated-effects.js';
 import { isAnonymous } from '../inputs.js';
 import type { Iteration } from '../iterations.js';
 import { isUnknown, isWhollyUnknown, listOf, type Mapping, Missing, OpenMapping, partlyKnown, textOf } from '../jinja/values.js';
@@ -19,6 +20,8 @@ export interface Call extends Iteration {
   /** That host's name in the cluster; undefined on the operator's machine. */
   readonly node: string | undefined;
   readonly args: () => Mapping;
+  /** What a comment says about the task. */
+  readonly statedEffect?: StatedEffect;
 }
 
 export interface Outcome {

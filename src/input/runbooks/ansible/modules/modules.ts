@@ -1,4 +1,5 @@
 /** The table of Ansible modules. */
+import { stopsSomething } from '../../stated-effects.js';
 import { balancerVendors } from '../../../../kubernetes/balancers/vendors.js';
 import { lazy } from '../../../../model/memoize.js';
 import { lazyRegex } from '../../../../model/regex.js';
@@ -69,6 +70,8 @@ const infrastructurePattern = lazyRegex`^(?:ec2|elb|autoscaling|${providerNames}
 
 export const isPassive = (module: string): boolean => PASSIVE.has(module) || (/_(?:facts|info)$/.test(module) && !lookUp(MODULES, module));
 
+export const isQueryModule = (module: string): boolean => /^(?:setup|stat|find|slurp|getent|k8s_log)$|_(?:facts|info)$/.test(module);
+
 function markSecretData({ run, task, args }: Call): void {
   const storesSecrets = registered('addonCommands').some(({ secretDataModules }) => secretDataModules?.includes(task.module));
   if (storesSecrets) markSecret(run.context, Object.values(mappingOf(args()['data'])));
@@ -84,6 +87,9 @@ function unknownModule(call: Call): Outcome {
     isYes(restart) ||
     DISRUPTIVE.test(textOf([module, state, operation, action])) ||
     (isInfrastructure && /absent|disabled/.test(textOf(state)));
+  const isUnexplained = !isInfrastructure && footprintOfModule(module).isUnknown === true;
+  if (call.statedEffect && isUnexplained && (stopsSomething(call.statedEffect) || !isDisruptive)) return NOTHING;
+  if (isUnexplained && !isDisruptive) call.run.context.noteRole(call.at, 'unexplained');
   const machine = [call.args()['name'], call.args()['vmid']];
   const advice = containsUnknown(machine) ? adviceFor(machine) : 'describe the task in a premortem: comment';
   const message = `the module ${module} ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`;

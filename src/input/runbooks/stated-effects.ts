@@ -1,0 +1,99 @@
+/** The comments that say what an unknown command does: `premortem: changes nothing in the cluster` and `premortem: stops NAME`. */
+import { simulatedComponents } from '../../kubernetes/platforms/components.js';
+import { DURATION } from '../../model/duration.js';
+import { type Call, isHarmlessCall } from '../../model/effects.js';
+import { describeRisks } from '../../model/footprint.js';
+import type { Inventory } from '../../model/inventory.js';
+import { type EffectKind, OWN_NODE } from '../../model/question.js';
+import { parseCommand } from './commands/parse.js';
+import { isKnownProgram } from './commands/programs.js';
+import { isKnownCommand, risksOfCommand } from './commands/steps.js';
+import { hasTarget, namedNodes } from './groups.js';
+import { type FileSpan, RunbookError, type RunbookStep, type StepDocument } from './runbook.js';
+
+export interface StatedEffect {
+  readonly at: FileSpan;
+  /** As in a `run` step. It is empty if nothing stops. */
+  readonly affects: { readonly nodes?: readonly string[]; readonly components?: readonly string[]; readonly workloads?: readonly string[] };
+  /** What stops is on the hosts where the command runs. */
+  readonly isOnOwnNode: boolean;
+  readonly duration: string | undefined;
+  /** Set once a command has taken the effect. */
+  isApplied: boolean;
+}
+
+/** The default duration of a command would pass for a wait. */
+const BRIEF = '1s';
+const NOTHING = /^changes +nothing(?: +in +the +cluster)?\.?$/;
+const STOPS = /^stops +(.+?)(?: +on +(.+?))?(?: +for +(\S+?))?\.?$/;
+const EXPECTED_SUBJECT = `expected nodes, "${OWN_NODE}", components or workloads after "stops", as in "stops kubelet on $node for 5m"`;
+
+const namesIn = (text: string): string[] => text.replaceAll(/["']/g, '').split(/,? +and +|, *| +/);
+const isComponent = (name: string): boolean => simulatedComponents().has(name);
+const isWorkload = (name: string): boolean => name.includes('/');
+
+function stopped(subject: string, place: string | undefined, at: FileSpan): Pick<StatedEffect, 'affects' | 'isOnOwnNode'> {
+  const names = namesIn(subject.replace(/^the +/, ''));
+  if (names.every(isComponent)) {
+    const isOnOwnNode = place === undefined || place === OWN_NODE;
+    return { affects: { components: names, ...(!isOnOwnNode && { nodes: namesIn(place) }) }, isOnOwnNode };
+  }
+  if (place === undefined && subject === OWN_NODE) return { affects: {}, isOnOwnNode: true };
+  if (place === undefined && names.every(isWorkload)) return { affects: { workloads: names }, isOnOwnNode: false };
+  if (place !== undefined || names.some(isComponent) || names.some(isWorkload)) throw new RunbookError(at, EXPECTED_SUBJECT);
+  return { affects: { nodes: names }, isOnOwnNode: false };
+}
+
+/** `text` follows `premortem:`. Undefined for another kind of comment. */
+export function parseEffect(text: string, at: FileSpan): StatedEffect | undefined {
+  if (NOTHING.test(text) || text === 'stops nothing') return { at, affects: {}, isOnOwnNode: false, duration: BRIEF, isApplied: false };
+  const [, subject, place, duration] = STOPS.exec(text) ?? [];
+  if (subject === undefined) return undefined;
+  if (duration !== undefined && !DURATION.test(duration)) throw new RunbookError(at, 'expected a duration after "for", such as 10m');
+  return { at, ...stopped(subject, place, at), duration, isApplied: false };
+}
+
+export const statesEffect = (comment: string): boolean => /^\s*premortem:\s*(?:changes +nothing|stops )/.test(comment);
+
+export const stopsSomething = ({ affects, isOnOwnNode }: StatedEffect): boolean => isOnOwnNode || Object.keys(affects).length > 0;
+
+function fieldsOf({ at, affects, isOnOwnNode, duration }: StatedEffect, hosts: readonly string[]): object {
+  if (isOnOwnNode && hosts.length === 0) throw new RunbookError(at, 'this command runs on no node, so the comment must name the node');
+  return { affects: isOnOwnNode ? { ...affects, nodes: hosts } : affects, ...(duration !== undefined && { duration }) };
+}
+
+const isUnexplained = ({ effect, description, balancer }: Call): boolean => effect.kind === 'unknown' && !description && !balancer;
+
+/**
+ * The comments that can settle a command. There are none if anything is known about its risks, because a comment does not overrule what was
+ * read. A name that suggests a disruption leaves only `stops`.
+ */
+export function statableEffects(document: StepDocument, inventory: Inventory | undefined): readonly EffectKind[] {
+  const { action, command, affects } = document;
+  if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return [];
+  const calls = parseCommand(command).calls.filter((call) => !isHarmlessCall(call));
+  if (calls.length === 0 || !calls.every(isUnexplained) || isKnownCommand(document, hasTarget(document))) return [];
+  const hosts = hasTarget(document) ? namedNodes(document) : undefined;
+  if (describeRisks(risksOfCommand(command, { hosts, inventory })) !== undefined) return [];
+  const disruptive = calls.filter(({ looksDisruptive }) => looksDisruptive);
+  if (disruptive.length === 0) return ['nothing', 'stops'];
+  return disruptive.some(({ program }) => isKnownProgram(program)) ? [] : ['stops'];
+}
+
+/** Gives the effect to a command that it can settle. Every other step stays as it was read. */
+export function withEffect(step: RunbookStep, effect: StatedEffect, inventory: Inventory | undefined): RunbookStep {
+  const { document } = step;
+  if (!statableEffects(document, inventory).includes(stopsSomething(effect) ? 'stops' : 'nothing')) return step;
+  effect.isApplied = true;
+  return { ...step, document: { ...document, ...fieldsOf(effect, namedNodes(document)) } };
+}
+
+/** The effect as a step of its own, for text that has no command. */
+export function stepOfEffect(effect: StatedEffect, hosts: readonly string[] | undefined): RunbookStep {
+  const document: StepDocument = { action: 'run', command: 'work', ...(hosts && { nodes: hosts }), ...fieldsOf(effect, hosts ?? []) };
+  return { at: effect.at, document };
+}
+
+/** A stop that no command has taken still happens. */
+export const remainingSteps = (effect: StatedEffect, hosts: readonly string[] | undefined): RunbookStep[] =>
+  stopsSomething(effect) && !effect.isApplied ? [stepOfEffect(effect, hosts)] : [];

@@ -1,0 +1,105 @@
+/** The keys that settle what is under the cursor. */
+import { uniqueBy } from '../../model/collections.js';
+import { CHANGES_NOTHING, type LineAnswers, type PossibleAnswer } from '../../model/question.js';
+import type { Answer } from '../../model/reading.js';
+import { type GuessItem, guessItems, parseCorrection } from '../guesses.js';
+import { type Next, type Prompt, type RunbookScreen, type State, stay, withNotice } from '../state.js';
+import { cursorOf, isAt, openItems, textRows } from './cursor.js';
+import { accepting, answeringGuess, commenting, repairing, type Unreasoned, withReason } from './decisions.js';
+import type { Decision } from './draft.js';
+import type { Item } from './items.js';
+
+export interface Action {
+  readonly key: string;
+  readonly label: string;
+  readonly run: () => Next;
+}
+
+/** The list of standing risks closes once it is empty. */
+function withDecisions(before: State, decisions: readonly Decision[], item: string | undefined, text: string): Next {
+  const state: State = { ...before, decisions, notice: { text, bad: false } };
+  const hasRisks = openItems(state).some(({ kind }) => kind === 'standing');
+  const screens = state.stack.filter(({ name }) => name !== 'standing' || hasRisks);
+  const stack = screens.map((screen) =>
+    screen.name === 'runbook' ? { name: screen.name, item, last: textRows(before)[cursorOf(before, screen).row] } : screen,
+  );
+  return { state: { ...state, stack: stack as unknown as State['stack'] }, effects: [{ do: 'decide' }] };
+}
+
+/** Adds a decision, and moves the cursor to the item that follows those it settles. Nothing waits for the simulation. */
+export function decided(state: State, decision: Decision): Next {
+  const items = openItems(state);
+  const index = items.findIndex(({ key }) => decision.items.includes(key));
+  const next = items.slice(index + 1).find(({ key }) => !decision.items.includes(key));
+  return withDecisions(state, [...state.decisions, decision], next?.key, decision.summary);
+}
+
+export function undone(state: State): Next {
+  const last = state.decisions.at(-1);
+  return last
+    ? withDecisions(state, state.decisions.slice(0, -1), last.items[0], `undone: ${last.summary}`)
+    : withNotice(state, 'nothing to undo');
+}
+
+const asking = (state: State, prompt: Omit<Prompt, 'before'>): Next => stay({ ...state, prompt: { ...prompt, before: '' } });
+
+export function askingReason(state: State, decision: Unreasoned | string): Next {
+  if (typeof decision === 'string') return withNotice(state, decision, true);
+  const settle = (reason: string): Decision | string => (reason === '' ? 'a reason is needed' : withReason(decision, reason));
+  return asking(state, { asks: 'acceptance', text: '', about: decision.scope, settle });
+}
+
+function guessActions(state: State, guess: GuessItem, item: Item | undefined): Action[] {
+  const { subject } = state;
+  const answer = (kind: Exclude<Answer['kind'], 'correct'>) => (): Next => decided(state, answeringGuess(subject, guess, { kind }, item));
+  function settle(text: string): Decision | string {
+    const correction = parseCorrection(text, subject);
+    return 'problem' in correction ? correction.problem : answeringGuess(subject, guess, correction, item);
+  }
+  return [
+    { key: 'y', label: 'right', run: answer('confirm') },
+    guess.guess.setAside ? { key: 'r', label: 'a step', run: answer('run') } : { key: 's', label: 'no step', run: answer('skip') },
+    { key: 'c', label: 'correct', run: () => asking(state, { asks: 'correction', text: '', settle }) },
+  ];
+}
+
+function commentActions(state: State, item: Item, { comment, canStop, answers }: LineAnswers): Action[] {
+  if (!comment) return [];
+  const decision = (phrase: string): Decision => commenting(state.subject, item, comment, phrase);
+  const phrasesOf = (kind: PossibleAnswer['kind']): string[] => answers.flatMap((one) => (one.kind === kind ? one.words : []));
+  const prompt = (asks: 'stops' | 'waits', lead: string) => (): Next => {
+    const choices = phrasesOf(asks).map((words) => words.slice(lead.length));
+    const settle = (text: string): Decision | string =>
+      state.subject.problemOfComment(state.timeline, lead + text) ?? decision(lead + text);
+    return asking(state, { asks, text: choices[0] ?? '', isProposed: true, choices, settle });
+  };
+  const nothing: Action = { key: 'h', label: 'changes nothing', run: () => decided(state, decision(CHANGES_NOTHING)) };
+  return [
+    ...(phrasesOf('waits').length > 0 ? [{ key: 'w', label: 'waits for', run: prompt('waits', 'waits for ') }] : []),
+    ...(phrasesOf('nothing').length > 0 ? [nothing] : []),
+    ...(canStop ? [{ key: 's', label: 'stops', run: prompt('stops', 'stops ') }] : []),
+  ];
+}
+
+function repairAction(state: State, item: Item): Action[] {
+  if (item.kind !== 'mistake' || !item.cause.original.mistake!.edits?.length) return [];
+  const run = (): Next => {
+    const decision = repairing(state.subject, item);
+    return typeof decision === 'string' ? withNotice(state, decision, true) : decided(state, decision);
+  };
+  return [{ key: 'r', label: 'repair', run }];
+}
+
+/** In the order of their use. A guess that has an answer can get another. */
+export function actionsAt(state: State, screen: RunbookScreen): Action[] {
+  const { row, item } = cursorOf(state, screen);
+  const at = textRows(state)[row];
+  const guess = at && (!item || item.kind === 'question') ? guessItems(state.subject).find((one) => isAt(one, at)) : undefined;
+  const ofGuess = guess ? guessActions(state, guess, item) : [];
+  if (!item) return ofGuess;
+  if (item.kind === 'standing') return [];
+  const line = item.kind === 'question' && at ? item.question.lines.find((one) => isAt(one, at)) : undefined;
+  const ofComment = line ? commentActions(state, item, line) : [];
+  const accept: Action = { key: 'a', label: 'accept', run: () => askingReason(state, accepting(state.subject, item)) };
+  return uniqueBy([...repairAction(state, item), ...ofGuess, ...ofComment, accept], ({ key }) => key);
+}

@@ -1,0 +1,112 @@
+/** What the line under the cursor was taken for, and what follows from it. */
+import { firstOf, list, plural } from '../../model/list.js';
+import type { LineReading } from '../../model/reading.js';
+import { withReadableNames } from '../../report/findings/readable-names.js';
+import { capitalized, describeCause } from '../../report/sections/mistakes.js';
+import { present } from '../../report/text/escape.js';
+import { hanging } from '../../report/text/frame.js';
+import { type Line, paint, type Style } from '../../report/text/paint.js';
+import type { RunbookScreen, State } from '../state.js';
+import { brokenLines } from '../views/row.js';
+import { cursorOf, isAt, type Row, textRows } from './cursor.js';
+import { type Item, placesBehind } from './items.js';
+
+const MAX_NODES = 6;
+
+const READINGS: Readonly<Record<LineReading['reading'], string>> = {
+  step: 'is a step',
+  query: 'only reads',
+  harmless: 'changes nothing that the cluster relies on',
+  call: 'runs other lines, which have their own readings',
+  declaration: 'is taken as its comment or answer says',
+  question: 'is not understood',
+  text: 'is read as text, and not as a step',
+  unreached: 'is not run by the simulated plan',
+};
+
+/** In the margin, `run` would say nothing. */
+export const actionWords = ({ actions = [] }: LineReading): string[] => actions.map((action) => (action === 'run' ? 'work' : action));
+
+export function readingSentence({ line, reading }: Row): string {
+  if (!reading) return `Line ${line} holds no command.`;
+  const { reading: kind, nodes, steps = [], condition, reason } = reading;
+  const actions = kind === 'step' || kind === 'declaration' ? list(actionWords(reading)) : '';
+  const why = kind === 'text' || kind === 'unreached' ? reason : undefined;
+  const details = [actions, condition, why].filter(Boolean).join(', ');
+  const runs = nodes ? ` Nodes: ${firstOf(nodes, MAX_NODES)}.` : steps.length > 1 ? ` It runs ${steps.length} times.` : '';
+  return `Line ${line} ${READINGS[kind]}${details && `: ${details}`}.${runs}`;
+}
+
+/** The findings that a line leads to, with the accepted ones. */
+function consequencesAt(row: Row, { subject, timeline: index }: State): string[] {
+  const { findings, suppressed, timelines } = withReadableNames(subject.report);
+  const all = [
+    ...findings
+      .filter(({ severity, tolerated }) => severity !== 'info' || tolerated)
+      .map((finding) => ({ finding, isAccepted: finding.severity === 'info' })),
+    ...suppressed.map(({ finding }) => ({ finding, isAccepted: true })),
+  ];
+  return all
+    .filter(({ finding }) =>
+      placesBehind(finding, timelines[index]).some((place) => place.file === row.file && isAt(subject.sources.locate(place), row)),
+    )
+    .map(({ finding, isAccepted }) => `${isAccepted ? 'Accepted: ' : ''}${capitalized(finding.message)}`);
+}
+
+interface Detail {
+  readonly title?: string;
+  readonly consequences: readonly string[];
+  readonly advice?: readonly string[];
+  /** Code, which is not wrapped at words. */
+  readonly lines?: readonly string[];
+}
+
+function detailOf(item: Item): Detail {
+  const [finding] = item.findings;
+  switch (item.kind) {
+    case 'mistake': {
+      const { title, consequences, advice, lines } = describeCause(item.cause);
+      return { title: capitalized(title), consequences, advice, lines };
+    }
+    case 'question': {
+      const { question, cause, fix, lines } = item.question;
+      const consequences = cause ? describeCause(cause).consequences.map((text) => `If not: ${text}`) : [];
+      const hasAnswers = lines.some(({ answers }) => answers.length > 0);
+      return { title: question, consequences, advice: fix === undefined || hasAnswers ? [] : [capitalized(fix)] };
+    }
+    case 'standing': {
+      const title = `Any drain of these nodes has ${plural(item.risks.length, 'standing risk')}. t lists them, to settle them once for the cluster.`;
+      return { title, consequences: item.risks.map(({ text }) => text) };
+    }
+    default:
+      return {
+        title: capitalized(finding!.message),
+        consequences: [],
+        advice: finding!.remediation ? [`Fix: ${finding!.remediation}`] : [],
+      };
+  }
+}
+
+/** `mostConsequences` leaves room for the repair. */
+export function detailLines(state: State, screen: RunbookScreen, mostConsequences = Infinity): Line[] {
+  const { columns } = state.size;
+  const { row: index, item } = cursorOf(state, screen);
+  const row = textRows(state)[index];
+  if (!row) return [];
+  const { title, consequences, advice = [], lines = [] } = item ? detailOf(item) : { consequences: consequencesAt(row, state) };
+  const others = consequences.length - mostConsequences;
+  const listed = consequences
+    .slice(0, mostConsequences)
+    .map((text, at) => (others > 0 && at === mostConsequences - 1 ? `${text} (and ${others} more)` : text));
+  const hasReading = row.line > 0 && (!item || (item.at !== undefined && row.reading !== undefined));
+  const styleOf = (text: string): Style | undefined => (text.startsWith('+') ? 'info' : text.startsWith('-') ? 'error' : 'dim');
+  return [
+    ...(title === undefined ? [] : hanging(' ', title, columns, 1, 'bold')),
+    ...(hasReading ? hanging(' ', readingSentence(row), columns, 1, item ? 'dim' : 'bold') : []),
+    ...listed.flatMap((text) => hanging(' - ', text, columns, 3)),
+    ...advice.flatMap((text) => hanging(' ', text, columns, 1)),
+    ...lines.flatMap((text) => brokenLines(` ${present(text, 1)}`, columns, styleOf(text))),
+  ];
+}
+
+export const detailText = (state: State, screen: RunbookScreen): string => paint(detailLines(state, screen), false);
