@@ -186,6 +186,12 @@ export const PUBLISHED_CHANGE = 'upgrade/published-change';
 
 export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
 
+/** The places that a question is about. One doubt can stand for several tasks. */
+export function askedPlaces({ evidence, alike = [], doubt, concerns = [] }: Finding): Place[] {
+  const parts = [...alike, ...(doubt?.content?.members ?? []), ...concerns.flatMap((concern) => concern.parts ?? [])];
+  return [evidence[0].place, ...parts.map(({ place }) => place)];
+}
+
 /** The rule that accepts the row of `upgradable` about a new node image. */
 export const NODE_IMAGE = 'input/node-image';
 

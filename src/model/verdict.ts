@@ -1,4 +1,5 @@
 /** The answer to "may I start?", which `lint`, `waves` and `review` share. */
+import type { Place } from './place.js';
 import type { Extents } from './concern.js';
 import type { AcceptedBy } from './decision.js';
 
@@ -29,6 +30,8 @@ export interface AcceptedRisk extends Extents {
   readonly topic: string;
   /** A clause that says what happens. */
   readonly text: string;
+  /** For a step that was not simulated: its commands. */
+  readonly places?: readonly Place[];
   /** Undefined if the configuration gives its rule the severity `info`. */
   readonly acceptance: AcceptedBy | undefined;
 }

@@ -1,3 +1,4 @@
+import { briefStepName } from '../report/findings/readable-names.js';
 import type { Timeline, TimelineStep } from '../model/timeline.js';
 import { groupBy } from '../model/collections.js';
 import { kindHas, KINDS } from '../model/impacts/kinds.js';
@@ -48,7 +49,9 @@ function drawBars(timeline: Timeline, columns: number, unicode: boolean, until: 
   const harm = rows.map((row): Bar => ({ kind: 'harm', id: row.id, label: labelIn(withSubject(row), room, mark), row }));
   const steps = [...groupBy(timeline.steps, ({ step }) => step).values()].map((batches): Bar => {
     const id = withoutBatch(batches[0]!.id);
-    return { kind: 'step', id: `step ${id}`, label: shorten(escape(stepLabel(batches)), room, mark), batches };
+    const line = /^line (\d+)/.exec(briefStepName(id, timeline))?.[1];
+    const label = line === undefined ? stepLabel(batches) : `${line}: ${stepLabel(batches)}`;
+    return { kind: 'step', id: `step ${id}`, label: shorten(escape(label), room, mark), batches };
   });
   const bars = [...harm, ...steps].sort((a, b) => rankOf(a) - rankOf(b));
   const gutter = bars.reduce((most, one) => Math.max(most, cells(one.label)), Math.min(room, MIN_LABEL)) + MARGINS;

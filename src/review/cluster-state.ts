@@ -1,3 +1,4 @@
+import { briefStepName } from '../report/findings/readable-names.js';
 import { impactRows } from '../report/simulation/active-impacts.js';
 import { assess } from '../report/simulation/assessment.js';
 import { NAMED_TARGETS, OFFSETS } from '../report/simulation/impact-text.js';
@@ -11,5 +12,8 @@ export function clusterStateLines({ report, sources, stateAt }: Subject, index: 
   const timeline = report.timelines[index]!;
   const state = stateAt(index, at);
   const rows = [...impactRows(assess(report, timeline), at, OFFSETS, NAMED_TARGETS), ...stateRows(state, OFFSETS, sources, NAMED_HOSTS)];
-  return [...stateTitle(state, timeline, columns), ...rowLines(rows, columns, 2)];
+  return [
+    ...stateTitle({ ...state, steps: state.steps.map((id) => briefStepName(id, timeline)) }, timeline, columns),
+    ...rowLines(rows, columns, 2),
+  ];
 }

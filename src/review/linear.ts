@@ -1,3 +1,4 @@
+import { briefStepName } from '../report/findings/readable-names.js';
 import type { Finding } from '../model/finding.js';
 import type { Timeline } from '../model/timeline.js';
 import { present } from '../report/text/escape.js';
@@ -35,11 +36,12 @@ export function spokenFinding(
 }
 
 /** A timeline as sentences in chronological order: the start of each step, and each impact with its end. */
-export function spokenTimeline({ steps, impacts }: Timeline): string[] {
+export function spokenTimeline(timeline: Timeline): string[] {
+  const { steps, impacts } = timeline;
   const begun = steps.map(({ id, step, from, to }) => ({
     at: from,
     rank: 0,
-    text: `${id} begins (${step.action}), until ${formatOffset(to)}`,
+    text: `${briefStepName(id, timeline)} begins (${step.action}), until ${formatOffset(to)}`,
   }));
   const hit = impacts
     .filter(({ covered }) => !covered)

@@ -37,7 +37,7 @@ import { planSteps } from './views/plan.js';
 import { podsLines } from './views/pods.js';
 import { summary, triedLines } from './views/what-if.js';
 import { exportedText, exportScreen } from './screens/export.js';
-import { withReadableNames } from '../report/findings/readable-names.js';
+import { briefStepName, withReadableNames } from '../report/findings/readable-names.js';
 import { messageOf } from './title.js';
 
 /** The state of a line-based review. */
@@ -290,7 +290,10 @@ function steps(state: State): string {
   const timeline = shown(state).report.timelines[state.timeline];
   if (!timeline) return escape(noTimelineReason(shown(state)));
   return planSteps(timeline)
-    .map(({ id, action, from, to }, i) => `${i + 1}. ${escape(id)}: ${action}, ${formatOffset(from)} to ${formatOffset(to)}`)
+    .map(
+      ({ id, action, from, to }, i) =>
+        `${i + 1}. ${escape(briefStepName(id, timeline))}: ${action}, ${formatOffset(from)} to ${formatOffset(to)}`,
+    )
     .join('\n');
 }
 

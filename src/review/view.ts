@@ -27,7 +27,7 @@ import { exactly, filled } from './views/row.js';
 import { view as text } from './views/text.js';
 import { view as timeline } from './views/timeline.js';
 import { view as tries } from './views/what-if.js';
-import { statusLine, title } from './views/title.js';
+import { headingOf, statusLine, title } from './views/title.js';
 import { TABS } from './tabs.js';
 import { verdictLine } from './views/verdict.js';
 
@@ -40,7 +40,7 @@ export function view(state: State): Line[] {
   const rows = bodyRows(size);
   const lines = [
     title(state),
-    verdictLine(state),
+    [...headingOf(state), ...verdictLine(state)],
     ...filled(body(state, screenOf(state)), rows).slice(0, Math.max(1, rows + 1 - status.length)),
     ...status,
     keys(state),

@@ -14,6 +14,7 @@ export const subjectOf = (report: Report, from: Sources = sources): Subject => (
   simulated: [],
   clusters: [],
   readings: [],
+  runbooks: [],
   documents: new Map(),
   configFor: () => ({ file: 'premortem.yaml', locked: [] }),
   configs: new Map(),
@@ -113,6 +114,7 @@ export function many(count: number): Report {
 export const hostOf = (more: Partial<ReviewHost> = {}): ReviewHost => ({
   open: () => filesOf(written),
   read: () => filesOf(written),
+  pause: async () => undefined,
   withChanges: () => filesOf(changed),
   fix: async () => ({ summary: [], changes: [] }),
   ask: async () => ({ why: 'the input has no nodes' }),

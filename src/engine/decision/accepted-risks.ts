@@ -1,7 +1,7 @@
 /** The risks that would decide a verdict if they were not accepted. */
 import { isAboutStep } from '../../model/coverage.js';
 import { type Result, type Harm, isPredicted, acceptedBy } from '../../model/decision.js';
-import { type Finding, isLoweredToNote } from '../../model/finding.js';
+import { askedPlaces, type Finding, isLoweredToNote } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type RiskKind, type AcceptedRisk, CLEAN } from '../../model/verdict.js';
 import { describeDoubt } from './conditions.js';
@@ -53,7 +53,8 @@ function risksOf(accepted: Finding, timelines: readonly Timeline[], suppression?
   const text = describeDoubt(finding);
   const kind = isAboutStep(finding) ? 'step' : finding.doubt ? 'doubt' : 'harm';
   const acceptances = tolerated.length > 0 ? tolerated.map(({ acceptance }) => acceptance) : [ofFinding];
-  return acceptances.map((acceptance) => [{ kind, topic: identityOfFinding(finding), text, acceptance }, 0]);
+  const about = { kind, topic: identityOfFinding(finding), text, ...(kind === 'step' && { places: askedPlaces(finding) }) } as const;
+  return acceptances.map((acceptance) => [{ ...about, acceptance }, 0]);
 }
 
 /** The risks of the findings that are suppressed, tolerated or lowered to a note, the longest first. Accepted advice is no risk. */

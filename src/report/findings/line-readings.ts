@@ -1,6 +1,6 @@
 /** Completes the readings of a runbook's lines with what the simulation and the policy have shown. */
 import { groupBy } from '../../model/collections.js';
-import type { Finding } from '../../model/finding.js';
+import { askedPlaces, type Finding } from '../../model/finding.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Plan } from '../../model/plan.js';
 import { byPosition, lineKey, type LineReading } from '../../model/reading.js';
@@ -9,12 +9,6 @@ import type { Location } from '../../source/source.js';
 import type { Sources } from '../reporter.js';
 import { isQuestion } from './arrangement.js';
 import { belongs } from './grouping.js';
-
-/** The places that a question is about. One doubt can stand for several tasks. */
-export function askedPlaces({ evidence, alike = [], doubt, concerns = [] }: Finding): Place[] {
-  const parts = [...alike, ...(doubt?.content?.members ?? []), ...concerns.flatMap((concern) => concern.parts ?? [])];
-  return [evidence[0].place, ...parts.map(({ place }) => place)];
-}
 
 /** A doubt about a line keeps the verdict incomplete, even if it is only a note. */
 export const isAsked = (finding: Finding): boolean =>

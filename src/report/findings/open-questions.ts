@@ -1,6 +1,6 @@
 /** The questions about a plan, each with the edits that answer it. JSON and the review list the same ones. */
 import { questionOf } from '../../engine/decision/consequences.js';
-import type { Finding } from '../../model/finding.js';
+import { askedPlaces, type Finding } from '../../model/finding.js';
 import type { LineAnswers } from '../../model/question.js';
 import { lineKey } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
@@ -10,7 +10,7 @@ import { capitalized } from '../sections/mistakes.js';
 import { questionRows, textAt } from '../sections/questions.js';
 import { arrange, type Cause } from './arrangement.js';
 import type { Group } from './grouping.js';
-import { askedPlaces, isAsked } from './line-readings.js';
+import { isAsked } from './line-readings.js';
 
 export interface OpenQuestion {
   readonly findings: readonly Finding[];

@@ -34,7 +34,7 @@ function endOfStatement(line: number, lines: readonly string[]): number {
 }
 
 /** The whole lines of a statement. A task is located at the key of its module, and reaches from its dash to the next one. */
-function statementAt({ line, column, endLine, endColumn }: Location, lines: readonly string[]): string {
+export function statementAt({ line, column, endLine, endColumn }: Location, lines: readonly string[]): string {
   const isKey = endLine === line && lines[line - 1]?.[endColumn - 1] === ':';
   const isOutside = (text: string): boolean => text.trim() !== '' && indentOf(text) < column - 1;
   const first = isKey ? Math.max(0, lines.slice(0, line).findLastIndex(isOutside)) : line - 1;

@@ -2,13 +2,12 @@
 import { commentPosition, type Commentable } from '../../input/runbooks/readings/comment-positions.js';
 import { knownPhrases } from '../../kubernetes/addons/wait-phrases.js';
 import { groupBy } from '../../model/collections.js';
-import type { Finding } from '../../model/finding.js';
+import { askedPlaces, type Finding } from '../../model/finding.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
 import { CHANGES_NOTHING, commentEdit, type Insertion, type LineAnswers, OWN_NODE, type PossibleAnswer } from '../../model/question.js';
 import { lineKey, type Guess, type LineReading, type RunbookReading } from '../../model/reading.js';
 import type { Source } from '../../source/source.js';
 import type { Sources } from '../reporter.js';
-import { askedPlaces } from './line-readings.js';
 
 export interface Asked {
   /** The open findings that ask something. */

@@ -39,6 +39,15 @@ export function stepName(id: string, plan: Named = UNNAMED, verb = ''): string {
   return details.length === 0 ? name! : `${name} (${details.join(', ')})`;
 }
 
+/** Where space is short, a step of a runbook is called by its line, as in `line 6 (worker-1)`. Any other step keeps its id. */
+export function briefStepName(id: string, plan: Named): string {
+  const [path, ...batches] = id.split('#');
+  const [position, ...details] = namesById(plan).get(path!.split('/')[0]!)?.details ?? [];
+  if (position === undefined || !/^line \d+$|:\d+$/.test(position)) return id;
+  const rest = [...details, ...(batches.length > 0 ? [`batch ${batches.join('.')}`] : [])];
+  return rest.length > 0 ? `${position} (${rest.join(', ')})` : position;
+}
+
 /** The report with generated step ids and workload paths reworded in its sentences. Ids, keys and fingerprints stay as they are. */
 export const withReadableNames = memoize((report: Report): Report => {
   // Input findings quote what the user wrote, or what they should write.

@@ -54,14 +54,14 @@ function planSections(report: Report, group: Group, timeline: Timeline): Line[][
   const assessment = assess(report, timeline);
   const start = timeline.window?.start;
   const item = (text: string): Line[] => hanging('- ', text, TICKET_COLUMNS, 2);
-  const { plan, cluster, nodes, steps } = timeline;
+  const { plan, cluster, nodes } = timeline;
   const listings = planListings(timeline);
   // The card of a line stands for every node of its loop.
   const nameOf = (id: string): string => {
     const own = timeline.stepNames?.find((one) => one.id === id.split('/')[0]);
     return own && listings.length > 0 ? `${own.name} (${own.details[0]})` : stepName(id, timeline);
   };
-  const title = `${plan} on ${cluster}: ${plural(nodes, 'node')}, ${plural(steps.length, 'step')}`;
+  const title = `${plan} on ${cluster}: ${plural(nodes, 'node')}`;
   return [
     [...hanging('CHANGE  ', title, TICKET_COLUMNS, 8), ...when(timeline)],
     report.timelines.length > 1 ? verdict(group, report, TICKET_COLUMNS) : [],

@@ -1,10 +1,14 @@
 /** The opening of a report of `lint` or `review`. */
+import { riskKindOf } from '../../engine/decision/accepted-risks.js';
+import type { Place } from '../../model/place.js';
+import { statementAt } from '../findings/plan-text.js';
+import { textAt } from '../sections/questions.js';
 import type { Reason } from '../../engine/decision/reasons.js';
 import { allConcernsOfPlan, type Concerns, concernsWithoutPlan } from '../../engine/decision/verdict.js';
 import { groupBy } from '../../model/collections.js';
-import { countAndNameSteps } from '../../model/coverage.js';
+import { countAndNameSteps, isAboutStep } from '../../model/coverage.js';
 import type { Harm } from '../../model/decision.js';
-import { type Finding, missingFactNames, openConcerns } from '../../model/finding.js';
+import { askedPlaces, type Finding, missingFactNames, openConcerns } from '../../model/finding.js';
 import { mostCertain } from '../../model/impacts/certainty.js';
 import { firstOf, plural } from '../../model/list.js';
 import { COMMANDS_FILE } from '../../model/plan.js';
@@ -19,7 +23,7 @@ import { lapseSentences } from '../sections/acceptances.js';
 import { planSentence } from '../sections/header.js';
 import { trialSentences } from '../sections/trials.js';
 import { overallOf, verdictOf } from '../sections/verdict.js';
-import { acceptedEntries, type Entry, inputEntry, missingFactTexts, type Opening, plainEntries } from './opening.js';
+import { acceptedEntries, type Entry, entryKey, inputEntry, missingFactTexts, type Opening, plainEntries } from './opening.js';
 import { declaredEntries, workEntries } from './work.js';
 import { firstClauses } from '../text/phrases.js';
 
@@ -38,16 +42,29 @@ function causeOf({ kind, target }: Harm, finding: Finding, timeline: Timeline | 
   return [`Cause: ${firstClauses([...new Set(events)], MAX_EVENTS)}.`, `See ${file}:${line}.`];
 }
 
+/** The commands or tasks at some places, each whole. */
+function commandAt(places: readonly Place[], timeline: Timeline | undefined, sources: Sources): string {
+  const texts = places.map((place) => {
+    const location = sources.locate(place);
+    const lines = timeline?.planText?.files.find(({ file }) => file === place.file)?.lines ?? [];
+    return lines.length > 0 ? statementAt(location, lines) : textAt(location, sources);
+  });
+  return [...new Set(texts)].join('\n');
+}
+
 function openEntry(reason: Reason, report: Report, timeline: Timeline | undefined, sources: Sources): Entry {
   const { code, text, harm } = reason;
   const finding = findingOfReason(reason, report, timeline);
-  if (!finding) return { text };
+  const marked = { text, kind: harm ? riskKindOf(harm) : 'harm', isBlocking: code === 'do-not-start' } as const;
+  if (!finding) return marked;
   if (code === 'start-only-if') return { text, note: `Reason: ${finding.message}.` };
   const { file, line } = sources.locate(finding.evidence[0].place);
   const concerns = openConcerns(finding).filter(({ target }) => !harm || (target ?? harm.target) === harm.target);
   const causes = harm ? causeOf(harm, finding, timeline, sources) : [];
   const origin = causes.length > 0 ? causes : [`Reported by ${finding.rule} at ${file}:${line}.`];
-  return { text, note: [...origin, ...lapseSentences(finding, sources, concerns)].join(' ') };
+  const note = [...origin, ...lapseSentences(finding, sources, concerns)].join(' ');
+  if (!isAboutStep(finding)) return { ...marked, note, ...(finding.doubt && { kind: 'doubt' }) };
+  return { ...marked, note, kind: 'step', command: commandAt(askedPlaces(finding), timeline, sources) };
 }
 
 function uncheckedSteps(timeline: Timeline): string[] {
@@ -68,7 +85,7 @@ function listsOf({ open, accepted }: Concerns, report: Report, timeline: Timelin
   return {
     conditions: entries(sorted.filter(({ code }) => code === 'start-only-if')),
     open: entries(sorted.filter(({ code }) => code !== 'start-only-if' && code !== CLEAN)),
-    accepted: acceptedEntries(accepted),
+    accepted: acceptedEntries(accepted, (places) => commandAt(places, timeline, sources)),
     notChecked: plainEntries(timeline ? uncheckedSteps(timeline) : []),
   };
 }
@@ -76,10 +93,10 @@ function listsOf({ open, accepted }: Concerns, report: Report, timeline: Timelin
 /** Each distinct entry once. With several plans, it begins with those that have it. */
 function mergedEntries(all: readonly { readonly plan?: string | undefined; readonly entries: readonly Entry[] }[]): Entry[] {
   const labelled = all.flatMap(({ plan, entries }) => entries.map((entry) => ({ plan, entry })));
-  return [...groupBy(labelled, ({ entry }) => `${entry.text}\0${entry.note}`).values()].map((same) => {
-    const { text, note } = same[0]!.entry;
+  return [...groupBy(labelled, ({ entry }) => entryKey(entry)).values()].map((same) => {
+    const { entry } = same[0]!;
     const plans = [...new Set(same.flatMap(({ plan }) => plan ?? []))];
-    return { text: plans.length > 0 ? `${firstOf(plans, MAX_PLANS)}: ${text}` : text, note };
+    return plans.length > 0 ? { ...entry, text: `${firstOf(plans, MAX_PLANS)}: ${entry.text}` } : entry;
   });
 }
 

@@ -1,4 +1,5 @@
 /** The opening of the result of `waves`. */
+import { riskKindOf } from '../../engine/decision/accepted-risks.js';
 import { topicOf } from '../../engine/decision/decide.js';
 import { describeLeftOut } from '../../engine/decision/order.js';
 import { conclude } from '../../engine/decision/verdict.js';
@@ -41,7 +42,8 @@ function openEntries(answer: Waves, { grounds }: Verdict): Entry[] {
   );
   const ofHarms = uniqueBy(harms, topicOf).map((harm) => {
     const nodes = [...new Set(causes.get(topicOf(harm))?.flatMap(({ wave }) => wave.nodes))];
-    return { text: reword(harm.message), note: nodes.length > 0 ? `Cause: the maintenance of ${firstOf(nodes, MAX_NODES)}.` : undefined };
+    const note = nodes.length > 0 ? `Cause: the maintenance of ${firstOf(nodes, MAX_NODES)}.` : undefined;
+    return { text: reword(harm.message), note, kind: riskKindOf(harm) };
   });
   const ofNodes = leftOut.map((one) => ({ text: describeLeftOut(one), note: `Cause: ${one.reason}.` }));
   const named = new Set([...harms.map(({ message }) => reword(message)), ...ofNodes.map(({ text }) => text)]);

@@ -4,7 +4,8 @@ import type { Extent } from '../../model/concern.js';
 import { type AcceptedBy, reasonWithScenario } from '../../model/decision.js';
 import { plural } from '../../model/list.js';
 import type { ClusterInput } from '../../model/timeline.js';
-import type { AcceptedRisk } from '../../model/verdict.js';
+import type { Place } from '../../model/place.js';
+import type { AcceptedRisk, RiskKind } from '../../model/verdict.js';
 import type { Headline } from '../text/headline.js';
 import { firstClauses } from '../text/phrases.js';
 
@@ -12,6 +13,11 @@ export interface Entry {
   readonly text: string;
   /** The cause of an open risk, or the reason for an accepted one. */
   readonly note?: string | undefined;
+  /** The command that it is about, whole. It may have several lines. */
+  readonly command?: string | undefined;
+  readonly kind?: RiskKind | undefined;
+  /** The plan must not start because of it. */
+  readonly isBlocking?: boolean;
 }
 
 export interface Opening {
@@ -44,12 +50,25 @@ const TITLES = [
   ['notChecked', 'Not checked'],
 ] as const;
 
+export interface Section {
+  readonly key: (typeof TITLES)[number][0];
+  readonly title: string;
+  readonly entries: readonly Entry[];
+}
+
+export const entryKey = ({ text, note, command }: Entry): string => `${text}\0${note}\0${command}`;
+
 /** The lists that have entries, in the order of the page. */
-export const sectionsOf = (opening: Opening): { readonly title: string; readonly entries: readonly Entry[] }[] =>
+export const sectionsOf = (opening: Opening): Section[] =>
   TITLES.map(([key, title]) => ({
+    key,
     title,
-    entries: uniqueBy(opening[key] ?? [], ({ text, note }) => `${text}\0${note}`),
+    entries: uniqueBy(opening[key] ?? [], entryKey),
   })).filter(({ entries }) => entries.length > 0);
+
+/** The lines of an entry's command, unless its text has all of it. */
+export const commandLines = ({ text, command }: Entry): string[] =>
+  !command || text.includes(`\`${command}\``) ? [] : command.split('\n');
 
 export const plainEntries = (texts: readonly string[]): Entry[] => texts.map((text) => ({ text }));
 
@@ -69,10 +88,12 @@ const describeBounds = ({ predicted, granted }: AcceptedRisk): string =>
   predicted && granted ? `Predicted at worst: ${describeExtent(predicted)}. Granted: ${describeExtent(granted)}. ` : '';
 
 /** One entry for each risk and reason. */
-export function acceptedEntries(risks: readonly AcceptedRisk[]): Entry[] {
+export function acceptedEntries(risks: readonly AcceptedRisk[], commandAt?: (places: readonly Place[]) => string): Entry[] {
   const distinct = uniqueBy(risks, ({ topic, acceptance }) => `${topic}\0${acceptance?.reason}`);
   return distinct.map((risk) => ({
     text: risk.text,
+    kind: risk.kind,
+    command: risk.places && commandAt?.(risk.places),
     note: `${describeBounds(risk)}Reason: ${risk.acceptance ? describeAcceptance(risk.acceptance) : 'the configuration gives its rule the severity info'}`,
   }));
 }

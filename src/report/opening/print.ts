@@ -1,21 +1,24 @@
-/** An opening as plain text, as Markdown and as HTML. */
+/** An opening as plain text and as Markdown. */
 import { hanging } from '../text/frame.js';
 import { belowHeadline, headlineParagraphs } from '../text/headline.js';
-import { htmlText } from '../text/html.js';
-import { inline } from '../text/markdown.js';
+import { verbatim } from '../sections/plan-listing.js';
+import { fenced, inline } from '../text/markdown.js';
 import { joinSections, type Line, line } from '../text/paint.js';
 import type { Piece } from '../text/size-limit.js';
-import { type Entry, type Opening, sectionsOf } from './opening.js';
+import { commandLines, type Entry, type Opening, sectionsOf } from './opening.js';
 
 /** The width that ticket systems keep as it is. */
 export const TICKET_COLUMNS = 72;
 
+const markedText = ({ kind, text }: Entry): string => (kind === 'data-loss' ? `DATA LOSS: ${text}` : text);
+
 export function openingLines(opening: Opening): Line[] {
   const { headline, subject, trials } = opening;
   const paragraphs = [...headlineParagraphs(headline), ...(subject ? [`${subject}.`] : []), ...trials];
-  const entryLines = ({ text, note }: Entry): Line[] => [
-    ...hanging('- ', text, TICKET_COLUMNS, 2),
-    ...(note ? hanging('    ', note, TICKET_COLUMNS, 4) : []),
+  const entryLines = (entry: Entry): Line[] => [
+    ...hanging('- ', markedText(entry), TICKET_COLUMNS, 2),
+    ...commandLines(entry).map((text) => verbatim('    ', text)),
+    ...(entry.note ? hanging('    ', entry.note, TICKET_COLUMNS, 4) : []),
   ];
   return joinSections([
     paragraphs.flatMap((text) => hanging('', text, TICKET_COLUMNS, 0)),
@@ -29,7 +32,12 @@ const MAX_TEXT = 1200;
 const SHORT_LIST = 3000;
 
 function markdownList(title: string, entries: readonly Entry[]): Piece {
-  const items = entries.map(({ text, note }) => `- ${inline(text, MAX_TEXT)}${note ? `\n  - ${inline(note, MAX_TEXT)}` : ''}`);
+  const items = entries.map((entry) => {
+    const command = commandLines(entry).join('\n');
+    const code = command === '' ? [] : fenced(command, MAX_TEXT).split('\n');
+    const note = entry.note ? [`- ${inline(entry.note, MAX_TEXT)}`] : [];
+    return [`- ${inline(markedText(entry), MAX_TEXT)}`, ...code, ...note].join('\n  ');
+  });
   let length = 0;
   const kept = items.filter((item) => (length += item.length) <= SHORT_LIST);
   const rest = kept.length < items.length ? [`- and ${items.length - kept.length} more, which the formats html and ticket list`] : [];
@@ -45,19 +53,4 @@ export function openingMarkdown(opening: Opening): Piece[] {
     ...head.filter(Boolean).map((full) => ({ rank: 0, full })),
     ...sectionsOf(opening).map(({ title, entries }) => markdownList(title, entries)),
   ];
-}
-
-/** In print, it is a page of its own, with the version of premortem and room for a signature. */
-export function openingHtml(opening: Opening, version: string): string {
-  const { headline, subject, trials } = opening;
-  const item = ({ text, note }: Entry): string => `<li>${htmlText(text)}${note ? `<p class="dim">${htmlText(note)}</p>` : ''}</li>`;
-  return [
-    `<header><h1${headline.grade === 'bold' ? '' : ` class="${headline.grade}"`}>${htmlText(headline.words)}</h1>`,
-    `<p>${htmlText(belowHeadline(headline))}</p>`,
-    ...(subject ? [`<p class="bold">${htmlText(subject)}</p>`] : []),
-    ...trials.map((trial) => `<p class="warning">${htmlText(trial)}</p>`),
-    ...sectionsOf(opening).flatMap(({ title, entries }) => [`<h2>${title}</h2>`, '<ul>', ...entries.map(item), '</ul>']),
-    `<p class="signature"><span>Decision</span> <span>Name and signature</span> <span>Date</span> premortem ${htmlText(version)}</p>`,
-    '</header>',
-  ].join('\n');
 }

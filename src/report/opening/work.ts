@@ -8,8 +8,6 @@ import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import type { Entry } from './opening.js';
 
 const MAX_NODES = 12;
-/** More would not fit on the first page. The listing of the plan shows all. */
-const MAX_COMMENTS = 8;
 
 const VERBS: Readonly<Partial<Record<Action, string>>> = {
   cordon: 'cordons',
@@ -81,20 +79,30 @@ export function workEntries({ steps }: Timeline): Entry[] {
 const COMMENT = /(?:#|<!--|[|,;"])\s*(premortem:\s*\S.*?)\s*(?:-->.*|\|.*)?$/;
 const isFiller = (text: string): boolean => /^\s*(?:$|#|<!--|```|~~~|\{\s*$)/.test(text);
 
-/** Each `premortem:` comment, with the first line that it applies to. */
+/** The first line of code, with its continuation lines. */
+function statementFrom(lines: readonly string[]): string {
+  const code = lines.slice(
+    Math.max(
+      0,
+      lines.findIndex((text) => !isFiller(text)),
+    ),
+  );
+  const last = code.findIndex((text) => !/(?:\\|\||&&)\s*$/.test(text));
+  return code
+    .slice(0, last + 1)
+    .map((text) => text.trim())
+    .join('\n');
+}
+
+/** Each `premortem:` comment, with the command that it applies to. They are the author's word, so none is left out. */
 export function declaredEntries({ planText }: Timeline): Entry[] {
   const all = (planText?.files ?? []).flatMap(({ file, lines }) =>
     lines.flatMap((text, index) => {
       const comment = COMMENT.exec(text);
       if (!comment) return [];
-      const subject = text.slice(0, comment.index).trim() || lines.slice(index + 1).find((next) => !isFiller(next));
-      return { file, line: index + 1, comment: comment[1], note: subject?.trim() };
+      const subject = text.slice(0, comment.index).trim() || statementFrom(lines.slice(index + 1));
+      return { file, line: index + 1, comment: comment[1], command: subject };
     }),
   );
-  const rest = all.slice(MAX_COMMENTS);
-  const places = [...groupBy(rest, ({ file }) => file)].map(([file, own]) => `${file}:${own.map(({ line }) => line).join(', ')}`);
-  return [
-    ...all.slice(0, MAX_COMMENTS).map(({ file, line, comment, note }) => ({ text: `${file}:${line}: ${comment}`, note })),
-    ...(rest.length > 0 ? [{ text: `${rest.length} more, at ${places.join('; ')}` }] : []),
-  ];
+  return all.map(({ file, line, comment, command }) => ({ text: `${file}:${line}: ${comment}`, command }));
 }

@@ -75,7 +75,7 @@ function detailOf(item: Item): Detail {
       return { title: question, consequences, advice: fix === undefined || hasAnswers ? [] : [capitalized(fix)] };
     }
     case 'standing': {
-      const title = `Any drain of these nodes has ${plural(item.risks.length, 'standing risk')}. t lists them, to settle them once for the cluster.`;
+      const title = `Any drain of these nodes has ${plural(item.risks.length, 'standing risk')}. Settle them once for the cluster.`;
       return { title, consequences: item.risks.map(({ text }) => text) };
     }
     default:

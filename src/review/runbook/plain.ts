@@ -13,7 +13,7 @@ import { describeOpen, marginOf, signOf } from './view.js';
 
 export const RUNBOOK_HELP = `lines             list the lines of a runbook, each with its reading
 items             list what is open in it, with the keys; item N KEY [TEXT] settles one; undo takes that back
-risks             list its standing risks; tolerate N REASON or tolerate outages REASON settles them
+risks             list its standing risks; risk N REASON or risk outages REASON tolerates them
 guesses           list its guesses; guess N confirm, skip, run or nodes=A,B answers one`;
 
 const GUESS_USAGE = 'guess N confirm, skip, run, or action=NAME nodes=A,B batch=N: use a number from guesses.';
@@ -66,7 +66,7 @@ function settleItem(state: State, [number, key, ...words]: readonly string[]): N
 function tolerate(state: State, [which, ...words]: readonly string[]): Next {
   const all = openRisks(state);
   const risks = which === 'outages' ? all.filter((risk) => !losesData(risk)) : all.filter((_, index) => which === `${index + 1}`);
-  if (risks.length === 0) return withNotice(state, 'tolerate N REASON, or tolerate outages REASON: use a number from risks.');
+  if (risks.length === 0) return withNotice(state, 'risk N REASON, or risk outages REASON: use a number from risks.');
   return filledIn(askingReason(state, tolerating(state.subject, state.timeline, risks)), words);
 }
 
@@ -95,7 +95,7 @@ export function answerOnRunbook(state: State, verb: string, words: readonly stri
       return listGuesses(state);
     case 'item':
       return settleItem(state, words);
-    case 'tolerate':
+    case 'risk':
       return tolerate(state, words);
     case 'guess':
       return answerGuess(state, words);

@@ -1,3 +1,4 @@
+import { briefStepName } from '../../report/findings/readable-names.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
 import { assess } from '../../report/simulation/assessment.js';
 import { cardLines } from '../../report/simulation/card-text.js';
@@ -78,5 +79,5 @@ export function cardScreen(state: State, timeline: Timeline, index: number): Tex
   const assessment = assess(report, timeline);
   const card = cardsOf(assessment)[index]!;
   const text = withTrials(paint(cardLines(card, index, assessment, OFFSETS, columns), false), report, columns);
-  return { name: 'text', title: `Card of ${card.step}`, text, file: 'card.txt', top: 0 };
+  return { name: 'text', title: `Card of ${briefStepName(card.step, timeline)}`, text, file: 'card.txt', top: 0 };
 }

@@ -1,3 +1,4 @@
+import { briefStepName } from '../../report/findings/readable-names.js';
 import { memoize } from '../../model/memoize.js';
 import { isMoreSevere, type Severity } from '../../model/finding.js';
 import type { Timeline, TimelineStep } from '../../model/timeline.js';
@@ -91,6 +92,6 @@ function about(report: Report, timeline: Timeline, index: number, { size, look }
   const rows = [{ head: 'does', texts: [describeStepEffect(step)] }, ...cardRows(card, assessment)];
   const lines = rowLines(rows, Math.min(size.columns, 110), 1);
   const hidden = lines.length + 1 - stepRows(size);
-  const title = `${index + 1}/${planSteps(timeline).length} ${card.step}, ${formatOffset(card.from)} to ${formatOffset(card.to)}`;
+  const title = `${index + 1}/${planSteps(timeline).length} ${briefStepName(card.step, timeline)}, ${formatOffset(card.from)} to ${formatOffset(card.to)}`;
   return [rule(`${title}${hidden > 0 ? `; c: ${plural(hidden, 'more line')}` : ''}`, size.columns, look.unicode), ...lines];
 }

@@ -1,3 +1,4 @@
+import { briefStepName } from '../../report/findings/readable-names.js';
 import { memoize } from '../../model/memoize.js';
 import type { StepPods } from '../../model/step-pods.js';
 import type { TimelineStep } from '../../model/timeline.js';
@@ -39,6 +40,7 @@ export function podsLines(state: State, screen: PodsScreen): Line[] {
 
 export function view(state: State, screen: PodsScreen): Line[] {
   const step = executionOf(state, screen);
-  const title = step ? `${step.id}, ${formatOffset(step.from)} to ${formatOffset(step.to)}` : '';
+  const timeline = shown(state).report.timelines[state.timeline];
+  const title = step ? `${briefStepName(step.id, timeline!)}, ${formatOffset(step.from)} to ${formatOffset(step.to)}` : '';
   return scrollingPane(state, title, podsLines(state, screen), screen.top);
 }

@@ -123,11 +123,21 @@ export function title(state: State): Line {
   return counts ? ends(tabsOf(state), counts, state.size.columns, ellipsisOf(state)) : tabsOf(state);
 }
 
-/** The line above the keys, while it has no notice: the title of a screen that is no tab, the work in progress, and the counts. */
-export function statusLine(state: State, progress: string | undefined): Line {
+/** The title of a screen that is no tab. It precedes the verdict. */
+export function headingOf(state: State): Line {
   const screen = screenOf(state);
   const heading = screen.name === 'text' || screen.name === 'diff' ? screen.title : SPECIAL[screen.name];
-  const left = [...(heading === undefined ? [] : line(`${heading}  `, 'bold')), ...line(progress ?? '', 'dim')];
+  return heading === undefined
+    ? []
+    : [
+        { text: heading, style: 'bold' },
+        { text: ' | ', style: 'dim' },
+      ];
+}
+
+/** The line above the keys, while it has no notice: the work in progress, and the counts unless the title has them. */
+export function statusLine(state: State, progress: string | undefined): Line {
+  const left = line(progress ?? '', 'dim');
   const room = state.size.columns - widthOf(left);
   const counts = countsInTitle(state) ? [] : countsOf(state, room);
   return widthOf(counts) < room ? ends(left, counts, state.size.columns, ellipsisOf(state)) : left;
