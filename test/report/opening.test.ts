@@ -45,17 +45,22 @@ function output(args, files = FILES, input = '') {
 const OPENING =
   /Open risks.*shop\/queue is unreachable.*Cause: .*Accepted risks.{0,6}shop\/db is unreachable.*Reason: agreed with its owner \(until 2027-01-31\).*Inputs.*2027-01-04 \(2 days old\).*Not checked/i;
 
+/** HTML has one table in the place of the two lists. */
+const TABLE =
+  /Open Outage shop\/queue is unreachable.*Cause: .*Accepted Outage shop\/db is unreachable.*Reason: agreed with its owner \(until 2027-01-31\).*Inputs.*2027-01-04 \(2 days old\).*Not checked/;
+
 for (const format of ['ticket', 'markdown', 'html']) {
+  const opening = format === 'html' ? TABLE : OPENING;
   test(`${format}: lint lists the open and the accepted target of one finding, and calls steps by their commands`, () => {
     const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', format]);
-    assert.match(text, OPENING, text);
-    assert.match(text, '`./notify.sh end` (line 5) runs an unrecognized command');
+    assert.match(text, opening, text);
+    assert.match(text, /\.\/notify\.sh end`? \(line 5\) runs an unrecognized command/);
     assert.not.match(text, /run-notify|drain-w-1/, text);
   });
 
   test(`${format}: waves has the same opening`, () => {
     const text = output(['waves', 'inventory.yaml', '--run-on-node', 'mkfs.ext4 /dev/sdb', '-f', format]);
-    assert.match(text, OPENING, text);
+    assert.match(text, opening, text);
     assert.not.match(text, /work-\w/, text);
   });
 }

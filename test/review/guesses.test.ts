@@ -60,14 +60,14 @@ test('an outage says that it depends on an unconfirmed guess, also after import'
 test('review corrects, confirms and skips; lint repeats the answers and asks again for an edited line', async () => {
   const { file, answers, lint, open, remove } = project();
   const { host, state } = await open();
-  assert.match(screen(state), /\[5 Guesses\][^]*> open +3 +reboot/);
+  assert.match(screen(state), /\[5 Runbook\][^]*>[?!] +3 guess /);
   const refused = await pressed(state, "c 'nodes=cp-9' enter", host);
   assert.match(screen(refused), /the cluster has no node "cp-9"/);
-  const diff = await pressed(refused, "ctrl-u 'nodes=cp-1' enter y s", host);
+  const diff = await pressed(refused, "ctrl-u 'nodes=cp-1' enter y s W", host);
   assert.match(screen(diff), /Save the answers/);
   assert.not.ok(existsSync(answers), 'nothing is written before the diff is confirmed');
   assert.match(screen(await pressed(diff, 'n q', host)), /answers are unsaved/);
-  assert.match(screen(await pressed(diff, 'y', host)), /corrected +3[^]*confirmed +4[^]*skipped +5/);
+  assert.match(screen(await pressed(diff, 'y', host)), /3 reboot[^]*4 drain[^]*5 declared/);
   host.close();
 
   const settled = lint();

@@ -35,7 +35,7 @@ test('a snapshot alone opens on its nodes, worst first, with the counts in the t
     assert.match(await after('c W'), /save to: nodes\.txt/);
     assert.match(await after('?'), /NODES\n[^]*-l SELECTOR/);
     assert.match(await after('a'), /select a finding first/);
-    assert.match(shown, /^\[6 Nodes\] 7 Workloads {2}8 Waves +1 blocked/);
+    assert.match(shown, /^\[6 Nodes\] 7 Workloads {2}8 Waves {2}9 Staged [^]*1 blocked/);
     assert.match(await after('2'), /^\[6 Nodes\][^]*No plan was simulated/);
   }));
 

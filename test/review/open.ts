@@ -18,12 +18,15 @@ export const SMALL: Size = { columns: 80, rows: 24 };
 export const LARGE: Size = { columns: 120, rows: 40 };
 export const DISPLAY: DisplayOptions = { colour: false, unicode: true, columns: 80 };
 
+/** A rule with a source counts as a custom one. */
+const BUILT_IN = catalogueRules.map(({ source: _, ...rule }) => rule);
+
 /** A host over this path; the day is fixed. What helps is looked for in what was read, not besides what is tried: that is most of the work. */
 export function hostOf(path: string, values: LintOptions = {}): ReturnType<typeof openReviewHost> {
   const host = openReviewHost(
     [path],
     { today: '2026-11-24', ...values },
-    { rules: catalogueRules, problems: [], homes: new Map() },
+    { rules: BUILT_IN, problems: [], homes: new Map() },
     { version: '0', rule: () => undefined },
     { copy: copyToClipboard, replaceFile: replaceFile },
   );

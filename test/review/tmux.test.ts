@@ -184,7 +184,7 @@ test('a snapshot opens on its nodes, and after t drainable accepts the node', as
   session.keys('Enter');
   await session.wait(/2 pods move/);
   session.resize(80, 24);
-  await session.wait(/^\[6 Nodes\].*safe\n.*\n.*\n> worker-3 is not safe to drain now/);
+  await session.wait(/^\[6 Nodes\].*\n.*\n.*\n> worker-3 is not safe to drain now/);
   session.keys('Escape');
   await session.wait(/NODE +RESULT/);
   session.keys('t');
@@ -201,6 +201,32 @@ test('a snapshot opens on its nodes, and after t drainable accepts the node', as
   const { status, stdout } = drainable();
   assert.is(status, 0);
   assert.match(stdout, /tolerated:\s+a\s+cache:\s+#1/);
+});
+
+test('a script opens on its text, and the editor gets the terminal and the line', async (context) => {
+  const cwd = join(context.folder, 'shop');
+  cpSync(join(root, 'examples/shop/cluster.yaml'), join(cwd, 'cluster.yaml'));
+  writeFileSync(join(cwd, 'p.sh'), 'kubectl cordon worker-8\n./chat.sh\n./cmdb.py\nkubectl uncordon worker-8\n');
+  writeFileSync(join(cwd, 'editor'), 'echo "editing $*"; read -r text; sed -i "${1#+}s/.*/$text/" "$2"\n');
+  const session = openTmux(`EDITOR='sh editor' ${process.execPath} ${entry} review p.sh cluster.yaml; echo left with $?`, {
+    columns: 80,
+    rows: 24,
+    cwd,
+  });
+  context.session = session;
+  await session.wait(/>\? +2 unknown +\.\/chat\.sh/);
+  session.keys('h');
+  await session.wait(/>\? +4 unknown +\.\/cmdb\.py/);
+  session.keys('e');
+  await session.wait(/editing \+3 p\.sh/);
+  session.type('kubectl get nodes');
+  session.keys('Enter');
+  await session.wait(/NO IMPACT PREDICTED[^]* 4 reads +kubectl get nodes/);
+  session.keys('W', 'y');
+  await session.wait(/written: p\.sh/);
+  session.keys('q');
+  await assertTerminalRestored(session, 0);
+  assert.match(readFileSync(join(cwd, 'p.sh'), 'utf8'), '# premortem: changes nothing in the cluster\n./chat.sh\nkubectl get nodes\n');
 });
 
 real.run();

@@ -23,7 +23,7 @@ test('each plan has its own verdict in colour, and a trial or the fix meets a co
     const verdictAfter = async (keys) => view(await pressed(start, keys, host))[1][0];
     assert.equal(await verdictAfter(''), { text: 'START ONLY IF kube-apiserver is stopped before each reboot.', style: 'warning' });
     assert.is((await verdictAfter(']')).style, 'good');
-    assert.match(await after(']'), /0 errors, 0 warnings\nNO IMPACT PREDICTED[^]*F fix {2}x export/);
+    assert.match(await after(']'), /\nNO IMPACT PREDICTED[^]*0 errors, 0 warnings\n.*F fix {2}x export/);
     assert.is((await after('G')).match(/missing data/g).length, 1);
     assert.ok((await after('G enter')).match(/info +missing data/g).length > 1);
     assert.match(await after('4'), 'stop kube-apiserver gracefully');

@@ -84,6 +84,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       purpose: 'Lints public maintenance procedures without a cluster, and prints the first item of each report',
       command: 'tsx test/pairs/run-checkouts.ts',
     },
+    reviews: { purpose: 'Settles the careful plans of the pairs in tmux, and lints their twins', command: 'tsx test/review/run-pairs.ts' },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
       command: 'STRIDE=1 tsx test/run.ts approval/thresholds',

@@ -5,6 +5,7 @@ import { type Call, isHarmlessCall } from '../../model/effects.js';
 import { describeRisks } from '../../model/footprint.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type EffectKind, OWN_NODE } from '../../model/question.js';
+import { definedFields, omit } from '../../model/values.js';
 import { parseCommand } from './commands/parse.js';
 import { isKnownProgram } from './commands/programs.js';
 import { isKnownCommand, risksOfCommand } from './commands/steps.js';
@@ -59,7 +60,9 @@ export const stopsSomething = ({ affects, isOnOwnNode }: StatedEffect): boolean 
 
 function fieldsOf({ at, affects, isOnOwnNode, duration }: StatedEffect, hosts: readonly string[]): object {
   if (isOnOwnNode && hosts.length === 0) throw new RunbookError(at, 'this command runs on no node, so the comment must name the node');
-  return { affects: isOnOwnNode ? { ...affects, nodes: hosts } : affects, ...(duration !== undefined && { duration }) };
+  // Without a mode, the workloads under `affects` only may stop.
+  const mode = affects.workloads && 'graceful';
+  return { affects: isOnOwnNode ? { ...affects, nodes: hosts } : affects, ...definedFields({ duration, mode }) };
 }
 
 const isUnexplained = ({ effect, description, balancer }: Call): boolean => effect.kind === 'unknown' && !description && !balancer;
@@ -85,7 +88,9 @@ export function withEffect(step: RunbookStep, effect: StatedEffect, inventory: I
   const { document } = step;
   if (!statableEffects(document, inventory).includes(stopsSomething(effect) ? 'stops' : 'nothing')) return step;
   effect.isApplied = true;
-  return { ...step, document: { ...document, ...fieldsOf(effect, namedNodes(document)) } };
+  // An unknown command is taken to be brief, so that it protects nothing. What it stops is down for as long as work usually takes.
+  const work = omit(document, ['duration']) as StepDocument;
+  return { ...step, document: { ...work, ...fieldsOf(effect, namedNodes(document)) } };
 }
 
 /** The effect as a step of its own, for text that has no command. */

@@ -101,18 +101,6 @@ function place(shape: Element, x: Scale, left: number, right: number): void {
   shape.setAttribute('width', String(Math.max(0, last > left && first < right ? Math.max(last - first, 2) : 0)));
 }
 
-/** Expands collapsed sections for printing. */
-function unfoldForPrint(): void {
-  let folded: readonly HTMLDetailsElement[] = [];
-  addEventListener('beforeprint', () => {
-    folded = [...document.querySelectorAll<HTMLDetailsElement>('details:not([open])')];
-    for (const one of folded) one.open = true;
-  });
-  addEventListener('afterprint', () => {
-    for (const one of folded) one.open = false;
-  });
-}
-
 /** A bar leads to its finding, which is unfolded then. */
 function unfoldTarget(): void {
   const open = () => {
@@ -124,5 +112,4 @@ function unfoldTarget(): void {
 }
 
 for (const figure of document.querySelectorAll<HTMLElement>('figure.chart')) enliven(figure);
-unfoldForPrint();
 unfoldTarget();

@@ -38,8 +38,8 @@ function stoppedCandidates(own: LineReading, position: Commentable, asked: Asked
   return own.nodes ? [OWN_NODE] : [...new Set([...variables, ...names])];
 }
 
-/** A comment about a wait replaces its statement, so that must hold no other step. */
-function onlyWaits({ file, line, endLine }: Commentable, { lines }: Asked): boolean {
+/** A comment speaks of its whole statement, so that must hold nothing but waits and unknown commands. */
+function hasNoOtherStep({ file, line, endLine }: Commentable, { lines }: Asked): boolean {
   const inside = lines.filter((one) => one.file === file && one.line >= line && one.line <= endLine);
   return inside.every(({ actions = [], statable }) => actions.every((action) => action === 'wait' || (action === 'run' && statable)));
 }
@@ -47,9 +47,9 @@ function onlyWaits({ file, line, endLine }: Commentable, { lines }: Asked): bool
 function commentAnswers(own: LineReading, findings: readonly Finding[], position: Commentable, asked: Asked): PossibleAnswer[] {
   const answer = (kind: PossibleAnswer['kind'], words: string): PossibleAnswer => ({ kind, words, edit: commentEdit(position, words) });
   const statable = position.isCompound ? [] : (own.statable ?? []);
-  const needed = onlyWaits(position, asked) ? findings.flatMap(({ mistake }) => mistake?.answer ?? []) : [];
+  const needed = findings.flatMap(({ mistake }) => mistake?.answer ?? []);
   const mayWait = position.isPoll === true || own.actions?.includes('wait') === true;
-  const isWait = needed.length > 0 || (mayWait && onlyWaits(position, asked));
+  const isWait = needed.length > 0 || mayWait;
   const waits = isWait ? [...needed, ...[...knownPhrases(asked.inventory), 'nothing'].map((phrase) => `waits for ${phrase}`)] : [];
   return [
     ...[...new Set(waits)].map((words) => answer('waits', words)),
@@ -86,7 +86,8 @@ export function possibleAnswers(asked: Asked): LineAnswers[] {
     const { file, line } = own;
     const about = byLine.get(lineKey(own))?.map(({ finding }) => finding);
     if (!about) return [];
-    const position = commentPosition(file, texts.get(file)?.text ?? '', line);
+    const found = commentPosition(file, texts.get(file)?.text ?? '', line);
+    const position = found && hasNoOtherStep(found, asked) ? found : undefined;
     const comments = position ? commentAnswers(own, about, position, asked) : [];
     const canStop = position?.isCompound === false && own.statable?.includes('stops') === true;
     const [guess] = guesses.get(lineKey(own)) ?? [];

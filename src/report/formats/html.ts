@@ -35,7 +35,7 @@ import { verdictOf } from '../sections/verdict.js';
 import { headlineText } from '../text/headline.js';
 import { openingOfReport } from '../opening/of-report.js';
 import { openingHtml } from '../opening/html.js';
-import { htmlPage, htmlRow, htmlSentence, htmlText } from '../text/html.js';
+import { htmlPage, htmlRow, htmlText } from '../text/html.js';
 
 /** The width of source excerpts on a phone screen. page.css shows either these or the wide ones. */
 const NARROW = 44;
@@ -114,7 +114,7 @@ function section(
   return [
     id === undefined ? '<section>' : `<section id="${id}">`,
     ...(title === undefined ? [] : [`<h2>${htmlText(title)}</h2>`]),
-    ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${htmlSentence(headlineText(verdict))}</p>`] : []),
+    ...(id !== undefined && timeline ? [`<p class="${verdict.grade}">${htmlText(headlineText(verdict))}</p>`] : []),
     ...(rest.length === 0 ? [] : [`<p class="dim">${htmlText(rest.at(-1)!)}</p>`]),
     ...(timeline && timeline.steps.length > 0 ? [figure(timeline, (impact: Impact) => tells.get(impact))] : []),
     ...(isLedByCause ? [...mistakes(), ...entries.map(detailsOf)] : [...entries.map(detailsOf), ...mistakes()]),
@@ -150,12 +150,12 @@ function section(
 function causeDetails(cause: Cause, folded: readonly string[], names: ReadonlyMap<Finding, string>, sources: Sources): string {
   const { severity, rule } = cause.finding;
   const { title, lead, consequences, advice, lines } = describeCause(cause);
-  const summary = `<span class="severity ${severity}">${severity}</span> ${htmlSentence(title)} <code>${htmlText(rule)}</code>`;
+  const summary = `<span class="severity ${severity}">${severity}</span> ${htmlText(title)} <code>${htmlText(rule)}</code>`;
   return [
     `<details class="${severity}" id="${names.get(cause.original)}" open><summary>${summary}</summary>`,
     pre(frame(placesOfCause(cause, sources).spots, sources, PLAIN_DISPLAY, PLAIN_DISPLAY.columns)),
-    ...(consequences.length > 0 ? [`<p>${lead}</p><ul>${consequences.map((harm) => `<li>${htmlSentence(harm)}</li>`).join('')}</ul>`] : []),
-    ...advice.map((sentences) => `<p>${htmlSentence(sentences)}</p>`),
+    ...(consequences.length > 0 ? [`<p>${lead}</p><ul>${consequences.map((harm) => `<li>${htmlText(harm)}</li>`).join('')}</ul>`] : []),
+    ...advice.map((sentences) => `<p>${htmlText(sentences)}</p>`),
     ...(lines.length > 0 ? [`<pre>${lines.map((text) => htmlText(text)).join('\n')}</pre>`] : []),
     ...folded,
     '</details>',
@@ -173,12 +173,12 @@ function details(
   const { severity, rule } = finding;
   const lines = (columns: number, more: string) => (spots.length === 0 ? [] : [pre(frame(spots, sources, PLAIN_DISPLAY, columns), more)]);
   return [
-    `<details class="${severity}" id="${names.get(finding)}"${severity === 'info' ? '' : ' open'}><summary><span class="severity ${severity}">${severity}</span> ${htmlSentence(headline)} <code>${htmlText(rule)}</code></summary>`,
-    ...(sure === undefined ? [] : [`<p>${htmlSentence(sure)}</p>`]),
-    ...(notes.length === 0 ? [] : [`<ul>${notes.map((note) => `<li>${htmlSentence(note)}</li>`).join('')}</ul>`]),
-    ...(why.length === 0 ? [] : [`<p>Why:</p><ol>${why.map((cause) => `<li>${htmlSentence(cause)}</li>`).join('')}</ol>`]),
-    ...simulated.map((fix) => `<p>${htmlSentence(fix)}</p>`),
-    ...fixes.map((fix) => `<p>Fix: ${htmlSentence(fix)}</p>`),
+    `<details class="${severity}" id="${names.get(finding)}"${severity === 'info' ? '' : ' open'}><summary><span class="severity ${severity}">${severity}</span> ${htmlText(headline)} <code>${htmlText(rule)}</code></summary>`,
+    ...(sure === undefined ? [] : [`<p>${htmlText(sure)}</p>`]),
+    ...(notes.length === 0 ? [] : [`<ul>${notes.map((note) => `<li>${htmlText(note)}</li>`).join('')}</ul>`]),
+    ...(why.length === 0 ? [] : [`<p>Why:</p><ol>${why.map((cause) => `<li>${htmlText(cause)}</li>`).join('')}</ol>`]),
+    ...simulated.map((fix) => `<p>${htmlText(fix)}</p>`),
+    ...fixes.map((fix) => `<p>Fix: ${htmlText(fix)}</p>`),
     ...lines(PLAIN_DISPLAY.columns, ' class="in-wide"'),
     ...lines(NARROW, ' class="in-narrow" hidden'),
     ...besides.map((words) => `<p>${htmlText(words)}</p>`),

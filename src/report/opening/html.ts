@@ -2,7 +2,7 @@
 import { sumOf } from '../../model/collections.js';
 import type { RiskKind } from '../../model/verdict.js';
 import { belowHeadline } from '../text/headline.js';
-import { htmlSentence, htmlText } from '../text/html.js';
+import { htmlText } from '../text/html.js';
 import { commandLines, type Entry, type Opening, type Section, sectionsOf } from './opening.js';
 
 const STATES: Readonly<Partial<Record<Section['key'], string>>> = {
@@ -19,6 +19,9 @@ const KINDS: Readonly<Record<RiskKind, string>> = {
   step: 'Not simulated',
   doubt: 'Doubt',
 };
+
+/** A generated sentence has its commands between backticks. */
+const htmlSentence = (text: string): string => htmlText(text).replaceAll(/`([^`]+)`/g, '<code>$1</code>');
 
 interface Row extends Entry {
   readonly section: Section['key'];

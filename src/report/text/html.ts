@@ -6,9 +6,6 @@ import { markup } from './escape.js';
 /** Untrusted text that is shown as it is. */
 export const htmlText = (text: string): string => markup(escape(text));
 
-/** A sentence of a report, which has its commands between backticks. */
-export const htmlSentence = (text: string): string => htmlText(text).replaceAll(/`([^`]+)`/g, '<code>$1</code>');
-
 export const htmlRow = (tag: 'td' | 'th', cells: readonly string[]): string =>
   `<tr>${cells.map((cell) => `<${tag}>${htmlText(cell)}</${tag}>`).join('')}</tr>`;
 

@@ -94,10 +94,16 @@ function repairAction(state: State, item: Item): Action[] {
 export function actionsAt(state: State, screen: RunbookScreen): Action[] {
   const { row, item } = cursorOf(state, screen);
   const at = textRows(state)[row];
-  const guess = at && (!item || item.kind === 'question') ? guessItems(state.subject).find((one) => isAt(one, at)) : undefined;
-  const ofGuess = guess ? guessActions(state, guess, item) : [];
+  const guess = at && guessItems(state.subject).find((one) => isAt(one, at));
+  const ofGuess = guess
+    ? guessActions(
+        state,
+        guess,
+        openItems(state).find((one) => one.kind === 'question' && isAt(one.at, guess)),
+      )
+    : [];
   if (!item) return ofGuess;
-  if (item.kind === 'standing') return [];
+  if (item.kind === 'standing') return ofGuess;
   const line = item.kind === 'question' && at ? item.question.lines.find((one) => isAt(one, at)) : undefined;
   const ofComment = line ? commentActions(state, item, line) : [];
   const accept: Action = { key: 'a', label: 'accept', run: () => askingReason(state, accepting(state.subject, item)) };

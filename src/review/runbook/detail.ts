@@ -1,6 +1,7 @@
 /** What the line under the cursor was taken for, and what follows from it. */
 import { firstOf, list, plural } from '../../model/list.js';
 import type { LineReading } from '../../model/reading.js';
+import { actionWords } from '../../report/findings/margin.js';
 import { withReadableNames } from '../../report/findings/readable-names.js';
 import { capitalized, describeCause } from '../../report/sections/mistakes.js';
 import { present } from '../../report/text/escape.js';
@@ -24,10 +25,7 @@ const READINGS: Readonly<Record<LineReading['reading'], string>> = {
   unreached: 'is not run by the simulated plan',
 };
 
-/** In the margin, `run` would say nothing. */
-export const actionWords = ({ actions = [] }: LineReading): string[] => actions.map((action) => (action === 'run' ? 'work' : action));
-
-export function readingSentence({ line, reading }: Row): string {
+function readingSentence({ line, reading }: Row): string {
   if (!reading) return `Line ${line} holds no command.`;
   const { reading: kind, nodes, steps = [], condition, reason } = reading;
   const actions = kind === 'step' || kind === 'declaration' ? list(actionWords(reading)) : '';

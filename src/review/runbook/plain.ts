@@ -9,7 +9,7 @@ import { isAbout, openItems, textRows } from './cursor.js';
 import { answeringGuess, losesData, tolerating } from './decisions.js';
 import { detailText } from './detail.js';
 import { openRisks } from './standing.js';
-import { describeOpen, marginOf, signOf } from './view.js';
+import { describeOpen, marginInReview, signOf } from './view.js';
 
 export const RUNBOOK_HELP = `lines             list the lines of a runbook, each with its reading
 items             list what is open in it, with the keys; item N KEY [TEXT] settles one; undo takes that back
@@ -23,7 +23,7 @@ function listLines(state: State): string {
   const lines = textRows(state).map((row) => {
     if (row.line === 0) return `${row.file}:`;
     const item = items.find((one) => isAbout(one, row));
-    const margin = `${signOf(item)} ${marginOf(row.reading, item?.kind === 'question')}`.trim();
+    const margin = `${signOf(item)} ${marginInReview(row.reading, item?.kind === 'question')}`.trim();
     return `${row.line}${margin && ` (${margin})`}: ${state.subject.sources.line(row.file, row.line)?.trim().replaceAll('\t', ' ') ?? ''}`;
   });
   return lines.map(escape).join('\n') || 'The plan is no runbook.';

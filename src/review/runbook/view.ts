@@ -2,40 +2,22 @@
 import { countBy, sumOf } from '../../model/collections.js';
 import { plural } from '../../model/list.js';
 import type { LineReading } from '../../model/reading.js';
+import { MARGIN_WIDTH, marginOf } from '../../report/findings/margin.js';
 import { present } from '../../report/text/escape.js';
 import { type Line, line, type Style } from '../../report/text/paint.js';
 import { bodyRows, type RunbookScreen, type State } from '../state.js';
 import { chosen, exactly, filled, rule } from '../views/row.js';
 import { cursorOf, isAbout, openItems, type Row, textRows } from './cursor.js';
-import { actionWords, detailLines } from './detail.js';
+import { detailLines } from './detail.js';
 import { isOnlyAdvice, type Item, itemsOfRunbook } from './items.js';
 
-const MARGIN = 9;
 /** The consequences that the pane lists before the repair. */
 const MOST_CONSEQUENCES = 2;
 
-const LABELS: Readonly<Record<LineReading['reading'], string>> = {
-  step: '',
-  query: 'reads',
-  harmless: 'harmless',
-  call: 'calls',
-  declaration: 'declared',
-  question: 'unknown',
-  text: 'text',
-  unreached: 'not run',
-};
-
 const SIGNS: Readonly<Record<Item['kind'], string>> = { mistake: '!', harm: '!', question: '?', standing: '*', advice: 'i' };
 
-/** A step that runs only after a failure, or in another branch, stands in parentheses. */
-export function marginOf(reading: LineReading | undefined, isOpen: boolean): string {
-  if (!reading) return '';
-  if (reading.reading === 'question') return !isOpen ? 'accepted' : reading.status === 'guessed' ? 'guess' : LABELS.question;
-  if (reading.reading !== 'step') return LABELS[reading.reading];
-  const [first = 'step', ...others] = actionWords(reading).toSorted((a, b) => Number(a === 'wait') - Number(b === 'wait'));
-  const label = others.length > 0 ? `${first}+` : first;
-  return reading.condition === undefined ? label : `(${label})`;
-}
+export const marginInReview = (reading: LineReading | undefined, isOpen: boolean): string =>
+  reading?.reading === 'question' && !isOpen ? 'accepted' : marginOf(reading);
 
 export const signOf = (item: Item | undefined): string => (item ? SIGNS[isOnlyAdvice(item) ? 'advice' : item.kind] : ' ');
 
@@ -54,7 +36,7 @@ function rowLine(row: Row, items: readonly Item[], isSelected: boolean, { subjec
     { text: cursor },
     { text: signOf(own[0]), ...(style && { style }) },
     { text: `${String(number).padStart(4)} `, style: 'dim' },
-    { text: marginOf(reading, isAsked).padEnd(MARGIN), ...(style && { style }) },
+    { text: marginInReview(reading, isAsked).padEnd(MARGIN_WIDTH), ...(style && { style }) },
     { text: ` ${present(subject.sources.line(file, number) ?? '', 0)}` },
   ];
   return chosen(exactly(pieces, size.columns, look.unicode ? '…' : '...'), isSelected);

@@ -106,13 +106,14 @@ function nameOf(state: State): string {
 
 function countsOf(state: State, room: number): Line {
   if (showsCluster(state)) return resultCounts(state, room);
-  return [...line(`${nameOf(state)}  `, 'dim'), ...findingCounts(state)];
+  const named = [...line(`${nameOf(state)}  `, 'dim'), ...findingCounts(state)];
+  return widthOf(named) < room ? named : findingCounts(state);
 }
 
-/** The counts, if they fit beside the tabs. */
+/** The counts, if they fit beside the tabs with the name of the plan. */
 function countsInTitle(state: State): Line | undefined {
   const room = state.size.columns - widthOf(tabsOf(state));
-  const counts = countsOf(state, room);
+  const counts = countsOf(state, showsCluster(state) ? room : Infinity);
   return widthOf(counts) < room ? counts : undefined;
 }
 
@@ -138,7 +139,6 @@ export function headingOf(state: State): Line {
 /** The line above the keys, while it has no notice: the work in progress, and the counts unless the title has them. */
 export function statusLine(state: State, progress: string | undefined): Line {
   const left = line(progress ?? '', 'dim');
-  const room = state.size.columns - widthOf(left);
-  const counts = countsInTitle(state) ? [] : countsOf(state, room);
-  return widthOf(counts) < room ? ends(left, counts, state.size.columns, ellipsisOf(state)) : left;
+  const { columns } = state.size;
+  return countsInTitle(state) ? left : ends(left, countsOf(state, columns - widthOf(left)), columns, ellipsisOf(state));
 }

@@ -17,6 +17,8 @@ export interface Commentable extends CommentPosition, Pick<Extent, 'isCompound' 
 }
 
 const COMPOUND = /^(?:If|Case|For|Select|ArithmeticFor|While|Function|BraceGroup|Subshell)$/;
+const HERE_DOCUMENT = /(?<!<)<<-?\s*["'\\]?(\w+)/;
+const ENDS_LINE = /^[\s;&]*(?:#.*)?\r?$/;
 const FENCE = /^\s*(?:```|~~~)/;
 const PROMPT = /^\s*(?:\S*[$%]) /;
 
@@ -24,7 +26,14 @@ const indentOf = (line: string): string => /^\uFEFF?([ \t]*)/.exec(line)![1]!;
 const isCompound = (command: Syntax.Statement['command']): boolean =>
   COMPOUND.test(command.type === 'Redirected' ? command.command.type : command.type);
 
-/** The innermost statement around a line that begins a line. The text of a command, such as its input, has none. */
+/** A here-document follows the end of its statement. */
+function endOf({ pos, end, command }: Syntax.Statement, text: string): number {
+  const delimiter = isCompound(command) ? undefined : HERE_DOCUMENT.exec(text.slice(pos, end))?.[1];
+  const close = delimiter === undefined ? null : new RegExp(`^\\s*${delimiter}\\s*?$`, 'm').exec(text.slice(end));
+  return close ? end + close.index + close[0].length : end;
+}
+
+/** The innermost statement around a line that has its lines to itself. The text of a command, such as its input, has none. */
 function statementAround(lines: readonly string[], index: number): Extent | undefined {
   const text = lines.join('\n');
   const lineOf = (offset: number): number => text.slice(0, offset).split('\n').length - 1;
@@ -34,13 +43,13 @@ function statementAround(lines: readonly string[], index: number): Extent | unde
   for (const statement of parseShell(text).statements)
     visitShell(statement, (node) => {
       if (node.type !== 'Statement') return node.type !== 'Command';
-      if (node.pos > end || node.end <= start) return false;
+      if (node.pos > end || endOf(node, text) <= start) return false;
       if (text.slice(text.lastIndexOf('\n', node.pos) + 1, node.pos).trim() === '') found = node;
       return true;
     });
-  if (!found) return undefined;
+  if (!found || !ENDS_LINE.test(text.slice(found.end).split('\n', 1)[0]!)) return undefined;
   const { pos, command } = found;
-  return { first: lineOf(pos), last: lineOf(found.end - 1), isCompound: isCompound(command), isPoll: command.type === 'While' };
+  return { first: lineOf(pos), last: lineOf(endOf(found, text) - 1), isCompound: isCompound(command), isPoll: command.type === 'While' };
 }
 
 /** In a block with prompts, a comment would be read as output. */
