@@ -111,6 +111,21 @@ it('is readable without scripts, in dark mode and in print', async (context) => 
   await lit.context().close();
 });
 
+it('prints the signature and the worst risk on the first page, however many risks there are', async (context) => {
+  // Letter is the shorter paper. Its printable area, in CSS pixels, with margins of 0.4 inches.
+  const viewport = { width: 718, height: 979 };
+  for (const count of [0, 3, 6, 9, 60]) {
+    const findings = Array.from({ length: count }, (_, n) => ({ ...incident.findings.at(-1), rule: `a/b-${n}`, severity: 'error' }));
+    const { page } = await open(context, { ...incident, findings: [...incident.findings, ...findings] }, sources, { viewport });
+    await page.emulateMedia({ media: 'print' });
+    for (const selector of ['.signature', '.risks tbody tr']) {
+      const { y, height } = await page.locator(selector).first().boundingBox();
+      assert.ok(y + height < viewport.height, `${selector} with ${count} more risks`);
+    }
+    await page.context().close();
+  }
+});
+
 it('shows carets and labels without horizontal scrolling at every window width', async (context) => {
   for (const columns of [400, 900, 1100]) {
     const { page } = await open(context, incident, sources, { viewport: { width: columns, height: 900 } });

@@ -107,10 +107,13 @@ test('an output file with the extension of another format gets a note', () => {
 test('the page to sign has one table with lost data first, whole commands as code, and each comment', () => {
   const long = './cmdb-update.py --host worker-1 --state patched --source `monthly-run`';
   const comments = Array.from({ length: 9 }, (_, n) => `./chat-${n}.sh # premortem: changes nothing in the cluster`);
-  const cache = app('shop/cache', [1], { volumes: [{ name: 'data', emptyDir: {} }] });
+  const cache = app('shop/cache', [1], { spec: { volumes: [{ name: 'data', emptyDir: {} }] } });
   const ignores = [{ rule: 'outage/irreversible-loss', reason: 'a `cache`' }];
   const script = [long, ...comments, 'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data', 'kubectl uncordon worker-1'];
-  const files = { ...filesOf([cache], { ignores, workloads: [{ namespace: 'shop', name: 'cache', losesData: true }] }), 'p.sh': script.join('\n') };
+  const files = {
+    ...filesOf([cache], { ignores, workloads: [{ namespace: 'shop', name: 'cache', losesData: true }] }),
+    'p.sh': script.join('\n'),
+  };
   const [header] = /<header>[^]*<\/header>/.exec(run(files, 'lint', 'p.sh', '--no-mitigations', '-f', 'html').stdout);
   assert.is(header.split('<table').length, 2);
   assert.match(header, /<tbody>\n<tr class="accepted data-loss">.*Reason: a `cache`/);

@@ -1,9 +1,7 @@
-/** Records the way from a snapshot to a script in a real terminal, for the README. `npm run recording` rewrites the picture, and needs tmux. */
+/** Records the review of a script in a real terminal, for the README. `npm run recording` rewrites the picture, and needs tmux. */
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import '../../src/plugins/registry/all.js';
-import { server } from '../advice/patches/cluster.js';
 import { entry, root } from '../cli/premortem.js';
 import { openTmux, type Session } from './tmux.js';
 
@@ -24,26 +22,22 @@ const captureFrame = (session: Session, says: string): Frame => ({ says, painted
 async function record(session: Session): Promise<Frame[]> {
   const frames: Frame[] = [];
   async function show(wanted: RegExp, says: string) {
-    await session.wait((screen) => wanted.test(screen) && !/^simulating/m.test(screen));
+    await session.wait((screen) => wanted.test(screen) && !/simulating|searching/.test(screen));
     frames.push(captureFrame(session, says));
   }
-  await show(/nodes can be drained now/, 'premortem review: which nodes can be drained now');
-  session.keys('7');
-  await show(/still in the way[^]* restart /, '7: the workloads in the way, each with a recommended remedy');
-  session.keys('R');
-  await show(/still in the way[^]* settled /, 'R stages all remedies that need no answer');
-  session.keys('t');
-  session.type('only a cache');
-  await show(/a cache_/, 't: data, DNS, the API and the ingress are decided one by one');
-  session.keys('Enter');
-  session.keys('T');
+  await show(/r repair/, 'premortem review: each line with its reading, and the worst item first');
+  session.keys('r');
+  await show(/h changes nothing/, 'r repairs the mistake, and the cursor moves to the next item');
+  session.keys('h');
+  await show(/t list them/, 'h answers the question with a comment, and the verdict follows');
+  session.keys('t', 'T');
   session.type('agreed for the night');
-  await show(/the night_/, 'T tolerates the other outages with one reason');
-  session.keys('Enter');
-  session.keys('8');
-  await show(/open harms/, '8: the waves, with your choices');
-  session.keys('W');
-  await show(/y write it/, 'W: one diff saves the settings and the script');
+  await show(/the night_/, 't lists the standing risks, and T tolerates the outages for every plan');
+  session.keys('Enter', 't');
+  session.type('only a cache');
+  await show(/a cache_/, 'A loss of data takes a decision of its own');
+  session.keys('Enter', 'W');
+  await show(/y write it/, 'W: one diff saves the script and the settings');
   session.keys('C-c', 'C-c');
   return frames;
 }
@@ -102,7 +96,7 @@ function svg(frames: readonly Frame[]): string {
 ${rows.join('')}</g>`;
   });
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">
-<title>premortem review on a cluster: ${xml(frames.map(({ says }) => says).join('; '))}</title>
+<title>premortem review on a script: ${xml(frames.map(({ says }) => says).join('; '))}</title>
 <style>
 text { font: ${FONT}px ui-monospace, 'DejaVu Sans Mono', Menlo, Consolas, monospace; fill: #e6edf3; white-space: pre; }
 .says { fill: #79c0ff; font-weight: bold; }
@@ -116,11 +110,9 @@ ${groups.join('\n')}
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
-for (const name of ['cluster.yaml', 'version.json']) cpSync(join(root, 'examples/shop', name), join(folder, name));
-// The example has no workload that a restart helps.
-const items = ['shop/mailer', 'shop/reviews'].flatMap((id) => server(id, [2], { isUndeclared: true }));
-writeFileSync(join(folder, 'more.json'), JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
-const session = openTmux(`${process.execPath} ${entry} review --today 2026-11-24`, { columns: COLUMNS, rows: ROWS, cwd: folder });
+for (const name of ['cluster.yaml', 'patch.sh']) cpSync(join(root, 'examples/shop', name), join(folder, name));
+const command = `${process.execPath} ${entry} review patch.sh cluster.yaml --today 2026-11-24`;
+const session = openTmux(command, { columns: COLUMNS, rows: ROWS, cwd: folder });
 try {
   const frames = await record(session);
   writeFileSync(join(root, 'examples/shop/review.svg'), svg(frames));

@@ -29,13 +29,15 @@ function textOf({ file, line, endLine }: Commentable, { sources }: Asked): strin
 
 /** The nodes that a command runs on or names, in the words of its runbook. */
 function stoppedCandidates(own: LineReading, position: Commentable, asked: Asked): string[] {
-  const { lines, sources, inventory } = asked;
+  const { lines, sources, inventory, texts } = asked;
   const onNodes = lines.filter(({ actions = [] }) => actions.some((action) => NODE_ACTIONS.test(action)));
-  const nodeVariables = new Set(onNodes.flatMap(({ file, line }) => variablesIn(sources.line(file, line) ?? '')));
+  const namesIn = (text: string): string[] => text.split(/[^\w.-]+/).filter((word) => findNode(inventory, word) !== undefined);
+  const loops = [...(texts.get(own.file)?.text ?? '').matchAll(/\bfor (\w+) in (.*)/g)].filter((match) => namesIn(match[2]!).length > 0);
+  const inSteps = onNodes.flatMap(({ file, line }) => variablesIn(sources.line(file, line) ?? ''));
+  const nodeVariables = new Set([...inSteps, ...loops.map((match) => `$${match[1]}`)]);
   const text = textOf(position, asked);
   const variables = variablesIn(text).filter((name) => nodeVariables.has(name));
-  const names = text.split(/[^\w.-]+/).filter((word) => findNode(inventory, word) !== undefined);
-  return own.nodes ? [OWN_NODE] : [...new Set([...variables, ...names])];
+  return own.nodes ? [OWN_NODE] : [...new Set([...variables, ...namesIn(text)])];
 }
 
 /** A comment speaks of its whole statement, so that must hold nothing but waits and unknown commands. */
