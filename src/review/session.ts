@@ -5,7 +5,7 @@ import { perform } from './perform.js';
 import { press } from './press.js';
 import { choose } from './screens/findings.js';
 import type { Position } from './runbook/items.js';
-import { movedLine } from './runbook/rebase.js';
+import { movedLine } from '../advice/repair/rebase.js';
 import { screenOf, type Size, type State, withNotice } from './state.js';
 
 /** A running review, driven by keys, resizes and saved files. */

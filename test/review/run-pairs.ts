@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
-import { movedLine } from '../../src/review/runbook/rebase.js';
+import { movedLine } from '../../src/advice/repair/rebase.js';
 import { entry, folderWith, premortem } from '../cli/premortem.js';
 import { type Pair, WRITTEN_PAIRS } from '../pairs/pairs.js';
 import { openTmux, type Session } from './tmux.js';

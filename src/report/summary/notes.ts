@@ -87,9 +87,10 @@ export function drainFlagLines({ timeline, columns }: Context): Line[] {
 
 /** The command for the next step: a repair, an answer or an acceptance. */
 function nextCommand({ findings, summary, timelines }: Report): string | undefined {
+  if (timelines.some(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps))) return 'fix';
+  // The review also repairs mistakes.
   if (timelines.some(({ coverage }) => coverage?.answers?.some(({ answers }) => answers.length > 0))) return 'review';
-  const hasMistake = findings.some(({ mistake }) => mistake && !mistake.isQuestion);
-  if (hasMistake || timelines.some(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps))) return 'fix';
+  if (findings.some(({ mistake }) => mistake && !mistake.isQuestion)) return 'fix';
   return summary.error + summary.warning > 0 || findings.some(({ guess }) => guess) ? 'review' : undefined;
 }
 

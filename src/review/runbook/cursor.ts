@@ -4,7 +4,7 @@ import { lineKey, type LineReading } from '../../model/reading.js';
 import type { RunbookScreen, State } from '../state.js';
 import type { Subject } from '../subject.js';
 import { type Item, itemsOfRunbook, type Position, type Runbook, runbookOf } from './items.js';
-import { movedLine } from './rebase.js';
+import { movedLine } from '../../advice/repair/rebase.js';
 
 /** Line 0 is the heading of a file. */
 export interface Row extends Position {

@@ -76,7 +76,8 @@ function detailOf(item: Item): Detail {
       const title = `Any drain of these nodes has ${plural(item.risks.length, 'standing risk')}. Settle them once for the cluster.`;
       return { title, consequences: item.risks.map(({ text }) => text) };
     }
-    default:
+    case 'harm':
+    case 'advice':
       return {
         title: capitalized(finding!.message),
         consequences: [],

@@ -5,7 +5,7 @@ import type { EditFailure } from '../../advice/repair/edit.js';
 import { appendToConfig } from '../../advice/repair/suppress.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import type { ReviewHost } from '../host.js';
-import { rebased } from './rebase.js';
+import { rebased } from '../../advice/repair/rebase.js';
 
 export type DraftEdit =
   | { readonly kind: 'text'; readonly file: string; readonly before: string; readonly after: string }

@@ -237,7 +237,7 @@ test('a premortem: comment replaces its command', () => {
     'reboot cp-1',
   );
   all(['ssh cp-1 reboot; echo " # premortem: skip"'], 'reboot& cp-1');
-  assert.throws(() => outline('x # premortem: reboots'), /expected "premortem: skip"/);
+  assert.throws(() => outline('x # premortem: reboots'), /expected "changes nothing in the cluster", .* "skip" or a step/);
   assert.throws(() => outline('x\n# premortem: skip'), /must follow a command/);
 });
 

@@ -35,7 +35,8 @@ test('unread text follows the risks, which decide the verdict', () => {
     const { stdout } = run({ 'a.md': `${UNREAD}\nThen:${fence('ssh cp-1 reboot\nssh cp-2 reboot')}` }, 'lint', ...format);
     assert.match(stdout, /no quorum[^]*3 questions about the plan/);
     assert.match(stdout, 'DO NOT START');
-    assert.is(stdout.match(/(?<!\| )Reboot the storage array/g).length, 1);
+    // A page also has it among its risks.
+    assert.is(stdout.match(/(?<!\| )Reboot the storage array/g).length, format[0] === '-f' ? 2 : 1);
   }
 });
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { movedLine, rebased } from '../../src/review/runbook/rebase.js';
+import { movedLine, rebased } from '../../src/advice/repair/rebase.js';
 import { propertyTests } from '../property.js';
 
 const test = suite('carrying an edit to another version of a text');
