@@ -11,9 +11,9 @@ if (folder === undefined) throw new Error('usage: npm run oracle -- checkouts FO
 
 const KINDS = ['mistake', 'question', 'other finding', 'nothing', 'invalid input'] as const;
 
-/** JSON has the findings in the order of the text report. */
+/** The text report leads with its mistakes, and lists a guess about prose among its questions. */
 function firstItemOf({ findings, timelines }): { kind: (typeof KINDS)[number]; text: string } {
-  const items = findings.filter(({ severity }) => severity !== 'info');
+  const items = findings.filter(({ severity, guess }) => severity !== 'info' || guess);
   const first = items.find(({ mistake }) => mistake) ?? items[0];
   if (!first) return { kind: 'nothing', text: '' };
   const text = `${first.severity}[${first.rule}] ${first.location.file}:${first.location.line}: ${first.message}`;
