@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { requires } from '../requires.js';
 import { kustomization, service } from './merge/repository.js';
 import { application, prepared } from './prepared.js';
-import { deployment, diffOf, hasRenderers, object } from './pull-request.js';
+import { deployment, diffOf, hasRenderers, object, snapshot } from './pull-request.js';
 
 const test = suite('gitops: what can be read beside what cannot');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -53,6 +53,19 @@ rendering('an edit of the broken list itself, or of what an unreadable Applicati
   assert.ok(edited.rules.includes('manifest/not-rendered'));
   const base = { ...LISTS['a file that does not parse'], 'apps/old/old.yaml': deployment(1, {}, 'old') };
   assert.match(prepared(base, { 'apps/old/old.yaml': deployment(2, {}, 'old') }).unjudged, /argocd may deploy it, and cannot be rendered/);
+});
+
+test('a damaged dump that nothing uses fails only the change that edits it', () => {
+  const dump = (kind: string) =>
+    `apiVersion: v1\nitems:\n- { apiVersion: v1, kind: ${kind}, metadata: { name: a } }\nkind: List\n`.repeat(2);
+  const base = { 'apps/web.yaml': withImage(1), 'backup.yaml': dump('Service') };
+  const bumped = { 'apps/web.yaml': withImage(2) };
+  const { status, remarks } = diffOf({ ...base, 'premortem.yaml': 'failOn: review-first\n' }, bumped);
+  assert.is(status, 0);
+  assert.match(remarks, 'backup.yaml cannot be read, as before the change');
+  assert.is(diffOf(base, { 'backup.yaml': dump('ConfigMap') }).status, 2);
+  const needed = [{ 'backup.yaml': dump('Node') }, { 'cluster.json': snapshot() }, { 'premortem.yaml': 'inventory: backup.yaml\n' }];
+  for (const more of needed) assert.is(diffOf({ ...base, ...more }, bumped).status, 2, Object.keys(more)[0]);
 });
 
 const TEMPLATE = 'charts/preview/templates/web.yaml';

@@ -23,6 +23,7 @@ import { desiredState, type DesiredState, withMoreFindings } from './desired-sta
 import { cachingParser, type Parser } from '../../gitops/parser.js';
 import { openRepository } from './repository.js';
 import { lendSnapshots } from './shared-snapshot.js';
+import { strayDumpRemarks, strayDumps, withoutFiles } from './stray-dumps.js';
 import { InstalledTools } from './tools.js';
 import { FolderTree } from './tree.js';
 import { type Unjudged, unjudgedFiles, unjudgedFindings, unjudgedRemarks } from '../../gitops/unjudged.js';
@@ -54,8 +55,11 @@ export function prepareDiff(
   progress?: Progress,
 ): GitOpsDiff {
   const parse = cachingParser();
-  const [committed, after] = [openSide(base, options, parse), openSide(head, options, parse)];
-  const before = lendSnapshots(base, committed, after) ? openSide(base, options, parse) : committed;
+  const [committed, edited] = [openSide(base, options, parse), openSide(head, options, parse)];
+  const original = lendSnapshots(base, committed, edited) ? openSide(base, options, parse) : committed;
+  const stray = options.inventory?.length ? [] : strayDumps(original, edited);
+  const before = withoutFiles(original, stray);
+  const after = withoutFiles(edited, stray);
   // A change cannot take its own files out of the check.
   const clusters = uniqueBy([...before.settings.clusters, ...after.settings.clusters], JSON.stringify);
   const exclude = before.settings.exclude.filter((pattern) => after.settings.exclude.includes(pattern));
@@ -104,6 +108,7 @@ export function prepareDiff(
       ...snapshotRemarks(change),
       ...inventoryRemarks(change),
       ...sampleRemarks(change),
+      ...strayDumpRemarks(stray),
       ...unjudgedRemarks(unjudged),
     ],
     attribute: (difference) => attribute(change, difference),

@@ -22,7 +22,7 @@ export const holdsPlan = ({ documents }: Parsed): boolean => documents.some(isPl
 export const holdsDrill = ({ documents }: Parsed): boolean => documents.some((document) => isNative(document, 'Drill'));
 
 /** A file with such a name that cannot be parsed may be a damaged snapshot or plan, which must not be skipped. */
-const INPUT_NAME = /^(?:.*[^a-z])?(?:plan|drill|inventory|cluster|dump|snapshot|nodes|pods)[^a-z]/i;
+export const INPUT_NAME = /^(?:.*[^a-z])?(?:plan|drill|inventory|cluster|dump|snapshot|nodes|pods)[^a-z]/i;
 
 /** Must be called with the tree's folder as the working directory. */
 export function openRepository(
