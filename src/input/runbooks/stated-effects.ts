@@ -7,7 +7,7 @@ import type { Inventory } from '../../model/inventory.js';
 import { type EffectKind, OWN_NODE } from '../../model/question.js';
 import { definedFields, omit } from '../../model/values.js';
 import { parseCommand } from './commands/parse.js';
-import { isKnownProgram } from './commands/programs.js';
+import { isKnownProgram, isTool, traitsOf } from './commands/programs.js';
 import { isKnownCommand, risksOfCommand } from './commands/steps.js';
 import { hasTarget, namedNodes } from './groups.js';
 import { type FileSpan, RunbookError, type RunbookStep, type StepDocument } from './runbook.js';
@@ -67,6 +67,12 @@ function fieldsOf({ at, affects, isOnOwnNode, duration }: StatedEffect, hosts: r
 
 const isUnexplained = ({ effect, description, balancer }: Call): boolean => effect.kind === 'unknown' && !description && !balancer;
 
+/** An unknown subcommand of a known tool still changes the cluster or a node. A missing script and a request to some service may not. */
+function managesCluster({ program, footprint }: Call): boolean {
+  const { callsApi, isShell } = traitsOf(program);
+  return callsApi === true || (isTool(program) && !isShell && !footprint?.calls?.includes('unknown'));
+}
+
 /**
  * The comments that can settle a command. There are none if anything is known about its risks, because a comment does not overrule what was
  * read. A name that suggests a disruption leaves only `stops`.
@@ -77,7 +83,9 @@ export function statableEffects(document: StepDocument, inventory: Inventory | u
   const calls = parseCommand(command).calls.filter((call) => !isHarmlessCall(call));
   if (calls.length === 0 || !calls.every(isUnexplained) || isKnownCommand(document, hasTarget(document))) return [];
   const hosts = hasTarget(document) ? namedNodes(document) : undefined;
-  if (describeRisks(risksOfCommand(command, { hosts, inventory })) !== undefined) return [];
+  const risks = risksOfCommand(command, { hosts, inventory });
+  if (risks.length === 0 || describeRisks(risks) !== undefined) return [];
+  if (calls.some(managesCluster)) return [];
   const disruptive = calls.filter(({ looksDisruptive }) => looksDisruptive);
   if (disruptive.length === 0) return ['nothing', 'stops'];
   return disruptive.some(({ program }) => isKnownProgram(program)) ? [] : ['stops'];

@@ -20,6 +20,7 @@ for (const command of [
   'ssh w-4 /opt/agent report',
   'id=$(./ticket-id)',
   './list | ./post',
+  'curl -X POST https://cmdb.example.com/hosts -d state=patched',
   'tell() { ./chat "$1"; }; tell x',
 ])
   test(`${command} is a doubt until a comment says that it changes nothing`, () => {
@@ -33,6 +34,8 @@ for (const [command, rule] of [
   ['ssh cp-1 "./report.sh; sudo rm -rf /var/lib/etcd"', 'input/plan'],
   ['kubectl -n shop delete statefulset db --cascade=orphan', 'input/plan'],
   ['./reboot-everything.sh', 'input/plan'],
+  ['kubectl -n shop set selector service web app=other', 'input/plan'],
+  ['ssh cp-1 sudo kubeadm frobnicate', 'input/plan'],
 ])
   test(`the comment does not hide ${command}`, () => {
     const { status, findings } = judged(script(NOTHING, command));

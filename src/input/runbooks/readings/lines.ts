@@ -99,8 +99,9 @@ const ALL_EFFECTS: readonly EffectKind[] = ['nothing', 'stops'];
 
 function statableAt(facts: readonly Fact[], inventory: Inventory | undefined): EffectKind[] | undefined {
   const commands = facts.flatMap(({ step }) => (step?.document.action === 'run' ? step.document : []));
-  const kinds = uniqueBy(commands, ({ command }) => command).flatMap((document) => statableEffects(document, inventory));
-  return kinds.length > 0 ? [...new Set(kinds)] : undefined;
+  const each = uniqueBy(commands, ({ command }) => command).map((document) => statableEffects(document, inventory));
+  const shared = ALL_EFFECTS.filter((kind) => each.length > 0 && each.every((kinds) => kinds.includes(kind)));
+  return shared.length > 0 ? shared : undefined;
 }
 
 /** The readings by file and line. `written` are the steps before waits were merged into their neighbours. */
