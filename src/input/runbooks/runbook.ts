@@ -39,6 +39,8 @@ export interface Consequence {
 /** A command or task that can fail. Its consequence is known once the runbook has been read to its end. */
 export interface FailureSite {
   consequence?: Consequence | undefined;
+  /** What is known without a replay, which would add only the deadline. */
+  withoutReplay?: Consequence | undefined;
 }
 
 /** A symbol, because steps are compared as JSON when loops are folded. */

@@ -225,4 +225,23 @@ test('a call to an API server that is down fails, although others serve', () => 
   );
 });
 
+test('a long script says where failures are no longer followed, and its polls still stop it', () => {
+  const block = (node: string) => [
+    `boot=$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')`,
+    `kubectl drain ${node} --ignore-daemonsets --timeout=10m`,
+    `ssh ${node} sudo reboot || true`,
+    'n=0',
+    `until [ "$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')" != "$boot" ]; do`,
+    '  n=$((n + 1)); [ $n -lt 120 ] || exit 1',
+    '  sleep 10',
+    'done',
+    `kubectl wait --for=condition=Ready node/${node} --timeout=10m`,
+    `kubectl uncordon ${node}`,
+  ];
+  const text = ['set -e', ...Array.from({ length: 120 }, (_, index) => block(`w-${(index % 4) + 1}`)).flat()].join('\n');
+  const { status, findings } = lint({ 'p.sh': text }, '--no-mitigations', '--fail-on', 'review-first');
+  assert.is(findings.filter(({ message }) => message.startsWith('the script is too long')).length, 1);
+  assert.is(status, 0);
+});
+
 test.run();

@@ -5,7 +5,7 @@ import { lazy } from '../../../model/memoize.js';
 import { callsOf } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step, REVIEW_AND_ACCEPT } from '../../../model/plan.js';
-import { identified, type Wording } from '../../../model/wording.js';
+import { identified, identityText, type Wording } from '../../../model/wording.js';
 import { problem, unusedInput } from '../../read/explain/problem.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
@@ -22,21 +22,19 @@ const MATCH_BALANCER =
 export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Finding[] {
   const places = lazy(() => nodeStatesByCommand(plan, inventory));
   const unrecognized = new Map(unrecognizedSteps(plan.steps).map((entry) => [entry.step, entry]));
-  const kinds = new Map<Finding, string>();
-  const commands = actionsOf(plan.steps).flatMap((step) => {
+  const commands = actionsOf(plan.steps).flatMap((step): Kinded[] => {
     const upgrade = uncheckedUpgrade(step);
     const entry = unrecognized.get(step);
-    if (upgrade || !entry) return upgrade ?? [];
-    const findings = findingsOf(entry, places().get(step), plan);
-    for (const finding of findings) if (finding.doubt) kinds.set(finding, kindOfWork(entry));
-    return findings;
+    if (upgrade) return [upgrade];
+    const findings = entry ? findingsOf(entry, places().get(step), plan) : [];
+    return findings.map((finding) => ({ finding, kind: finding.doubt ? kindOfWork(entry!) : identityText(finding) }));
   });
   const steps = everyStep(plan.steps);
-  const gates = steps.flatMap((step) => {
-    if (hasDisruptiveGate(step)) return disruptiveGate(step);
-    return unknownGateCommands(step, inventory).length > 0 ? unknownGate(step) : [];
+  const gates = steps.flatMap((step): Kinded[] => {
+    if (hasDisruptiveGate(step)) return [{ finding: disruptiveGate(step), kind: 'disruptive gate' }];
+    return unknownGateCommands(step, inventory).length > 0 ? [{ finding: unknownGate(step), kind: 'unknown gate' }] : [];
   });
-  const found = oncePerLine([...commands, ...gates, ...steps.flatMap(caveatProblems)], kinds);
+  const found = oncePerLine([...commands, ...gates, ...steps.flatMap(caveatProblems)]);
   return plan.isProse ? found.map((finding) => (finding.rule === REQUIREMENT_REMOVED ? finding : asUnread(finding))) : found;
 }
 
@@ -51,27 +49,36 @@ function findingsOf(entry: UnrecognizedStep, where: CommandNodeState | undefined
 const kindOfWork = ({ step, isPartial, risks }: UnrecognizedStep): string =>
   step.unknownPart ?? [isPartial, ...new Set(risks.map(({ action }) => action))].join();
 
-/** Drops repeated findings of a runbook line, which yields a step per loop iteration. The step id in a message is ignored. */
-function oncePerLine(findings: readonly Finding[], kinds: ReadonlyMap<Finding, string>): Finding[] {
-  const keyOf = (finding: Finding): string | Finding => {
-    const { evidence, rule, severity, message } = finding;
+/** A finding, and what it says apart from its step. */
+interface Kinded {
+  readonly finding: Finding;
+  readonly kind: string;
+}
+
+/** Drops repeated findings of a runbook line, which yields a step per loop iteration. */
+function oncePerLine(all: readonly Kinded[]): Finding[] {
+  const keyOf = ({ finding, kind }: Kinded): string | Finding => {
+    const { evidence, rule, severity } = finding;
     const { file, pointer } = evidence[0].place;
-    const kind = kinds.get(finding) ?? message.replace(/^(?:the gate of )?\S+/, '');
     return pointer.startsWith('/#') ? [file, pointer, rule, severity, kind].join() : finding;
   };
-  return [...groupBy(findings, keyOf).values()].map(
+  const groups = [...groupBy(all, keyOf).values()].map((same) => same.map(({ finding }) => finding));
+  return groups.map(
     (same) =>
       same.find(({ doubt }) => !doubt?.hostWork) ?? { ...same[0]!, doubt: { hostWork: same.flatMap(({ doubt }) => doubt!.hostWork!) } },
   );
 }
 
-const caveatProblems = (step: Step): Finding[] =>
+const caveatProblems = (step: Step): Kinded[] =>
   (step.caveats ?? []).map((caveat) => {
     const { key, severity, message, advice, incomplete } = caveat;
     const wording = identified(`${step.id}: ${message}`, 'step-caveat', step.id, key);
     const place = placeOf(step, 'command');
-    if (severity === 'error' && !incomplete) return { ...problem('input/plan', place, wording, advice), ...asksOf(caveat) };
-    return unusedInput('input/plan', place, wording, advice, accountOfProblem({ severity, advice, isDoubt: incomplete }));
+    const finding =
+      severity === 'error' && !incomplete
+        ? { ...problem('input/plan', place, wording, advice), ...asksOf(caveat) }
+        : unusedInput('input/plan', place, wording, advice, accountOfProblem({ severity, advice, isDoubt: incomplete }));
+    return { finding, kind: key };
   });
 
 function disruptiveGate(step: Step): Finding {
@@ -165,7 +172,7 @@ function blindSpotOf(risks: readonly WorkRisk[], { onBalancer }: CommandNodeStat
 }
 
 /** Reports a `kubeadm upgrade apply` command that is not simulated as an upgrade, since no rule then checks the new version. */
-function uncheckedUpgrade(step: ActionStep): Finding | undefined {
+function uncheckedUpgrade(step: ActionStep): Kinded | undefined {
   const [version] = callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? (effect.version ?? []) : []));
   if (version === undefined || isSimulatedUpgrade(step, false)) return undefined;
   const message = identified(
@@ -176,5 +183,6 @@ function uncheckedUpgrade(step: ActionStep): Finding | undefined {
   );
   const label = `write { action: upgrade, component: cluster, to: ${version} }`;
   const severity = step.affects === undefined ? 'error' : 'warning';
-  return unusedInput('input/plan', placeOf(step, 'command'), message, label, { severity, doubt: {}, remediation: label });
+  const finding = unusedInput('input/plan', placeOf(step, 'command'), message, label, { severity, doubt: {}, remediation: label });
+  return { finding, kind: `upgrade to ${version}` };
 }

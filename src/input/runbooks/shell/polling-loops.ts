@@ -7,7 +7,7 @@ import { withSite, withTimeout } from '../failures.js';
 import { keepAnswers } from './addressed-servers.js';
 import { isFaulty, siteOf } from './failures/attempts.js';
 import { eventsFrom, nextPosition, record } from './failures/history.js';
-import { mayGiveUp, pollInVain, unknownLimits } from './failures/retries.js';
+import { givesUpByFailing, mayGiveUp, pollInVain, unknownLimits } from './failures/retries.js';
 import { type Loop, runBody } from './loop-forms.js';
 import { analyzePoll, type Iteration, type Poll } from './polling.js';
 import { fork, hasFailedSince, report, type State, textOf } from './state.js';
@@ -54,6 +54,7 @@ function attemptPoll(state: State, loop: Loop, { steps, waitsWhile }: Poll): rea
     return steps;
   }
   const site = siteOf(state, 'loop', () => undefined);
+  if (!site.withoutReplay && givesUpByFailing(state, loop)) site.withoutReplay = { kind: 'stop', fails: true };
   const link = (step: RunbookStep): RunbookStep => withSite(withTimeout(step, '0s'), site);
   record(state, gates.map(link), site);
   if (!isFaulty(state)) return steps.map((step) => (gates.includes(step) ? link(step) : step));

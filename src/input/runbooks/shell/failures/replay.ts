@@ -18,6 +18,13 @@ import { scratchState } from './scratch.js';
 const LOOKAHEAD = 24;
 const UNKNOWN: Consequence = { kind: 'unknown' };
 
+const LIMIT_REACHED = {
+  severity: 'info',
+  message:
+    'the script is too long to follow the failure of each step: from here on, deadlines of loops are not checked, and the script is assumed to go on after a failure that it handles itself',
+  advice: 'lint the parts of the script separately, or write the repeated part as a loop',
+} as const;
+
 function faultAt(event: Event, events: readonly Event[]): Fault {
   const { position, iteration } = event;
   const own = new Set(nodesOfEvent(event));
@@ -102,11 +109,19 @@ function replay(start: State, event: Event, events: readonly Event[], notes: Run
 export function resolveFailures(start: State, { history }: State, known = new Map<string, Consequence>()): RunbookProblem[] {
   const notes: RunbookProblem[] = [];
   const events = eventsFrom(history, 0);
-  for (const event of events) {
-    if (!event.site || event.site.consequence) continue;
+  const isOptional = ({ site }: Event): boolean => site?.withoutReplay !== undefined;
+  const unfollowed: Event[] = [];
+  for (const event of events.toSorted((a, b) => Number(isOptional(a)) - Number(isOptional(b)))) {
+    const { site } = event;
+    if (!site || site.consequence) continue;
     const template = nodesOfEvent(event).reduce((text, node) => text.replaceAll(node, ''), start.script.text);
     const key = [start.at.file, start.at.start, event.position, events.length, template].join();
-    event.site.consequence = cached(known, key, () => unlessRefused(() => replay(start, event, events, notes)) ?? UNKNOWN);
+    site.consequence = cached(known, key, () => {
+      const replayed = unlessRefused(() => replay(start, event, events, notes));
+      if (!replayed) unfollowed.push(event);
+      return replayed ?? site.withoutReplay ?? UNKNOWN;
+    });
   }
-  return notes;
+  const first = unfollowed[0]?.steps[0];
+  return first && events.length > LOOKAHEAD ? [...notes, { ...LIMIT_REACHED, at: first.at }] : notes;
 }

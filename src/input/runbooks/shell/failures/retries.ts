@@ -39,6 +39,13 @@ export function unknownLimits(state: State, loop: Loop): string[] {
   return limits.length > 0 && mayBeLeft(state, loop) ? unknownInputs(state, limits.join(' ')) : [];
 }
 
+/** Whether a loop can give up only by making a whole script fail. */
+export const givesUpByFailing = (state: State, loop: Loop): boolean =>
+  state.session.scripts.size > 0 &&
+  state.processDepth === 0 &&
+  !mayBeLeft(state, loop) &&
+  !/\bexit\b(?! [1-9])/.test(reachableText(state, loop.node));
+
 /** Call it after an iteration in which an attempt has failed. It ends the replay if the loop never ends. */
 export function checkRetries(state: State, loop: Loop, index: number, before: State['variables']): void {
   const { timeLimit, at } = state;
