@@ -43,7 +43,7 @@ async function acceptInReview(folder: string, prefersComments: boolean) {
       host.read();
       const subject = await host.open().simulate(NO_LISTENER);
       const { findings, timelines } = subject.report;
-      const forms = await Promise.all(findings.map((_, row) => pressed(begin(subject, SMALL, DISPLAY), `${'j '.repeat(row)}a`, host)));
+      const forms = await Promise.all(findings.map((_, row) => pressed(begin(subject, SMALL, DISPLAY), `1 ${'j '.repeat(row)}a`, host)));
       const findingOf = (form) => findings[indexOf(subject, screenOf(form).finding)];
       const form = forms.find((one) => findingOf(one) && verdictCodeOf(findingOf(one), timelines) !== 'no-impact-predicted');
       if (!form) return;
