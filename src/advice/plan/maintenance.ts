@@ -17,6 +17,9 @@ const SCHEDULING: ReadonlySet<string> = new Set([
   'wait',
   'async',
   'onFailure',
+  'deadlines',
+  'cleansUp',
+  'apiServer',
   'flags',
 ]);
 

@@ -165,7 +165,7 @@ test('the verdict about a drain that may time out says so', () => {
     'plan.sh': 'kubectl drain w-1 --ignore-daemonsets --timeout=2m\n',
     'cluster.json': clusterWith([deployment('slow', [1, 2], { terminationGracePeriodSeconds: 600 })]),
   };
-  assert.match(oneLine(run(files, 'lint').stdout), /REVIEW FIRST: the drain may fail/);
+  assert.match(oneLine(run(files, 'lint').stdout), /REVIEW FIRST: line 1 gives up after 2m, so the drain may fail/);
 });
 
 test.run();

@@ -4,7 +4,19 @@ import { stepDocument } from '../step-document.js';
 import { yamlFlow } from '../write.js';
 
 /** The fields that the surrounding lines express. */
-const LEFT_OUT: ReadonlySet<string> = new Set(['id', 'node', 'nodes', 'batch', 'maxUnavailable', 'wait', 'async', 'onFailure', 'rollback']);
+const LEFT_OUT: ReadonlySet<string> = new Set([
+  'id',
+  'node',
+  'nodes',
+  'batch',
+  'maxUnavailable',
+  'wait',
+  'async',
+  'onFailure',
+  'cleansUp',
+  'apiServer',
+  'rollback',
+]);
 
 /** The `premortem:` comment that tells `lint` what the next command does. */
 export function directive(step: ActionStep, nodes: readonly string[]): string {
