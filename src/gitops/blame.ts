@@ -56,7 +56,8 @@ export function changedPlace(change: RepositoryChange, cluster: ClusterChange, k
     for (const edit of editsIn(change, file)) {
       const similarity = Math.max(0, ...effects.map((effect) => similarityOf(edit, effect) * (effect.path.includes(hinted) ? 2 : 1)));
       const isAbout = isWithin(edit.place, object) || (edit.name !== undefined && nameOf(object).includes(edit.name));
-      const score = similarity + (isAbout ? 3 : 0) + (isWithin(edit.place, object) ? 1 : 0);
+      const isBelowHint = edit.place.file === hint?.file && edit.place.pointer.startsWith(`${hint.pointer}/`);
+      const score = similarity + (isAbout ? 3 : 0) + (isWithin(edit.place, object) ? 1 : 0) + (isBelowHint ? 3 : 0);
       if (!best || score > best.score) best = { place: edit.place, score };
     }
   return best?.place;

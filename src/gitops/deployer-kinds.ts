@@ -1,6 +1,6 @@
 /** The objects that deploy others. Judging an edit needs them, and must not load the renderers. */
 import { type DesiredObject, isKind } from '../input/read/desired-object.js';
-import { type Json, listAt, valueAt, isRecord } from '../model/values.js';
+import { type Json, listAt, textAt, valueAt, isRecord } from '../model/values.js';
 
 export const isApplication = (object: DesiredObject): boolean => isKind(object, 'argoproj.io', 'Application');
 
@@ -20,4 +20,10 @@ export function sourcesOf({ value }: Pick<DesiredObject, 'value'>): Json[] {
   return (sources.length > 0 ? sources : [valueAt(value, 'spec.sourceHydrator.drySource') ?? valueAt(value, 'spec.source')]).filter(
     isRecord,
   );
+}
+
+/** The cluster that an Application deploys to, unless it is the one that Argo CD runs in. */
+export function destinationOf({ value }: DesiredObject): string | undefined {
+  const destination = textAt(value, 'spec.destination.name') ?? textAt(value, 'spec.destination.server')?.replace(/^https?:\/\/|\/$/g, '');
+  return destination === 'in-cluster' || destination?.startsWith('kubernetes.default') ? undefined : destination;
 }

@@ -1,17 +1,19 @@
 /** Finds the edit that causes a finding, so that all findings of one edit can be shown together. */
 import type { Finding } from '../model/finding.js';
+import { memoizePerKey } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { touchedLines } from '../report/compare/changed-lines.js';
 import { offsetsOf } from '../input/read/explain/problem.js';
 import { locationOf } from '../source/location.js';
-import { changedPlace, changedSubject } from './blame.js';
+import { changedPlace, changedSubject, isWithin } from './blame.js';
+import { changedValues } from './desired/values.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
 import { breakerOf } from './merge/broken-dependencies.js';
 
 export interface CausingEdit {
-  /** Equal for the same line, and for the same deleted file or document. */
-  readonly id: string;
+  /** Equal for the same line, and for the same deleted file or document. Undefined if another edit may as well be the cause. */
+  readonly id: string | undefined;
   /** Undefined for a deletion, which leaves no line. */
   readonly place?: Place;
 }
@@ -25,7 +27,36 @@ function lineOf({ head }: RepositoryChange, place: Place): number {
   return locationOf(source, offsetsOf(place) ?? source.locate(place.pointer)).line;
 }
 
-export function editBehind(change: RepositoryChange, cluster: ClusterChange, key: string, hint?: Place): CausingEdit | undefined {
+const editAt = (change: RepositoryChange, place: Place | undefined): CausingEdit | undefined =>
+  place && { id: `${place.file}:${lineOf(change, place)}`, place };
+
+const editedLines = memoizePerKey(({ base, head, changedFiles }: RepositoryChange, file: string): ReadonlySet<number> => {
+  const text = changedFiles.has(file) ? head.tree.text(file) : undefined;
+  return text === undefined ? new Set() : touchedLines(base.tree.text(file), text);
+});
+
+/** A generated object has no lines of its own. */
+function isEdited(change: RepositoryChange, place: Place): boolean {
+  const lines = editedLines(change, place.file);
+  const isGenerated = place.pointer.includes('#') && !offsetsOf(place);
+  return lines.size > 0 && !isGenerated && lines.has(lineOf(change, place));
+}
+
+/** Whether several fields of an object change, and more than one line of its files. */
+function hasSeveralEdits(change: RepositoryChange, { base, head }: ClusterChange, key: string): boolean {
+  const old = base.get(key);
+  const now = head.get(key);
+  if (!old || !now || changedValues(old.value, now.value).length < 2) return false;
+  const files = [...new Set([now.place.file, ...now.inputs])];
+  return files.reduce((count, file) => count + editedLines(change, file).size, 0) > 1;
+}
+
+export function editBehind(
+  change: RepositoryChange,
+  cluster: ClusterChange,
+  key: string,
+  evidence: readonly Place[] = [],
+): CausingEdit | undefined {
   const deleted = cluster.head.has(key) ? undefined : cluster.base.get(key);
   const { file = '', pointer = '' } = deleted?.place ?? {};
   const isWritten = deleted !== undefined && change.changedFiles.has(file) && !pointer.includes('#');
@@ -36,8 +67,11 @@ export function editBehind(change: RepositoryChange, cluster: ClusterChange, key
     return now?.file === file && now.pointer === pointer;
   };
   if (isWritten && !cluster.changed.some(isSuccessor)) return { id: `${file} ${pointer} deleted` };
-  const place = changedPlace(change, cluster, key, hint);
-  return place && { id: `${place.file}:${lineOf(change, place)}`, place };
+  if (!hasSeveralEdits(change, cluster, key)) return editAt(change, changedPlace(change, cluster, key, evidence[0]));
+  const edited = evidence.find((place) => isWithin(place, cluster.head.get(key)!) && isEdited(change, place));
+  if (edited) return editAt(change, edited);
+  const place = changedPlace(change, cluster, key, evidence[0]);
+  return place && { id: undefined, place };
 }
 
 /** Whether one edit changes all of these objects. */
@@ -49,10 +83,8 @@ export function shareEdit(change: RepositoryChange, cluster: ClusterChange, keys
 
 /** For a finding that already stands at an edited line of a manifest. */
 export function withEditedLine(change: RepositoryChange, finding: Finding): Finding {
-  const { base, head, changedFiles } = change;
+  const { ownFiles, deployments } = change.head;
   const [{ place }] = finding.evidence;
-  const text = changedFiles.has(place.file) && !head.ownFiles.has(place.file) ? head.tree.text(place.file) : undefined;
-  if (text === undefined || !head.deployments.used.has(place.file)) return finding;
-  const line = lineOf(change, place);
-  return touchedLines(base.tree.text(place.file), text).has(line) ? { ...finding, edit: `${place.file}:${line}` } : finding;
+  const isOfManifest = deployments.used.has(place.file) && !ownFiles.has(place.file);
+  return isOfManifest && isEdited(change, place) ? { ...finding, edit: editAt(change, place)!.id! } : finding;
 }

@@ -2,7 +2,7 @@ import type { Inventory } from '../model/inventory.js';
 import { textAt } from '../model/values.js';
 import type { DesiredObject } from '../input/read/desired-object.js';
 import type { Fragment } from '../input/read/fragment.js';
-import { destinationOf } from './render/argo.js';
+import { destinationOf } from './deployer-kinds.js';
 import type { Tree } from './tree.js';
 
 /** The observed state of one cluster: dumps, an inventory, or both. */

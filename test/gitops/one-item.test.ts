@@ -3,7 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { configMap, kustomization } from './merge/repository.js';
-import { budget, deployment, drill, type Files, object, snapshot, texts } from './pull-request.js';
+import { budget, deployment, drill, type Files, IDLE_DRILL, object, snapshot, texts } from './pull-request.js';
 
 const test = suite('gitops: one mistake is one item');
 
@@ -77,6 +77,19 @@ test('what a drill makes of a mistake is listed below it', () => {
     ['manifest/budget-blocks-eviction'],
   );
   assert.match(text, /The same edit also causes:\n +- error .*\(own on /);
+});
+
+test('two mistakes in one object are two items, each at its line', () => {
+  const base = {
+    'cluster.json': snapshot(),
+    ...IDLE_DRILL,
+    'apps/web.yaml': deployment(2),
+    'apps/budget.yaml': budget({ minAvailable: 1 }),
+  };
+  const text = printed(base, { 'apps/web.yaml': deployment(1, { nodeSelector: { disk: 'ssd' } }) }, 'pretty');
+  const errors = rows(text).filter((row) => row.includes(': error '));
+  assert.is(new Set(errors.map((row) => /web.yaml:\d+/.exec(row)![0])).size, 2, text);
+  assert.match(text, 'it introduces 2 errors,');
 });
 
 test.run();

@@ -14,12 +14,6 @@ import { componentsAt, renderResources } from './kustomize.js';
 import { RenderError, unlessRefused } from './tools.js';
 import { joinPath } from '../tree.js';
 
-/** The cluster that an Application deploys to, unless it is the one that Argo CD runs in. */
-export function destinationOf({ value }: DesiredObject): string | undefined {
-  const destination = textAt(value, 'spec.destination.name') ?? textAt(value, 'spec.destination.server')?.replace(/^https?:\/\/|\/$/g, '');
-  return destination === 'in-cluster' || destination?.startsWith('kubernetes.default') ? undefined : destination;
-}
-
 export function renderApplication(context: RenderContext, application: DesiredObject): DesiredObject[] {
   const namespace = textAt(application.value, 'spec.destination.namespace');
   if (application.sample === 'guessed') {

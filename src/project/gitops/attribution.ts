@@ -40,10 +40,22 @@ export function attribute(change: RepositoryChange, difference: Difference): Dif
     // An indirect effect names no changed object, but a single edit must be its cause.
     const isIndirect = hasOneEdit && !change.changedFiles.has(finding.evidence[0].place.file);
     const key = blamedKey(finding, cluster) ?? (isIndirect ? suspects[0] : undefined);
-    const edit = key === undefined ? undefined : editBehind(change, cluster, key, finding.evidence[0].place);
+    const edit =
+      key === undefined
+        ? undefined
+        : editBehind(
+            change,
+            cluster,
+            key,
+            finding.evidence.map(({ place }) => place),
+          );
     if (!edit) return withEditedLine(change, finding);
     const { id, place } = edit;
-    return { ...finding, edit: id, ...(place && { evidence: [{ place, label: `changes ${key}` }, ...finding.evidence] }) };
+    return {
+      ...finding,
+      ...(id !== undefined && { edit: id }),
+      ...(place && { evidence: [{ place, label: `changes ${key}` }, ...finding.evidence] }),
+    };
   };
   const describe = (key: string): string =>
     `${!cluster.base.has(key) ? 'adds' : cluster.head.has(key) ? 'changes' : merged?.head.has(key) ? 'removes' : 'deletes'} ${shortName(key)}`;
