@@ -56,6 +56,7 @@ export function parse(argv: readonly string[], exists: (path: string) => boolean
   }
   Object.assign(values, pair(paired), ordered.length > 0 && { ordered });
   if (asksHelp) values.help = true;
+  if (asksHelp && command) values.fullHelp = true;
   const terminator = tokens.find((token) => token.kind === 'option-terminator');
   const trailing = terminator ? argv.slice(terminator.index + 1) : [];
   if (command && areScriptArguments(command, words.slice(0, -trailing.length), trailing, exists))
@@ -110,7 +111,7 @@ function unknownOption(raw: string, command: Command | undefined, known: readonl
   const of = command ? ` of ${command.name}` : '';
   return new CommandError(
     `${quoted(raw)} is not an option${of}${suggestion && word.length > 1 ? `; did you mean --${suggestion}?` : ''}`,
-    `premortem ${command ? `${command.name} ` : ''}--help lists them`,
+    `premortem ${command ? `help ${command.name}` : '--help'} lists them`,
   );
 }
 

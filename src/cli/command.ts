@@ -27,6 +27,8 @@ export interface Target {
 /** The options of all commands, absent if not given. */
 export interface Values {
   readonly help?: boolean;
+  /** Set by `premortem help COMMAND`, which lists every option. */
+  readonly fullHelp?: boolean;
   readonly version?: boolean;
   readonly config?: string;
   readonly inventory?: readonly string[];
@@ -85,6 +87,8 @@ export interface Command {
   /** Paragraphs below the options in `--help`. */
   readonly details?: string;
   readonly options: readonly Option[];
+  /** The names of the options that most runs need. If given, `--help` shows only these. */
+  readonly usual?: readonly string[];
   /** Options of other commands that a user may expect here, and what to do instead. */
   readonly refuses?: Readonly<Record<string, string>>;
   /** The number of positional arguments, and their name in error messages. */

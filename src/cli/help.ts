@@ -19,15 +19,31 @@ Run premortem COMMAND --help for details, or premortem --version for the version
 `;
 }
 
+/** The help of a command with every option. */
 export function helpOf(command: Command): string {
-  const rows = command.options.map((option): [string, string] => [flags(option), describe(option)]);
+  return helpText(command, optionTable(command.options));
+}
+
+/** The help of a command with the options that most runs need. */
+export function shortHelpOf(command: Command): string {
+  const { name, options, usual } = command;
+  if (!usual) return helpOf(command);
+  const shown = options.filter((option) => usual.includes(option.name));
+  return helpText(command, `${optionTable(shown)}\n\nRun premortem help ${name} for all ${options.length} options.`);
+}
+
+function optionTable(options: readonly Option[]): string {
+  return table(options.map((option): [string, string] => [flags(option), describe(option)]));
+}
+
+function helpText(command: Command, options: string): string {
   const details = command.details ? `\n\n${command.details}` : '';
   return `${wrap(`premortem ${command.name}: ${command.summary}`, COLUMNS).join('\n')}
 
 usage: premortem ${command.usage}${command.options.length > 1 ? ' [OPTION ...]' : ''}
 
 options
-${table(rows)}${details}
+${options}${details}
 `;
 }
 

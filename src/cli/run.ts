@@ -2,7 +2,7 @@ import { existsSync, writeSync } from 'node:fs';
 import { parse, type Request } from './arguments.js';
 import { escape, inert } from '../model/escape.js';
 import type { CommandError } from './command.js';
-import { helpOf, overview } from './help.js';
+import { helpOf, overview, shortHelpOf } from './help.js';
 import { print, printToStderr } from './terminal/streams.js';
 import { VERSION } from '../project/version.js';
 import { withoutSecrets } from '../source/secrets/find.js';
@@ -30,7 +30,7 @@ async function dispatch({ command, paths, values }: Request): Promise<number> {
     return 0;
   }
   if (values.help) {
-    print(helpOf(command));
+    print(values.fullHelp ? helpOf(command) : shortHelpOf(command));
     return 0;
   }
   const loaded = await command.load();

@@ -43,7 +43,7 @@ args('options are accepted before and after the command and its paths', () => {
 args('parses the help and version options', () => {
   assert.equal(read('--help'), { command: undefined, paths: [], values: { help: true } });
   assert.equal(read('help'), { command: undefined, paths: [], values: { help: true } });
-  assert.equal(read('help', 'explain'), { command: 'explain', paths: [], values: { help: true } });
+  assert.equal(read('help', 'explain'), { command: 'explain', paths: [], values: { help: true, fullHelp: true } });
   assert.equal(read('explain', '-h'), { command: 'explain', paths: [], values: { help: true } });
   assert.equal(read('--version'), { command: undefined, paths: [], values: { version: true } });
 });
@@ -89,6 +89,15 @@ args('help names every command and option that exists, and none that does not', 
     all.split('\n').every((line) => line.length <= 110),
     'help fits a terminal',
   );
+});
+
+args('each usual option of a command is one of its options', () => {
+  for (const { name, options, usual = [] } of COMMANDS)
+    assert.equal(
+      usual.filter((one) => !options.some((option) => option.name === one)),
+      [],
+      name,
+    );
 });
 
 args('options with the same name have the same short form and arity in every command', () => {

@@ -288,8 +288,15 @@ run('every command has help, on standard output, without doing anything', () => 
     assert.is(status, 0, name);
     assert.match(stdout, new RegExp(`^premortem ${name}: .+\n\nusage: premortem ${name}`));
     assert.is(stderr, '');
-    assert.equal(premortem(['help', name]).stdout, stdout);
   }
+});
+
+run('--help shows the usual options, and the command help shows all of them', () => {
+  const [short, full] = [premortem(['lint', '--help']).stdout, premortem(['help', 'lint']).stdout];
+  assert.match(short, /--fail-on LEVEL[^]*Run premortem help lint for all \d+ options/);
+  assert.not.match(short, '--fail-on-doubt');
+  assert.match(full, '--fail-on-doubt');
+  assert.is(premortem(['help', 'init']).stdout, premortem(['init', '--help']).stdout);
 });
 
 run('schema, rules, explain and simulate print to standard output, or to the file given with -o', () => {

@@ -104,5 +104,6 @@ Exit status: 0 continue; 1 not recovered, not safe, or the cluster could not be 
     color,
     help,
   ],
+  usual: ['since', 'wait', 'check', 'alerts', 'accept', 'watch', 'context', 'verbose'],
   takes: { least: 0, most: Number.POSITIVE_INFINITY, what: 'NODE' },
 };

@@ -60,6 +60,7 @@ ${PATH}
 Exit status: 0 the table was printed; 1 a node that was named or selected is not safe, or
 that is unknown; 2 invalid input or usage.`,
   options: [selector, { name: 'together', help: 'judge the nodes as one wave, drained at once' }, ...common],
+  usual: ['selector', 'together', 'live', 'context', 'format', 'verbose'],
   takes: ARGUMENTS,
 };
 
@@ -126,6 +127,7 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
       return option === output ? { ...option, paired: true } : option;
     }),
   ],
+  usual: ['selector', 'run-on-node', 'run-locally', 'run', 'reboot', 'to', 'window', 'max-wave', 'emit', 'prepare', 'live', 'output'],
   takes: ARGUMENTS,
 };
 
@@ -150,5 +152,6 @@ Exit status: 0 no known blocker; 1 a blocker, or the input or the version data c
     failOnUnknown,
     ...general,
   ],
+  usual: ['live', 'context', 'helm-releases', 'format', 'output', 'verbose'],
   takes: { ...ARGUMENTS, what: 'PATH' },
 };

@@ -74,6 +74,7 @@ Exit status: 0 no findings at or above --fail-on; 1 findings at or above it;
     color,
     help,
   ],
+  usual: ['format', 'output', 'verbose', 'var', 'run', 'drill', 'fail-on'],
   takes: { least: 0, most: Number.POSITIVE_INFINITY, what: 'PATH' },
 };
 
@@ -105,6 +106,7 @@ export const SIMULATE: Definition = {
     color,
     help,
   ],
+  usual: ['format', 'output', 'var', 'at', 'started', 'now', 'cards'],
   takes: { least: 1, most: Number.POSITIVE_INFINITY, what: 'PLAN' },
 };
 
@@ -151,6 +153,7 @@ Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 fin
     seed,
     help,
   ],
+  usual: ['write', 'emit', 'selector', 'live', 'output', 'var'],
   takes: { least: 0, most: Number.POSITIVE_INFINITY, what: 'PATH' },
 };
 
@@ -175,6 +178,7 @@ export const REVIEW: Definition = {
     color,
     help,
   ],
+  usual: ['plain', 'var', 'run', 'drill'],
   takes: { least: 0, most: Number.POSITIVE_INFINITY, what: 'PATH' },
 };
 

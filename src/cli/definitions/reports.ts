@@ -57,6 +57,7 @@ Without --fail-on, the stricter failOn of BASE and HEAD applies.`,
   refuses: {
     shard: 'diff compares all clusters on all cores; to use several machines, run lint --changed-since REV --shard I/N, then merge',
   },
+  usual: ['format', 'output', 'show-diff', 'fail-on', 'allow-remote'],
   takes: { least: 1, most: 2, what: 'BASE' },
 };
 
