@@ -225,22 +225,35 @@ test('a call to an API server that is down fails, although others serve', () => 
   );
 });
 
-test('a long script says where failures are no longer followed, and its polls still stop it', () => {
-  const block = (node: string) => [
-    `boot=$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')`,
-    `kubectl drain ${node} --ignore-daemonsets --timeout=10m`,
-    `ssh ${node} sudo reboot || true`,
-    'n=0',
-    `until [ "$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')" != "$boot" ]; do`,
-    '  n=$((n + 1)); [ $n -lt 120 ] || exit 1',
-    '  sleep 10',
-    'done',
-    `kubectl wait --for=condition=Ready node/${node} --timeout=10m`,
-    `kubectl uncordon ${node}`,
-  ];
-  const text = ['set -e', ...Array.from({ length: 120 }, (_, index) => block(`w-${(index % 4) + 1}`)).flat()].join('\n');
-  const { status, findings } = lint({ 'p.sh': text }, '--no-mitigations', '--fail-on', 'review-first');
-  assert.is(findings.filter(({ message }) => message.startsWith('the script is too long')).length, 1);
+const rebootBlock = (node, attempts = 120) => [
+  `boot=$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')`,
+  `kubectl drain ${node} --ignore-daemonsets --timeout=10m`,
+  `ssh ${node} sudo reboot || true`,
+  'n=0',
+  `until [ "$(kubectl get node ${node} -o jsonpath='{.status.nodeInfo.bootID}')" != "$boot" ]; do`,
+  `  n=$((n + 1)); [ $n -lt ${attempts} ] || exit 1`,
+  '  sleep 10',
+  'done',
+  `kubectl wait --for=condition=Ready node/${node} --timeout=10m`,
+  `kubectl uncordon ${node}`,
+];
+const rebootBlocks = (count) => Array.from({ length: count }, (_, index) => rebootBlock(`w-${(index % 4) + 1}`)).flat();
+const lintLines = (lines) => lint({ 'p.sh': lines.join('\n') }, '--no-mitigations', '--fail-on', 'review-first');
+const limitNotes = (findings) => findings.filter(({ message }) => message.startsWith('the script is too long'));
+
+test('in a script of 2,000 lines with a trap, only the last block with its short deadline gets a concern', () => {
+  const { findings } = lintLines(['set -e', "trap 'echo ended' EXIT", ...rebootBlocks(199), ...rebootBlock('w-1', 2)]);
+  const concerns = findings.filter(({ severity }) => severity !== 'info');
+  assert.equal(
+    concerns.map(({ location, message }) => [location.line, message.startsWith('this step gives up after 10s')]),
+    [[1997, true]],
+  );
+  assert.equal(limitNotes(findings), []);
+});
+
+test('a long function says where failures are no longer followed, and its polls still stop it', () => {
+  const { status, findings } = lintLines(['set -e', 'main() {', ...rebootBlocks(120), '}', 'main']);
+  assert.is(limitNotes(findings).length, 1);
   assert.is(status, 0);
 });
 

@@ -27,9 +27,10 @@ export function runStatements(state: State, statements: readonly Syntax.Statemen
 /** The status of Bash after a syntax error (bash(1), EXIT STATUS). */
 const SYNTAX_ERROR = 2;
 
-export function runScript(state: State, script: Script): Status {
+/** `first` is the index of the statement at which a replay resumes. */
+export function runScript(state: State, script: Script, first = 0): Status {
   const status = state.session.context.nested(state.at, () =>
-    scoped(state, { script, at: state.at }, () => runStatements(state, script.statements)),
+    scoped(state, { script, at: state.at }, () => runStatements(state, script.statements.slice(first))),
   );
   if (!script.syntaxError || state.jump) return status;
   const { at, message, rest } = script.syntaxError;

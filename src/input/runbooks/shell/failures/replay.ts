@@ -1,5 +1,5 @@
 /** Finds what follows the failure of a command by interpreting its script again, with the first execution of that command failing. */
-import { cached } from '../../../../model/memoize.js';
+import { cached, lazy } from '../../../../model/memoize.js';
 import { endsPlan } from '../../../../model/plan.js';
 import { unlessRefused } from '../../context.js';
 import { mapLeaves } from '../../failures.js';
@@ -9,10 +9,10 @@ import { restoresService } from '../../rollbacks.js';
 import type { Consequence, RunbookProblem, RunbookStep } from '../../runbook.js';
 import { runExitTrap, runScript } from '../processes.js';
 import type { State } from '../state.js';
+import { type Checkpoint, checkpointBefore, checkpointsOf, resumedState } from './checkpoints.js';
 import { acts, type Aftermath, compare, isDrain, isHandler, needsDrain, nodesOfEvent, signatureOf } from './comparison.js';
 import { type Event, eventsFrom, type Fault, ReplayEnd } from './history.js';
 import { stepsUpTo } from './recoveries.js';
-import { scratchState } from './scratch.js';
 
 /** How many commands a replay follows after the last one on the node that has failed, and how many a retry may repeat. */
 const LOOKAHEAD = 24;
@@ -38,10 +38,10 @@ function faultAt(event: Event, events: readonly Event[]): Fault {
 }
 
 /** Runs the script with a fault, and concludes from the state in which it ends. */
-function runWithFault<T>(start: State, fault: Fault, conclude: (state: State, end: Aftermath['end'], known?: Consequence) => T): T {
-  const state = scratchState(start, fault);
+function runWithFault<T>(start: Checkpoint, fault: Fault, conclude: (state: State, end: Aftermath['end'], known?: Consequence) => T): T {
+  const state = resumedState(start.state, fault);
   try {
-    state.status = runScript(state, state.script);
+    state.status = runScript(state, state.script, start.statement);
     runExitTrap(state);
     return conclude(state, state.jump?.kind === 'exit' && state.status ? 'exit' : 'last-line');
   } catch (error) {
@@ -51,7 +51,7 @@ function runWithFault<T>(start: State, fault: Fault, conclude: (state: State, en
 }
 
 /** What follows if a drain fails, and so does every later drain of its nodes. A step without named nodes may be on any. */
-function afterAllDrainsFail(start: State, event: Event, events: readonly Event[]): Pick<Consequence, 'sparesNodes' | 'fails'> {
+function afterAllDrainsFail(start: Checkpoint, event: Event, events: readonly Event[]): Pick<Consequence, 'sparesNodes' | 'fails'> {
   const own = new Set(nodesOfEvent(event));
   const isOwn = ({ document }: RunbookStep): boolean =>
     own.size === 0 || namedNodes(document).length === 0 || namedNodes(document).some((node) => own.has(node));
@@ -73,7 +73,7 @@ function restoresNodeOf(failed: Event, later: Event): boolean {
 }
 
 /** Adds to `notes` what runs only because the event has failed. */
-function replay(start: State, event: Event, events: readonly Event[], notes: RunbookProblem[]): Consequence {
+function replay(start: Checkpoint, event: Event, events: readonly Event[], notes: RunbookProblem[]): Consequence {
   const conclude = ({ failure, history, status }: State, end: Aftermath['end']): Consequence => {
     if (!failure) return UNKNOWN;
     const aftermath = { events: eventsFrom(history, failure.lastAttempt.position + 1), end };
@@ -81,7 +81,7 @@ function replay(start: State, event: Event, events: readonly Event[], notes: Run
     const handled = aftermath.events.filter((later) => isHandler(later, events)).flatMap((later) => later.steps);
     // A file that only the replay has read is no part of the runbook.
     const steps = mapLeaves(handled, (step) =>
-      step.at.file === at.file || start.session.scripts.has(step.at.file) ? step : { ...step, at },
+      step.at.file === at.file || start.state.session.scripts.has(step.at.file) ? step : { ...step, at },
     );
     const recovery = { at, condition: 'if a step fails', steps, problems: [], invocations: [], continues: end !== 'exit' };
     notes.push(...recoveryNotes({ ...recovery, before: () => stepsUpTo(event.previous) }));
@@ -111,13 +111,19 @@ export function resolveFailures(start: State, { history }: State, known = new Ma
   const events = eventsFrom(history, 0);
   const isOptional = ({ site }: Event): boolean => site?.withoutReplay !== undefined;
   const unfollowed: Event[] = [];
+  const checkpoints = lazy(() =>
+    checkpointsOf(
+      start,
+      events.filter(({ site }) => site && !site.consequence),
+    ),
+  );
   for (const event of events.toSorted((a, b) => Number(isOptional(a)) - Number(isOptional(b)))) {
     const { site } = event;
     if (!site || site.consequence) continue;
     const template = nodesOfEvent(event).reduce((text, node) => text.replaceAll(node, ''), start.script.text);
     const key = [start.at.file, start.at.start, event.position, events.length, template].join();
     site.consequence = cached(known, key, () => {
-      const replayed = unlessRefused(() => replay(start, event, events, notes));
+      const replayed = unlessRefused(() => replay(checkpointBefore(checkpoints(), event), event, events, notes));
       if (!replayed) unfollowed.push(event);
       return replayed ?? site.withoutReplay ?? UNKNOWN;
     });
