@@ -1,0 +1,2 @@
+plan: plans/rotate-db-password.md
+cluster: k3s
