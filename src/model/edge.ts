@@ -19,6 +19,11 @@ export type When = 'start' | 'run' | 'stop' | 'request';
 /** When a starting pod needs a dependency: every time, without a cached image, on another node than before, or on a new machine. */
 export type Need = 'always' | 'uncached' | 'moved' | 'new-node';
 
+/**
+ * A `reference` needs a ConfigMap, Secret, ServiceAccount or class. A `selection` needs the pods of a Service, and a `route` its Services.
+ * An `api-extension` is a webhook, APIService or CustomResourceDefinition, and an `api-endpoint` the client's own address of the API.
+ * An `address` is a host that a variable, argument or ConfigMap names. A `policy` is a connection that a NetworkPolicy governs.
+ */
 export const EDGE_TYPES = [
   'reference',
   'storage',

@@ -1,4 +1,4 @@
-/** The limits on a text that are checked before it is parsed. They are the project's own, and stated in docs/reference/inputs.md. */
+/** The limits on a text that are checked before it is parsed. They are the project's own. */
 import type { SyntaxProblem } from './source.js';
 import { isTerraformJson } from './terraform.js';
 

@@ -18,20 +18,47 @@ type Definitions = Readonly<Record<string, Definition>>;
 
 const NOTICE = '<!-- Generated from src/input/read/schema/ by `npm run golden`. -->';
 
+const DURATIONS = 'A duration is written as `90s` or `1h30m`, and a range as `{ least: 2m, likely: 3m, most: 8m }`.';
+
 /** The types that a snapshot or `import` fills in. People seldom write them, so the pages leave them to `premortem schema`. */
 const SUPPLIED = new Set(
-  `BootPair Budget HealthCheck Job KubeProxy Kubelet MemberSwitches Mount NewPool Pod PodAffinityTerm PoolTemplate Quantity Resources Scheduling
-  Selector Service Taint Toleration TopologySpread VolumeTopology Webhook`.split(/\s+/),
+  `BootPair Budget Client HealthCheck Job KubeProxy Kubelet MemberSwitches Mount NetworkMount NewPool Pod PodAffinityTerm PoolTemplate Quantity
+  Replacement Resources Scheduling Selector Service Taint Toleration TopologySpread VolumeTopology Webhook`.split(/\s+/),
 );
-/** Of the types that a snapshot or the configuration of a load balancer fills in for the most part, the fields that people write. */
+/** The types that need no section, with the text that stands for each. */
+const INLINE_TYPES = {
+  ActionStep: '[action](#actions)',
+  Amount: 'integer or percentage',
+  DependsOn: 'list of string',
+  Duration: 'duration',
+  DurationOrRange: 'duration or range',
+  DurationRange: 'range',
+  Gate: '[gate](#gates)',
+  GateOrList: '[gate](#gates), [CommandGate](#commandgate) or a list',
+  Metadata: 'object',
+  Percentage: 'percentage',
+  Step: '[step](#actions)',
+  StringOrList: 'string or list',
+  Sysctl: 'object',
+  Version: 'version',
+};
+/** The types whose fields repeat those of a step or the flags of kubectl, so that their names are enough. */
+const NAMES_ONLY = ['Defaults', 'DrainFlags'];
+/** Of the types that a snapshot, a command or the configuration of a load balancer fills in for the most part, the fields that people write. */
 const WRITTEN_FIELDS = {
+  ClusterInventorySpec: `kubernetesVersion nodes etcd loadBalancers dns workloads certificates controlPlane networking apiClients
+    rebootDuration requestedApis provenance`,
   Workload: 'name namespace kind replicas labels pods dependsOn recreated losesData scalable',
-  Dns: 'provider replicas pods nodeLocalCache clientInterval peakQueriesPerSecond queriesPerSecondPerReplica lameduck',
-  Node: `name count roles zone internalIP kubeletVersion kubeProxyVersion labels kubeProxyMode cgroupVersion sysctl dropsUnknownConnections
-    swapAtBoot nextBoot unattendedUpgrades networkMounts kubelet kubeletBackend kubeProxyBackend loadBalancer`,
-  LoadBalancer: `name vendor fronts address port pool adminSocket members mode serviceDownAction onMarkedDown connectionTermination
-    deregistrationTermination tcpReset expireNodestConn mirroring failover takesBack monitor tcp tcp.idleTimeout tcp.keepAliveInterval
-    tcp.keepAlivesRefreshIdle sysctl persistence shares hosts`,
+  Dns: 'provider replicas pods nodeLocalCache peakQueriesPerSecond queriesPerSecondPerReplica',
+  Node: 'name count roles zone internalIP kubeletVersion kubeProxyVersion labels kubeProxyMode cgroupVersion kubelet loadBalancer',
+  LoadBalancer: `name vendor fronts address port pool adminSocket members mode serviceDownAction onMarkedDown mirroring failover monitor
+    persistence hosts`,
+  Networking: 'cni routeReflectors routeReflectors.nodeSelector',
+  Member: 'name node address port state backup weight',
+  Monitor: 'type interval timeout fall rise send recv path',
+  ControlPlane: 'endpoint managed installer apiserver apiserver.version apiserver.flags',
+  Etcd: 'topology version members members[].name members[].node members[].host members[].address rejoin',
+  Rollout: 'platform pools maxSurge maxUnavailable strategy drain drainTimeout onDrainTimeout respectBudgets',
 };
 const GROUPS = ['EachStep', 'ParallelStep', 'SequenceStep'];
 
@@ -47,7 +74,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 function typeOf(field: Definition): string {
   if (field.$ref !== undefined) {
     const title = titleOf(baseName(field.$ref));
-    return SUPPLIED.has(title) ? title : `[${title}](#${title.toLowerCase()})`;
+    return INLINE_TYPES[title] ?? (SUPPLIED.has(title) ? title : `[${title}](#${title.toLowerCase()})`);
   }
   if (field.const !== undefined) return code(field.const);
   if (field.enum) return field.enum.map(code).join(', ');
@@ -77,8 +104,9 @@ const headOf = (name: string, all: Definitions): string[] => [`### ${titleOf(nam
 function section(name: string, all: Definitions): string {
   const written = WRITTEN_FIELDS[titleOf(name)];
   const rows = fieldRows(all[name]!, all).filter(([label]) => written?.split(/\s+/).includes(label.split('`')[1]) ?? true);
+  if (NAMES_ONLY.includes(titleOf(name))) return [...headOf(name, all), `Fields: ${rows.map(([label]) => label).join(', ')}.`].join('\n\n');
   const body = rows.length > 0 ? fieldList(rows) : `Type: ${typeOf(all[name]!)}`;
-  return [...headOf(name, all), body, written && 'The schema has the other fields.'].filter(Boolean).join('\n\n');
+  return [...headOf(name, all), body].join('\n\n');
 }
 
 /** The rows that three or more kinds of step share are printed once. The index already has the values of `action`. */
@@ -136,10 +164,11 @@ function gateTable(all: Definitions): string {
 
 function page(title: string, kind: string, all: Definitions, middle: readonly string[], covered: readonly string[]): string {
   const spec = `${kind}Spec`;
-  const types = Object.keys(all).filter((name) => name !== spec && !covered.includes(name) && !SUPPLIED.has(titleOf(name)));
+  const hasSection = (title: string): boolean => !SUPPLIED.has(title) && !(title in INLINE_TYPES);
+  const types = Object.keys(all).filter((name) => name !== spec && !covered.includes(name) && hasSection(titleOf(name)));
   const [schema, supplier] = kind === 'ChangePlan' ? ['plan', '`import`'] : ['inventory', 'a snapshot'];
-  const rest = `A type without a link usually comes from ${supplier}. \`premortem schema ${schema}\` describes it, and so does [your editor](configuration.md#editor-support).`;
-  const intro = `A document has \`apiVersion: premortem.dev/v1alpha1\`, \`kind: ${kind}\`, [\`metadata\`](#metadata) and \`spec\`.`;
+  const rest = `This page has only the fields that people often write. Most others come from ${supplier}. \`premortem schema ${schema}\` describes all types and fields, and so does [your editor](configuration.md#editor-support).`;
+  const intro = `A document has \`apiVersion: premortem.dev/v1alpha1\`, \`kind: ${kind}\`, \`metadata.name\` and \`spec\`. ${DURATIONS}`;
   const blocks = [`# ${title}`, NOTICE, intro, rest, '## Spec', section(spec, all), ...middle, '## Types'];
   return `${[...blocks, ...types.map((name) => section(name, all))].join('\n\n')}\n`;
 }
@@ -150,7 +179,9 @@ export function planReference(): string {
   const actions = [...new Set(Object.values(STEPS))];
   const index = Object.entries(STEPS).map(([action, name]) => `[${code(action)}](#${name.toLowerCase()})`);
   const groups = Object.keys(all).filter((name) => GROUPS.includes(titleOf(name)));
-  const middle = ['## Actions', index.join(', '), ...stepSections(actions, groups, all), '## Gates', gateTable(all)];
+  const grouping =
+    'A step is one of these actions, or a group of steps: [`each`](#eachstep), [`parallel`](#parallelstep) or [`sequence`](#sequencestep).';
+  const middle = ['## Actions', index.join(', '), grouping, ...stepSections(actions, groups, all), '## Gates', gateTable(all)];
   return page('Plan reference', 'ChangePlan', all, middle, [...actions, ...groups]);
 }
 

@@ -15,7 +15,7 @@ for (const [name, text] of Object.entries(pages)) {
   });
 
   test(`every link in the ${name} reference has a heading`, () => {
-    for (const [, anchor] of text.matchAll(/\]\(#(\w+)\)/g)) assert.ok(text.toLowerCase().includes(`### ${anchor}\n`), anchor);
+    for (const [, anchor] of text.matchAll(/\]\(#(\w+)\)/g)) assert.ok(text.toLowerCase().includes(`## ${anchor}\n`), anchor);
   });
 }
 

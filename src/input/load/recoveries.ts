@@ -12,7 +12,7 @@ import { type PlanSource, withWorkContent } from '../runbooks/content/work-conte
 import type { WrittenRecovery } from '../runbooks/recovery/plans.js';
 import type { Resolved } from './resolve-plan.js';
 
-/** Each takes a simulation of its own. The project's own limit, stated in docs/reference/inputs.md. */
+/** Each takes a simulation of its own. The project's own limit. */
 const MAX_SIMULATED = 20;
 
 const subjectOfRisk = ({ action, path, name }: WorkRisk): string => [path === undefined ? action : 'file', path, name].join();

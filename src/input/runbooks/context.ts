@@ -11,7 +11,7 @@ import {
   type RunbookProblem,
 } from './runbook.js';
 
-/** Our own limits, stated in docs/reference/inputs.md. */
+/** Our own limits. The main ones are stated in docs/reference/inputs.md. */
 export const LIMITS = {
   characters: MAX_RUNBOOK_CHARACTERS,
   operations: 500_000,

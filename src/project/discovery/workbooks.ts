@@ -6,7 +6,7 @@ import { isLfsPointer, UNFETCHED } from '../../source/open.js';
 import { describeSystemError } from '../system/error-message.js';
 import type { Unreadable } from './files.js';
 
-/** Our own limit, stated in docs/reference/inputs.md. It leaves room for screenshots. */
+/** Our own limit. It leaves room for screenshots. */
 const MAX_FILE_MIB = 100;
 
 export interface Workbook {

@@ -1,4 +1,7 @@
-/** `npm run lab -- corefile FIRST_SEED COUNT` compares the judgement of edited Corefiles with the real CoreDNS. */
+/**
+ * `npm run lab -- corefile FIRST_SEED COUNT` compares the judgement of edited Corefiles with the real CoreDNS.
+ * It starts CoreDNS with a randomly edited Corefile, before a stand-in API server, and resolves a Service.
+ */
 import { execFileSync, spawn } from 'node:child_process';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';

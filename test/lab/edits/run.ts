@@ -1,6 +1,7 @@
 /**
  * Usage: npm run lab -- edits FOLDER [COUNT] [FIRST_SEED]. Observations are saved in FOLDER and reused. See docs/development/lab.md.
  *
+ * Like the lab `drains`, but it first edits a workload or a budget with kubectl, and also compares the stored object.
  * `apply -f` and `patch` must get the same findings, and `diff` the same findings about manifests.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

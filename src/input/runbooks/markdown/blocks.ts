@@ -35,7 +35,7 @@ const KINDS: Readonly<Record<string, Block['kind']>> = {
   codeIndented: 'code',
   table: 'table',
 };
-/** Our own limits, stated in docs/reference/inputs.md. */
+/** Our own limits. */
 const MAX_LINES = 10_000;
 const MAX_CHARACTERS = 300_000;
 const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){41}|^[ \t]{200,}[-+*\d]|^(?:[^|\n]*\|){202}/m;

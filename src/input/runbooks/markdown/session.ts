@@ -51,7 +51,7 @@ export interface Session {
 }
 
 export const DESCRIBE = 'write the command, or describe the step in a premortem: comment';
-/** Our own limit, stated in docs/reference/inputs.md. */
+/** Our own limit. */
 export const MAX_PHRASE = 5_000;
 
 export const openSession = (context: RunbookContext, decisions: Session['decisions']): Session => ({

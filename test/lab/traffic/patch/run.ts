@@ -6,6 +6,7 @@
  * Clients wait 10 s for an answer and do not retry. The inner client also connects to the API and to Traefik, and looks up a name.
  * The ways are `plain`, `script` (with `--settle 10s`) and, only if it is named, `fix`: the script after the patches of `fix --notes`. Each
  * node must be rebooted exactly once, after its workloads have left. A run takes up to 25 minutes.
+ * `incident` replays examples/master-reboot with kube-proxy 1.18.
  * The ways of `incident` are `original` and `script`. HAProxy keeps dead connections there, and every kube-proxy starts on the API server
  * that reboots first.
  *

@@ -10,7 +10,7 @@ import { entriesOf } from '../variables.js';
 import { callPath, type Event, eventsFrom, nextPosition } from './history.js';
 import { scratchState } from './scratch.js';
 
-/** What all recoveries of one reading may cost together. The project's own limit, stated in docs/reference/inputs.md. */
+/** What all recoveries of one reading may cost together. The project's own limit. */
 const RECOVERY_OPERATIONS = 100_000;
 const READS_STATUS = /\$\{?\?|PIPESTATUS/;
 const LEAVES = /\b(?:exit|return)\b/;

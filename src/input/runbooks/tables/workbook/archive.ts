@@ -1,7 +1,7 @@
 /** Unpacks a workbook within a limit. It counts the bytes that come out, since the headers of an archive can state any size. */
 import { strFromU8, strToU8, Unzip, UnzipInflate, unzipSync, zipSync } from 'fflate';
 
-/** Our own limits, stated in docs/reference/inputs.md. Pictures and other attachments are not unpacked. */
+/** Our own limits. Pictures and other attachments are not unpacked. */
 const MAX_UNPACKED_MIB = 20;
 const MAX_ENTRIES = 10_000;
 /** Deflate expands at most 1032 times (two bits for a match of 258 bytes), so the limit is overrun by about 4 MB at worst. */

@@ -3,7 +3,7 @@ import { type CellObject, read, SSF, utils, type WorkSheet } from '@e965/xlsx';
 import { repacked, WorkbookLimit } from './archive.js';
 import type { Sheet } from './sheet-text.js';
 
-/** Our own limits, stated in docs/reference/inputs.md. */
+/** Our own limits. */
 const MAX_COLUMNS = 200;
 const MAX_CHARACTERS = 5_000_000;
 /** The rows of a worksheet in Excel, as in SheetJS's own range check. */
