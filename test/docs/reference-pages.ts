@@ -42,8 +42,8 @@ const INLINE_TYPES = {
   Sysctl: 'object',
   Version: 'version',
 };
-/** The types whose fields repeat those of a step or the flags of kubectl, so that their names are enough. */
-const NAMES_ONLY = ['Defaults', 'DrainFlags'];
+/** The types whose fields repeat those of a step, or the flags and settings of a known tool, so that their names are enough. */
+const NAMES_ONLY = ['Defaults', 'DrainFlags', 'Member', 'NodeSelector', 'Rollout'];
 /** Of the types that a snapshot, a command or the configuration of a load balancer fills in for the most part, the fields that people write. */
 const WRITTEN_FIELDS = {
   ClusterInventorySpec: `kubernetesVersion nodes etcd loadBalancers dns workloads certificates controlPlane networking apiClients
@@ -58,7 +58,6 @@ const WRITTEN_FIELDS = {
   Monitor: 'type interval timeout fall rise send recv path',
   ControlPlane: 'endpoint managed installer apiserver apiserver.version apiserver.flags',
   Etcd: 'topology version members members[].name members[].node members[].host members[].address rejoin',
-  Rollout: 'platform pools maxSurge maxUnavailable strategy drain drainTimeout onDrainTimeout respectBudgets',
 };
 const GROUPS = ['EachStep', 'ParallelStep', 'SequenceStep'];
 

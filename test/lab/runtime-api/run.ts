@@ -1,4 +1,7 @@
-/** `npm run lab -- haproxy FIRST_SEED COUNT` prints each disagreement, and the totals. */
+/**
+ * `npm run lab -- haproxy FIRST_SEED COUNT` prints each disagreement, and the totals.
+ * It sends generated runtime commands to HAProxy, and compares which servers take connections.
+ */
 import '../../../src/plugins/registry/all.js';
 import { compare } from './compare.js';
 

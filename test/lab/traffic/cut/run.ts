@@ -1,6 +1,7 @@
 /**
  * The oracle for the step `disconnect`. See docs/development/lab.md.
  *
+ * `npm test -- measured-cuts` compares the model with the recorded values.
  * A cut is a target of `rounds.ts` and a number of seconds, such as `worker-60`. A cut that the folder already has is only judged.
  * Clients run on a node that stays connected and behind HAProxy. A request fails before its first SYN is retransmitted.
  *
