@@ -6,7 +6,7 @@ import { networkPluginNamedIn } from '../../../kubernetes/network-plugins.js';
 import { type Call, isReadOnlyCall } from '../../../model/effects.js';
 import type { SimpleCommand } from '../../../source/shell.js';
 import { editOfCall, printedText } from '../edits/commands.js';
-import { readBalancerCommand } from './balancers/reading.js';
+import { readBalancerCommand, takesOutOfService } from './balancers/reading.js';
 import { memberChangeOnHost } from './etcd-members.js';
 import { binariesOf } from './binaries.js';
 import { isBackupName, isPassive, suggestsDisruption } from './disruptive.js';
@@ -92,8 +92,11 @@ function inContainer(calls: readonly Call[], namespace: string | undefined): Rea
 }
 
 /** Undefined if the effect does not decide it. */
-function isDisruptive({ effect, looksDisruptive, risks = [] }: Reading): boolean | undefined {
-  if (effect.kind === 'unknown') return risks.some(({ threat }) => threat === 'at-once') || looksDisruptive;
+function isDisruptive({ effect, looksDisruptive, balancer, risks = [] }: Reading): boolean | undefined {
+  if (effect.kind === 'unknown') {
+    if (risks.some(({ threat }) => threat === 'at-once')) return true;
+    return balancer ? balancer.requests.some(takesOutOfService) : looksDisruptive;
+  }
   if (effect.kind === 'inert') return false;
   if (effect.kind === 'manifests') return effect.operation !== 'start';
   if (effect.kind === 'power') return effect.document.action !== 'start';

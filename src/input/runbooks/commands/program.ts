@@ -85,6 +85,9 @@ export const touching = (footprint: Footprint, args?: Pick<Arguments, 'unknown'>
   footprint: args?.unknown.length ? { ...footprint, isUnknown: true } : footprint,
 });
 
+/** Like `touching`, for a call whose words are misleading: only its footprint can make it look disruptive. */
+export const onlyTouching: typeof touching = (footprint, args) => ({ ...touching(footprint, args), looksDisruptive: false });
+
 export const RUNS_TEXT: Reading = { ...touching(changing('anything')), description: HOST_PARTS.anything };
 
 /** A call that is recognized, but not simulated. */

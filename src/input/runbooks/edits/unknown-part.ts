@@ -6,7 +6,7 @@ import type { Outcome } from './apply.js';
 import { type ConfigurationFile, isReadFrom } from './files.js';
 import type { Change } from './settings.js';
 import { changing } from '../../../model/footprint.js';
-import { judgeFootprint, ON_SOME_NODE } from '../footprints/judge.js';
+import { narrowedTo } from '../commands/reassess.js';
 
 export interface Remainder {
   /** The predicate of a sentence about the step. */
@@ -77,7 +77,6 @@ export const withCaveat = (step: ActionStep, { text }: Remainder): ActionStep =>
 export function withRemainder(step: ActionStep, { text, isDeliberate, isCheckedAtStartup }: Remainder): ActionStep {
   const effects = step.effects!;
   const footprint = changing(isCheckedAtStartup ? 'startup settings' : 'component settings');
-  const narrowed = { footprint, risks: judgeFootprint(footprint, ON_SOME_NODE), looksDisruptive: false };
-  const calls = effects.calls.map((call) => (isDeliberate && call.edit ? { ...call, ...narrowed } : call));
+  const calls = effects.calls.map((call) => (isDeliberate && call.edit ? narrowedTo(call, footprint) : call));
   return { ...step, unknownPart: text, effects: { ...effects, calls } };
 }

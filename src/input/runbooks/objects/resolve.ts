@@ -25,6 +25,7 @@ import { isEditingCall } from './kubectl.js';
 import { withOrphanCaveats } from './orphaned-pods.js';
 import type { EditRequest, EditOutcome, ObjectEditor } from './request.js';
 import { appliesManifest, objectCallOf, requestReader, followedRequests, hidesRevision } from './step-requests.js';
+import { withSimulatedObjects } from '../commands/reassess.js';
 
 /** Each edit takes several passes over the cluster, so further ones stay doubts. The project's own limit. */
 const MAX_EDITS = 100;
@@ -59,9 +60,8 @@ function knownCalls(call: Call, { verb }: EditRequest, ids: readonly string[], i
       objects: { verb: verb === 'delete' ? verb : 'edit', namespace, named: [{ kind, name }] },
     };
   });
-  const rest = omit(call, ['rolls', 'policy', 'objects', 'unreadContent']);
-  const looksDisruptive = call.networkPlugin !== undefined && call.looksDisruptive === true;
-  return [{ ...rest, effect: { kind: isJudged ? 'inert' : 'unknown' }, immediate: true, looksDisruptive }, ...ofObjects];
+  const rest = withSimulatedObjects(omit(call, ['rolls', 'policy', 'objects', 'unreadContent']));
+  return [{ ...rest, effect: { kind: isJudged ? 'inert' : 'unknown' }, immediate: true }, ...ofObjects];
 }
 
 /** kubectl returns before the controllers have acted. */

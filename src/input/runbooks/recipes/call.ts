@@ -139,7 +139,7 @@ function hostFor(call: Call, caller: State): Host {
       const { source, documents, problems } = parseYaml(file, text);
       return problems.length === 0 && documents.length === 1 ? { source, value: documents[0] } : undefined;
     },
-    looksDisruptive,
+    mayHideCommand: (text) => /[\n;&|`]|\$\(/.test(text) || looksDisruptive(text.slice(0, 10_000)),
     note: (at, message, advice) => report(call.state, 'info', message, advice, at),
     run: (command) => runCommand(call, command),
     test: (command) => (call.failure ? undefined : succeeded(start(call.state, command, { isTested: false }).status)),

@@ -36,7 +36,8 @@ export interface Host {
   readonly pathIn: (folder: string, path: string) => string;
   /** Undefined if the text is not one valid document. */
   readonly parseYaml: (file: string, text: string) => { readonly source: Source; readonly value: unknown } | undefined;
-  readonly looksDisruptive: (text: string) => boolean;
+  /** Whether text that depends on an unknown condition could hold a command of its own, so that no unknown word can stand for it. */
+  readonly mayHideCommand: (text: string) => boolean;
   readonly note: (at: FileSpan, message: string, advice: string) => void;
   /** After a command that is certain to fail, the following ones are not run. */
   readonly run: (command: Command) => void;

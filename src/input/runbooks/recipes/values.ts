@@ -30,7 +30,3 @@ export function replacedMatches(host: Host, text: string, pattern: string, to: s
   const isPlain = !/\$(?!0?\d(?![A-Za-z_]))|\$0(?!\d)/.test(replacement) && to.split('$').length < 10;
   return (isPlain ? attempt(() => text.replaceAll(regexFor(pattern, text, host.spend, 'g'), replacement)) : undefined) ?? unknownFrom();
 }
-
-/** Whether text that depends on an unknown condition could hold a command of its own, so that no unknown word can stand for it. */
-export const mayHideCommand = (host: Host, text: string): boolean =>
-  /[\n;&|`]|\$\(/.test(text) || host.looksDisruptive(text.slice(0, 10_000));

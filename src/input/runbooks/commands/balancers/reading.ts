@@ -11,7 +11,7 @@ export type BalancerCommands = (command: SimpleCommand) => Reading | undefined;
 
 export const readBalancerCommand: BalancerCommands = (command) => findResult(registered('balancerCommands'), (read) => read(command));
 
-function isDisruptive(request: BalancerRequest): boolean {
+export function takesOutOfService(request: BalancerRequest): boolean {
   if (request.kind === 'switch') return Object.values(request.switches).includes(true);
   if (request.kind === 'weight') return request.weight === 0;
   return ['delete-connections', 'failover', 'reboot'].includes(request.kind);
@@ -20,13 +20,7 @@ function isDisruptive(request: BalancerRequest): boolean {
 /** The effect stays unknown, so the call is a doubt unless the inventory has everything that the call names. */
 export function balancerReading(balancer: BalancerCommand): Reading {
   if (balancer.requests.every(({ kind }) => kind === 'sync' || kind === 'save')) return { ...INERT, balancer };
-  return {
-    ...UNKNOWN,
-    immediate: true,
-    footprint: { calls: ['unknown'], isUnknown: true },
-    balancer,
-    looksDisruptive: balancer.requests.some(isDisruptive),
-  };
+  return { ...UNKNOWN, immediate: true, footprint: { calls: ['unknown'], isUnknown: true }, balancer };
 }
 
 const onlyPrints = ({ effect, immediate }: Call): boolean => effect.kind === 'log' || (effect.kind === 'read-only' && immediate === true);

@@ -1,10 +1,11 @@
 /** curl(1) of 7.88 and wget(1) of 1.21 */
+import type { Footprint } from '../../../../model/footprint.js';
 import { registered } from '../../../../model/registry.js';
 import { baseName } from '../../../../source/paths.js';
 import { type Arguments, parseArguments } from '../flags.js';
 import { requestOf } from '../http-requests.js';
 import { distributionDownload } from '../installers.js';
-import { type Program, type Reading, touching } from '../program.js';
+import { type Program, type Reading, onlyTouching, touching } from '../program.js';
 import { isFile } from './files.js';
 
 const CURL_FLAGS = `X|request= d|data-raw|data-binary|data-ascii|data-urlencode|json|F|form|data= T|upload-file= G|get I|head url= o|output=
@@ -29,9 +30,9 @@ function transfer(args: Arguments, method: string, body: string, files: readonly
   const isQuery = calls.every((request) => request === 'query') && args.unknown.length === 0;
   // The words of the URL say nothing about a download, unless the file is deployed by being saved.
   const isPlainDownload = isQuery && !writes.some((file) => /^\/(?:etc|var\/lib)\//.test(file));
+  const footprint: Footprint = { writes, calls, ...(calls.includes('unknown') && { isUnknown: true }) };
   return {
-    ...touching({ writes, calls, ...(calls.includes('unknown') && { isUnknown: true }) }, args),
-    ...(isPlainDownload && { looksDisruptive: false }),
+    ...(isPlainDownload ? onlyTouching(footprint, args) : touching(footprint, args)),
     ...(writes.length === 0 && !calls.includes('unknown') && { immediate: true }),
   };
 }

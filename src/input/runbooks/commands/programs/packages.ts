@@ -7,6 +7,7 @@ import {
   aliases,
   always,
   defineProgram,
+  onlyTouching,
   touching,
   INERT,
   type Program,
@@ -37,7 +38,7 @@ function runtimesIn(packages: readonly string[]): Pick<Reading, 'installs'> {
   return components.length > 0 ? { installs: { components, isPartial } } : {};
 }
 
-const UPGRADES: Reading = { ...touching(changing('package versions')), looksDisruptive: false };
+const UPGRADES: Reading = onlyTouching(changing('package versions'));
 /** Every node has these packages, so that installing one upgrades it. */
 const basePackagePattern = lazyRegex`^(?:linux-|kernel|(?:intel|amd64)-microcode)|^(?:${kubeletPackages}|kubernetes-cni|runc|systemd|libc6|glibc|openssl|libssl\w*|openssh-\w+|sudo|bash|tzdata)(?:$|=|-[\d\uFDD0])`;
 
@@ -93,7 +94,7 @@ const remove: Subcommand = {
 };
 
 /** Only the host knows which packages were installed as dependencies. Pods and volumes may use them all the same. */
-const REMOVES_UNUSED: Reading = { ...touching(changing('removed packages')), looksDisruptive: false };
+const REMOVES_UNUSED: Reading = onlyTouching(changing('removed packages'));
 const removeUnused: Subcommand = { ...remove, read: (args) => (args.operands.length > 0 ? remove.read(args) : REMOVES_UNUSED) };
 
 const packageManager = (dryRun: string, irrelevant: string, upgradeVerbs: string, metadataVerbs: string): Program =>

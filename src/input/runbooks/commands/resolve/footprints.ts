@@ -6,6 +6,7 @@ import type { NodeTarget, Plan } from '../../../../model/plan.js';
 import { targetMatchesNode } from '../../../../model/targets.js';
 import { judgeFootprint } from '../../footprints/judge.js';
 import { isNodeVariable } from '../parse.js';
+import { asInert } from '../reassess.js';
 import { rewriteActions } from './rewrite.js';
 
 const touchesHost = ({ footprint = {} }: Call): boolean => changedPaths(footprint).length > 0 || footprint.changes !== undefined;
@@ -20,7 +21,7 @@ function judgeCall(call: Call, target: NodeTarget | undefined, inventory: Invent
   const { kind } = call.effect;
   if (risks.length > 0 && (kind === 'inert' || kind === 'log')) return { ...call, risks, effect: { kind: 'unknown' } };
   const isCleared = risks.length === 0 && kind === 'unknown' && call.risks?.length;
-  return isCleared ? { ...call, risks, effect: { kind: 'inert' }, looksDisruptive: false } : { ...call, risks };
+  return isCleared ? asInert({ ...call, risks }) : { ...call, risks };
 }
 
 export const withJudgedFootprints = (plan: Plan, inventory: Inventory): Plan =>

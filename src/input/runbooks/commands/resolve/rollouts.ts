@@ -3,11 +3,12 @@ import { workloadId } from '../../../../kubernetes/dependencies/entity.js';
 import { workloadsOwnedBy } from '../../../../kubernetes/dependencies/extractors/ownership.js';
 import { NO_TIME } from '../../../../model/duration.js';
 import type { RenderedWorkload, Rolled } from '../../../../model/edits.js';
-import { type Call, callsOf, isReadOnlyCall } from '../../../../model/effects.js';
+import { callsOf, isReadOnlyCall } from '../../../../model/effects.js';
 import type { Inventory, Workload } from '../../../../model/inventory.js';
 import type { ActionStep, Gate, Plan, Step } from '../../../../model/plan.js';
 import { asKubeProxyRestart, isKubeProxy } from '../../plan/kube-proxy.js';
 import { parseCommand, significantCalls } from '../parse.js';
+import { withSimulatedObjects } from '../reassess.js';
 import { isWorkloadKind } from '../programs/kubectl/objects.js';
 import { inferredEffects, rewriteActions, simulatedAs, withGateStep } from './rewrite.js';
 import { referenceOf, selectWorkloads } from './workloads.js';
@@ -73,9 +74,6 @@ function chartChanges(
   return { newImages: hasNewImage(next.images, images), ...(isScaled && { replicas: next.replicas }) };
 }
 
-/** The rollout is what made the command look disruptive, unless it changes the network plugin. */
-const withoutDisruption = (call: Call): Call => (call.networkPlugin === undefined ? { ...call, looksDisruptive: false } : call);
-
 /** The command stays in the plan, because rules read it and the new pod templates are unknown. */
 export const withRollouts = (plan: Plan, inventory: Inventory): Plan =>
   rewriteActions(plan, (step): Step[] | undefined => {
@@ -111,7 +109,7 @@ export const withRollouts = (plan: Plan, inventory: Inventory): Plan =>
     const workloads = references.length === 1 ? references[0]! : `${references.length} workloads`;
     const unknownPart = `${description}: the rollout of ${workloads} is simulated${rendered ? " with the chart's images and replicas" : ''}, but what ${rendered ? 'else ' : ''}changes in the pods is unknown`;
     return [
-      { ...command, gates: [], duration: NO_TIME, unknownPart, effects: { flow, calls: calls.map(withoutDisruption) } },
+      { ...command, gates: [], duration: NO_TIME, unknownPart, effects: { flow, calls: calls.map(withSimulatedObjects) } },
       { kind: 'parallel', id: `${step.id}/rollout`, at: step.at, gates, ...(wait && { wait }), unwritten: true, steps },
     ];
   });

@@ -9,6 +9,7 @@ import { definedFields, omit } from '../../../../model/values.js';
 import { formatCommand } from '../../../../source/shell.js';
 import { invocationsAt, type PlanSource } from '../../content/work-content.js';
 import { parseCommand } from '../parse.js';
+import { asInert } from '../reassess.js';
 import { rewriteActions } from './rewrite.js';
 
 /** To resume what the plan itself has paused only restores the start. Any other resumption may start unknown work. */
@@ -20,7 +21,7 @@ export function withOwnResumptions(plan: Plan): Plan {
     paused.push(...pauses.flatMap(({ isOn, subject }) => (isOn ? [] : subject)));
     const isOwn = pauses.length > 0 && pauses.every(({ isOn, subject }) => isOn && paused.some((own) => coversSubject(own, subject)));
     if (!isOwn || effect.kind !== 'unknown' || unknownFlags) return call;
-    return { ...omit(call, ['description', 'risks', 'footprint', 'looksDisruptive']), effect: { kind: 'inert' } };
+    return asInert(omit(call, ['description', 'risks', 'footprint']));
   }
   return rewriteActions(plan, (step) => {
     const calls = callsOf(step).map(resolve);

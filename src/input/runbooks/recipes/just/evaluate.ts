@@ -4,7 +4,7 @@ import { hasUnknown, unknownValue } from '../../../../source/shell.js';
 import type { FileSpan } from '../../runbook.js';
 import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
-import { lastSegment, matches, mayHideCommand, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import { lastSegment, matches, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
 import { singleQuoted } from '../../../../model/shell-words.js';
 import { isSet, type Module } from './modules.js';
 import type { Expression } from './syntax.js';
@@ -102,7 +102,7 @@ function conditional(scope: JustScope, { args: [condition, consequent, alternati
     .filter((branch) => !(branch.kind === 'call' && branch.name === 'error'))
     .map((branch) => evaluate(scope, branch));
   if (new Set(outcomes).size === 1) return outcomes[0]!;
-  if (outcomes.some((text) => mayHideCommand(scope.host, text))) scope.host.refuse(at, `this condition depends on ${holds}`);
+  if (outcomes.some((text) => scope.host.mayHideCommand(text))) scope.host.refuse(at, `this condition depends on ${holds}`);
   return holds;
 }
 

@@ -6,7 +6,7 @@ import { attempt } from '../../text/evaluation.js';
 import { type Dialect, evaluatePipeline, isUnknown, renderTemplate } from '../../text/go-template/evaluate.js';
 import { parseReference, parseTemplate } from '../../text/go-template/parse.js';
 import type { Host } from '../host.js';
-import { mayHideCommand, unknownFrom } from '../values.js';
+import { unknownFrom } from '../values.js';
 import { callFunction, isMapping, isTrue, member, show, sortedEntries, Unset } from './functions.js';
 
 export interface TaskfileScope {
@@ -39,7 +39,7 @@ function dialectOf(scope: TaskfileScope, at: Place): Dialect {
       return isList(list) ? [...list.entries()] : host.refuse(at(), 'this range is not supported');
     },
     undecided(condition, source) {
-      const hides = /\$\w+ *=/.test(host.bounded(source)) || mayHideCommand(host, source.replaceAll(/\{\{[^{}]*\}\}/g, ' '));
+      const hides = /\$\w+ *=/.test(host.bounded(source)) || host.mayHideCommand(source.replaceAll(/\{\{[^{}]*\}\}/g, ' '));
       return hides ? host.refuse(at(), `this condition depends on ${unknownFrom(condition)}`) : unknownFrom(condition);
     },
   };
