@@ -43,6 +43,28 @@ test('a flag that a minor on the way removes blocks once, and no finding is abou
   assert.match(upgradable(text, '1.37').stdout, /^blocks +kubelet 1\.35[^]*Fix: [^]*\nNOT READY: 1 blocker/m);
 });
 
+test('a custom rule is reported again for a later minor only if it says something else', () => {
+  const rule = {
+    severity: 'warning',
+    confidence: 'high',
+    for: { upgrade: 'upgrade' },
+    when: 'upgrade.component == "cluster"',
+    say: '{{"step " + upgrade.step + " leaves " + upgrade.from}} {{upgrade.to.atLeast("1.35") ? "late" : "early"}}',
+    blame: { upgrade: 'upgrades' },
+    why: 'A test.',
+    fix: 'None.',
+    sources: ['https://example.com/rule'],
+  };
+  const files = {
+    'cluster.json': cluster('v1.32.2'),
+    'premortem.yaml': 'rules: [rules]\n',
+    'rules/team/minor/rule.yaml': JSON.stringify(rule),
+  };
+  const { findings } = JSON.parse(onFiles(files, 'upgradable', '1.36', 'cluster.json', '-f', 'json', ...TODAY).stdout);
+  const messages = findings.flatMap((finding) => (finding.rule === 'team/minor' ? finding.message : []));
+  assert.match(messages.join('\n'), /^the upgrade to 1\.33\.\d+ leaves \S+ early\nthe upgrade to 1\.35\.\d+ leaves \S+ late$/);
+});
+
 test('kubelets that would fall outside the skew policy block', () => {
   const { status, stdout } = upgradable(cluster('v1.33.2', { kubelet: 'v1.30.9' }));
   assert.is(status, 1);

@@ -1,12 +1,13 @@
 import type { Finding } from '../../model/finding.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { placeOf } from '../../model/place.js';
+import { omit } from '../../model/values.js';
 import { type Budget, MAX_STEPS } from './cel/evaluate.js';
 import { mergeNodeCounts } from './findings/merge-counts.js';
 import { identityTemplate } from './identity.js';
 import { join, type Match } from './join.js';
 import { phasesOf } from './phases.js';
-import type { Bound, Relation, World } from './relation.js';
+import type { Bound, Relation, UnusableFact, World } from './relation.js';
 import type { Rule } from './rule/rule.js';
 import {
   unusableFactFindings,
@@ -32,6 +33,13 @@ export interface Judgement {
   readonly costs: readonly Cost[];
 }
 
+/** The data from which the findings of a judgement were worded. */
+export interface Origins {
+  /** The rows of each match of a finding. Findings about missing facts and faulty rules have none. */
+  readonly matches: ReadonlyMap<Finding, readonly Match['rows'][]>;
+  readonly unusable: readonly UnusableFact[];
+}
+
 /** The cost of a rule. Computing a relation is charged to the first rule that uses it. */
 export interface Cost {
   readonly rule: string;
@@ -45,7 +53,11 @@ export interface Cost {
  * Applies every rule, deterministically. Matches that differ only in location or batch form one finding. An undecided rule reports the
  * facts that it lacks. A rule that fails is reported at its own line, and the others still run.
  */
-export function judge(rules: readonly Rule[], world: World, clock?: () => number): Judgement {
+export const judge = (rules: readonly Rule[], world: World, clock?: () => number): Judgement =>
+  omit(judgeWithOrigins(rules, world, clock), ['origins']);
+
+/** Like `judge`, for a caller that compares the findings. */
+export function judgeWithOrigins(rules: readonly Rule[], world: World, clock?: () => number): Judgement & { readonly origins: Origins } {
   const phases = phasesOf(world).map((phase) => ({ rowsOf: rowsOf(phase) }));
   /** A rule's first momentary relation ranges over the current phase. Further ones range over all phases. */
   const rowsInPhase =
@@ -58,7 +70,7 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
   const missing: MissingFact[] = [];
   const unusableValues: UnusableValue[] = [];
   const failures: RuleFailure[] = [];
-  const findings: Finding[] = [];
+  const matchesOf = new Map<Finding, Draft['matches']>();
   const costs: Cost[] = [];
   let unknown = 0;
   for (const rule of rules) {
@@ -105,12 +117,12 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
     const steps = MAX_STEPS - budget.left;
     countWork('rule evaluations', steps);
     costs.push({ rule: rule.id, steps, ...(clock && { ms: clock() - startedAt! }) });
-    for (const one of mergeBatches([...drafts.values()], planStepIds, world.timeline)) findings.push(finish(rule, one, world));
+    for (const one of mergeBatches([...drafts.values()], planStepIds, world.timeline)) matchesOf.set(finish(rule, one, world), one.matches);
   }
   const { plan, cluster } = world.timeline;
   return {
     findings: [
-      ...findings,
+      ...matchesOf.keys(),
       ...missingFactFindings(missing, world.inventory, plan, cluster),
       ...unusableFactFindings(unusableValues, placeOf(world.plan), plan, cluster),
       ...ruleErrorFindings(failures, plan, cluster),
@@ -119,6 +131,7 @@ export function judge(rules: readonly Rule[], world: World, clock?: () => number
     decided: rules.length - unknown,
     unknown,
     costs,
+    origins: { matches: matchesOf, unusable: unusableValues },
   };
 }
 

@@ -65,6 +65,8 @@ export interface UnusableFact {
   readonly text: string;
   /** Replaces `text` in fingerprints. */
   readonly identity: string;
+  /** Equal for the facts that differ only in a version. Defaults to `identity`. */
+  readonly topic?: string;
   /** Advice for cases where correcting the value would not help. */
   readonly remedy?: string;
 }

@@ -31,6 +31,7 @@ export function beyondTable(tables: VersionTables, program: Program, version: st
           version,
         ),
     `read the release notes of ${name} ${version}, and check for a premortem update`,
+    `newer ${newest ? 'patch' : 'minor'} of ${program}`,
   );
 }
 
@@ -40,6 +41,7 @@ export function partlyCovered(tables: VersionTables, program: Program, version: 
   return unusableFact(
     identified(`what ${target} removes after ${notesUpTo(tables, program, version)} is unknown`, 'versions/later-removals', target),
     `read the release notes of ${target}, and check for a premortem update`,
+    `later removals of ${program}`,
   );
 }
 
@@ -49,5 +51,6 @@ export function patchNotSpecified(program: Program, version: string): Unknown {
   return unusableFact(
     identified(`the patch of ${target} is not specified, and some of its patches have known bugs`, 'versions/no-patch', target),
     'check which patch is installed, and prefer the newest',
+    `no patch of ${program}`,
   );
 }

@@ -2,7 +2,7 @@
 import { buildReport } from '../../check.js';
 import { decide } from '../../engine/decision/decide.js';
 import { componentUpgrades } from '../../engine/judge/facts/component-upgrades.js';
-import { judge, type Judgement } from '../../engine/judge/judge.js';
+import type { Judgement } from '../../engine/judge/judge.js';
 import type { World } from '../../engine/judge/relation.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
 import { describeChanges } from '../../kubernetes/bundles/changes.js';
@@ -27,6 +27,7 @@ import { applyPolicy, withFindings } from '../../engine/policy/apply-policy.js';
 import { finalReport, type FinalReport, type MaskedReport } from '../../report/masking/final-report.js';
 import { withPlan } from '../cluster.js';
 import type { CurrentVersion, VersionedCluster } from './current-version.js';
+import { judgeStatements, type Statement } from './statements.js';
 import { pathTo } from './target-version.js';
 import { isVersionRule, onceEach, withoutPlan, asLastingState } from './version-findings.js';
 import { deriveCheckedTopics, findGaps } from './version-topics.js';
@@ -79,32 +80,29 @@ function decideUpgrade(
 const PROXY_SKEW = 'kube-proxy/outside-skew';
 const REGRESSION = 'upgrade/regression';
 
-/** The bugs that a finding of `upgrade/regression` lists. */
-const bugsOf = ({ message }: Finding): string[] => message.slice(message.indexOf(': ') + 2).split('; ');
-
 /**
  * Where the platform leaves kube-proxy to the user, its skew is judged as if the user left it too. Its regressions are always listed with those
  * of the control plane, as their fingerprints require. The step of kube-proxy keeps its finding only if its older version adds a bug.
  */
-function judgePath(rules: readonly Rule[], world: World): Judgement {
-  const judged = judge(rules, world);
+function judgePath(rules: readonly Rule[], world: World): { judged: Judgement; statements: Statement[] } {
+  const { judged, statements } = judgeStatements(rules, world);
   const withoutProxy = world.timeline.steps.filter(({ step }) => step.component !== 'kube-proxy');
-  if (withoutProxy.length === world.timeline.steps.length) return judged;
-  const findingsOf = (id: string, steps: Timeline['steps']): Finding[] =>
-    judge(
+  if (withoutProxy.length === world.timeline.steps.length) return { judged, statements };
+  const statementsOf = (id: string, steps: Timeline['steps']): Statement[] =>
+    judgeStatements(
       rules.filter((rule) => rule.id === id),
       { ...world, timeline: { ...world.timeline, steps } },
-    ).findings.filter(({ rule }) => rule === id);
-  const regressions = findingsOf(
+    ).statements.filter(({ finding }) => finding.rule === id);
+  const regressions = statementsOf(
     REGRESSION,
     withoutProxy.map((one) => (one.step.component === 'control-plane' ? { ...one, step: { ...one.step, component: 'cluster' } } : one)),
   );
-  const listed = new Set(regressions.flatMap(bugsOf));
+  const listedBugs = new Set(regressions.flatMap(({ items }) => items));
   const isLeft = leavesKubeProxy(world.inventory);
-  const isReplaced = (finding: Finding): boolean =>
-    finding.rule === REGRESSION ? bugsOf(finding).every((bug) => listed.has(bug)) : isLeft && finding.rule === PROXY_SKEW;
-  const others = judged.findings.filter((finding) => !isReplaced(finding));
-  return { ...judged, findings: [...regressions, ...others, ...(isLeft ? findingsOf(PROXY_SKEW, withoutProxy) : [])] };
+  const isReplaced = ({ finding, items }: Statement): boolean =>
+    finding.rule === REGRESSION ? items.every((bug) => listedBugs.has(bug)) : isLeft && finding.rule === PROXY_SKEW;
+  const others = statements.filter((statement) => !isReplaced(statement));
+  return { judged, statements: [...regressions, ...others, ...(isLeft ? statementsOf(PROXY_SKEW, withoutProxy) : [])] };
 }
 
 export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefined): MaskedReport {
@@ -118,13 +116,11 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   // The rules need the order of the steps, but not what these do to pods.
   const timeline = runToCompletion(simulationWork({ ...inventory, workloads: [], services: [] }, plan, { runs: 1, changes: false }));
   const world = { inventory, plan, timeline, today };
-  const judged = judgePath(rules, world);
+  const { judged, statements } = judgePath(rules, world);
   const addons = installedAddons(inventory, path.at(-1)!);
   const supported = addons.filter(({ status }) => status === 'supported').length;
   const planFile = generated.parsed.file;
-  const findings = onceEach(judged.findings, planFile).map((one) =>
-    withoutPlan(asLastingState(one, rules, addons), inventory, planFile, path),
-  );
+  const findings = onceEach(statements, planFile).map((one) => withoutPlan(asLastingState(one, rules, addons), inventory, planFile, path));
   const gaps = findGaps(inventory, [current.version.text, ...path]);
   const files = withPlan(cluster, generated, [
     ...cluster.files.read.findings.filter(({ severity }) => severity === 'warning'),
@@ -144,7 +140,8 @@ export function checkUpgrade(cluster: VersionedCluster, wanted: string | undefin
   const lastRead = notesUpTo(tables, 'kubernetes', target);
   const dataProblem = isBeyond ? 'beyond' : lastRead ? 'incomplete' : isDataStale(tables, today) ? 'stale' : undefined;
   const final = finalReport({ ...checked, report: { ...checked.report, timelines: [] } }, context);
-  const passed = [...deriveCheckedTopics(inventory, rules, judged.findings, gaps), ...(supported > 0 ? [plural(supported, 'add-on')] : [])];
+  const unmerged = statements.map(({ finding }) => finding);
+  const passed = [...deriveCheckedTopics(inventory, rules, unmerged, gaps), ...(supported > 0 ? [plural(supported, 'add-on')] : [])];
   const unread = { text: `the changes after ${lastRead}, where the version data ends`, remedy: `Read the release notes of ${target}.` };
   const { suppressed } = final.report;
   const open = gaps.filter(({ rule }) => !suppressed.some(({ finding }) => finding.rule === rule));

@@ -1,6 +1,7 @@
 /** Which rules are about versions, and their findings as statements about a cluster instead of a plan. */
 import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { InstalledAddon } from '../../kubernetes/installed-addons.js';
+import type { Statement } from './statements.js';
 import { UPGRADE_STEP_ID, pathIndexOf } from './upgrade-path.js';
 import type { Evidence, Finding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
@@ -37,7 +38,6 @@ export function isVersionRule(rule: Rule): boolean {
 const ADDON_RULE = 'upgrade/addon-unsupported';
 
 const TIME = / from T\+\w+/g;
-const VERSION = /\bv?\d+\.\d+(?:\.\d+)?|\d+ minor versions/g;
 
 /** Removes the steps and times of the generated plan. */
 export function withoutPlan(finding: Finding, inventory: Inventory, planFile: string, path: readonly string[]): Finding {
@@ -56,33 +56,36 @@ export function withoutPlan(finding: Finding, inventory: Inventory, planFile: st
 
 const indexOf = ({ steps = [] }: Finding): number => pathIndexOf(steps[0] ?? '0');
 
-/** The name and version in the identity of a finding about an add-on. */
-const addonOf = ({ identity = '' }: Finding): string => identity.replace(/^addon\/(.*) (?:unsupported|unknown) (.*?) ?\S*$/, '$1 $2');
+/** The name and version of the add-on, if the finding is about its support. */
+function addonOf({ finding, rows }: Statement): string | undefined {
+  const values = finding.rule === ADDON_RULE ? rows['addon']?.row.values : undefined;
+  return values && [values['name'], values['version']].join(' ');
+}
 
 /** What holds for several versions of the path is kept for the first. An add-on has the last of its worst, which names a release for the target. */
-export function onceEach(findings: readonly Finding[], planFile: string): Finding[] {
-  const groups = groupBy(findings, (finding) => {
-    const { rule, severity, message, evidence } = finding;
+export function onceEach(statements: readonly Statement[], planFile: string): Statement[] {
+  const groups = groupBy(statements, (statement) => {
+    const { rule, severity, evidence } = statement.finding;
     const place = evidence.find((one) => one.place.file !== planFile)?.place;
-    const statement = message.replace(TIME, '').replace(UPGRADE_STEP_ID, '').replace(VERSION, '');
-    return JSON.stringify([rule, rule === ADDON_RULE ? addonOf(finding) : [severity, place, statement]]);
+    return JSON.stringify([rule, addonOf(statement) ?? [severity, place, statement.topic]]);
   });
-  return [...groups.values()].flatMap((own) =>
-    own[0]!.rule === ADDON_RULE
-      ? (own.findLast(({ severity }) => severity !== 'info') ?? own.at(-1)!)
-      : own.filter((finding, index) => index === 0 || (finding.steps && indexOf(finding) === indexOf(own[0]!))),
-  );
+  return [...groups.values()].flatMap((own) => {
+    const first = own[0]!.finding;
+    if (first.rule === ADDON_RULE) return own.findLast(({ finding }) => finding.severity !== 'info') ?? own.at(-1)!;
+    return own.filter(({ finding }) => finding === first || (finding.steps && indexOf(finding) === indexOf(first)));
+  });
 }
 
 /**
  * Makes an error of the warning of a rule with `blocksUpgrade`. Skew at a later minor remains a warning, because it can be avoided on the way.
  * So does an add-on that is merely untested, loses only an optional feature, can only follow the control plane, or is a provider's build.
  */
-export function asLastingState(finding: Finding, rules: readonly Rule[], addons: readonly InstalledAddon[]): Finding {
+export function asLastingState(statement: Statement, rules: readonly Rule[], addons: readonly InstalledAddon[]): Finding {
+  const { finding } = statement;
   const rule = rules.find(({ id }) => id === finding.rule);
   if (finding.severity !== 'warning' || !rule?.blocksUpgrade) return finding;
   const isLenient = ({ name, version, tested, lockstep, partial, builtBy }: InstalledAddon): boolean =>
-    (tested || lockstep || partial || builtBy !== '') && addonOf(finding) === `${name} ${version}`;
+    (tested || lockstep || partial || builtBy !== '') && addonOf(statement) === `${name} ${version}`;
   const isLaterSkew = indexOf(finding) > 0 && rule.for.some(({ relation }) => relation.name === 'skew');
   return isLaterSkew || addons.some(isLenient) ? finding : { ...finding, severity: 'error' };
 }

@@ -31,10 +31,10 @@ export function mergeUnknowns(values: readonly Value[]): Unknown {
 export const evaluationError = (text: string): Unknown => ({ unknown: [], errors: [text], unusable: [] });
 
 /** The result of a function for malformed or unrecognized input, which is not an error in the rule. */
-export const unusableFact = ({ message, identity }: Required<Worded>, remedy?: string): Unknown => ({
+export const unusableFact = ({ message, identity }: Required<Worded>, remedy?: string, topic = identity): Unknown => ({
   unknown: [],
   errors: [],
-  unusable: [{ text: message, identity, ...(remedy !== undefined && { remedy }) }],
+  unusable: [{ text: message, identity, topic, ...(remedy !== undefined && { remedy }) }],
 });
 
 /** Reads a field as a CEL value. An undefined field becomes an `Unknown` that names the missing fact. */

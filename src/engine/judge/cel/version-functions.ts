@@ -126,7 +126,12 @@ function regressions([components, given, target]: readonly Value[], context: Cal
   });
   if (possible.length === 0 || possible.some((fix) => applies(fix, inventory))) return descriptions;
   const message = `the input does not show whether a known bug of ${to} applies: ${descriptions.join('; ')}`;
-  return unusableFact(identified(message, 'versions/regression-may-apply', to), 'upgrade to the patch release that contains the fix');
+  const topic = `possible bugs ${possible.map(({ id }) => id).join()}`;
+  return unusableFact(
+    identified(message, 'versions/regression-may-apply', to),
+    'upgrade to the patch release that contains the fix',
+    topic,
+  );
 }
 
 export const VERSION_FUNCTIONS: readonly Callable[] = [

@@ -80,7 +80,7 @@ function merge(group: readonly Draft[], all: readonly Impact[]): Draft {
     mergedIdentities: group.map(({ identity }) => identity),
     steps: new Set(group.flatMap(({ steps }) => [...steps])),
     impacts: new Set(group.flatMap(({ impacts }) => [...impacts])),
-    rows: new Set(group.flatMap(({ rows }) => [...rows])),
+    matches: group.flatMap(({ matches }) => matches),
     fixItems: new Set(group.flatMap(({ fixItems }) => [...fixItems])),
     leadImpacts: [...worst.impacts],
   };
@@ -99,7 +99,7 @@ export interface Draft {
   readonly steps: Set<string>;
   readonly impacts: Set<number>;
   readonly harms: Set<Harm>;
-  readonly rows: Set<Bound>;
+  readonly matches: Match['rows'][];
   /** If it stands for several drafts: the impacts of the one whose message it has. */
   readonly leadImpacts?: readonly number[];
   readonly mergedIdentities?: readonly string[];
@@ -139,7 +139,7 @@ export function collectInto(
     steps: new Set(),
     impacts: new Set(),
     harms: new Set(),
-    rows: new Set(),
+    matches: [],
     standsAlone: bound.some(({ standsAlone }) => standsAlone),
     isUndecided: bound.some(({ isUndecided }) => isUndecided),
     remedy: bound[0]!.remedies?.[rule.id],
@@ -160,7 +160,7 @@ export function collectInto(
     if (!draft.evidenceIds.has(id)) draft.evidence.push(one);
     draft.evidenceIds.add(id);
   }
-  for (const one of Object.values(rows)) draft.rows.add(one);
+  draft.matches.push(rows);
   for (const row of bound) {
     for (const step of row.steps ?? []) draft.steps.add(step);
     for (const impact of row.impacts ?? []) draft.impacts.add(impact);
@@ -201,6 +201,8 @@ function evidenceOf({ blame }: Rule, rows: Match['rows'], budget: Budget): [Evid
   return evidence as [Evidence, ...Evidence[]];
 }
 
+const distinctRows = ({ matches }: Draft): Bound[] => [...new Set(matches.flatMap((rows) => Object.values(rows)))];
+
 const stepOrder = memoize(({ steps }: World['timeline']) => new Map(steps.map(({ id }, index) => [id, index])));
 
 export function finish(rule: Rule, draft: Draft, world: World): Finding {
@@ -214,7 +216,7 @@ export function finish(rule: Rule, draft: Draft, world: World): Finding {
   const meaning = severity === 'info' && draft.isUndecided ? 'doubt' : rule.meaning;
   const order = stepOrder(timeline);
   const identities = draft.mergedIdentities?.join(' ') ?? identity;
-  const targets = outages.length > 0 ? [] : targetsOf([...draft.rows], identities, inventory);
+  const targets = outages.length > 0 ? [] : targetsOf(distinctRows(draft), identities, inventory);
   const all = (impacts.size > 0 ? evidence : evidence.slice(0, MAX_EVIDENCE)) as unknown as [Evidence, ...Evidence[]];
   return {
     rule: rule.id,
