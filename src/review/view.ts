@@ -27,7 +27,7 @@ import { exactly, filled } from './views/row.js';
 import { view as text } from './views/text.js';
 import { view as timeline } from './views/timeline.js';
 import { view as tries } from './views/what-if.js';
-import { headingOf, statusLine, title } from './views/title.js';
+import { headingOf, noticeLine, statusLine, title } from './views/title.js';
 import { TABS } from './tabs.js';
 import { verdictLine } from './views/verdict.js';
 
@@ -111,7 +111,10 @@ function statusLines(state: State): Line[] {
   const { prompt, notice, size } = state;
   const message = notice?.text ?? prompt?.proposal?.summary ?? prompt?.about;
   const wrapped = message ? wrap(message, size.columns).slice(0, NOTICE_ROWS) : [];
-  if (notice && !prompt) return wrapped.map((text) => line(text, notice.bad ? 'warning' : 'bold'));
+  if (notice && !prompt) {
+    const rows = wrapped.map((text) => line(text, notice.bad ? 'warning' : 'bold'));
+    return rows.length === 1 ? [noticeLine(state, rows[0]!)] : rows;
+  }
   const decided = state.busy?.with === 'nodes' && { far: `${state.maintenance.rows.size} of ${selectedCluster(state)?.nodes ?? '?'}` };
   if (!prompt) return [statusLine(state, state.busy && busyWords({ ...state.busy, ...decided }))];
   const { lead, hint = '' } = PROMPTS[prompt.asks];

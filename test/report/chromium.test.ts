@@ -75,7 +75,9 @@ it('zooms, shows the state at a point in time, links bars to findings, and has n
   assert.ok(Math.abs((await width(page, 'restart-dns')) - 2 * (before * 3)) < 40, `${before}`);
   await page.getByRole('button', { name: 'all' }).click();
   assert.is(await width(page, 'move-dns'), before);
-  const box = (await page.locator('a[aria-label^="~15 nodes via cp-b: some"] rect').boundingBox())!;
+  const bar = page.locator('a[aria-label^="~15 nodes via cp-b: some"] rect');
+  await bar.scrollIntoViewIfNeeded();
+  const box = (await bar.boundingBox())!;
   await page.mouse.move(box.x + 20, box.y + 2);
   assert.match(
     (await page.locator('output').first().textContent())!,

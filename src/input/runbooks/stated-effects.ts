@@ -69,8 +69,10 @@ const isUnexplained = ({ effect, description, balancer }: Call): boolean => effe
 
 /** An unknown subcommand of a known tool still changes the cluster or a node. A missing script and a request to some service may not. */
 function managesCluster({ program, footprint }: Call): boolean {
-  const { callsApi, isShell } = traitsOf(program);
-  return callsApi === true || (isTool(program) && !isShell && !footprint?.calls?.includes('unknown'));
+  const { actsRemotely, callsApi, isShell, namesNodes } = traitsOf(program);
+  if (callsApi || namesNodes) return true;
+  const mayCallAnotherService = actsRemotely && footprint?.calls?.includes('unknown');
+  return isTool(program) && !isShell && !mayCallAnotherService;
 }
 
 /**

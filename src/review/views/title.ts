@@ -142,3 +142,11 @@ export function statusLine(state: State, progress: string | undefined): Line {
   const { columns } = state.size;
   return countsInTitle(state) ? left : ends(left, countsOf(state, columns - widthOf(left)), columns, ellipsisOf(state));
 }
+
+/** A notice of one row. The counts stay beside it if the title lacks them and both fit. */
+export function noticeLine(state: State, notice: Line): Line {
+  const { columns } = state.size;
+  const room = columns - widthOf(notice) - 1;
+  const counts = countsOf(state, room);
+  return countsInTitle(state) || widthOf(counts) >= room ? notice : ends(notice, counts, columns, ellipsisOf(state));
+}

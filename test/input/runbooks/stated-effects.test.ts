@@ -36,6 +36,8 @@ for (const [command, rule] of [
   ['./reboot-everything.sh', 'input/plan'],
   ['kubectl -n shop set selector service web app=other', 'input/plan'],
   ['ssh cp-1 sudo kubeadm frobnicate', 'input/plan'],
+  ['ssh cp-1 sudo etcdctl frobnicate', 'input/plan'],
+  ['talosctl -n cp-1 frobnicate', 'input/plan'],
 ])
   test(`the comment does not hide ${command}`, () => {
     const { status, findings } = judged(script(NOTHING, command));

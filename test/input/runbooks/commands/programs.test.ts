@@ -180,9 +180,13 @@ spec:
   const agents = plan('agents', 'DoesNotExist', `concurrency: 2\n  version: ${unknownValue('V')}\n  prepare: { args: [prepare, servers] }`);
   const servers = plan('servers', 'Exists', 'cordon: true\n  version: v1.34.3+k3s1');
   const upgrade = { action: 'upgrade', component: 'k3s-server', to: 'v1.34.3+k3s1' };
+  const byController = (...steps) => steps.map((step) => ({ ...step, controller: 'system-upgrade-controller' }));
   assert.equal(upgradePlanSteps(`${agents}\n---${servers}`, inventory!).steps, [
-    { each: { nodes: ['cp-1', 'cp-2', 'cp-3'], batch: 1 }, steps: [{ action: 'cordon' }, upgrade, { action: 'uncordon' }] },
-    { each: { nodes: [1, 2, 3, 4].map((n) => `worker-${n}`), batch: 2 }, steps: [{ action: 'restart', component: 'k3s-agent' }] },
+    { each: { nodes: ['cp-1', 'cp-2', 'cp-3'], batch: 1 }, steps: byController({ action: 'cordon' }, upgrade, { action: 'uncordon' }) },
+    {
+      each: { nodes: [1, 2, 3, 4].map((n) => `worker-${n}`), batch: 2 },
+      steps: byController({ action: 'restart', component: 'k3s-agent' }),
+    },
   ]);
   assert.equal(
     [agents, servers].map((text) => upgradePlanSteps(text, inventory!).caveats.length),
