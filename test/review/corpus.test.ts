@@ -29,7 +29,7 @@ test('every harm gets a choice, and one diff saves three files', async () => {
   );
   const session = openTmux(`${process.execPath} ${entry} review; echo left with $?`, { columns: 80, rows: 24, cwd: folder });
   try {
-    await session.wait(/3 data loss, 1 downtime, 5 safe[^]*5 of 9 nodes can be drained/);
+    await session.wait(/5 of 9 safe[^]*5 of 9 nodes can be drained/);
     for (const [name, offers] of Object.entries(CHOICES)) {
       await openWorkload(session, name);
       for (const offer of offers) await pick(session, offer, offer.source.startsWith('tolerate') ? 'agreed' : undefined);
