@@ -12,7 +12,7 @@ export type { Options } from './check.js';
 export { type Checked, maskedCheck as check } from './project/reporting/masked-check.js';
 export { loadRules, type RuleText } from './engine/judge/rule/load.js';
 export type { Rule, RuleProblem } from './engine/judge/rule/rule.js';
-export type { Confidence, Evidence, Finding, Severity } from './model/finding.js';
+export type { Confidence, Evidence, ReportedFinding as Finding, Severity } from './model/finding.js';
 export type { Difference } from './report/compare/difference.js';
 export type { Inventory } from './model/inventory.js';
 export type { Plan } from './model/plan.js';

@@ -1,5 +1,5 @@
 /** Finds the edit that causes a finding, so that all findings of one edit can be shown together. */
-import type { Finding } from '../model/finding.js';
+import type { ReportedFinding } from '../model/finding.js';
 import { memoizePerKey } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { touchedLines } from '../report/compare/changed-lines.js';
@@ -19,7 +19,7 @@ export interface CausingEdit {
 }
 
 /** The changed object that causes a finding. For a broken dependency, that may be the target. */
-export const blamedKey = (finding: Finding, cluster: ClusterChange): string | undefined =>
+export const blamedKey = (finding: ReportedFinding, cluster: ClusterChange): string | undefined =>
   breakerOf(finding, cluster) ?? changedSubject(finding, cluster);
 
 function lineOf({ head }: RepositoryChange, place: Place): number {
@@ -82,7 +82,7 @@ export function shareEdit(change: RepositoryChange, cluster: ClusterChange, keys
 }
 
 /** For a finding that already stands at an edited line of a manifest. */
-export function withEditedLine(change: RepositoryChange, finding: Finding): Finding {
+export function withEditedLine(change: RepositoryChange, finding: ReportedFinding): ReportedFinding {
   const { ownFiles, deployments } = change.head;
   const [{ place }] = finding.evidence;
   const isOfManifest = deployments.used.has(place.file) && !ownFiles.has(place.file);

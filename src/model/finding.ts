@@ -47,7 +47,10 @@ export const worstSeverity = (all: readonly { readonly severity: Severity }[]): 
   all.reduce<Severity>((worst, { severity }) => (isMoreSevere(severity, worst) ? severity : worst), 'info');
 
 /** Whether a finding counts by itself, as for the exit status: it repeats no other, and is more severe than all that it causes. */
-export const isCountedSeparately = ({ severity, causeOf = [], sameCauseAs, mistake }: Finding, findings: readonly Finding[]): boolean =>
+export const isCountedSeparately = (
+  { severity, causeOf = [], sameCauseAs, mistake }: ReportedFinding,
+  findings: readonly ReportedFinding[],
+): boolean =>
   sameCauseAs === undefined &&
   !mistake?.isDerived &&
   causeOf.every((index) => findings[index] === undefined || isMoreSevere(severity, findings[index].severity));
@@ -82,8 +85,6 @@ export interface Finding {
   /** `area/hazard`. */
   readonly rule: string;
   readonly severity: Severity;
-  /** What its rule says, where a configuration gives it another severity. */
-  readonly ruled?: Severity;
   /** What its rule file declares. Use `meaningOf`, which also knows the rules without a file. */
   readonly meaning?: Meaning;
   readonly confidence: Confidence;
@@ -115,18 +116,10 @@ export interface Finding {
   readonly explains?: readonly ImpactKind[];
   /** Its remediation takes the place of that of an outage that it explains. */
   readonly fixFirst?: true;
-  /** The indices, in the sorted list, of the outages that it causes. Set when the report is built. */
-  readonly causeOf?: readonly number[];
   /** Set if it names a line to change. */
   readonly mistake?: Mistake;
   /** The mistakes and standing risks behind its harms. */
   readonly attributions?: readonly Attribution[];
-  /** The index of the finding that stands for it in reports, because one step causes both. Set when the report is built. */
-  readonly sameCauseAs?: number;
-  /** In a comparison: identifies the edit of a manifest that causes it. The findings of one edit are one item. */
-  readonly edit?: string;
-  /** The messages of the findings that it stands for. */
-  readonly similar?: readonly string[];
   /** For `outage/*`: index of the impacts of the timeline it tells of. */
   readonly impacts?: readonly number[];
   /** Those of `impacts` that the message describes, if it stands for several outages. */
@@ -139,22 +132,8 @@ export interface Finding {
   readonly conditions?: readonly string[];
   /** What happens unless the conditions hold, if the timeline does not show that. */
   readonly hiddenImpacts?: readonly Impact[];
-  /** Identifies an unsettled doubt or condition in `ignores`. Set with the policy. */
-  readonly doubtId?: string;
-  /** What can be accepted of it. Set with the policy. */
-  readonly concerns?: readonly Concern[];
   /** The identities of the batches that it merges. */
   readonly mergedIdentities?: readonly string[];
-  /** The finding is an error only because doubts fail the run. */
-  readonly isRaised?: true;
-  /** The targets whose harm is accepted. If tolerations accept all, the severity is `info`. */
-  readonly tolerated?: readonly { readonly target: string; readonly acceptance: AcceptedBy }[];
-  /** For each target, the namespace/name under which a toleration applies. Set with the policy. */
-  readonly subjects?: readonly { readonly target: string; readonly name: string }[];
-  /** Its rule is `locked`, so nothing can accept the finding. */
-  readonly isLocked?: true;
-  /** The clauses that say how it is worse than its baseline accepts. The message ends with them. */
-  readonly beyondBaseline?: readonly string[];
   /** While a runbook is read: what the user can supply to settle it, each as `NAME=VALUE` or as an option of the runbook. */
   readonly asks?: readonly string[];
   /** Its remediation has a call of `lint` with the answers. */
@@ -180,6 +159,34 @@ export interface Finding {
   };
 }
 
+/** A finding with what the policy, the order of the report and a comparison add to it. Readers and rules set none of these fields. */
+export interface ReportedFinding extends Finding {
+  /** What its rule says, where a configuration gives it another severity. */
+  readonly ruled?: Severity;
+  /** The finding is an error only because doubts fail the run. */
+  readonly isRaised?: true;
+  /** Its rule is `locked`, so nothing can accept the finding. */
+  readonly isLocked?: true;
+  /** Identifies an unsettled doubt or condition in `ignores`. */
+  readonly doubtId?: string;
+  /** What can be accepted of it. */
+  readonly concerns?: readonly Concern[];
+  /** The targets whose harm is accepted. If tolerations accept all, the severity is `info`. */
+  readonly tolerated?: readonly { readonly target: string; readonly acceptance: AcceptedBy }[];
+  /** For each target, the namespace/name under which a toleration applies. */
+  readonly subjects?: readonly { readonly target: string; readonly name: string }[];
+  /** The clauses that say how it is worse than its baseline accepts. The message ends with them. */
+  readonly beyondBaseline?: readonly string[];
+  /** The indices, in the sorted list, of the outages that it causes. */
+  readonly causeOf?: readonly number[];
+  /** The index of the finding that stands for it in reports, because one step causes both. */
+  readonly sameCauseAs?: number;
+  /** The messages of the findings that it stands for. */
+  readonly similar?: readonly string[];
+  /** In a comparison: identifies the edit of a manifest that causes it. The findings of one edit are one item. */
+  readonly edit?: string;
+}
+
 /** The rule of findings about an upgrade that the version tables do not fully cover. */
 export const VERSION_DATA = 'input/version-data';
 export const PUBLISHED_CHANGE = 'upgrade/published-change';
@@ -187,7 +194,7 @@ export const PUBLISHED_CHANGE = 'upgrade/published-change';
 export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
 
 /** The places that a question is about. One doubt can stand for several tasks. */
-export function askedPlaces({ evidence, alike = [], doubt, concerns = [] }: Finding): Place[] {
+export function askedPlaces({ evidence, alike = [], doubt, concerns = [] }: ReportedFinding): Place[] {
   const parts = [...alike, ...(doubt?.content?.members ?? []), ...concerns.flatMap((concern) => concern.parts ?? [])];
   return [evidence[0].place, ...parts.map(({ place }) => place)];
 }
@@ -199,7 +206,7 @@ export const NODE_IMAGE = 'input/node-image';
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'info'];
 
 /** Whether the configuration or a toleration has made a note of a finding. */
-export const isLoweredToNote = ({ severity, ruled = severity }: Finding): boolean => severity === 'info' && ruled !== 'info';
+export const isLoweredToNote = ({ severity, ruled = severity }: ReportedFinding): boolean => severity === 'info' && ruled !== 'info';
 
 /** The facts that rules lack, as nouns. */
 export const missingFactNames = (findings: readonly Finding[]): string[] => [
@@ -211,5 +218,5 @@ export const filesOfUnknownWork = (findings: readonly Finding[], plan: string): 
   findings.flatMap((finding) => (finding.plan === plan ? (finding.doubt?.content?.files ?? []) : []));
 
 /** The concerns of a reported finding that nothing accepts. */
-export const openConcerns = ({ concerns = [], tolerated = [] }: Finding): Concern[] =>
+export const openConcerns = ({ concerns = [], tolerated = [] }: ReportedFinding): Concern[] =>
   concerns.filter((concern) => !tolerated.some(({ target }) => target === concern.target));

@@ -1,5 +1,5 @@
 /** The line of a plan that is to blame for a harm, and the harms for which no plan is. See docs/reference/mistakes.md. */
-import type { Finding, Severity } from './finding.js';
+import type { ReportedFinding, Severity } from './finding.js';
 import type { Place } from './place.js';
 import type { Plan } from './plan.js';
 
@@ -76,15 +76,15 @@ export interface Attribution {
   readonly severity?: Severity;
 }
 
-export const isDerived = ({ mistake }: Finding): boolean => mistake?.isDerived === true;
+export const isDerived = ({ mistake }: ReportedFinding): boolean => mistake?.isDerived === true;
 
-const isOfSamePair = (a: Finding, b: Finding): boolean =>
+const isOfSamePair = (a: ReportedFinding, b: ReportedFinding): boolean =>
   (a.plan ?? b.plan) === (b.plan ?? a.plan) && (a.cluster ?? b.cluster) === (b.cluster ?? a.cluster);
 
 /** The attributions of the targets whose harm nothing accepts. */
-export const openAttributions = ({ attributions = [], tolerated = [] }: Finding): Attribution[] =>
+export const openAttributions = ({ attributions = [], tolerated = [] }: ReportedFinding): Attribution[] =>
   attributions.filter(({ target }) => !tolerated.some((one) => one.target === target));
 
 /** Whether an open harm of `finding` goes or shrinks with the repair of `cause`. */
-export const isConsequence = (finding: Finding, cause: Finding): boolean =>
+export const isConsequence = (finding: ReportedFinding, cause: ReportedFinding): boolean =>
   finding !== cause && isOfSamePair(finding, cause) && openAttributions(finding).some((one) => one.cause === cause.mistake?.key);

@@ -1,4 +1,4 @@
-import type { Finding } from './finding.js';
+import type { ReportedFinding } from './finding.js';
 import type { InferredFact } from './inventory.js';
 import type { Readiness } from './readiness.js';
 import type { Suppressed } from './suppression.js';
@@ -13,7 +13,7 @@ export interface Decided {
 /** The result that all formats render. Findings are sorted and distinct. */
 export interface Report {
   readonly version: 1;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** Accepted findings. They are not among `findings`. */
   readonly suppressed: readonly Suppressed[];
   readonly timelines: readonly Timeline[];
@@ -54,7 +54,7 @@ export const lacksCluster = ({ timelines }: Pick<Report, 'timelines'>): boolean 
   timelines.some(({ assumed }) => assumed?.isRequested === false);
 
 /** The findings of a report, followed by the suppressed ones. */
-export const allFindings = ({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): Finding[] => [
+export const allFindings = ({ findings, suppressed }: Pick<Report, 'findings' | 'suppressed'>): ReportedFinding[] => [
   ...findings,
   ...suppressed.map(({ finding }) => finding),
 ];

@@ -1,6 +1,6 @@
 import type { SuppressionDocument } from '../generated/documents.js';
 import type { Bounds } from './concern.js';
-import type { Finding } from './finding.js';
+import type { ReportedFinding } from './finding.js';
 import type { Place } from './place.js';
 
 /** Accepts findings, through a comment in a document, an entry in the configuration, or a baseline. */
@@ -28,7 +28,7 @@ export interface Suppression extends Bounds {
 
 /** A finding and the suppression that hides it. */
 export interface Suppressed {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly suppression: Suppression;
   /** The suppression is bound to no content, so it would not satisfy `review-first`. */
   readonly isUnbound?: true;

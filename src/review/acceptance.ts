@@ -1,7 +1,7 @@
 import { timelinesOf } from '../engine/decision/doubt-scope.js';
 import { planFilesOf } from '../engine/policy/thresholds.js';
 import { type Concern, type NarrowEntry, entryFor, GENERATED_PLANS } from '../model/concern.js';
-import { type Finding, isCountedSeparately, placesOf, openConcerns } from '../model/finding.js';
+import { type ReportedFinding, isCountedSeparately, placesOf, openConcerns } from '../model/finding.js';
 import { groupBy, uniqueBy } from '../model/collections.js';
 import { type Place, token } from '../model/place.js';
 import { matches } from '../model/suppression.js';
@@ -27,19 +27,19 @@ export interface Target {
 export interface Acceptance {
   readonly targets: readonly Target[];
   /** Causes that would otherwise be left as findings of their own. */
-  readonly causes: readonly Finding[];
+  readonly causes: readonly ReportedFinding[];
   /** Causes whose rule is locked, if leaving them would raise the number of errors. */
-  readonly lockedCauses: readonly Finding[];
+  readonly lockedCauses: readonly ReportedFinding[];
 }
 
 /** The configuration that locks a finding's rule, if any. */
-export const lockOf = ({ configFor }: Subject, finding: Finding): string | undefined =>
+export const lockOf = ({ configFor }: Subject, finding: ReportedFinding): string | undefined =>
   placesOf(finding)
     .map(({ file }) => configFor(file))
     .find(({ locked }) => locked.some((pattern) => matches(pattern, finding.rule)))?.file;
 
 /** The path of a plan is relative to the file of its entry. A comment in a plan stands beside its command, and applies only to that plan. */
-function targetOf({ report, configFor, pathFrom }: Subject, finding: Finding, concern: Concern, into: Destination): Target {
+function targetOf({ report, configFor, pathFrom }: Subject, finding: ReportedFinding, concern: Concern, into: Destination): Target {
   const [{ place }] = finding.evidence;
   const { inWords: _, ...withoutWords } = concern;
   const entry = entryFor(into === 'config' ? concern : withoutWords);
@@ -52,13 +52,14 @@ function targetOf({ report, configFor, pathFrom }: Subject, finding: Finding, co
 }
 
 /** The suppressions that accept a finding and its causes, as `lint` prints them. A cause stays while it still explains another outage. */
-export function acceptanceOf(subject: Subject, finding: Finding, into: Destination): Acceptance {
+export function acceptanceOf(subject: Subject, finding: ReportedFinding, into: Destination): Acceptance {
   const { findings } = subject.report;
-  const accepted = new Set<Finding>();
-  const isAccepted = (one: Finding): boolean => accepted.has(one);
-  const remainingEffects = ({ causeOf = [] }: Finding) => causeOf.filter((index) => findings[index] && !isAccepted(findings[index]));
-  const countsAfterwards = (one: Finding): boolean => isCountedSeparately({ ...one, causeOf: remainingEffects(one) }, findings);
-  const isOrphaned = (one: Finding): boolean =>
+  const accepted = new Set<ReportedFinding>();
+  const isAccepted = (one: ReportedFinding): boolean => accepted.has(one);
+  const remainingEffects = ({ causeOf = [] }: ReportedFinding) =>
+    causeOf.filter((index) => findings[index] && !isAccepted(findings[index]));
+  const countsAfterwards = (one: ReportedFinding): boolean => isCountedSeparately({ ...one, causeOf: remainingEffects(one) }, findings);
+  const isOrphaned = (one: ReportedFinding): boolean =>
     Boolean(one.causeOf?.length) &&
     !isAccepted(one) &&
     (remainingEffects(one).length === 0 || (countsAfterwards(one) && !isCountedSeparately(one, findings)));

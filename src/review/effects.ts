@@ -1,7 +1,7 @@
 /** How much a proposed change helps, for the list of changes. */
 import { describeEffect, describeTrade, type Effect, effectOn, headlineIndices } from '../advice/mitigations/effect.js';
 import { approximateDuration } from '../model/duration.js';
-import type { Finding } from '../model/finding.js';
+import type { ReportedFinding } from '../model/finding.js';
 import { headlineLength, worstLength } from '../model/impacts/intervals.js';
 import { KINDS } from '../model/impacts/kinds.js';
 import { memoize } from '../model/memoize.js';
@@ -13,7 +13,7 @@ import { exceeds } from '../advice/compare.js';
 
 /** A predicted outage that changes are measured against. */
 export interface Outage {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly indices: readonly number[];
   /** Its kind and the duration in its headline: `DNS 30m`. Changes are measured against the worst case, so that follows if it is longer. */
   readonly head: string;

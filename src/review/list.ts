@@ -1,4 +1,4 @@
-import { type Finding, SEVERITY_RANK } from '../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK } from '../model/finding.js';
 import { cached, memoize } from '../model/memoize.js';
 import type { Listing } from './state.js';
 import type { Subject } from './subject.js';
@@ -8,7 +8,7 @@ export interface Item {
   readonly index: number;
   readonly depth: 0 | 1;
   /** The notes on missing data that the row stands for, if they are several. */
-  readonly missing?: readonly Finding[];
+  readonly missing?: readonly ReportedFinding[];
 }
 
 /** The sorted and filtered findings of one plan. Cached for each subject and listing. */
@@ -23,7 +23,7 @@ export function itemsOf(subject: Subject, { order, query, least }: Listing, time
   });
 }
 
-function withOneRowForMissingData(items: readonly Item[], findings: readonly Finding[]): readonly Item[] {
+function withOneRowForMissingData(items: readonly Item[], findings: readonly ReportedFinding[]): readonly Item[] {
   const isMissing = ({ index }: Item): boolean => findings[index]!.missing !== undefined && findings[index]!.severity === 'info';
   const notes = items.filter(isMissing);
   if (notes.length < 2) return items;
@@ -39,7 +39,7 @@ const haystacks = memoize(({ report, simulated }: Subject) => report.findings.ma
 function compute(subject: Subject, { order, query, least }: Listing, timeline: number | undefined): Item[] {
   const { findings, timelines } = subject.report;
   const about = timeline === undefined || timelines.length < 2 ? undefined : timelines[timeline];
-  const isAbout = ({ plan, cluster }: Finding): boolean =>
+  const isAbout = ({ plan, cluster }: ReportedFinding): boolean =>
     about === undefined || ((plan ?? about.plan) === about.plan && (cluster ?? about.cluster) === about.cluster);
   const words = searchWords(query);
   const passes = (index: number): boolean =>
@@ -55,7 +55,7 @@ function compute(subject: Subject, { order, query, least }: Listing, timeline: n
 }
 
 /** Each outage with its causes below it. A cause whose outages are filtered out is not indented. */
-function nested(findings: readonly Finding[], all: readonly number[]): Item[] {
+function nested(findings: readonly ReportedFinding[], all: readonly number[]): Item[] {
   const listed = new Set(all);
   const below = new Map<number, number[]>();
   const roots: number[] = [];
@@ -70,7 +70,7 @@ function nested(findings: readonly Finding[], all: readonly number[]): Item[] {
   ]);
 }
 
-function keyOf({ report }: Subject, finding: Finding, order: Listing['order']): readonly (string | number)[] {
+function keyOf({ report }: Subject, finding: ReportedFinding, order: Listing['order']): readonly (string | number)[] {
   const { rule, steps, evidence, plan, cluster } = finding;
   if (order === 'rule') return [rule];
   if (order === 'step') {
@@ -91,7 +91,7 @@ function compare(a: readonly (string | number)[], b: readonly (string | number)[
   return a.length - b.length;
 }
 
-const haystack = ({ severity, rule, message, steps, evidence, plan, cluster }: Finding, several: boolean): string =>
+const haystack = ({ severity, rule, message, steps, evidence, plan, cluster }: ReportedFinding, several: boolean): string =>
   [severity, rule, message, ...(steps ?? []), evidence[0].place.file, ...(several ? [plan ?? '', cluster ?? ''] : [])]
     .join('\n')
     .toLowerCase();

@@ -1,7 +1,7 @@
 /** The risks that would decide a verdict if they were not accepted. */
 import { isAboutStep } from '../../model/coverage.js';
 import { type Result, type Harm, isPredicted, acceptedBy } from '../../model/decision.js';
-import { askedPlaces, type Finding, isLoweredToNote } from '../../model/finding.js';
+import { askedPlaces, type ReportedFinding, isLoweredToNote } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type RiskKind, type AcceptedRisk, CLEAN } from '../../model/verdict.js';
 import { describeDoubt } from './conditions.js';
@@ -30,14 +30,14 @@ export const asAcceptedRisk = (harm: Harm): AcceptedRisk => ({
   ...definedFields({ predicted: harm.accepted?.predicted, granted: harm.accepted?.granted }),
 });
 
-function withoutAcceptances({ tolerated: _, ...finding }: Finding): Finding {
+function withoutAcceptances({ tolerated: _, ...finding }: ReportedFinding): ReportedFinding {
   return isLoweredToNote(finding) ? { ...finding, severity: finding.ruled! } : finding;
 }
 
 /** A risk with the length of its harm, in milliseconds. */
 type MeasuredRisk = readonly [risk: AcceptedRisk, length: number];
 
-function risksOf(accepted: Finding, timelines: readonly Timeline[], suppression?: Suppression): MeasuredRisk[] {
+function risksOf(accepted: ReportedFinding, timelines: readonly Timeline[], suppression?: Suppression): MeasuredRisk[] {
   const { tolerated = [] } = accepted;
   const finding = withoutAcceptances(accepted);
   if (verdictCodeOf(finding, timelines) === CLEAN) return [];

@@ -3,7 +3,7 @@ import { compareText } from '../../model/compare-text.js';
 import { type Extents, type NarrowEntry, entryFor } from '../../model/concern.js';
 import { acceptsStep, isAboutStep } from '../../model/coverage.js';
 import { type AcceptedBy, counts, type Decision, type Harm, rankOf, worstResult, acceptedBy } from '../../model/decision.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { groupBy } from '../../model/collections.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
@@ -33,17 +33,17 @@ export function decide(report: Findings, timeline: Timeline, isWithin: Period = 
 }
 
 /** The harms of a finding. Those that `suppression` or a toleration accepts are notes. */
-export function harmsAfterPolicy(finding: Finding, timeline: Timeline, isWithin = ALWAYS, suppression?: Suppression): Harm[] {
+export function harmsAfterPolicy(finding: ReportedFinding, timeline: Timeline, isWithin = ALWAYS, suppression?: Suppression): Harm[] {
   const harms = harmsOf(finding, severityWithoutTolerations(finding), timeline, isWithin);
   return harms.map((harm) => underPolicy(harm, finding, suppression));
 }
 
 /** A finding whose harms are all tolerated has become a note. Its harms still say what was accepted. */
-const severityWithoutTolerations = ({ severity, ruled = severity, tolerated }: Finding): Finding['severity'] =>
+const severityWithoutTolerations = ({ severity, ruled = severity, tolerated }: ReportedFinding): ReportedFinding['severity'] =>
   tolerated && severity === 'info' ? ruled : severity;
 
 /** Only a harm that counts, and that a toleration may accept, keeps its `needs`. */
-function underPolicy({ needs, ...harm }: Harm, finding: Finding, suppression: Suppression | undefined): Harm {
+function underPolicy({ needs, ...harm }: Harm, finding: ReportedFinding, suppression: Suppression | undefined): Harm {
   const { rule, subjects, isLocked } = finding;
   if (!counts(harm)) return { ...harm, rule };
   const acceptance = acceptanceOf(harm, finding, suppression);
@@ -56,17 +56,17 @@ function underPolicy({ needs, ...harm }: Harm, finding: Finding, suppression: Su
 }
 
 /** The entries that accept a finding, or only one of its targets. */
-export function entriesFor({ concerns = [] }: Finding, target?: string): NarrowEntry[] {
+export function entriesFor({ concerns = [] }: ReportedFinding, target?: string): NarrowEntry[] {
   const own = concerns.filter((concern) => target === undefined || (concern.target ?? target) === target);
   return own.map((concern) => ({ ...entryFor(concern), ...(concern.bounds.doubt && target && { target }) }));
 }
 
-export function extentsOf({ concerns }: Finding, { target }: Harm): Extents {
+export function extentsOf({ concerns }: ReportedFinding, { target }: Harm): Extents {
   const { predicted, granted } = concerns?.find((concern) => concern.target === target) ?? {};
   return definedFields({ predicted, granted });
 }
 
-function acceptanceOf(harm: Harm, finding: Finding, suppression: Suppression | undefined): AcceptedBy | undefined {
+function acceptanceOf(harm: Harm, finding: ReportedFinding, suppression: Suppression | undefined): AcceptedBy | undefined {
   const toleration = finding.tolerated?.find(({ target }) => target === harm.target);
   if (toleration) return toleration.acceptance;
   if (!suppression) return undefined;

@@ -1,7 +1,7 @@
 /** The harms that a finding reports, one for each target, before policy is applied. */
 import type { Harm, Result } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
-import { type Finding, isLoweredToNote, type Severity } from '../../model/finding.js';
+import { type ReportedFinding, isLoweredToNote, type Severity } from '../../model/finding.js';
 import { groupBy, sumOf } from '../../model/collections.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
@@ -151,10 +151,10 @@ export const plainHarm = (result: Result, kind: Harm['kind'], target: string, me
 });
 
 /** Two findings with the same identity can still be about different content. */
-export const identityOfFinding = (finding: Finding): string =>
+export const identityOfFinding = (finding: ReportedFinding): string =>
   [finding.rule, finding.missing?.fact ?? identityText(finding), finding.doubt?.content && finding.concerns?.[0]?.bounds.doubt].join(' ');
 
-function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
+function harmsOfDoubt(finding: ReportedFinding, doubt: Doubt, timeline: Timeline, isWithin: Period): Harm[] {
   const { workloads, downtime, dataLoss, through } = doubt;
   const texts = dataLoss ?? downtime;
   // What has to hold stays one topic, whichever harms rest on it.
@@ -171,7 +171,7 @@ function harmsOfDoubt(finding: Finding, doubt: Doubt, timeline: Timeline, isWith
 }
 
 /** The result of each harm follows the severity, so an informational finding has only notes, unless it is a doubt. */
-export function harmsOf(finding: Finding, severity: Severity, timeline: Timeline, isWithin: Period): Harm[] {
+export function harmsOf(finding: ReportedFinding, severity: Severity, timeline: Timeline, isWithin: Period): Harm[] {
   const { rule, message, impacts, harms, doubt, steps } = finding;
   const asNote = (harm: Harm): Harm => (severity === 'info' ? { ...harm, result: 'safe' } : harm);
   if (doubt) {

@@ -2,7 +2,7 @@
 import { isAboutStep } from '../../model/coverage.js';
 import { counts } from '../../model/decision.js';
 import { type Doubt, isGeneral } from '../../model/doubt.js';
-import { type Finding, type Meaning, UNREADABLE_RULES, VERSION_DATA, isLoweredToNote } from '../../model/finding.js';
+import { type ReportedFinding, type Meaning, UNREADABLE_RULES, VERSION_DATA, isLoweredToNote } from '../../model/finding.js';
 import { INPUT_RULES } from '../../model/input-rules.js';
 import { isDerived } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -13,22 +13,23 @@ import { timelinesOf } from './doubt-scope.js';
 const MEANINGS_WITHOUT_FILE = new Map(INPUT_RULES.map(({ id, meaning }) => [id, meaning]));
 
 /** Undefined for a custom rule that declares no meaning. */
-export const declaredMeaning = ({ meaning, rule }: Finding): Meaning | undefined => meaning ?? MEANINGS_WITHOUT_FILE.get(rule);
+export const declaredMeaning = ({ meaning, rule }: ReportedFinding): Meaning | undefined => meaning ?? MEANINGS_WITHOUT_FILE.get(rule);
 
 /** Without a declaration, a custom rule gives advice unless it reports an outage. */
-export const meaningOf = (finding: Finding): Meaning =>
+export const meaningOf = (finding: ReportedFinding): Meaning =>
   declaredMeaning(finding) ?? (finding.rule.startsWith('outage/') ? 'harm' : 'advice');
 
 /** Lets the warning of a custom rule without a meaning count, as it does under `review-first` and in a check of manifests. */
-export const assumeHarm = (finding: Finding): Finding => (declaredMeaning(finding) ? finding : { ...finding, meaning: 'harm' });
+export const assumeHarm = (finding: ReportedFinding): ReportedFinding =>
+  declaredMeaning(finding) ? finding : { ...finding, meaning: 'harm' };
 
-const isOwnError = ({ severity, isRaised }: Finding): boolean => severity === 'error' && !isRaised;
+const isOwnError = ({ severity, isRaised }: ReportedFinding): boolean => severity === 'error' && !isRaised;
 
 /** Whether a finding says that its file is invalid. */
-export const isUnreadable = (finding: Finding): boolean => isOwnError(finding) && UNREADABLE_RULES.includes(finding.rule);
+export const isUnreadable = (finding: ReportedFinding): boolean => isOwnError(finding) && UNREADABLE_RULES.includes(finding.rule);
 
 /** The verdict that a finding gives on its own. Only the plans of `timelines` can reach a doubt. */
-export function verdictCodeOf(finding: Finding, timelines: readonly Timeline[]): VerdictCode {
+export function verdictCodeOf(finding: ReportedFinding, timelines: readonly Timeline[]): VerdictCode {
   const { rule, severity, doubt, conditions } = finding;
   if (isDerived(finding)) return CLEAN;
   if (isUnreadable(finding)) return 'no-verdict';
@@ -40,7 +41,7 @@ export function verdictCodeOf(finding: Finding, timelines: readonly Timeline[]):
   return isWarning && meaningOf(finding) !== 'advice' ? 'review-first' : CLEAN;
 }
 
-function codeOfDoubt(finding: Finding, doubt: Doubt, timelines: readonly Timeline[]): VerdictCode {
+function codeOfDoubt(finding: ReportedFinding, doubt: Doubt, timelines: readonly Timeline[]): VerdictCode {
   if (isOwnError(finding)) return 'incomplete';
   if (isGeneral(doubt)) return isLoweredToNote(finding) && !isAboutStep(finding) ? CLEAN : 'incomplete';
   const own = timelinesOf(finding, timelines);

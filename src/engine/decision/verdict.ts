@@ -2,7 +2,7 @@
 import { uniqueBy, groupBy } from '../../model/collections.js';
 import { isAboutStep, acceptsStep } from '../../model/coverage.js';
 import { type Harm, isPredicted } from '../../model/decision.js';
-import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
+import { type ReportedFinding, ALREADY_BROKEN } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import { isInvalid, type Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -51,7 +51,7 @@ function verdictFrom(report: Judged, all: readonly Concerns[]): Verdict {
 function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
   const own = findingsAbout(report, timeline);
   const byCode = groupBy(own.findings, (finding) => verdictCodeOf(finding, [timeline]));
-  const having = (code: VerdictCode): readonly Finding[] => byCode.get(code) ?? [];
+  const having = (code: VerdictCode): readonly ReportedFinding[] => byCode.get(code) ?? [];
   const errors = having('do-not-start').filter(({ plan }) => plan !== undefined || !isInvalid(report));
   const conditional = having('start-only-if');
   const harmful = [...having('review-first'), ...conditional.filter(({ doubt }) => !doubt)];
@@ -70,7 +70,8 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
 }
 
 export function concernsWithoutPlan(report: Judged): Concerns {
-  const isOutside = (finding: Finding): boolean => finding.plan === undefined || timelinesOf(finding, report.timelines).length === 0;
+  const isOutside = (finding: ReportedFinding): boolean =>
+    finding.plan === undefined || timelinesOf(finding, report.timelines).length === 0;
   const findings = report.findings.filter(isOutside);
   const invalid = invalidInput(findings, report);
   if (invalid.length > 0) return { open: invalid, accepted: [] };
@@ -92,32 +93,32 @@ export function allConcernsOfPlan(report: Judged, timeline: Timeline): Concerns 
   return { open: [...open, ...reasonsOf('do-not-start', errors, timeline)], accepted };
 }
 
-const conditionsOf = (finding: Finding): Reason[] =>
+const conditionsOf = (finding: ReportedFinding): Reason[] =>
   (finding.conditions ?? []).map((text) => ({ ...reasonAboutInput('start-only-if', text), finding }));
 
-const predictedBy = (findings: readonly Finding[], timeline: Timeline): Harm[] =>
+const predictedBy = (findings: readonly ReportedFinding[], timeline: Timeline): Harm[] =>
   findings.length === 0 ? [] : decide({ findings, suppressed: [] }, timeline).harms.filter(isPredicted);
 
 /** A predicted harm is a better reason than the finding that reports it, and than its causes. */
-function reasonsOf(code: VerdictCode, findings: readonly Finding[], timeline: Timeline): Reason[] {
+function reasonsOf(code: VerdictCode, findings: readonly ReportedFinding[], timeline: Timeline): Reason[] {
   const harms = predictedBy(findings, timeline);
-  const isNamed = (finding: Finding): boolean => Boolean(finding.causeOf) || harmsAfterPolicy(finding, timeline).some(isPredicted);
+  const isNamed = (finding: ReportedFinding): boolean => Boolean(finding.causeOf) || harmsAfterPolicy(finding, timeline).some(isPredicted);
   const others = harms.length === 0 ? findings : findings.filter((finding) => !isNamed(finding));
   return [...harms.map((harm) => reasonOfHarm(code, harm)), ...others.map((finding) => reasonOfFinding(code, finding))];
 }
 
-const losesDataBehindBlock = ({ harms = [] }: Finding): boolean =>
+const losesDataBehindBlock = ({ harms = [] }: ReportedFinding): boolean =>
   harms.some(({ isBehindBlock, result }) => isBehindBlock && result === 'data loss');
 
 /** A refusal also names the loss that follows if someone forces a blocked drain. */
-function refusals(errors: readonly Finding[], all: readonly Finding[], timeline: Timeline): Reason[] {
+function refusals(errors: readonly ReportedFinding[], all: readonly ReportedFinding[], timeline: Timeline): Reason[] {
   if (errors.length === 0) return [];
   const harms = predictedBy([...errors, ...all.filter(losesDataBehindBlock)], timeline);
   const others = harms.length === 0 ? errors : errors.filter(({ rule }) => rule === ALREADY_BROKEN);
   return [...harms.map((harm) => reasonOfHarm('do-not-start', harm)), ...others.map((error) => reasonOfFinding('do-not-start', error))];
 }
 
-function invalidInput(findings: readonly Finding[], { invalid, invalidFiles = [] }: Judged): Reason[] {
+function invalidInput(findings: readonly ReportedFinding[], { invalid, invalidFiles = [] }: Judged): Reason[] {
   const names = new Set([...findings.filter(isUnreadable).map(({ evidence }) => evidence[0].place.file), ...invalidFiles]);
   const files = [...names].map(reasonOfInvalidFile);
   return invalid && files.length === 0 ? [reasonAboutInput('no-verdict', 'the input is invalid')] : files;
@@ -140,11 +141,11 @@ function unreportedImpacts({ findings, suppressed }: Findings, { impacts }: Time
 }
 
 /** A fleet has thousands of findings and of timelines. */
-const byCluster = memoize((findings: readonly Finding[]) => groupBy(findings, ({ cluster }) => cluster));
+const byCluster = memoize((findings: readonly ReportedFinding[]) => groupBy(findings, ({ cluster }) => cluster));
 
 /** The findings of a plan and of its cluster. One that names neither counts if it is a doubt, or if there is no other plan. */
 function findingsAbout({ findings, suppressed, timelines }: Judged, timeline: Timeline): Findings {
-  function isOwn(finding: Finding): boolean {
+  function isOwn(finding: ReportedFinding): boolean {
     const { plan, cluster, doubt } = finding;
     if (doubt) return isAbout(timeline, finding);
     if (plan === undefined && cluster === undefined) return timelines.length === 1;

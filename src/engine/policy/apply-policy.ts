@@ -1,6 +1,6 @@
 /** Takes findings to their concerns, and through the acceptances of a project. */
 import { compareText } from '../../model/compare-text.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { samePlace } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
@@ -63,24 +63,29 @@ export interface Simulated {
 type Judged = Pick<Report, 'findings' | 'timelines'>;
 
 /** Adds the problems of files to a report, sets severities, and separates what is accepted. */
-export function applyPolicy(report: Judged, problems: readonly Finding[], policy: Policy, { pairs, isGenerated }: Simulated): Findings {
+export function applyPolicy(
+  report: Judged,
+  problems: readonly ReportedFinding[],
+  policy: Policy,
+  { pairs, isGenerated }: Simulated,
+): Findings {
   const { configuration, today, baselines, isFullyChecked } = policy;
   const { timelines } = report;
   const pairOf = new Map(timelines.map((timeline, index) => [timeline, pairs[index]!]));
-  const inventoryOf = (finding: Finding): Inventory | undefined => pairOf.get(timelinesOf(finding, timelines)[0]!)?.inventory;
+  const inventoryOf = (finding: ReportedFinding): Inventory | undefined => pairOf.get(timelinesOf(finding, timelines)[0]!)?.inventory;
   const siteOf = memoize(
-    (finding: Finding): Site => ({ plans: timelinesOf(finding, timelines).map(policy.planOf), inventory: inventoryOf(finding) }),
+    (finding: ReportedFinding): Site => ({ plans: timelinesOf(finding, timelines).map(policy.planOf), inventory: inventoryOf(finding) }),
   );
-  const clusterOf = (finding: Finding): string | undefined =>
+  const clusterOf = (finding: ReportedFinding): string | undefined =>
     policy.hasSeveralClusters ? finding.cluster : nameUnlessBeside(finding, siteOf(finding), configuration);
-  const settingsOf = ({ evidence }: Finding): Settings => configuration.of(evidence[0].place.file);
-  const isStrict = (finding: Finding): boolean => needsCleanVerdict(finding, timelines, policy.thresholdsAt);
+  const settingsOf = ({ evidence }: ReportedFinding): Settings => configuration.of(evidence[0].place.file);
+  const isStrict = (finding: ReportedFinding): boolean => needsCleanVerdict(finding, timelines, policy.thresholdsAt);
   const terms: AcceptanceTerms = { today, needsCleanVerdict: isStrict, lockOf: (rule, file) => lockOf(configuration.of(file), rule) };
   // The commands that write their own plans go by the result `unknown`.
-  const failsOnDoubt = (finding: Finding): boolean =>
+  const failsOnDoubt = (finding: ReportedFinding): boolean =>
     !isGenerated && (policy.failOnDoubt === true || settingsOf(finding).failOnDoubt === true || isStrict(finding));
 
-  function describe(finding: Finding): Finding {
+  function describe(finding: ReportedFinding): ReportedFinding {
     if (isGenerated && finding.severity === 'info' && !finding.doubt) return finding;
     const own = timelinesOf(finding, timelines);
     const [timeline] = own;
@@ -95,7 +100,7 @@ export function applyPolicy(report: Judged, problems: readonly Finding[], policy
       readTolerations(finding, timeline, tolerationsFor(pairOf.get(timeline)!.inventory!, settingsOf(finding), policy)),
     );
 
-  function underThreshold(finding: Finding): Finding {
+  function underThreshold(finding: ReportedFinding): ReportedFinding {
     const named = withDoubtId(finding, timelines, clusterOf);
     const raised = named.doubtId && failsOnDoubt(named) ? raiseDoubt(named) : named;
     return isStrict(raised) ? assumeHarm(raised) : raised;
@@ -120,10 +125,10 @@ export function applyPolicy(report: Judged, problems: readonly Finding[], policy
 }
 
 /** The findings of the rules that their configuration loads, with their configured severities. */
-function configuredFindings(findings: readonly Finding[], problems: readonly Finding[], policy: Policy): Finding[] {
+function configuredFindings(findings: readonly ReportedFinding[], problems: readonly ReportedFinding[], policy: Policy): ReportedFinding[] {
   // An unreadable file is reported once with its reason, and not again as a missing inventory.
   const unread = problems.filter(({ rule }) => rule === 'input/file').map(({ evidence }) => evidence[0].place);
-  const isRepeated = ({ rule, evidence }: Finding): boolean =>
+  const isRepeated = ({ rule, evidence }: ReportedFinding): boolean =>
     rule === 'input/reference' && unread.some((place) => samePlace(place, evidence[0].place));
   return [...findings.filter((finding) => !isRepeated(finding)), ...problems].flatMap(({ causeOf: _, ...finding }) => {
     const settings = policy.configuration.of(finding.evidence[0].place.file);

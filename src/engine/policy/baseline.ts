@@ -1,5 +1,5 @@
 import type { AcceptedDocument } from '../../generated/documents.js';
-import { type Finding, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Timeline } from '../../model/timeline.js';
 import { fnv1a } from '../../model/fnv1a.js';
@@ -19,7 +19,7 @@ export interface Baseline {
 
 /** A finding with its fingerprint. */
 export interface Named {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly name: string;
   /** Another fingerprint under which an entry accepts the finding. */
   readonly alias?: string | undefined;
@@ -27,7 +27,7 @@ export interface Named {
 
 /** How a finding compares with its entry. */
 export interface Compared {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly index: number;
   /** Clauses that say how the finding exceeds the entry, and how the entry exceeds the finding. */
   readonly worse: readonly string[];
@@ -55,9 +55,9 @@ function matchEntries(
   baseline: Baseline,
   findings: readonly Named[],
   timelines: readonly Timeline[],
-): ReadonlyMap<Finding, { readonly entry: AcceptedDocument; readonly index: number }> {
+): ReadonlyMap<ReportedFinding, { readonly entry: AcceptedDocument; readonly index: number }> {
   const left = new Map(baseline.findings.map((entry, index) => [entry.fingerprint, { entry, index }]));
-  const found = new Map<Finding, { readonly entry: AcceptedDocument; readonly index: number }>();
+  const found = new Map<ReportedFinding, { readonly entry: AcceptedDocument; readonly index: number }>();
   for (const { finding, name, alias = name } of findings) {
     const there = left.get(name) ?? left.get(alias);
     if (there?.entry.rule !== finding.rule) continue;
@@ -77,12 +77,12 @@ function matchEntries(
   return found;
 }
 
-function coversConcerns({ plan, cluster, concerns }: AcceptedDocument, finding: Finding): boolean {
+function coversConcerns({ plan, cluster, concerns }: AcceptedDocument, finding: ReportedFinding): boolean {
   if (!concerns || !finding.concerns || plan !== finding.plan || cluster !== finding.cluster) return false;
   return howConcernsGrew(concerns, finding.concerns).length === 0;
 }
 
-function likenessName(finding: Finding, timelines: readonly Timeline[]): string | undefined {
+function likenessName(finding: ReportedFinding, timelines: readonly Timeline[]): string | undefined {
   const likeness = similarityKey(finding, timelines);
   return likeness === undefined ? undefined : fnv1a(likeness);
 }

@@ -2,7 +2,7 @@
 import { groupBy } from '../../model/collections.js';
 import { type Bounds, type Concern, type Extent, WHOLE_CLUSTER } from '../../model/concern.js';
 import type { Harm } from '../../model/decision.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Downtime, toWholeMinutes, combineAllowances, formatDowntime } from '../../model/toleration.js';
@@ -52,7 +52,7 @@ function partOfTarget(target: string, harms: readonly Harm[], impacts: readonly 
   return { target, targets: [name], bounds, predicted, needs: definedFields({ downtime: worst, dataLoss, isOfNode }) };
 }
 
-function partsOfTargets(finding: Finding, timeline: Timeline): Part[] {
+function partsOfTargets(finding: ReportedFinding, timeline: Timeline): Part[] {
   const { severity, impacts = [] } = finding;
   const harms = harmsOf(finding, severity, timeline, ALWAYS).filter(({ kind }) => kind !== 'rule');
   const noticed = impacts.map((index) => timeline.impacts[index]!).filter(({ covered }) => !covered);
@@ -61,7 +61,7 @@ function partsOfTargets(finding: Finding, timeline: Timeline): Part[] {
   return [...byTarget].map(([target, own]) => partOfTarget(target, own, impactsByTarget.get(target) ?? []));
 }
 
-function wholeFinding(finding: Finding, origin: FindingOrigin): Part {
+function wholeFinding(finding: ReportedFinding, origin: FindingOrigin): Part {
   const { doubt, targets = doubt?.workloads ?? [] } = finding;
   const { id, ...ids } = idsOfFinding(finding, origin);
   const parts = finding.parts?.map((part) => ({ place: part.evidence[0].place, concern: wholeFinding(part, origin) }));
@@ -69,7 +69,11 @@ function wholeFinding(finding: Finding, origin: FindingOrigin): Part {
 }
 
 /** Adds the concerns to a finding, and drops the texts that its id stands for. */
-export function withConcerns(finding: Finding, origin: FindingOrigin, where: Pick<Concern, 'scope' | 'isClusterUnidentified'>): Finding {
+export function withConcerns(
+  finding: ReportedFinding,
+  origin: FindingOrigin,
+  where: Pick<Concern, 'scope' | 'isClusterUnidentified'>,
+): ReportedFinding {
   const { rule, steps = [], doubt, ruled: severity = finding.severity } = finding;
   const ofTargets = origin.timeline && !doubt ? partsOfTargets(finding, origin.timeline) : [];
   const parts = ofTargets.length > 0 ? ofTargets : [wholeFinding(finding, origin)];

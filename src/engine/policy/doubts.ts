@@ -1,7 +1,7 @@
 /** Names the doubts that are unsettled, and makes errors of them where doubts fail the run. */
 import { counts } from '../../model/decision.js';
 import { isGeneral } from '../../model/doubt.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { widestUse } from '../../model/use.js';
 import { harmsAfterPolicy, type Findings } from '../decision/decide.js';
@@ -10,30 +10,30 @@ import { assumeHarm } from '../decision/meaning.js';
 import { concernId } from './concern-id.js';
 
 /** A lower severity gives no reason, and so settles no doubt. A toleration does. */
-function isUnsettled(finding: Finding, timelines: readonly Timeline[]): boolean {
+function isUnsettled(finding: ReportedFinding, timelines: readonly Timeline[]): boolean {
   const { doubt, severity } = finding;
   if (!doubt) return severity === 'warning';
   return isGeneral(doubt) || timelines.some((timeline) => harmsAfterPolicy({ ...finding, severity: 'warning' }, timeline).some(counts));
 }
 
 /** An outage with conditions has a concern for each target. Its id stands for all of them. */
-function idOf({ rule, plan, concerns = [] }: Finding, cluster: string | undefined): string {
+function idOf({ rule, plan, concerns = [] }: ReportedFinding, cluster: string | undefined): string {
   const texts = concerns.map(({ bounds }) => JSON.stringify({ cluster, ...bounds }));
   return concerns[0]?.bounds.doubt ?? concernId(JSON.stringify([rule, plan]), texts, widestUse([]));
 }
 
 /** Gives an unsettled doubt or condition its `doubtId`. Other findings stay as they are. */
 export function withDoubtId(
-  finding: Finding,
+  finding: ReportedFinding,
   timelines: readonly Timeline[],
-  clusterOf: (finding: Finding) => string | undefined,
-): Finding {
+  clusterOf: (finding: ReportedFinding) => string | undefined,
+): ReportedFinding {
   if (!finding.doubt && !finding.conditions) return finding;
   return isUnsettled(finding, timelinesOf(finding, timelines)) ? { ...finding, doubtId: idOf(finding, clusterOf(finding)) } : finding;
 }
 
 /** Makes an error of an unsettled doubt or condition. */
-export function raiseDoubt(finding: Finding): Finding {
+export function raiseDoubt(finding: ReportedFinding): ReportedFinding {
   const { doubtId, severity, ruled = severity } = finding;
   return doubtId && severity !== 'error' ? { ...finding, severity: 'error', ruled, isRaised: true } : finding;
 }

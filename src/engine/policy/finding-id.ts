@@ -6,7 +6,7 @@ import { literalPattern } from '../../model/command-pattern.js';
 import type { Concern } from '../../model/concern.js';
 import { isAboutStep } from '../../model/coverage.js';
 import { type DoubtContent, type Doubt, isGeneral } from '../../model/doubt.js';
-import { type Finding, placesOf } from '../../model/finding.js';
+import { type ReportedFinding, placesOf } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize, cached } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
@@ -33,7 +33,7 @@ const COUNTS = /(?<![\w.-])\d+(?: nodes?)?(?![\w.-])/g;
 const stepIdsOf = memoize(({ steps }: Timeline) => new Set(steps.flatMap(({ id, step }) => [id, step.id])));
 
 /** The identity of a finding without what a harmless edit changes: times, and the names of steps and pods. */
-function identitiesOf(finding: Finding, { timeline, inventory, plan }: FindingOrigin): string[] {
+function identitiesOf(finding: ReportedFinding, { timeline, inventory, plan }: FindingOrigin): string[] {
   const identities = finding.mergedIdentities ?? [identityText(finding)];
   if (!timeline || !inventory) return [...identities];
   return identities.map((identity) => {
@@ -44,7 +44,7 @@ function identitiesOf(finding: Finding, { timeline, inventory, plan }: FindingOr
 }
 
 /** The steps of a finding. If the plan is stuck at one of them, the finding also hides all later steps. */
-function stepsOf({ steps = [], evidence }: Finding, { timeline, inventory, plan }: FindingOrigin): ReturnType<typeof stepUses> {
+function stepsOf({ steps = [], evidence }: ReportedFinding, { timeline, inventory, plan }: FindingOrigin): ReturnType<typeof stepUses> {
   if (!timeline || !inventory || !plan) return [];
   if (steps.length === 0) return usesAt(evidence[0].place, { plan, inventory });
   const all = stepUses(plan, inventory);
@@ -53,7 +53,7 @@ function stepsOf({ steps = [], evidence }: Finding, { timeline, inventory, plan 
   return all.filter(([{ id }]) => ids.has(id));
 }
 
-function contentOfRule(finding: Finding, origin: FindingOrigin): DoubtContent {
+function contentOfRule(finding: ReportedFinding, origin: FindingOrigin): DoubtContent {
   const { targets = [], evidence } = finding;
   const steps = stepsOf(finding, origin);
   const fields = steps.flatMap(([step]) => stepContent(step)).map((text) => withoutPodNames(text, origin.inventory!));
@@ -68,7 +68,7 @@ function contentOfRule(finding: Finding, origin: FindingOrigin): DoubtContent {
 }
 
 /** A doubt about the cluster has one id in all plans and commands. The lines of a dump change with each snapshot, unlike those of a setting. */
-function contentOfCluster(finding: Finding, { workloads = [], downtime, dataLoss }: Doubt, origin: FindingOrigin): DoubtContent {
+function contentOfCluster(finding: ReportedFinding, { workloads = [], downtime, dataLoss }: Doubt, origin: FindingOrigin): DoubtContent {
   const { sources, inventory } = origin;
   const identity = inventory ? withoutPodNames(identityText(finding), inventory) : identityText(finding);
   const settings = placesOf(finding).filter(({ pointer }) => pointer.startsWith('/#'));
@@ -76,12 +76,13 @@ function contentOfCluster(finding: Finding, { workloads = [], downtime, dataLoss
   return { subject: '', texts: [identity, ...members, ...settings.map((place) => textAt(place, sources))] };
 }
 
-const isInPlan = (finding: Finding): boolean => isAboutStep(finding) || (finding.plan !== undefined && isGeneral(finding.doubt!));
+const isInPlan = (finding: ReportedFinding): boolean => isAboutStep(finding) || (finding.plan !== undefined && isGeneral(finding.doubt!));
 
 /** Whether a finding is a doubt about its cluster, whatever the plan. */
-export const isOfCluster = (finding: Finding): boolean => finding.doubt !== undefined && !finding.doubt.content && !isInPlan(finding);
+export const isOfCluster = (finding: ReportedFinding): boolean =>
+  finding.doubt !== undefined && !finding.doubt.content && !isInPlan(finding);
 
-function contentOf(finding: Finding, origin: FindingOrigin): DoubtContent {
+function contentOf(finding: ReportedFinding, origin: FindingOrigin): DoubtContent {
   if (isOfCluster(finding)) return contentOfCluster(finding, finding.doubt!, origin);
   return finding.doubt?.content ?? contentOfRule(finding, origin);
 }
@@ -96,7 +97,7 @@ function maskedWords(text: string, masked: string): string[] {
 
 /** The ids with which an entry accepts a doubt, or a finding that has no target. */
 export function idsOfFinding(
-  finding: Finding,
+  finding: ReportedFinding,
   origin: FindingOrigin,
 ): { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords' | 'withoutOrigins'> {
   const { rule, plan, doubt, severity, ruled = severity } = finding;

@@ -1,10 +1,10 @@
 /** Gives each mistake and question the severity of its worst consequence that nothing accepts. The exit status stays the same. */
-import { type Finding, worstSeverity } from '../../model/finding.js';
+import { type ReportedFinding, worstSeverity } from '../../model/finding.js';
 import { isConsequence, isDerived, openAttributions } from '../../model/mistake.js';
 import { meaningOf } from '../decision/meaning.js';
 
 /** Whether nothing but these questions keeps a finding open. The threshold of a locked rule must still see it. */
-function restsOnlyOn(finding: Finding, questions: readonly Finding[]): boolean {
+function restsOnlyOn(finding: ReportedFinding, questions: readonly ReportedFinding[]): boolean {
   const { concerns = [], tolerated = [], isLocked, mistake } = finding;
   const keys = questions.filter((question) => isConsequence(finding, question)).map((question) => question.mistake!.key);
   const explained = openAttributions(finding).filter(({ cause, isPartial }) => keys.includes(cause) && !isPartial);
@@ -13,7 +13,7 @@ function restsOnlyOn(finding: Finding, questions: readonly Finding[]): boolean {
 }
 
 /** The question fails a run exactly if it or one of its harms would. */
-function asked(question: Finding, harms: readonly Finding[]): Finding {
+function asked(question: ReportedFinding, harms: readonly ReportedFinding[]): ReportedFinding {
   const { isRaised: _isRaised, mistake, ...own } = question;
   const { isDerived: _isDerived, ...counted } = mistake!;
   const all = [question, ...harms];
@@ -22,7 +22,7 @@ function asked(question: Finding, harms: readonly Finding[]): Finding {
   return { ...own, severity: worstSeverity(all), doubt: question.doubt ?? {}, mistake: counted, ...(isRaised && { isRaised }) };
 }
 
-function settled(cause: Finding, open: readonly Finding[]): Finding[] {
+function settled(cause: ReportedFinding, open: readonly ReportedFinding[]): ReportedFinding[] {
   const { mistake, ...plain } = cause;
   const consequences = open.filter((finding) => isConsequence(finding, cause));
   const harms = consequences.filter((finding) => finding.severity === 'error' || meaningOf(finding) !== 'advice');
@@ -35,7 +35,7 @@ function settled(cause: Finding, open: readonly Finding[]): Finding[] {
 }
 
 /** `findings` are those that no entry accepts. A harm that an unread line may prevent becomes a note until its question is accepted. */
-export function settleMistakes(findings: readonly Finding[]): readonly Finding[] {
+export function settleMistakes(findings: readonly ReportedFinding[]): readonly ReportedFinding[] {
   if (!findings.some(({ mistake }) => mistake)) return findings;
   const open = findings.filter(({ severity, attributions }) => severity !== 'info' && attributions);
   const all = findings.flatMap((finding) => (finding.mistake ? settled(finding, open) : finding));

@@ -1,6 +1,6 @@
 /** The last stage of every command: the verdict, and the exit status as a threshold on that verdict. */
 import { isOpaque } from '../../model/effects.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import { isDerived } from '../../model/mistake.js';
 import type { Place } from '../../model/place.js';
@@ -15,7 +15,7 @@ import { type ThresholdsAt, thresholdsOf, isAtLeast, LOWERED_RULE, needsCleanVer
 /** Attributes findings and locations to a change. */
 export interface Touched {
   /** Whether the change touched the finding's line, or removed the fact that it lacks. */
-  readonly finding: (finding: Finding) => boolean;
+  readonly finding: (finding: ReportedFinding) => boolean;
   /** Whether the change touched the line. */
   readonly place: (place: Place) => boolean;
 }
@@ -35,7 +35,7 @@ export interface RunOutcome {
   readonly verdict: Verdict;
   readonly status: 0 | 1;
   /** The findings that reach their threshold. Causes count as findings. */
-  readonly failing: readonly Finding[];
+  readonly failing: readonly ReportedFinding[];
   /** Why the status is 1. */
   readonly failure: string | undefined;
 }
@@ -51,14 +51,14 @@ export function decideRun(report: Report, settings: ExitSettings): RunOutcome {
 }
 
 /** Whether one finding fails a run. The searches of `fix` and `waves` ask this for each plan that they try. */
-export function reachesThreshold(finding: Finding, timelines: readonly Timeline[], settings: ExitSettings): boolean {
+export function reachesThreshold(finding: ReportedFinding, timelines: readonly Timeline[], settings: ExitSettings): boolean {
   if (isDerived(finding)) return false;
   const thresholds = thresholdsOf(finding, settings.thresholdsAt);
   if (needsCleanVerdict(finding, timelines, settings.thresholdsAt) && verdictCodeOf(finding, timelines) !== CLEAN) return true;
   return isIntroduced(finding, settings) && thresholds.some((threshold) => isAtLeast(finding.severity, threshold));
 }
 
-const isIntroduced = (finding: Finding, { touched }: ExitSettings): boolean =>
+const isIntroduced = (finding: ReportedFinding, { touched }: ExitSettings): boolean =>
   !touched || finding.rule !== 'input/unknown' || finding.isRaised === true || touched.finding(finding);
 
 /** A verdict can also rest on a rule that is turned off, or on the lack of a plan. */
@@ -72,8 +72,8 @@ function lacksCleanVerdict(report: Report, { thresholdsAt, needsNoPlan, touched 
 const SETTING = '(--fail-on, failOn)';
 
 /** Undefined unless a finding reaches a threshold on severities. */
-function describeSeverities(all: readonly Finding[], { thresholdsAt }: ExitSettings): string | undefined {
-  const reachedBy = (finding: Finding): FailOn | undefined =>
+function describeSeverities(all: readonly ReportedFinding[], { thresholdsAt }: ExitSettings): string | undefined {
+  const reachedBy = (finding: ReportedFinding): FailOn | undefined =>
     thresholdsOf(finding, thresholdsAt).find((threshold) => isAtLeast(finding.severity, threshold));
   const failing = all.filter(reachedBy);
   const [mostSevere] = failing;

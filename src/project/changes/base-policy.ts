@@ -4,7 +4,7 @@ import { meaningOf } from '../../engine/decision/meaning.js';
 import { summarize, orderFindings } from '../../engine/judge/findings/order.js';
 import { decideRun } from '../../engine/policy/outcome.js';
 import { LOWERED_RULE, thresholdsUnder } from '../../engine/policy/thresholds.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { lacksCluster } from '../../model/report.js';
 import { cached } from '../../model/memoize.js';
 import { known } from '../../input/read/draft.js';
@@ -35,7 +35,7 @@ export function basePolicyHooks(base: BaseConfiguration, { baselines }: Analysis
 }
 
 /** Whether a finding under the previous configuration counts. Errors of that configuration itself do not, and neither do notes on ignores. */
-export function isKeptFromBase({ rule, plan, isRaised }: Finding): boolean {
+export function isKeptFromBase({ rule, plan, isRaised }: ReportedFinding): boolean {
   if (rule.startsWith('suppression/')) return rule === 'suppression/grown';
   return !rule.startsWith('input/') || isRaised === true || plan !== undefined;
 }
@@ -71,14 +71,14 @@ export async function enforceBasePolicy(
     });
     const result = lacksCluster(underBasePolicy.report) ? withoutRequestedClusters(current) : current;
     const { report } = result;
-    const failing = ({ report: own, configuration: config }: Analysis): Finding[] =>
+    const failing = ({ report: own, configuration: config }: Analysis): ReportedFinding[] =>
       decideRun(own, { thresholdsAt: thresholdsUnder({ options, config }) }).failing.filter(isKeptFromBase);
     const failingNow = new Set(failing(result).map(keyOf));
     const failingBefore = failing(underBasePolicy).filter((finding) => !failingNow.has(keyOf(finding)));
     const ruleProblems = uniqueProblems([...result.ruleProblems, ...underBasePolicy.ruleProblems]);
     if (failingBefore.length === 0) return { ...result, ruleProblems };
     const open = new Set(report.findings.map((finding) => `${finding.severity}${keyOf(finding)}`));
-    const isOpen = (finding: Finding) => open.has(`${finding.severity}${keyOf(finding)}`);
+    const isOpen = (finding: ReportedFinding) => open.has(`${finding.severity}${keyOf(finding)}`);
     const more = [...failingBefore.filter((finding) => !isOpen(finding)).map(lowered), ...underLimit(failingBefore.filter(isOpen))];
     const findings = orderFindings([...report.findings.map(({ causeOf: _cause, ...finding }) => finding), ...more], report.timelines);
     const own = new Set(result.parsed.map(({ file }) => file));
@@ -132,11 +132,11 @@ function loadBaseConfiguration(folder: string, root: string, named: string | und
   };
 }
 
-const keyOf = ({ rule, plan, cluster, message, evidence: [{ place }] }: Finding): string =>
+const keyOf = ({ rule, plan, cluster, message, evidence: [{ place }] }: ReportedFinding): string =>
   JSON.stringify([rule, plan, cluster, message, place.file, place.pointer]);
 
 /** Summarizes the reported findings that fail only under the previous threshold, at the most severe one. */
-function underLimit([first, ...more]: readonly Finding[]): Finding[] {
+function underLimit([first, ...more]: readonly ReportedFinding[]): ReportedFinding[] {
   if (!first) return [];
   const [{ place }] = first.evidence;
   const message = `${plural(more.length + 1, 'finding')} ${more.length === 0 ? 'fails' : 'fail'} under the failOn threshold from before this change, starting with ${first.rule}`;
@@ -144,9 +144,9 @@ function underLimit([first, ...more]: readonly Finding[]): Finding[] {
 }
 
 /** Wraps a finding of the previous configuration in another rule, so that the change's settings for its own rule cannot hide it. */
-function lowered(finding: Finding): Finding {
+function lowered(finding: ReportedFinding): ReportedFinding {
   const { rule, message, identity = message, plan, cluster, remediation, steps, count } = finding;
-  return known<Finding>({
+  return known<ReportedFinding>({
     rule: LOWERED_RULE,
     severity: finding.severity,
     meaning: meaningOf(finding),

@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { printJson } from '../formats/json.js';
 import { acceptanceJson } from '../sections/acceptances.js';
 import { locationJson } from '../simulation/timeline-json.js';
@@ -12,7 +12,7 @@ export function differenceJson(
   differences: readonly Difference[],
   { verdict, before, after, remarks, excuses = [], unjudged = [], effects = [] }: Shown,
 ): string {
-  const finding = (one: Finding, { report, sources }: Shown['after']) => ({
+  const finding = (one: ReportedFinding, { report, sources }: Shown['after']) => ({
     rule: one.rule,
     severity: one.severity,
     message: one.message,

@@ -1,5 +1,5 @@
 import { howConcernsGrew } from '../../engine/policy/bounds.js';
-import { type Finding, type Severity, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
+import { type ReportedFinding, type Severity, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Plan } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
@@ -24,8 +24,8 @@ export interface Side {
 
 /** A finding whose severity, count or impact differs between the sides. */
 export interface SeverityChange {
-  readonly before: Finding;
-  readonly after: Finding;
+  readonly before: ReportedFinding;
+  readonly after: ReportedFinding;
   /** Clauses that describe the differences. */
   readonly how: readonly string[];
 }
@@ -33,8 +33,8 @@ export interface SeverityChange {
 /** A finding that is suppressed or downgraded after the change, and that is new, worse or was reported before. */
 export interface Acceptance {
   /** Absent if the finding is new. */
-  readonly before?: Finding;
-  readonly after: Finding;
+  readonly before?: ReportedFinding;
+  readonly after: ReportedFinding;
   /** Absent if the configuration lowers its severity instead. */
   readonly suppression?: Suppression;
   /** Clauses that describe how it got worse. */
@@ -51,15 +51,15 @@ export interface Difference {
   readonly changes: readonly string[];
   /** Those of `changes` that describe the inventory. */
   readonly inventoryChanges?: readonly InventoryChange[];
-  readonly fresh: readonly Finding[];
-  readonly gone: readonly Finding[];
+  readonly fresh: readonly ReportedFinding[];
+  readonly gone: readonly ReportedFinding[];
   readonly worse: readonly SeverityChange[];
   readonly better: readonly SeverityChange[];
   readonly accepted: readonly Acceptance[];
   /** Findings that disappeared or shrank only because the change removed facts that they depend on. */
-  readonly lost: readonly Finding[];
+  readonly lost: readonly ReportedFinding[];
   /** Findings that are no longer suppressed and have not got worse. */
-  readonly open: readonly Finding[];
+  readonly open: readonly ReportedFinding[];
   /** The number of unchanged findings. */
   readonly same: number;
   /** Set if only one side simulates this plan and cluster. */
@@ -95,7 +95,7 @@ export function differencesOf(before: Side, after: Side): Difference[] {
     after.simulated.map(({ inventory }) => inventory),
   );
   const renameCluster = (cluster: string) => clusters.get(cluster) ?? cluster;
-  const named = (finding: Finding) => ({
+  const named = (finding: ReportedFinding) => ({
     ...finding,
     ...(finding.plan !== undefined && { plan: rename(finding.plan) }),
     ...(finding.cluster !== undefined && { cluster: renameCluster(finding.cluster) }),
@@ -138,7 +138,10 @@ export function differencesOf(before: Side, after: Side): Difference[] {
   });
 }
 
-const aboutOf = ({ plan, cluster }: Finding): About => ({ ...(plan !== undefined && { plan }), ...(cluster !== undefined && { cluster }) });
+const aboutOf = ({ plan, cluster }: ReportedFinding): About => ({
+  ...(plan !== undefined && { plan }),
+  ...(cluster !== undefined && { cluster }),
+});
 
 /** All findings, the unsuppressed ones first. */
 const foundIn = ({ findings, suppressed }: Report): Found[] => [...findings.map((finding) => ({ finding })), ...suppressed];
@@ -185,12 +188,12 @@ function classify(
   targets: ReadonlyMap<string, string>,
 ): Pick<Difference, 'fresh' | 'gone' | 'worse' | 'better' | 'accepted' | 'open' | 'same'> {
   const result = {
-    fresh: [] as Finding[],
+    fresh: [] as ReportedFinding[],
     gone: gone.filter(isWorthReporting).map(({ finding }) => finding),
     worse: [] as SeverityChange[],
     better: [] as SeverityChange[],
     accepted: [] as Acceptance[],
-    open: [] as Finding[],
+    open: [] as ReportedFinding[],
     same: 0,
   };
   for (const one of fresh) {
@@ -230,20 +233,20 @@ const isProlonged = ({ until: old }: Suppression, { until }: Suppression): boole
 /** Findings of a disabled rule are not worth reporting, unless they are predicted outages. */
 const isWorthReporting = ({ finding, suppression }: Found): boolean => suppression?.disabled !== true || finding.rule.startsWith('outage/');
 
-const isLowered = ({ severity, ruled = severity }: Finding): boolean => SEVERITY_RANK[severity] < SEVERITY_RANK[ruled];
+const isLowered = ({ severity, ruled = severity }: ReportedFinding): boolean => SEVERITY_RANK[severity] < SEVERITY_RANK[ruled];
 
-const isLoweredHere = (before: Finding, after: Finding): boolean =>
+const isLoweredHere = (before: ReportedFinding, after: ReportedFinding): boolean =>
   isLowered(after) && !(isLowered(before) && SEVERITY_RANK[before.severity] <= SEVERITY_RANK[after.severity]);
 
 /** A finding's severity before the configuration lowered it. */
-export const originalSeverity = ({ severity, ruled = severity }: Finding): Severity =>
+export const originalSeverity = ({ severity, ruled = severity }: ReportedFinding): Severity =>
   SEVERITY_RANK[ruled] > SEVERITY_RANK[severity] ? ruled : severity;
 
-const isOutageVersusInfo = (severe: Finding, mild: Finding): boolean =>
+const isOutageVersusInfo = (severe: ReportedFinding, mild: ReportedFinding): boolean =>
   severe.rule.startsWith('outage/') && originalSeverity(severe) !== 'info' && originalSeverity(mild) === 'info';
 
 /** A finding of the same size is still worse if its unknown work was edited, or if it has a victim that was not reported before. */
-function otherConcerns(before: Finding, after: Finding, targets: ReadonlyMap<string, string>): string[] {
+function otherConcerns(before: ReportedFinding, after: ReportedFinding, targets: ReadonlyMap<string, string>): string[] {
   const earlier = (before.concerns ?? []).map(({ bounds }) => bounds);
   if (after.doubt?.content) return howConcernsGrew(earlier, after.concerns ?? []);
   const reported = new Set(openConcerns(before).map(({ target }) => targets.get(target ?? '') ?? target));
@@ -252,7 +255,14 @@ function otherConcerns(before: Finding, after: Finding, targets: ReadonlyMap<str
 }
 
 /** How a finding got worse and how it got better. `suppressedParts` counts its locations that are suppressed separately. */
-function shiftOf(before: Finding, after: Finding, was: Report, is: Report, suppressedParts: number, targets: ReadonlyMap<string, string>) {
+function shiftOf(
+  before: ReportedFinding,
+  after: ReportedFinding,
+  was: Report,
+  is: Report,
+  suppressedParts: number,
+  targets: ReadonlyMap<string, string>,
+) {
   const [a, b] = [sizeOf(impactsOf(before, was.timelines)), sizeOf(impactsOf(after, is.timelines))];
   const [were, are] = [originalSeverity(before), originalSeverity(after)];
   const severityDelta =

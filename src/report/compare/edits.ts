@@ -1,30 +1,31 @@
 /** The findings that one edit causes are one item: the worst of them, with the others below it. */
 import { groupBy } from '../../model/collections.js';
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import type { Difference } from './difference.js';
 import { subjectOf } from './sentence.js';
 
 /** It asks the reviewer something, and predicts nothing. */
-export const isQuestion = ({ doubt, isRaised }: Finding): boolean => doubt !== undefined || isRaised === true;
+export const isQuestion = ({ doubt, isRaised }: ReportedFinding): boolean => doubt !== undefined || isRaised === true;
 
 /** Matches the given findings, also after they were masked or moved to an edited line. */
-export function findingMatcher(findings: readonly Finding[]): (finding: Finding) => boolean {
-  const keyOf = ({ rule, plan, cluster, severity, message }: Finding): string => JSON.stringify([rule, plan, cluster, severity, message]);
+export function findingMatcher(findings: readonly ReportedFinding[]): (finding: ReportedFinding) => boolean {
+  const keyOf = ({ rule, plan, cluster, severity, message }: ReportedFinding): string =>
+    JSON.stringify([rule, plan, cluster, severity, message]);
   const keys = new Set(findings.map(keyOf));
   return (finding) => keys.has(keyOf(finding));
 }
 
 export interface EditGroups {
   /** By the finding that stands for an edit. */
-  readonly further: ReadonlyMap<Finding, readonly Finding[]>;
+  readonly further: ReadonlyMap<ReportedFinding, readonly ReportedFinding[]>;
   /** All findings for which another one stands. */
-  readonly folded: ReadonlySet<Finding>;
+  readonly folded: ReadonlySet<ReportedFinding>;
 }
 
 /** What is wrong with the manifest comes before what a plan or drill makes of it. */
-const leadsFirst = (a: Finding, b: Finding): number =>
+const leadsFirst = (a: ReportedFinding, b: ReportedFinding): number =>
   SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] || Number(a.plan !== undefined) - Number(b.plan !== undefined);
 
 export const editGroupsOf = memoize((differences: readonly Difference[]): EditGroups => {
@@ -39,7 +40,7 @@ const MAX_FURTHER = 5;
 const MAX_SUBJECTS = 3;
 
 /** A line for each further finding of an edit. Those with the same text share one, and each rule gets a line before any gets a second. */
-export function furtherLines(first: Finding, { further }: EditGroups): string[] {
+export function furtherLines(first: ReportedFinding, { further }: EditGroups): string[] {
   const same = [...groupBy(further.get(first) ?? [], ({ severity, message }) => `${severity} ${message}`).values()];
   const ofEachRule = [...groupBy(same, ([one]) => one!.rule).values()].map(([group]) => group!);
   const chosen = [...new Set([...ofEachRule, ...same])].slice(0, same.length > MAX_FURTHER ? MAX_FURTHER - 1 : MAX_FURTHER);

@@ -1,5 +1,5 @@
 /** The findings of a comparison, one row for each. */
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
 import type { Acceptance, Difference } from './difference.js';
 import { findingMatcher } from './edits.js';
@@ -10,14 +10,14 @@ import { isKnown } from './verdict.js';
 /** A finding, and what the change did to it. */
 export interface Row {
   readonly word: 'new' | 'worse' | 'open' | 'accepted' | 'lost' | 'better' | 'gone';
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   /** `file:line:column` */
   readonly location: string;
   /** The finding's message, and how the finding changed. */
   readonly text: string;
 }
 
-export function locationOf(finding: Finding, { sources }: ShownSide): string {
+export function locationOf(finding: ReportedFinding, { sources }: ShownSide): string {
   const { file, line, column } = sources.locate(finding.evidence[0].place);
   return `${file}:${line}:${column}`;
 }
@@ -25,12 +25,12 @@ export function locationOf(finding: Finding, { sources }: ShownSide): string {
 /** Regressions first, most severe first. A missing fact has a row only if the change fails because of that fact. */
 export function rowsOf({ fresh, gone, worse, better, open, lost, accepted }: Difference, shown: Shown): Row[] {
   const { before, after, failing, rewritten = [] } = shown;
-  const isListed = (finding: Finding): boolean => isKnown(finding) || findingMatcher(failing)(finding);
-  const whyLost = ({ rule, evidence: [{ place }] }: Finding): string =>
+  const isListed = (finding: ReportedFinding): boolean => isKnown(finding) || findingMatcher(failing)(finding);
+  const whyLost = ({ rule, evidence: [{ place }] }: ReportedFinding): string =>
     rewritten.some((term) => term === rule || term === place.file)
       ? ': no longer checked in the same way'
       : ': a fact that it depends on was removed';
-  const row = (word: Row['word'], finding: Finding, side: ShownSide, more = ''): Row => ({
+  const row = (word: Row['word'], finding: ReportedFinding, side: ShownSide, more = ''): Row => ({
     word,
     finding,
     location: locationOf(finding, side),
@@ -55,7 +55,7 @@ export const mostSevereFirst = (a: Row, b: Row): number => SEVERITY_RANK[b.findi
 const MAX_ROWS = 30;
 
 /** Rows as lines of text, which are not yet escaped. `below` gives the lines that follow a row. */
-export function rowLines(rows: readonly Row[], below: (finding: Finding) => readonly string[] = () => []): string[] {
+export function rowLines(rows: readonly Row[], below: (finding: ReportedFinding) => readonly string[] = () => []): string[] {
   const lines = rows
     .slice(0, MAX_ROWS)
     .flatMap(({ word, location, finding, text }) => [
@@ -84,7 +84,7 @@ export function selectSections(
 }
 
 /** The clauses that the finding does not already state about its baseline. */
-function beside({ beyondBaseline = [] }: Finding, how: readonly string[]): string {
+function beside({ beyondBaseline = [] }: ReportedFinding, how: readonly string[]): string {
   const more = how.filter((clause) => !beyondBaseline.includes(clause));
   return more.length === 0 ? '' : `: ${more.join('; ')}`;
 }

@@ -1,7 +1,7 @@
 import { KINDS } from '../../model/impacts/kinds.js';
 import type { AcceptedImpactDocument } from '../../generated/documents.js';
 import { approximateDuration } from '../../model/duration.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import type { ImpactKind } from '../../model/timeline.js';
@@ -50,12 +50,12 @@ const some = (parts: readonly string[]): string[] =>
   parts.length <= SENTENCE + 1 ? [...parts] : [...parts.slice(0, SENTENCE), `${parts.length - SENTENCE} more`];
 
 function effectsOf({ fresh, gone, worse, better, accepted, open, lost }: Difference, { before, after }: Shown): string[] {
-  const outages = (findings: readonly Finding[]) =>
+  const outages = (findings: readonly ReportedFinding[]) =>
     findings.filter(({ rule, severity }) => rule.startsWith('outage/') && severity !== 'info');
-  const named = ({ rule }: Finding) => KINDS[rule.slice('outage/'.length) as ImpactKind].outage ?? rule;
+  const named = ({ rule }: ReportedFinding) => KINDS[rule.slice('outage/'.length) as ImpactKind].outage ?? rule;
   const article = (noun: string) => `${/^[aeiou]/i.test(noun) || noun.startsWith('API') ? 'an' : 'a'}`;
-  const sized = (finding: Finding, report: Report) => sizeWords(sizeOf(impactsOf(finding, report.timelines)));
-  const rules = (findings: readonly Finding[]) => [
+  const sized = (finding: ReportedFinding, report: Report) => sizeWords(sizeOf(impactsOf(finding, report.timelines)));
+  const rules = (findings: readonly ReportedFinding[]) => [
     ...new Set(findings.filter(({ rule, severity }) => !rule.startsWith('outage/') && severity !== 'info').map(({ rule }) => rule)),
   ];
   const [newRules, goneRules] = [rules(fresh), rules(gone)];

@@ -1,6 +1,6 @@
 import { firstOf, plural, list } from '../../model/list.js';
 import { type Acceptance, type Difference, originalSeverity } from './difference.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { isInputError } from '../findings/grouping.js';
 import { editGroupsOf, findingMatcher } from './edits.js';
 import type { Shown } from './print.js';
@@ -12,10 +12,10 @@ import type { Report } from '../../model/report.js';
 import { verdictOfReport } from '../../engine/decision/verdict.js';
 
 /** Missing facts are only counted here. `lint` lists them. */
-export const isKnown = ({ rule, isRaised }: Finding): boolean => rule !== 'input/unknown' || isRaised === true;
+export const isKnown = ({ rule, isRaised }: ReportedFinding): boolean => rule !== 'input/unknown' || isRaised === true;
 
 /** A doubt has the severity of an error wherever it fails the check, although nothing is known to break. */
-export const isDoubt = ({ doubt, isRaised, severity }: Finding): boolean =>
+export const isDoubt = ({ doubt, isRaised, severity }: ReportedFinding): boolean =>
   isRaised === true || (doubt !== undefined && severity === 'error');
 
 /** The accepted findings, without missing facts. */
@@ -72,11 +72,12 @@ export function headline(differences: readonly Difference[], shown: Shown): stri
 }
 
 /** The findings that are new, worse or no longer accepted. */
-export const regressionsOf = (differences: readonly Difference[]): Finding[] =>
+export const regressionsOf = (differences: readonly Difference[]): ReportedFinding[] =>
   differences.flatMap(({ fresh, worse, open }) => [...fresh, ...worse.map(({ after }) => after), ...open]);
 
 /** The findings that cause exit status 2. The base may have them too. */
-export const inputErrorsOf = ({ after }: Shown): Finding[] => after.report.findings.filter((one) => isInputError(one) && !one.isRaised);
+export const inputErrorsOf = ({ after }: Shown): ReportedFinding[] =>
+  after.report.findings.filter((one) => isInputError(one) && !one.isRaised);
 
 const MAX_FILES = 3;
 
@@ -113,7 +114,7 @@ export function unreadWords(before: Shown['after']['unread'], after: Shown['afte
 const sorted = (unread: Shown['after']['unread']) => [...unread].sort(([a], [b]) => (a < b ? -1 : 1));
 
 /** `2 errors and 1 warning` */
-function countBySeverity(findings: readonly Finding[]): string {
+function countBySeverity(findings: readonly ReportedFinding[]): string {
   const grades = (['error', 'warning', 'info'] as const).flatMap((grade) => {
     const n = findings.filter((finding) => originalSeverity(finding) === grade).length;
     return n === 0 ? [] : [plural(n, grade === 'info' ? 'note' : grade)];
@@ -122,7 +123,7 @@ function countBySeverity(findings: readonly Finding[]): string {
 }
 
 /** `1 error (8 findings)`: the findings of one edit count once. */
-function countItems(findings: readonly Finding[], differences: readonly Difference[]): string {
+function countItems(findings: readonly ReportedFinding[], differences: readonly Difference[]): string {
   const { further } = editGroupsOf(differences);
   const isCounted = findingMatcher(findings);
   const isFolded = findingMatcher([...further].flatMap(([first, others]) => (isCounted(first) ? others : [])));
@@ -132,7 +133,7 @@ function countItems(findings: readonly Finding[], differences: readonly Differen
 }
 
 /** Describes the findings that cause exit status 1. */
-function failingWords(failing: readonly Finding[], differences: readonly Difference[]): string[] {
+function failingWords(failing: readonly ReportedFinding[], differences: readonly Difference[]): string[] {
   const checked = failing.filter(({ rule }) => rule !== 'manifest/not-rendered');
   const harms = checked.filter((finding) => !isDoubt(finding));
   const doubts = checked.length - harms.length;

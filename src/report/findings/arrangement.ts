@@ -5,7 +5,7 @@ import { meaningOf } from '../../engine/decision/meaning.js';
 import { outranks, reasonOfHarm } from '../../engine/decision/reasons.js';
 import { offsetsOf } from '../../input/read/explain/problem.js';
 import { groupBy, uniqueBy } from '../../model/collections.js';
-import { type Finding, SEVERITY_RANK, worstSeverity } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK, worstSeverity } from '../../model/finding.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { isConsequence, openAttributions, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
@@ -16,11 +16,11 @@ import { belongs, type Group, isInputError, isUnreadText, type ReportEntry } fro
 /** A mistake, or a question on which a harm depends. */
 export interface Cause {
   /** It has the severity of its worst consequence. */
-  readonly finding: Finding;
-  readonly original: Finding;
+  readonly finding: ReportedFinding;
+  readonly original: ReportedFinding;
   readonly consequences: readonly Consequence[];
   /** The same mistake at further lines. */
-  readonly repeats: readonly Finding[];
+  readonly repeats: readonly ReportedFinding[];
   /** The entries that it stands for. */
   readonly entries: readonly ReportEntry[];
 }
@@ -35,26 +35,26 @@ export interface Arrangement {
   /** The entries that `standing` stands for. */
   readonly standingEntries: readonly ReportEntry[];
   /** The findings of each text that is asked about. */
-  readonly questions: readonly (readonly Finding[])[];
+  readonly questions: readonly (readonly ReportedFinding[])[];
 }
 
 type BareCause = Omit<Cause, 'entries'>;
 
 /** A doubt about a line of the plan. A note that states an assumption asks nothing. */
-export function isQuestion(finding: Finding): boolean {
+export function isQuestion(finding: ReportedFinding): boolean {
   const { guess, rule, doubt, severity } = finding;
   return guess !== undefined || isUnreadText(finding) || (rule === 'input/plan' && doubt !== undefined && severity !== 'info');
 }
 
 /** The fields of a runbook's step share its text. */
-const textOf = ({ evidence: [{ place }] }: Finding): string => `${place.file} ${offsetsOf(place)?.start ?? place.pointer}`;
+const textOf = ({ evidence: [{ place }] }: ReportedFinding): string => `${place.file} ${offsetsOf(place)?.start ?? place.pointer}`;
 
 const diagnosedIn = memoize(({ findings }: Report) => findings.filter(({ mistake, attributions }) => mistake ?? attributions));
 
 /** For each finding, those that it stands for because one step causes all of them. */
 const similarIn = memoize(({ findings }: Report) => groupBy(findings, ({ sameCauseAs = -1 }) => findings[sameCauseAs]));
 
-function causeOf(same: readonly Finding[], own: readonly Finding[], timeline: Timeline): BareCause {
+function causeOf(same: readonly ReportedFinding[], own: readonly ReportedFinding[], timeline: Timeline): BareCause {
   const original = same[0]!;
   const lines = uniqueBy(same, ({ mistake }) => mistake!.key);
   const all = distinctHarms(lines.flatMap((one) => consequencesOf(one, own, timeline)));
@@ -72,15 +72,15 @@ const compareCauses = (a: BareCause, b: BareCause): number =>
   Number(isAdvice(a)) - Number(isAdvice(b)) ||
   a.finding.mistake!.rank - b.finding.mistake!.rank;
 
-function causesAmong(marked: readonly Finding[], own: readonly Finding[], timeline: Timeline): BareCause[] {
-  const kindOf = ({ rule, mistake }: Finding): string =>
+function causesAmong(marked: readonly ReportedFinding[], own: readonly ReportedFinding[], timeline: Timeline): BareCause[] {
+  const kindOf = ({ rule, mistake }: ReportedFinding): string =>
     mistake!.isQuestion ? mistake!.key : `${rule} ${mistake!.fault} ${mistake!.repair}`;
   const ranked = marked.toSorted((a, b) => a.mistake!.rank - b.mistake!.rank);
   return [...groupBy(ranked, kindOf).values()].map((same) => causeOf(same, own, timeline)).sort(compareCauses);
 }
 
 /** Whether each open harm of a finding has one of these causes, and goes with its repair. */
-function isExplainedBy(finding: Finding, causes: readonly string[], timeline: Timeline): boolean {
+function isExplainedBy(finding: ReportedFinding, causes: readonly string[], timeline: Timeline): boolean {
   const explained = openAttributions(finding).filter(({ cause, isPartial }) => !isPartial && causes.includes(cause));
   if (explained.length === 0) return false;
   const harms = harmsOf(finding, explained[0]!.severity ?? finding.severity, timeline, ALWAYS).filter(({ kind }) => kind !== 'rule');
@@ -111,7 +111,7 @@ export const arrange = memoizePerKey((report: Report, group: Group): Arrangement
   const marked = own.filter(({ mistake, severity }) => mistake && severity !== 'info');
   const causes = causesAmong(marked, own, timeline);
   const keys = marked.map(({ mistake }) => mistake!.key);
-  const withSimilar = ({ finding }: ReportEntry): Finding[] => [
+  const withSimilar = ({ finding }: ReportEntry): ReportedFinding[] => [
     finding,
     ...(finding.similar ? (similarIn(report).get(finding) ?? []) : []),
   ];

@@ -5,7 +5,7 @@ import { orderFindings } from '../../engine/judge/findings/order.js';
 import { withFindings } from '../../engine/policy/apply-policy.js';
 import { overlaps } from '../../input/read/explain/problem.js';
 import { namesInventedObject } from '../../model/assumed-cluster.js';
-import { type Finding, worstSeverity } from '../../model/finding.js';
+import { type ReportedFinding, worstSeverity } from '../../model/finding.js';
 import { DRAIN_TIMEOUT, NO_DRAIN } from '../../model/mistake-rules.js';
 import type { Mistake } from '../../model/mistake.js';
 import { placeOf } from '../../model/place.js';
@@ -44,7 +44,7 @@ function generalMistake(written: Mistake, consequences: readonly Consequence[], 
   };
 }
 
-function generalFinding(finding: Finding, timeline: Timeline): Finding {
+function generalFinding(finding: ReportedFinding, timeline: Timeline): ReportedFinding {
   const { clusterFiles = [] } = timeline;
   const [first, ...others] = finding.evidence.map((one) => ({ ...one, label: withoutInventedNames(one.label) }));
   const { remediation } = finding;
@@ -59,7 +59,7 @@ function generalFinding(finding: Finding, timeline: Timeline): Finding {
 }
 
 /** The real cluster may well have what the step names. */
-const asQuestion = ({ evidence: [{ place }], ...finding }: Finding, severity: Finding['severity']): Finding => ({
+const asQuestion = ({ evidence: [{ place }], ...finding }: ReportedFinding, severity: ReportedFinding['severity']): ReportedFinding => ({
   ...finding,
   rule: 'input/plan',
   severity,
@@ -70,41 +70,42 @@ const asQuestion = ({ evidence: [{ place }], ...finding }: Finding, severity: Fi
   doubt: {},
 });
 
-const isQuestion = ({ rule, doubt, guess }: Finding): boolean => guess !== undefined || (rule === 'input/plan' && doubt !== undefined);
+const isQuestion = ({ rule, doubt, guess }: ReportedFinding): boolean =>
+  guess !== undefined || (rule === 'input/plan' && doubt !== undefined);
 
 /** The rules about upgrades judge what changes between two versions. */
 const restsOnInventedVersion = ({ finding }: Consequence, { assumed }: Timeline): boolean =>
   assumed?.inventedVersion !== undefined && finding.rule.startsWith('upgrade/');
 
 /** A mistake carries its consequences, and counts in their place. It goes if all of them rest on the invented version. */
-function generalCause(cause: Finding, all: readonly Finding[], timeline: Timeline): Finding[] {
+function generalCause(cause: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding[] {
   const mistake = cause.mistake!;
   const predicted = consequencesOf(cause, all, timeline);
   const consequences = predicted.filter((consequence) => !restsOnInventedVersion(consequence, timeline));
   const isLowered = mistake.isDerived && consequences.length < predicted.length;
   if (isLowered && consequences.length === 0) return [];
-  const located: Finding = mistake.isQuestion ? cause : { ...cause, evidence: [{ place: mistake.place, label: '' }] };
+  const located: ReportedFinding = mistake.isQuestion ? cause : { ...cause, evidence: [{ place: mistake.place, label: '' }] };
   const own = mistake.isQuestion ? worstSeverity([cause, ...consequences]) : cause.severity;
   const severity = isLowered ? worstSeverity(consequences) : own;
   return [{ ...generalFinding(located, timeline), severity, mistake: generalMistake(mistake, consequences, timeline) }];
 }
 
 /** The drain of a name that the assumed cluster lacks may be that of a host which it knows by another name. */
-function isUnknownDrain({ rule, evidence: [{ place }] }: Finding, { steps }: Timeline): boolean {
+function isUnknownDrain({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
   if (rule !== 'input/reference') return false;
   return steps.some(({ step }) => step.action === 'drain' && overlaps(placeOf(step, 'nodes'), place));
 }
 
 /** The question about such a drain takes the place of the missing drains, and their severity. */
-function questionAbout(reference: Finding, all: readonly Finding[], timeline: Timeline): Finding {
-  const isOfMissingDrain = ({ rule, plan, severity }: Finding): boolean =>
+function questionAbout(reference: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding {
+  const isOfMissingDrain = ({ rule, plan, severity }: ReportedFinding): boolean =>
     rule === NO_DRAIN && plan === reference.plan && severity === 'error';
   const isError = isUnknownDrain(reference, timeline) && all.some(isOfMissingDrain);
   return generalFinding(asQuestion(reference, isError ? 'error' : 'warning'), timeline);
 }
 
 /** No input says how long the pods take to terminate. */
-const withDefaultGrace = (finding: Finding): Finding => ({
+const withDefaultGrace = (finding: ReportedFinding): ReportedFinding => ({
   ...finding,
   severity: 'warning',
   message: `this drain ${finding.mistake!.fault}, which is less than the default termination grace period of a pod`,
@@ -112,7 +113,7 @@ const withDefaultGrace = (finding: Finding): Finding => ({
 });
 
 /** What the report of an assumed cluster makes of one finding. */
-function limited(finding: Finding, all: readonly Finding[], timeline: Timeline): Finding[] {
+function limited(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding[] {
   const { mistake, rule, severity, evidence } = finding;
   if (rule === NO_DRAIN && all.some((other) => isUnknownDrain(other, timeline))) return [];
   if (rule === DRAIN_TIMEOUT && severity !== 'info') return generalCause(finding, all, timeline).map(withDefaultGrace);
@@ -125,17 +126,17 @@ function limited(finding: Finding, all: readonly Finding[], timeline: Timeline):
 export function withoutAssumedResults(report: Report): Report {
   const { findings, suppressed, timelines } = report;
   if (!timelines.some(({ assumed }) => assumed)) return report;
-  const assumedTimelineOf = (finding: Finding): Timeline | undefined => {
+  const assumedTimelineOf = (finding: ReportedFinding): Timeline | undefined => {
     const { file } = finding.evidence[0].place;
     const own = (finding.plan ?? finding.cluster) ? timelinesOf(finding, timelines) : [];
     return timelines.find((timeline) => timeline.assumed && (own.includes(timeline) || timeline.clusterFiles?.includes(file)));
   };
-  const limit = (finding: Finding): Finding[] => {
+  const limit = (finding: ReportedFinding): ReportedFinding[] => {
     const timeline = assumedTimelineOf(finding);
     return timeline ? limited(finding, findings, timeline) : [omit(finding, ['causeOf'])];
   };
   // A harm counts again if its question is only accepted, and here nothing but the question can report it.
-  const isUnanswered = (finding: Finding): boolean => {
+  const isUnanswered = (finding: ReportedFinding): boolean => {
     const timeline = finding.mistake?.isQuestion && assumedTimelineOf(finding);
     return timeline !== undefined && consequencesOf(finding, findings, timeline).length > 0;
   };

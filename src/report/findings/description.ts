@@ -3,7 +3,7 @@ import { sumOf } from '../../model/collections.js';
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { isBackground } from '../../model/impacts/audience.js';
 import { approximateDuration } from '../../model/duration.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { mergeIntervals, worstAround } from '../../model/impacts/intervals.js';
 import { mostCertain, restsOnAssumption } from '../../model/impacts/certainty.js';
@@ -62,25 +62,25 @@ export function isMinor({ finding, causes }: OutageWithCauses, timeline: Timelin
 
 const SEVERITY_NOUNS = { error: 'an error', warning: 'a warning', info: 'a note' } as const;
 
-export function describeFinding(finding: Finding): FindingDescription {
+export function describeFinding(finding: ReportedFinding): FindingDescription {
   return { headline: withCount(finding), notes: (finding.similar ?? []).map((message) => `also: ${message}`), fixes: remedies([finding]) };
 }
 
 /** All impacts of a finding, including those that led to it. */
-export const impactsOf = (finding: Finding, timeline: Timeline | undefined): readonly Impact[] =>
+export const impactsOf = (finding: ReportedFinding, timeline: Timeline | undefined): readonly Impact[] =>
   (finding.impacts ?? []).flatMap((index) => timeline?.impacts[index] ?? []);
 
 /** The impacts in a finding's headline, without those that led to it and without flows that reuse a source port. */
-export function headlineImpacts(finding: Finding, timeline: Timeline | undefined): readonly Impact[] {
+export function headlineImpacts(finding: ReportedFinding, timeline: Timeline | undefined): readonly Impact[] {
   return timeline ? headlineIndices(finding, timeline).map((index) => timeline.impacts[index]!) : [];
 }
 
 /** The headline's impacts whose times its message gives. The others are only mentioned. */
-export function leadImpacts(finding: Finding, timeline: Timeline | undefined): readonly Impact[] {
+export function leadImpacts(finding: ReportedFinding, timeline: Timeline | undefined): readonly Impact[] {
   return headlineImpacts(finding.leadImpacts ? { ...finding, impacts: finding.leadImpacts } : finding, timeline);
 }
 
-function remedies(findings: readonly Finding[]): string[] {
+function remedies(findings: readonly ReportedFinding[]): string[] {
   return [...new Set(findings.flatMap(({ remediation }) => remediation?.trim() ?? []))].map((text) => text.replace(/\s+/g, ' '));
 }
 
@@ -88,7 +88,7 @@ function remedies(findings: readonly Finding[]): string[] {
 const isBuiltIn = (planFile: string): boolean => planFile.startsWith('drill:');
 
 /** ` (during PLAN on CLUSTER)`. The plan is named if the finding's location does not identify it, the cluster if there are several. */
-export function during({ plan, cluster, evidence: [{ place }] }: Finding, timelines: readonly Timeline[]): string {
+export function during({ plan, cluster, evidence: [{ place }] }: ReportedFinding, timelines: readonly Timeline[]): string {
   const own = plan === undefined ? [] : timelines.filter((one) => one.plan === plan);
   const isThere = own.length === 0 || own.some(({ planFile }) => planFile === place.file);
   const plans = new Set(timelines.map((one) => one.plan)).size;
@@ -102,11 +102,11 @@ export function during({ plan, cluster, evidence: [{ place }] }: Finding, timeli
 export const severalClusters = (timelines: readonly Timeline[]): boolean => new Set(timelines.map(({ cluster }) => cluster)).size > 1;
 
 /** The message, with the number of locations if there are several. */
-export const withCount = (finding: Finding): string =>
+export const withCount = (finding: ReportedFinding): string =>
   !finding.similar && (finding.count ?? 1) > 1 ? `${finding.message} (in ${finding.count} places)` : withSimilarCount(finding);
 
 /** The message, with the number of findings that it stands for. */
-export const withSimilarCount = ({ message, similar }: Finding): string =>
+export const withSimilarCount = ({ message, similar }: ReportedFinding): string =>
   similar ? `${message} (and ${similar.length} more with the same cause)` : message;
 
 /** How sure the headline is, with the condition on which it rests. */

@@ -1,4 +1,4 @@
-import { ALREADY_BROKEN, type Finding, isCountedSeparately, isMoreSevere, SEVERITIES } from '../../model/finding.js';
+import { ALREADY_BROKEN, type ReportedFinding, isCountedSeparately, isMoreSevere, SEVERITIES } from '../../model/finding.js';
 import { feltRank } from '../../model/impacts/audience.js';
 import { leadImpacts } from './description.js';
 import { isDerived } from '../../model/mistake.js';
@@ -9,20 +9,20 @@ import { append, groupBy } from '../../model/collections.js';
 
 /** A predicted outage and the distinct findings that cause it. */
 export interface OutageWithCauses {
-  readonly finding: Finding;
-  readonly causes: readonly Finding[];
+  readonly finding: ReportedFinding;
+  readonly causes: readonly ReportedFinding[];
   /** Causes that are more severe than every outage they belong to. They also count as findings of their own. */
-  readonly severeCauses: readonly Finding[];
+  readonly severeCauses: readonly ReportedFinding[];
 }
 
 /** The findings of one plan on one cluster, or those that belong to no plan: outages, missing facts and the rest. */
 export interface Group {
   readonly timeline?: Timeline;
   readonly outages: readonly OutageWithCauses[];
-  readonly unknown: readonly Finding[];
+  readonly unknown: readonly ReportedFinding[];
   /** What is broken before the plan. */
-  readonly broken: readonly Finding[];
-  readonly others: readonly Finding[];
+  readonly broken: readonly ReportedFinding[];
+  readonly others: readonly ReportedFinding[];
 }
 
 /**
@@ -32,7 +32,7 @@ export function groupsOf(report: Report): Group[] {
   const { findings, timelines } = report;
   const causes = causesOf(findings);
   const inside = reachable(findings, causes);
-  const home = (finding: Finding): Timeline | undefined =>
+  const home = (finding: ReportedFinding): Timeline | undefined =>
     timelines.length === 1 ? timelines[0] : timelines.find((timeline) => belongs(finding, timeline));
   // Look up each finding's timeline only once: a fleet has thousands of both.
   const standalone = findings.flatMap((finding, index) =>
@@ -40,7 +40,7 @@ export function groupsOf(report: Report): Group[] {
   );
   const outside = groupBy(standalone, ({ finding }) => home(finding));
   const groupOf = (timeline: Timeline | undefined): Group => {
-    const isBroken = ({ rule }: Finding): boolean => timeline !== undefined && rule === ALREADY_BROKEN;
+    const isBroken = ({ rule }: ReportedFinding): boolean => timeline !== undefined && rule === ALREADY_BROKEN;
     const own = outside.get(timeline) ?? [];
     const outages = own.filter(({ finding }) => isOutage(finding));
     const unknown = own.filter(({ finding }) => timeline !== undefined && isUnknown(finding));
@@ -68,7 +68,7 @@ export function groupsOf(report: Report): Group[] {
 
 /** A finding, with its causes if it is an outage. */
 export interface ReportEntry {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   readonly outage?: OutageWithCauses;
 }
 
@@ -86,26 +86,26 @@ export function inReadingOrder({ outages, others, timeline }: Pick<Group, 'outag
 }
 
 /** Whether a finding is an input error, which makes every other result unreliable. */
-export const isInputError = ({ rule, severity, doubt }: Finding): boolean =>
+export const isInputError = ({ rule, severity, doubt }: ReportedFinding): boolean =>
   rule.startsWith('input/') && severity === 'error' && doubt?.cause !== 'unread-text';
 
 /** Whether a finding is an error or a warning about prose that could not be read. */
-export const isUnreadText = ({ doubt, severity }: Finding): boolean => doubt?.cause === 'unread-text' && severity !== 'info';
+export const isUnreadText = ({ doubt, severity }: ReportedFinding): boolean => doubt?.cause === 'unread-text' && severity !== 'info';
 
 /** The suppressed findings of one plan on one cluster, in the report's order. */
 export const acceptedIn = ({ suppressed, timelines }: Report, timeline: Timeline): readonly Suppressed[] =>
   timelines.length === 1 ? suppressed : suppressed.filter(({ finding }) => belongs(finding, timeline));
 
-const isOutage = ({ rule }: Finding): boolean => rule.startsWith('outage/');
-const isUnknown = ({ rule, missing }: Finding): boolean => rule === 'input/unknown' && missing !== undefined;
+const isOutage = ({ rule }: ReportedFinding): boolean => rule.startsWith('outage/');
+const isUnknown = ({ rule, missing }: ReportedFinding): boolean => rule === 'input/unknown' && missing !== undefined;
 
 /** Whether a finding's plan and cluster match the timeline. A finding with neither belongs to no timeline. */
-export function belongs({ plan, cluster }: Finding, timeline: Timeline): boolean {
+export function belongs({ plan, cluster }: ReportedFinding, timeline: Timeline): boolean {
   if (plan === undefined && cluster === undefined) return false;
   return (plan === undefined || plan === timeline.plan) && (cluster === undefined || cluster === timeline.cluster);
 }
 
-function causesOf(findings: readonly Finding[]): Map<number, number[]> {
+function causesOf(findings: readonly ReportedFinding[]): Map<number, number[]> {
   const causes = new Map<number, number[]>();
   for (const [index, { causeOf }] of findings.entries()) {
     for (const outage of causeOf ?? []) if (outage !== index && findings[outage] !== undefined) append(causes, outage, index);
@@ -123,7 +123,7 @@ function within(outage: number, causes: ReadonlyMap<number, readonly number[]>):
 }
 
 /** The findings that are printed inside an outage. Findings that only cause each other are printed separately. */
-function reachable(findings: readonly Finding[], causes: ReadonlyMap<number, readonly number[]>): Set<number> {
+function reachable(findings: readonly ReportedFinding[], causes: ReadonlyMap<number, readonly number[]>): Set<number> {
   const roots = findings.flatMap((finding, index) =>
     isOutage(finding) && (finding.causeOf ?? []).every((outage) => outage === index || findings[outage] === undefined) ? [index] : [],
   );

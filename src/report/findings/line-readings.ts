@@ -1,6 +1,6 @@
 /** Completes the readings of a runbook's lines with what the simulation and the policy have shown. */
 import { groupBy } from '../../model/collections.js';
-import { askedPlaces, type Finding } from '../../model/finding.js';
+import { askedPlaces, type ReportedFinding } from '../../model/finding.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Plan } from '../../model/plan.js';
 import { byPosition, lineKey, type LineReading } from '../../model/reading.js';
@@ -11,10 +11,10 @@ import { isQuestion } from './arrangement.js';
 import { belongs } from './grouping.js';
 
 /** A doubt about a line keeps the verdict incomplete, even if it is only a note. */
-export const isAsked = (finding: Finding): boolean =>
+export const isAsked = (finding: ReportedFinding): boolean =>
   isQuestion(finding) || finding.mistake?.isQuestion === true || (finding.rule === 'input/plan' && finding.doubtId !== undefined);
 
-export const asksAbout = (finding: Finding, timeline: Timeline): boolean => belongs(finding, timeline) && isAsked(finding);
+export const asksAbout = (finding: ReportedFinding, timeline: Timeline): boolean => belongs(finding, timeline) && isAsked(finding);
 
 /** A wait that follows a step becomes a field of that step, and keeps its own line. */
 const placesOfStep = (step: ActionStep): Place[] => [
@@ -31,7 +31,7 @@ function withSteps(line: LineReading, started: readonly TimelineStep[], own: rea
 }
 
 /** `findings` include the accepted ones, because an acceptance does not change how a line was read. */
-export function completeReadings(plan: Plan, timeline: Timeline, findings: readonly Finding[], { locate }: Sources): LineReading[] {
+export function completeReadings(plan: Plan, timeline: Timeline, findings: readonly ReportedFinding[], { locate }: Sources): LineReading[] {
   const keysOf = (step: ActionStep): string[] => placesOfStep(step).map((place) => lineKey(locate(place)));
   const planned = new Set(actionsOf(plan.steps).flatMap(keysOf));
   const executions = timeline.steps.flatMap((step) => keysOf(step.step).map((key, index) => ({ key, step, isOwn: index === 0 })));

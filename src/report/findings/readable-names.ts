@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { memoize } from '../../model/memoize.js';
 import type { Report } from '../../model/report.js';
 import type { Counterfactual, Impact, Timeline, Pivot } from '../../model/timeline.js';
@@ -51,7 +51,7 @@ export function briefStepName(id: string, plan: Named): string {
 /** The report with generated step ids and workload paths reworded in its sentences. Ids, keys and fingerprints stay as they are. */
 export const withReadableNames = memoize((report: Report): Report => {
   // Input findings quote what the user wrote, or what they should write.
-  const reword = (finding: Finding): Finding =>
+  const reword = (finding: ReportedFinding): ReportedFinding =>
     rewriteFinding(finding, (finding.rule.startsWith('input/') ? stepRewriter : readableText)(planOf(finding, report)));
   return {
     ...report,
@@ -64,7 +64,7 @@ export const withReadableNames = memoize((report: Report): Report => {
 const byPlan = memoize((timelines: readonly Timeline[]) => groupBy(timelines, ({ plan }): string | undefined => plan));
 
 /** The plan whose steps a finding mentions. Two runbooks may have the same ids. */
-export function planOf({ plan, cluster, evidence }: Finding, { timelines }: Pick<Report, 'timelines'>): Named {
+export function planOf({ plan, cluster, evidence }: ReportedFinding, { timelines }: Pick<Report, 'timelines'>): Named {
   const candidates = byPlan(timelines)
     .get(plan)
     ?.filter((one) => one.cluster === (cluster ?? one.cluster));
@@ -96,7 +96,7 @@ const stepRewriter = memoize((plan: Named): Rewrite => {
 /** `a`, `a/b` and `a/b/c` for `a/b/c`. */
 const prefixesOf = (id: string): string[] => id.split('/').map((_, i, parts) => parts.slice(0, i + 1).join('/'));
 
-function rewriteFinding(finding: Finding, rewrite: Rewrite): Finding {
+function rewriteFinding(finding: ReportedFinding, rewrite: Rewrite): ReportedFinding {
   if (finding.missing) return finding;
   const [primary, ...related] = finding.evidence.map((evidence) => ({ ...evidence, label: rewrite(evidence.label) }));
   const similar = finding.similar?.map((message) => rewrite(message));

@@ -1,6 +1,6 @@
 import { decide } from '../../engine/decision/decide.js';
 import { declaredMeaning } from '../../engine/decision/meaning.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Suppression } from '../../model/suppression.js';
@@ -63,7 +63,7 @@ function suppressionJson({ by, reason, until, owner, ticket, place }: Suppressio
   return { by, reason, until, owner, ticket, location: locationJson(place, sources) };
 }
 
-function findingJson(finding: Finding, fingerprint: string, report: Report, sources: Sources): Record<string, unknown> {
+function findingJson(finding: ReportedFinding, fingerprint: string, report: Report, sources: Sources): Record<string, unknown> {
   const { rule, severity, confidence, plan, cluster, message, evidence, fix, missing } = finding;
   const [first, ...rest] = evidence;
   const at = (place: Place) => locationJson(place, sources);

@@ -3,7 +3,7 @@ import { adviceThenOthers } from '../../advice/mitigations/ranking.js';
 import { append, groupBy } from '../../model/collections.js';
 import { splitSheet } from '../../source/sheets.js';
 import type { ArtifactLocation, Fix, Location, Message, PhysicalLocation, Result, ThreadFlow } from 'sarif';
-import { isCountedSeparately, type Finding, isMoreSevere } from '../../model/finding.js';
+import { isCountedSeparately, type ReportedFinding, isMoreSevere } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
 import { attributionJson } from '../findings/attribution-json.js';
 import type { Report } from '../../model/report.js';
@@ -37,7 +37,7 @@ export function resultsOf(
 ): Result[] {
   const { findings, suppressed } = report;
   const context = { report, ids, sources };
-  const causes = new Map<number, Finding[]>();
+  const causes = new Map<number, ReportedFinding[]>();
   for (const finding of findings) for (const outage of finding.causeOf ?? []) append(causes, outage, finding);
   return [
     ...findings.map((finding, i) => result(finding, causes.get(i) ?? [], context, names.findings[i]!)),
@@ -66,7 +66,12 @@ interface Context {
   readonly sources: Sources;
 }
 
-function result(finding: Finding, causes: readonly Finding[], { report, ids, sources }: Context, fingerprint: string): Result {
+function result(
+  finding: ReportedFinding,
+  causes: readonly ReportedFinding[],
+  { report, ids, sources }: Context,
+  fingerprint: string,
+): Result {
   const { findings, timelines } = report;
   const { rule, severity, confidence, plan, cluster, evidence, steps, count, missing, causeOf = [] } = finding;
   const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
@@ -122,13 +127,13 @@ function result(finding: Finding, causes: readonly Finding[], { report, ids, sou
 }
 
 /** Where one word of the text is wrong and the right one is known: what to write in its place. */
-function typoFixOf({ fix }: Finding, sources: Sources): Fix[] {
+function typoFixOf({ fix }: ReportedFinding, sources: Sources): Fix[] {
   const edit = fix && editOf(fix, sources);
   return fix === undefined || edit === undefined ? [] : [fixOf(fix.say, [edit])];
 }
 
 /** The simulated mitigations of an outage that can be written as edits of the input, most effective first. */
-function repairsOf(finding: Finding, timeline: Timeline | undefined, { repairs }: Sources): Fix[] {
+function repairsOf(finding: ReportedFinding, timeline: Timeline | undefined, { repairs }: Sources): Fix[] {
   if (!repairs || !timeline || !finding.rule.startsWith('outage/')) return [];
   return adviceThenOthers(headlineIndices(finding, timeline), timeline)
     .flatMap((effect) => {
@@ -160,7 +165,11 @@ function fixOf(say: string, edits: readonly Replacement[]): Fix {
 }
 
 /** The cause chains of the headline's impacts, without duplicates. */
-function flowsOf(finding: Finding, timeline: Timeline | undefined, sources: Sources): { message: Message; threadFlows: ThreadFlow[] }[] {
+function flowsOf(
+  finding: ReportedFinding,
+  timeline: Timeline | undefined,
+  sources: Sources,
+): { message: Message; threadFlows: ThreadFlow[] }[] {
   const chains = new Map<string, { impact: Impact; chain: readonly Cause[] }>();
   for (const impact of headlineImpacts(finding, timeline)) {
     const chain = impact.cause.toSorted((a, b) => a.at - b.at);

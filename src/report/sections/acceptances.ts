@@ -5,7 +5,7 @@ import { isNeverHidden } from '../../engine/policy/rule-settings.js';
 import { sumOf, uniqueBy, groupBy } from '../../model/collections.js';
 import { type Concern, type NarrowEntry, boundsOf, entryFor, REASON_PLACEHOLDER } from '../../model/concern.js';
 import { escapeJson } from '../../model/escape.js';
-import { type Finding, openConcerns } from '../../model/finding.js';
+import { type ReportedFinding, openConcerns } from '../../model/finding.js';
 import { list } from '../../model/list.js';
 import type { Place } from '../../model/place.js';
 import { type Report, allFindings } from '../../model/report.js';
@@ -37,13 +37,13 @@ export function ignoreEntry(entry: NarrowEntry, until?: string): string {
     .join(', ')} }`;
 }
 
-const isRisk = (finding: Finding, { timelines }: Judged): boolean =>
+const isRisk = (finding: ReportedFinding, { timelines }: Judged): boolean =>
   finding.doubtId !== undefined || (!isNeverHidden(finding.rule) && verdictCodeOf(finding, timelines) !== CLEAN);
 
 /** An error in the input, such as the name of a node that does not exist, is corrected and not accepted. */
-const isInputFault = ({ rule, severity, doubt }: Finding): boolean => rule.startsWith('input/') && severity === 'error' && !doubt;
+const isInputFault = ({ rule, severity, doubt }: ReportedFinding): boolean => rule.startsWith('input/') && severity === 'error' && !doubt;
 
-const canBeAccepted = (finding: Finding): boolean => !finding.isLocked && !isNeverHidden(finding.rule) && !isInputFault(finding);
+const canBeAccepted = (finding: ReportedFinding): boolean => !finding.isLocked && !isNeverHidden(finding.rule) && !isInputFault(finding);
 
 function positionOf(place: Place, sources: Sources): string {
   const { file, line: row } = sources.locate(place);
@@ -51,19 +51,19 @@ function positionOf(place: Place, sources: Sources): string {
 }
 
 /** The entries that no longer accept a finding, as sentences. */
-export function lapseSentences(finding: Finding, sources: Sources, concerns: readonly Concern[] = openConcerns(finding)): string[] {
+export function lapseSentences(finding: ReportedFinding, sources: Sources, concerns: readonly Concern[] = openConcerns(finding)): string[] {
   const lapses = concerns.flatMap(({ lapse }) => lapse ?? []);
   return [...new Set(lapses.map(({ place, why }) => `The entry at ${positionOf(place, sources)} no longer applies: ${why}.`))];
 }
 
 /** The tasks for which a merged doubt stands, as a sentence. */
-export function memberSentences({ doubt }: Finding, sources: Sources): string[] {
+export function memberSentences({ doubt }: ReportedFinding, sources: Sources): string[] {
   const members = doubt?.content?.members?.map(({ name, place }) => `${name} (${positionOf(place, sources)})`) ?? [];
   return members.length === 0 ? [] : [`The entry covers only ${list(members)}.`];
 }
 
 /** An entry with a target needs no description. In brief, neither does one that shows the command of a warning or an error. */
-function commentsOn(finding: Finding, sources: Sources, isBrief: boolean): string[] {
+function commentsOn(finding: ReportedFinding, sources: Sources, isBrief: boolean): string[] {
   const { evidence, conditions, isLocked, rule } = finding;
   const isObvious = ({ target, inWords }: Concern): boolean =>
     target !== undefined || (isBrief && finding.severity !== 'info' && inWords !== undefined);
@@ -76,7 +76,7 @@ function commentsOn(finding: Finding, sources: Sources, isBrief: boolean): strin
 }
 
 /** Warnings and errors have their remediation below their own heading. */
-function fixOfNote({ severity, remediation, evidence }: Finding, sources: Sources, columns: number): Line[] {
+function fixOfNote({ severity, remediation, evidence }: ReportedFinding, sources: Sources, columns: number): Line[] {
   if (severity !== 'info' || !remediation) return [];
   return hanging('', `To settle the doubt at ${positionOf(evidence[0].place, sources)}: ${remediation}`, columns, 2);
 }
@@ -84,10 +84,10 @@ function fixOfNote({ severity, remediation, evidence }: Finding, sources: Source
 /** In the default report, unless the threshold is `review-first`. */
 const MAX_ENTRIES = 3;
 
-const countOf = (findings: readonly Finding[]): number => sumOf(findings, (finding) => openConcerns(finding).length);
+const countOf = (findings: readonly ReportedFinding[]): number => sumOf(findings, (finding) => openConcerns(finding).length);
 
 /** The short form of a long block has only the first doubts and lapses. */
-function shortened(findings: readonly Finding[]): readonly Finding[] {
+function shortened(findings: readonly ReportedFinding[]): readonly ReportedFinding[] {
   if (countOf(findings) <= MAX_ENTRIES) return findings;
   return findings.filter((finding) => finding.doubtId ?? openConcerns(finding).some(({ lapse }) => lapse)).slice(0, MAX_ENTRIES);
 }
@@ -96,7 +96,7 @@ const UNIDENTIFIED =
   'The input does not identify its cluster, so these entries also apply to another cluster in the same folder. A snapshot of premortem collect identifies it.';
 
 /** Guesses have a section of their own, and are listed only if they fail. */
-const risksOf = (report: Judged): Finding[] =>
+const risksOf = (report: Judged): ReportedFinding[] =>
   report.findings.filter((finding) => isRisk(finding, report) && !isInputFault(finding) && (!finding.guess || finding.isRaised));
 
 export const hasRisksToAccept = (report: Judged): boolean => countOf(risksOf(report).filter(canBeAccepted)) > 0;
@@ -164,7 +164,7 @@ export const acceptanceSection = (report: Report, sources: Sources, columns: num
 ];
 
 /** The fields `concerns`, `accept` and `lapsed` of a finding. */
-export function acceptanceJson(finding: Finding, report: Judged, sources: Sources): Record<string, unknown> {
+export function acceptanceJson(finding: ReportedFinding, report: Judged, sources: Sources): Record<string, unknown> {
   if (!finding.tolerated && !isRisk(finding, report)) return {};
   const concerns = finding.concerns?.map(({ targets, predicted, granted }) => ({ targets, predicted, granted }));
   if (!isRisk(finding, report) || !canBeAccepted(finding)) return { concerns };

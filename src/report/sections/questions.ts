@@ -1,7 +1,7 @@
 /** The lines of a plan that were not understood, as one list. */
 import { runsUnknownProgram } from '../../model/effects.js';
 import { escape } from '../../model/escape.js';
-import { type Finding, SEVERITY_RANK } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import { placeOf, samePlace } from '../../model/place.js';
 import { CHANGES_NOTHING, commentOf } from '../../model/question.js';
@@ -18,7 +18,7 @@ import { capitalized } from './mistakes.js';
 
 export interface QuestionRow {
   /** The most severe first. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** The file and the line. */
   readonly position: string;
   readonly text: string;
@@ -60,7 +60,7 @@ function guessQuestion({ action, nodes, pace, reason, setAside }: GuessSummary):
 }
 
 /** The row shows the command, so the question does not name it again. */
-function questionOf(finding: Finding, timeline: Timeline | undefined): Pick<QuestionRow, 'question' | 'fix'> {
+function questionOf(finding: ReportedFinding, timeline: Timeline | undefined): Pick<QuestionRow, 'question' | 'fix'> {
   const { guess, message, evidence, remediation } = finding;
   if (guess) return { question: guessQuestion(guess), fix: remediation?.includes('--var') ? remediation : undefined };
   const step = timeline?.steps.find((one) => samePlace(placeOf(one.step, 'command'), evidence[0].place))?.step;
@@ -74,7 +74,7 @@ function questionOf(finding: Finding, timeline: Timeline | undefined): Pick<Ques
   return { question: capitalized(text).replace(/[^.?]$/, '$&.'), fix: remediation ?? evidence[0].label };
 }
 
-const isOwnError = ({ severity, isRaised }: Finding): boolean => severity === 'error' && !isRaised;
+const isOwnError = ({ severity, isRaised }: ReportedFinding): boolean => severity === 'error' && !isRaised;
 
 /** A guess about a line that could not be read is left out. Errors come first, and then the order of the lines. */
 export function questionRows(questions: Arrangement['questions'], timeline: Timeline | undefined, sources: Sources): QuestionRow[] {

@@ -1,6 +1,6 @@
 import type { Findings } from '../../engine/decision/decide.js';
 import { meaningOf } from '../../engine/decision/meaning.js';
-import { ALREADY_BROKEN, type Finding } from '../../model/finding.js';
+import { ALREADY_BROKEN, type ReportedFinding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 
 /** What a rule reports for a step and is not a simulated outage, such as a kubelet that cannot start. */
@@ -11,7 +11,7 @@ export interface Hazard {
 }
 
 /** The findings of a plan that are neither an outage of the timeline nor the cause of one. */
-function besideOutages(findings: readonly Finding[], { plan, cluster }: Timeline): Finding[] {
+function besideOutages(findings: readonly ReportedFinding[], { plan, cluster }: Timeline): ReportedFinding[] {
   return findings.filter((finding) => {
     const { rule, causeOf = [], announcedAt } = finding;
     const isOfPlan = finding.plan === plan && finding.cluster === cluster;
@@ -20,19 +20,19 @@ function besideOutages(findings: readonly Finding[], { plan, cluster }: Timeline
   });
 }
 
-const asHazard = ({ rule, message, steps = [], announcedAt }: Finding): Hazard => ({ rule, message, steps: announcedAt ?? steps });
+const asHazard = ({ rule, message, steps = [], announcedAt }: ReportedFinding): Hazard => ({ rule, message, steps: announcedAt ?? steps });
 
 /** The errors that the timeline does not show. Without them, their steps would look safe. An outage that precedes the plan has no steps. */
-export const hazardsOf = (findings: readonly Finding[], timeline: Timeline): Hazard[] =>
+export const hazardsOf = (findings: readonly ReportedFinding[], timeline: Timeline): Hazard[] =>
   besideOutages(findings, timeline)
     .filter(({ severity }) => severity === 'error')
     .map(asHazard)
     .filter(({ rule, steps }) => steps.length > 0 || rule === ALREADY_BROKEN);
 
-const isHarmOfPlan = (finding: Finding): boolean => meaningOf(finding) === 'harm' && finding.rule !== ALREADY_BROKEN;
+const isHarmOfPlan = (finding: ReportedFinding): boolean => meaningOf(finding) === 'harm' && finding.rule !== ALREADY_BROKEN;
 
 /** The harms that are warnings and that the timeline does not show, such as a drain that bypasses a PodDisruptionBudget. */
-export const warningsOf = (findings: readonly Finding[], timeline: Timeline): Hazard[] =>
+export const warningsOf = (findings: readonly ReportedFinding[], timeline: Timeline): Hazard[] =>
   besideOutages(findings, timeline)
     .filter((finding) => finding.severity === 'warning' && isHarmOfPlan(finding))
     .map(asHazard);

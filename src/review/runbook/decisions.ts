@@ -2,7 +2,7 @@
 import { lastingAcceptance } from '../../advice/tolerations.js';
 import { isNeverHidden } from '../../engine/policy/rule-settings.js';
 import { groupBy, uniqueBy } from '../../model/collections.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import { list, plural } from '../../model/list.js';
 import { openAttributions } from '../../model/mistake.js';
 import { commentEdit, type CommentPosition, withInsertion } from '../../model/question.js';
@@ -53,7 +53,7 @@ function ignoreEdits({ configFor }: Subject, targets: readonly Target[]): DraftE
   return [...byFile].map(([file, own]) => ({ kind: 'config', file, list: 'ignores', entries: own.map(({ entry }) => ({ ...entry })) }));
 }
 
-function refusalOf(subject: Subject, findings: readonly Finding[]): string | undefined {
+function refusalOf(subject: Subject, findings: readonly ReportedFinding[]): string | undefined {
   for (const finding of findings) {
     const lock = lockOf(subject, finding);
     if (lock !== undefined) return `${lock} locks ${finding.rule}: it cannot be accepted`;
@@ -63,7 +63,7 @@ function refusalOf(subject: Subject, findings: readonly Finding[]): string | und
 }
 
 /** The entries for a finding. With `targets`, those for its harms to other targets are left out. */
-function entriesOf(subject: Subject, finding: Finding, targets?: readonly string[]): readonly Target[] {
+function entriesOf(subject: Subject, finding: ReportedFinding, targets?: readonly string[]): readonly Target[] {
   const all = acceptanceOf(subject, finding, 'config').targets;
   return all.filter(({ target }) => target === undefined || !targets || targets.includes(target));
 }
@@ -76,7 +76,7 @@ export function accepting(subject: Subject, item: Item): Unreasoned | string {
   const causes = item.kind === 'mistake' ? [item.cause.original, ...item.cause.repeats].map(({ mistake }) => mistake!.key) : [];
   const refusal = refusalOf(subject, [...own, ...consequences]);
   if (refusal !== undefined) return refusal;
-  const caused = (finding: Finding): string[] =>
+  const caused = (finding: ReportedFinding): string[] =>
     openAttributions(finding).flatMap(({ cause, target }) => (causes.includes(cause) ? target : []));
   const all = [
     ...own.filter(({ mistake }) => !mistake?.isDerived).flatMap((finding) => entriesOf(subject, finding)),

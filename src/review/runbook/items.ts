@@ -4,7 +4,7 @@ import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
 import { definedFields } from '../../model/values.js';
 import { meaningOf } from '../../engine/decision/meaning.js';
-import { type Finding, SEVERITY_RANK, type Severity, worstSeverity } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK, type Severity, worstSeverity } from '../../model/finding.js';
 import { cached, memoize } from '../../model/memoize.js';
 import { openAttributions, STANDING } from '../../model/mistake.js';
 import type { Place } from '../../model/place.js';
@@ -27,7 +27,7 @@ interface Common {
   readonly key: string;
   readonly severity: Severity;
   /** With readable names. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   /** Absent if no line of the runbook is to blame. */
   readonly at: Position | undefined;
 }
@@ -65,13 +65,14 @@ export const runbookOf = (subject: Subject, timeline: number): Runbook | undefin
   runbooksOf(subject)[subject.report.timelines.length === 0 ? 0 : timeline];
 
 /** The finding of the report for one that has readable names. */
-export const originalOf = ({ report }: Subject, finding: Finding): Finding =>
+export const originalOf = ({ report }: Subject, finding: ReportedFinding): ReportedFinding =>
   report.findings[withReadableNames(report).findings.indexOf(finding)]!;
 
-const nameOf = ({ report, names }: Subject, finding: Finding): string => names[withReadableNames(report).findings.indexOf(finding)] ?? '';
+const nameOf = ({ report, names }: Subject, finding: ReportedFinding): string =>
+  names[withReadableNames(report).findings.indexOf(finding)] ?? '';
 
 /** The places that lead to a finding: its evidence, the causes of its outages, and its steps. */
-export function placesBehind({ evidence, impacts = [], steps = [] }: Finding, timeline: Timeline | undefined): Place[] {
+export function placesBehind({ evidence, impacts = [], steps = [] }: ReportedFinding, timeline: Timeline | undefined): Place[] {
   const causes = impacts.flatMap((index) => timeline?.impacts[index]?.cause ?? []);
   const own = (timeline?.steps ?? []).filter(({ step }) => steps.includes(step.id)).map(({ step }) => step.at);
   return [...[...evidence, ...causes].map(({ place }) => place), ...own];
@@ -87,7 +88,7 @@ function standingRisks(subject: Subject, report: Report, timeline: Timeline): St
   return harmsWithCause(STANDING, own, timeline).map((risk) => ({ ...risk, ...definedFields({ harm: decided(risk) }), key: keyOf(risk) }));
 }
 
-const isOnlyStanding = (finding: Finding): boolean =>
+const isOnlyStanding = (finding: ReportedFinding): boolean =>
   openAttributions(finding).length > 0 && openAttributions(finding).every(({ cause }) => cause === STANDING);
 
 export const isOnlyAdvice = (item: Item): boolean => item.kind === 'advice' || (item.kind === 'mistake' && isAdvice(item.cause));
@@ -107,7 +108,7 @@ function itemsIn(subject: Subject, index: number): Item[] {
     const place = places.find(({ file }) => files.has(file));
     return place && { file: place.file, line: sources.locate(place).line };
   }
-  const common = (findings: readonly Finding[], places: readonly Place[]): Common => ({
+  const common = (findings: readonly ReportedFinding[], places: readonly Place[]): Common => ({
     key: nameOf(subject, findings[0]!),
     severity: worstSeverity(findings),
     findings,

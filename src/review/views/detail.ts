@@ -1,4 +1,4 @@
-import { type Finding, missingFactNames } from '../../model/finding.js';
+import { type ReportedFinding, missingFactNames } from '../../model/finding.js';
 import { causeChain } from '../../report/findings/cause-chain.js';
 import { planOf, readableText, stepName } from '../../report/findings/readable-names.js';
 import { messageOf } from '../title.js';
@@ -71,7 +71,7 @@ function whyRows(causes: readonly string[], room: number, pane: Pane): string[] 
 }
 
 /** The rows of each simulated fix, or else the advice of the rule. */
-function fixRows(finding: Finding, subject: Subject, { columns }: Pane): string[][] {
+function fixRows(finding: ReportedFinding, subject: Subject, { columns }: Pane): string[][] {
   const fixes = fixesOf(finding, timelineOf(subject, finding));
   if (fixes.length > 0)
     return fixes.map(({ label, text }) => hang(' ', `${label}: ${readableText(planOf(finding, subject.report))(text)}`, columns, 6));
@@ -79,7 +79,7 @@ function fixRows(finding: Finding, subject: Subject, { columns }: Pane): string[
   return advice === undefined ? [] : [hang(' Fix: ', advice, columns, 6)];
 }
 
-function whereOf(finding: Finding, { sources }: Subject): string {
+function whereOf(finding: ReportedFinding, { sources }: Subject): string {
   const { file, line: row, column } = sources.locate(finding.evidence[0].place);
   const more = (finding.count ?? 1) - 1;
   return `${file}:${row}:${column}${more > 0 ? ` and ${plural(more, 'place')} more` : ''}`;
@@ -88,7 +88,7 @@ function whereOf(finding: Finding, { sources }: Subject): string {
 /** Longer step names are cut; the plan tab shows them whole. */
 const STEP = 72;
 
-function aboutOf(finding: Finding, { report }: Subject, mark: string): string[] {
+function aboutOf(finding: ReportedFinding, { report }: Subject, mark: string): string[] {
   const { steps, causeOf, confidence, missing } = finding;
   const outages = (causeOf ?? []).flatMap((index) => report.findings[index]?.rule ?? []);
   return [

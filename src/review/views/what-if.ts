@@ -1,6 +1,6 @@
 import { approximateDuration } from '../../model/duration.js';
 import { cached, memoize } from '../../model/memoize.js';
-import type { Finding } from '../../model/finding.js';
+import type { ReportedFinding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { horizon } from '../../report/chart/chart.js';
 import { pad } from '../../report/text/escape.js';
@@ -188,8 +188,8 @@ function trialLines(state: State, columns: number): readonly Line[] {
 
 interface Told {
   readonly title: 'GONE' | 'NEW' | 'NOW' | 'STAYS';
-  readonly finding: Finding;
-  readonly was?: Finding;
+  readonly finding: ReportedFinding;
+  readonly was?: ReportedFinding;
 }
 
 function toldLines({ title, finding, was }: Told, columns: number): Line[] {

@@ -1,5 +1,5 @@
 import { compareText } from '../../../model/compare-text.js';
-import { type Finding, isCountedSeparately, SEVERITIES } from '../../../model/finding.js';
+import { type ReportedFinding, isCountedSeparately, SEVERITIES } from '../../../model/finding.js';
 import { groupBy } from '../../../model/collections.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import type { Report } from '../../../model/report.js';
@@ -20,8 +20,8 @@ const LEADS_TO: Readonly<Record<string, readonly string[]>> = {
  * `explains` that kind of outage, its primary location is in the chain, and it is not more severe: a warning must not be folded into an
  * info. Sharing a location or step is not enough.
  */
-export function orderFindings(findings: readonly Finding[], timelines: readonly Timeline[]): Finding[] {
-  const sorted = findings.map(({ sameCauseAs: _, similar: _similar, ...finding }): Finding => finding).sort(compareFindings);
+export function orderFindings(findings: readonly ReportedFinding[], timelines: readonly Timeline[]): ReportedFinding[] {
+  const sorted = findings.map(({ sameCauseAs: _, similar: _similar, ...finding }): ReportedFinding => finding).sort(compareFindings);
   const outages = sorted.flatMap((finding, index) =>
     finding.rule.startsWith('outage/') ? [{ finding, index, hazards: hazardsOf(finding, timelines) }] : [],
   );
@@ -37,7 +37,7 @@ export function orderFindings(findings: readonly Finding[], timelines: readonly 
 const MAX_SEPARATE = 3;
 
 /** Lets the first finding of a rule stand for the others of the same steps. Each keeps its fingerprint, and is suppressed on its own. */
-function withSameCauses(findings: Finding[]): Finding[] {
+function withSameCauses(findings: ReportedFinding[]): ReportedFinding[] {
   const groups = groupBy(findings.keys(), (index) => {
     const { rule, severity, plan, cluster, steps, causeOf, mistake } = findings[index]!;
     return !steps?.length || causeOf || mistake?.isDerived || /^(?:outage|input)\//.test(rule)
@@ -53,22 +53,22 @@ function withSameCauses(findings: Finding[]): Finding[] {
 }
 
 /** Puts the fix of a `fixFirst` cause before the outage's own, or replaces it if the cause covers all the outage's steps. */
-function withFixOf(outage: Finding, all: readonly Finding[]): Finding {
+function withFixOf(outage: ReportedFinding, all: readonly ReportedFinding[]): ReportedFinding {
   const first = all.find((finding) => finding.fixFirst === true && sameWorld(finding, outage) && explains(finding, outage));
   if (first?.remediation === undefined) return outage;
   const own = (outage.steps ?? []).every((step) => first.steps?.includes(step) === true);
   return { ...outage, remediation: own ? first.remediation : `${first.remediation.trimEnd()}\n${outage.remediation ?? ''}` };
 }
 
-const sameWorld = (a: Finding, b: Finding): boolean => a.plan === b.plan && a.cluster === b.cluster;
+const sameWorld = (a: ReportedFinding, b: ReportedFinding): boolean => a.plan === b.plan && a.cluster === b.cluster;
 
 /** Whether the finding's rule explains this kind of outage, and its primary location is in the cause chain. */
-function explains({ explains: kinds, evidence }: Finding, outage: Finding): boolean {
+function explains({ explains: kinds, evidence }: ReportedFinding, outage: ReportedFinding): boolean {
   if (!kinds?.some((kind) => outage.rule === `outage/${kind}`)) return false;
   return outage.evidence.some(({ place: own }) => samePlace(own, evidence[0].place));
 }
 
-function isCause(finding: Finding, outage: { readonly finding: Finding; readonly hazards: ReadonlySet<string> }): boolean {
+function isCause(finding: ReportedFinding, outage: { readonly finding: ReportedFinding; readonly hazards: ReadonlySet<string> }): boolean {
   if (!sameWorld(finding, outage.finding) || finding.rule.startsWith('input/')) return false;
   const inChain = () => outage.finding.evidence.some(({ place }) => samePlace(place, finding.evidence[0].place));
   const isMoreSevere = SEVERITIES.indexOf(finding.severity) < SEVERITIES.indexOf(outage.finding.severity);
@@ -78,13 +78,13 @@ function isCause(finding: Finding, outage: { readonly finding: Finding; readonly
 }
 
 /** The rules named in the cause chains of an outage. */
-function hazardsOf({ plan, cluster, impacts }: Finding, timelines: readonly Timeline[]): Set<string> {
+function hazardsOf({ plan, cluster, impacts }: ReportedFinding, timelines: readonly Timeline[]): Set<string> {
   const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
   return new Set((impacts ?? []).flatMap((index) => timeline?.impacts[index]?.cause.flatMap(({ hazard }) => hazard ?? []) ?? []));
 }
 
 /** Orders by severity, rule, location and text. The order is total, so it does not depend on the order of the input. */
-export function compareFindings(a: Finding, b: Finding): number {
+export function compareFindings(a: ReportedFinding, b: ReportedFinding): number {
   return (
     SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
     compareText(a.rule, b.rule) ||
@@ -111,7 +111,7 @@ function comparePlaces(a: Place, b: Place): number {
 }
 
 /** Counts findings by severity. A cause is counted under `causes`, unless it is more severe than the outages that it causes. */
-export function summarize(findings: readonly Finding[]): Pick<Report['summary'], 'error' | 'warning' | 'info' | 'causes'> {
+export function summarize(findings: readonly ReportedFinding[]): Pick<Report['summary'], 'error' | 'warning' | 'info' | 'causes'> {
   const count = { error: 0, warning: 0, info: 0, causes: 0 };
   for (const finding of findings) count[isCountedSeparately(finding, findings) ? finding.severity : 'causes']++;
   return count;

@@ -1,6 +1,6 @@
 /** The one type behind ignores, comments, disabled rules, baselines, tolerations, options and annotations. */
 import type { Concern, Extent } from '../../../model/concern.js';
-import type { Finding } from '../../../model/finding.js';
+import type { ReportedFinding } from '../../../model/finding.js';
 import type { Place } from '../../../model/place.js';
 import type { Suppression } from '../../../model/suppression.js';
 import type { Toleration } from '../../../model/toleration.js';
@@ -24,7 +24,7 @@ export interface Acceptance {
 export const LATER_CHANGES = 'later changes';
 
 /** Reads one spelling. Earlier acceptances take precedence. */
-export type AcceptanceReader = (finding: Finding) => readonly Acceptance[];
+export type AcceptanceReader = (finding: ReportedFinding) => readonly Acceptance[];
 
 export const isSuppression = (source: Acceptance['source']): source is Suppression => 'rules' in source;
 

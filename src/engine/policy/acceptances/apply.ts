@@ -1,7 +1,7 @@
 /** Applies acceptances to findings, whatever their spelling: here they expire, lapse, yield to locks and take effect. */
 import { groupBy, uniqueBy } from '../../../model/collections.js';
 import { type Concern, type Extent, REASON_PLACEHOLDER } from '../../../model/concern.js';
-import { type Finding, placesOf } from '../../../model/finding.js';
+import { type ReportedFinding, placesOf } from '../../../model/finding.js';
 import { firstOf } from '../../../model/list.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import type { Suppressed } from '../../../model/suppression.js';
@@ -15,7 +15,7 @@ import { type AcceptedBy, acceptedBy, reasonWithScenario } from '../../../model/
 export interface AcceptanceTerms {
   readonly today: string;
   readonly lockOf: (rule: string, file: string) => Place | undefined;
-  readonly needsCleanVerdict: (finding: Finding) => boolean;
+  readonly needsCleanVerdict: (finding: ReportedFinding) => boolean;
 }
 
 /** An acceptance that was meant for a finding, and what became of it. */
@@ -36,7 +36,7 @@ const NO_REASON = `its reason is still ${REASON_PLACEHOLDER}, which does not sat
 
 const ANY_HARM: Extent = { downtime: 'any', dataLoss: 'persistent' };
 
-function matchOf(acceptance: Acceptance, finding: Finding, terms: AcceptanceTerms): Match {
+function matchOf(acceptance: Acceptance, finding: ReportedFinding, terms: AcceptanceTerms): Match {
   const { source, places = placesOf(finding) } = acceptance;
   const isPlaceholder = source.reason?.trim() === REASON_PLACEHOLDER;
   const isUnbound = isPlaceholder || acceptance.isUnbound === true;
@@ -50,8 +50,8 @@ function matchOf(acceptance: Acceptance, finding: Finding, terms: AcceptanceTerm
 const applies = ({ lapses, lock }: Match): boolean => lapses.length === 0 && !lock;
 
 /** Separates what the acceptances cover from what stays open. */
-export function applyAcceptances(all: readonly Finding[], read: AcceptanceReader, terms: AcceptanceTerms): Applied {
-  const matchesOf = (finding: Finding): Match[] => read(finding).map((acceptance) => matchOf(acceptance, finding, terms));
+export function applyAcceptances(all: readonly ReportedFinding[], read: AcceptanceReader, terms: AcceptanceTerms): Applied {
+  const matchesOf = (finding: ReportedFinding): Match[] => read(finding).map((acceptance) => matchOf(acceptance, finding, terms));
   const found = all.map(matchesOf);
   const used = new Set(
     found
@@ -70,7 +70,7 @@ export function applyAcceptances(all: readonly Finding[], read: AcceptanceReader
   };
 }
 
-function applyTo(original: Finding, matches: readonly Match[]): Findings {
+function applyTo(original: ReportedFinding, matches: readonly Match[]): Findings {
   if (matches.length === 0) return { findings: [original], suppressed: [] };
   const concerns = original.concerns?.map((concern) => withRemark(concern, matches));
   const finding = { ...original, ...(concerns && { concerns }) };
@@ -100,9 +100,9 @@ function withRemark(concern: Concern, matches: readonly Match[]): Concern {
 }
 
 /** A finding with several locations is split if only some are covered. */
-function acceptPlaces(finding: Finding, matches: readonly Match[]): Findings {
+function acceptPlaces(finding: ReportedFinding, matches: readonly Match[]): Findings {
   const matchAt = (place: Place): Match | undefined => matches.find(({ places }) => places?.includes(place) ?? true);
-  const findings: Finding[] = [];
+  const findings: ReportedFinding[] = [];
   const suppressed: Suppressed[] = [];
   for (const [match, places] of groupBy(placesOf(finding), matchAt)) {
     const part = only(finding, places);
@@ -124,7 +124,7 @@ function scenarioOf({ source, target }: Match, concerns: readonly Concern[]): Pi
 }
 
 /** Marks the accepted targets. A finding without other targets is hidden or becomes a note, and keeps its fingerprint. */
-function acceptTargets(finding: Finding, matches: readonly Match[]): Findings {
+function acceptTargets(finding: ReportedFinding, matches: readonly Match[]): Findings {
   const { severity, ruled = severity, concerns = [], subjects = [] } = finding;
   const added = matches.map((match) => ({
     target: match.target!,
@@ -146,7 +146,7 @@ function acceptTargets(finding: Finding, matches: readonly Match[]): Findings {
 }
 
 /** Restricts a finding to some of its locations. */
-function only(finding: Finding, places: readonly Place[]): Finding {
+function only(finding: ReportedFinding, places: readonly Place[]): ReportedFinding {
   if (finding.alike === undefined || places.length === finding.alike.length) return finding;
   const alike = finding.alike.filter(({ place }) => places.some((one) => samePlace(one, place)));
   const gone = finding.alike.filter((one) => !alike.includes(one));

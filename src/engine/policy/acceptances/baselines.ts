@@ -4,7 +4,7 @@ import type { Concern, Extent } from '../../../model/concern.js';
 import { formatDowntime } from '../../../model/toleration.js';
 import { problem } from '../../../input/read/explain/problem.js';
 import { groupBy } from '../../../model/collections.js';
-import type { Finding } from '../../../model/finding.js';
+import type { ReportedFinding } from '../../../model/finding.js';
 import { list } from '../../../model/list.js';
 import type { Place } from '../../../model/place.js';
 import { COMMANDS_PLAN } from '../../../model/plan.js';
@@ -31,14 +31,15 @@ export interface BaselineContext {
 
 export interface BaselineReading {
   /** The findings to which `read` applies. One that is worse than its entry says so. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly ReportedFinding[];
   readonly read: AcceptanceReader;
   /** Findings about outdated entries. */
-  readonly problems: readonly Finding[];
+  readonly problems: readonly ReportedFinding[];
 }
 
 /** A finding of a generated plan as `--run` has it, whose steps have no names. */
-const asFindingOfCommands = (finding: Finding): Finding => (finding.plan ? { ...finding, plan: COMMANDS_PLAN, steps: [] } : finding);
+const asFindingOfCommands = (finding: ReportedFinding): ReportedFinding =>
+  finding.plan ? { ...finding, plan: COMMANDS_PLAN, steps: [] } : finding;
 
 const sourceOf = (baseline: Baseline, index: number): Suppression => ({
   by: 'baseline',
@@ -47,7 +48,7 @@ const sourceOf = (baseline: Baseline, index: number): Suppression => ({
   place: entryPlace(baseline, index),
 });
 
-const withExcess = (finding: Finding, worse: readonly string[], place: Place): Finding => ({
+const withExcess = (finding: ReportedFinding, worse: readonly string[], place: Place): ReportedFinding => ({
   ...withClause(finding, `worse than accepted: ${worse.join('; ')}`),
   beyondBaseline: worse,
   evidence: [...finding.evidence, { place, label: 'accepted here' }],
@@ -71,9 +72,9 @@ export function readBaselines({ findings, suppressed }: Findings, context: Basel
     const settings = configuration.of(evidence[0].place.file);
     return isNeverHidden(rule) || isLocked(settings, rule) ? undefined : baselines.pathOf(settings);
   });
-  const acceptances = new Map<Finding, Acceptance[]>();
-  const unmatched = new Set<Finding>(named.map(({ finding }) => finding));
-  const problems: Finding[] = [];
+  const acceptances = new Map<ReportedFinding, Acceptance[]>();
+  const unmatched = new Set<ReportedFinding>(named.map(({ finding }) => finding));
+  const problems: ReportedFinding[] = [];
   for (const [file, baseline] of baselines.by) {
     const compared = compareWithBaseline(byFile.get(file) ?? [], baseline, timelines);
     for (const { finding, index, worse } of compared) {
@@ -93,7 +94,7 @@ export function readBaselines({ findings, suppressed }: Findings, context: Basel
 }
 
 /** One finding for all baseline entries that match nothing. */
-function unusedEntries(baseline: Baseline, unused: readonly number[]): Finding[] {
+function unusedEntries(baseline: Baseline, unused: readonly number[]): ReportedFinding[] {
   const what =
     unused.length === 1
       ? `an accepted finding of ${rulesAt(baseline, unused)} no longer occurs: premortem baseline prune removes it`
@@ -102,7 +103,7 @@ function unusedEntries(baseline: Baseline, unused: readonly number[]): Finding[]
 }
 
 /** Entries of a baseline that accept more than is found, as one finding. */
-function looseEntries(baseline: Baseline, loose: readonly Compared[]): Finding[] {
+function looseEntries(baseline: Baseline, loose: readonly Compared[]): ReportedFinding[] {
   const [first, ...rest] = loose.map(({ index }) => index);
   if (first === undefined) return [];
   const more = rest.length === 0 ? '' : `, and of ${rest.length} more (${rulesAt(baseline, rest)})`;

@@ -1,6 +1,6 @@
 /** Reads the entries of `ignores`, ignore comments and `disable` as acceptances. */
 import { isNarrow, type Concern } from '../../../model/concern.js';
-import { type Finding, placesOf, isMoreSevere } from '../../../model/finding.js';
+import { type ReportedFinding, placesOf, isMoreSevere } from '../../../model/finding.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import { type Suppression, matches } from '../../../model/suppression.js';
 import type { Timeline } from '../../../model/timeline.js';
@@ -19,11 +19,11 @@ export interface IgnoreContext {
   readonly configuration: Configuration;
   readonly sources: MaskedLines;
   readonly timelines: readonly Timeline[];
-  readonly siteOf: (finding: Finding) => Site;
+  readonly siteOf: (finding: ReportedFinding) => Site;
 }
 
 /** A disabled rule gives no reason. It hides no doubt that `failsOnDoubt`, and no outage from `review-first`. */
-export function disabledRules(configuration: Configuration, failsOnDoubt: (finding: Finding) => boolean): AcceptanceReader {
+export function disabledRules(configuration: Configuration, failsOnDoubt: (finding: ReportedFinding) => boolean): AcceptanceReader {
   return (finding) => {
     const { rule, severity, evidence, doubt, doubtId } = finding;
     const source = isNeverHidden(rule) ? undefined : disabledBy(configuration.of(evidence[0].place.file), rule);
@@ -38,7 +38,11 @@ function isConfiguredFor(entry: Suppression, file: string, configuration: Config
 }
 
 /** The locations of a finding that an entry reaches. A narrow entry of a plan's configuration also reaches the files of its cluster. */
-function placesReached(entry: Suppression, finding: Finding, { configuration, sources, timelines }: IgnoreContext): readonly Place[] {
+function placesReached(
+  entry: Suppression,
+  finding: ReportedFinding,
+  { configuration, sources, timelines }: IgnoreContext,
+): readonly Place[] {
   const places = placesOf(finding);
   if (entry.by === 'comment') {
     const isOnLine = (place: Place): boolean => place.file === entry.place.file && sources.locate(place).line === entry.line;
@@ -56,13 +60,13 @@ function acceptsPart(source: Suppression, concerns: readonly Concern[], place: P
 }
 
 /** A released id of a finding or of an edit is bound to less than the present one. */
-function excessOf(source: Suppression, concern: Concern, finding: Finding, site: Site): string | undefined {
+function excessOf(source: Suppression, concern: Concern, finding: ReportedFinding, site: Site): string | undefined {
   const isReleased = !finding.doubt?.content?.use && concern.releasedIds?.includes(source.doubt ?? source.finding ?? '');
   if (isReleased) return LATER_CHANGES;
   return ignoresOrigins(source, concern) ? 'other sources of its unknown values' : excessOfScope(source, concern, site);
 }
 
-function acceptancesOf(source: Suppression, finding: Finding, context: IgnoreContext): Acceptance[] {
+function acceptancesOf(source: Suppression, finding: ReportedFinding, context: IgnoreContext): Acceptance[] {
   const { doubtId, concerns = [], severity, ruled = severity } = finding;
   const places = placesReached(source, finding, context);
   if (places.length === 0) return [];

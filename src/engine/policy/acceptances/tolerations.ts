@@ -6,7 +6,7 @@ import { placeBelow } from '../../../model/cluster-object.js';
 import { groupBy, uniqueBy } from '../../../model/collections.js';
 import type { Extent } from '../../../model/concern.js';
 import type { Harm } from '../../../model/decision.js';
-import type { Finding } from '../../../model/finding.js';
+import type { ReportedFinding } from '../../../model/finding.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { matchesWildcard } from '../../../model/pattern.js';
 import { placeOf } from '../../../model/place.js';
@@ -127,14 +127,14 @@ function acceptancesOfTarget(harms: readonly Harm[], policy: Tolerations): Accep
   }));
 }
 
-const harmsByTarget = (finding: Finding, timeline: Timeline): Harm[][] =>
+const harmsByTarget = (finding: ReportedFinding, timeline: Timeline): Harm[][] =>
   finding.severity === 'info' ? [] : [...groupBy(harmsOf(finding, finding.severity, timeline, ALWAYS), ({ target }) => target).values()];
 
-export const readTolerations = (finding: Finding, timeline: Timeline, policy: Tolerations): Acceptance[] =>
+export const readTolerations = (finding: ReportedFinding, timeline: Timeline, policy: Tolerations): Acceptance[] =>
   harmsByTarget(finding, timeline).flatMap((harms) => acceptancesOfTarget(harms, policy));
 
 /** Adds the name under which a toleration applies to each target. A doubt about the cluster has its targets in all of `timelines`. */
-export function withSubjects(finding: Finding, timelines: readonly Timeline[], inventory: Inventory): Finding {
+export function withSubjects(finding: ReportedFinding, timelines: readonly Timeline[], inventory: Inventory): ReportedFinding {
   const harms = timelines.flatMap((timeline) => harmsByTarget(finding, timeline).flat()).filter(({ needs }) => needs);
   const subjects = uniqueBy(harms, ({ target }) => target).flatMap((harm) => {
     const subject = subjectOf(inventory, harm);

@@ -1,7 +1,7 @@
 /** Decides which of its own excuses a change may bring. */
 import { problem } from '../../../input/read/explain/problem.js';
 import { isNarrow } from '../../../model/concern.js';
-import type { Finding } from '../../../model/finding.js';
+import type { ReportedFinding } from '../../../model/finding.js';
 import { INPUT_RULES } from '../../../model/input-rules.js';
 import type { RunOptions } from '../../../model/options.js';
 import { type Place, samePlace } from '../../../model/place.js';
@@ -33,7 +33,7 @@ export interface ExcuseTerms {
 type Judged = Pick<Report, 'findings' | 'suppressed' | 'timelines'>;
 
 /** The findings of which an excuse accepts something, each with only those concerns. */
-function acceptedBy(excuse: Excuse, report: Judged): Finding[] {
+function acceptedBy(excuse: Excuse, report: Judged): ReportedFinding[] {
   const isOwn = ({ place }: { readonly place?: Place }): boolean => place !== undefined && samePlace(place, excuse.place);
   const whole = report.suppressed.filter(({ finding, suppression }) => !finding.tolerated && isOwn(suppression));
   const parts = allFindings(report).flatMap((finding) => {
@@ -48,7 +48,7 @@ function acceptedBy(excuse: Excuse, report: Judged): Finding[] {
 /** People round a length up, so a narrow entry may allow twice the worst case, or this many milliseconds. The project's own threshold. */
 const ROUNDED_DOWNTIME = 15 * 60_000;
 
-function isAsNarrowAs(given: Allowance, accepted: readonly Finding[]): boolean {
+function isAsNarrowAs(given: Allowance, accepted: readonly ReportedFinding[]): boolean {
   const needed = combineAllowances(accepted.flatMap(({ concerns = [] }) => concerns.map(needsOf)));
   const { downtime, isOfNode } = needed;
   if (typeof downtime !== 'number') return allows(needed, given);
@@ -57,7 +57,7 @@ function isAsNarrowAs(given: Allowance, accepted: readonly Finding[]): boolean {
 }
 
 /** A Service may have another name than its workload, so a single name counts as used if the entry is. */
-function namesOnlyVictims(toleration: Toleration, accepted: readonly Finding[]): boolean {
+function namesOnlyVictims(toleration: Toleration, accepted: readonly ReportedFinding[]): boolean {
   const victims = new Set(accepted.flatMap(({ rule, subjects = [] }) => [rule, ...subjects.map(({ name }) => name)]));
   const { workloads = [] } = toleration;
   return namesItsWorkloads(toleration) && (workloads.length === 1 || workloads.every((name) => victims.has(name)));
@@ -94,7 +94,7 @@ function whyRefused(excuse: Excuse, report: Judged, { options, rules, settingsOf
 }
 
 /** An error for each excuse that its change may not bring. */
-export function refusedExcuses(excuses: readonly Excuse[], report: Judged, terms: ExcuseTerms): Finding[] {
+export function refusedExcuses(excuses: readonly Excuse[], report: Judged, terms: ExcuseTerms): ReportedFinding[] {
   return excuses.flatMap((excuse) => {
     const why = whyRefused(excuse, report, terms);
     if (why === undefined) return [];
