@@ -1,6 +1,6 @@
 /** The harms that belong to a mistake, to a question or to the owner of a workload, as clauses. */
 import { groupBy } from '../../model/collections.js';
-import { type Finding, SEVERITY_RANK, type Severity } from '../../model/finding.js';
+import { type ReportedFinding, SEVERITY_RANK, type Severity } from '../../model/finding.js';
 import { isConsequence, type Mistake, openAttributions } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
 import { topicOf } from './decide.js';
@@ -9,7 +9,7 @@ import { meaningOf } from './meaning.js';
 import { compareReasons, type Reason, reasonOfFinding, reasonOfHarm } from './reasons.js';
 
 export interface Consequence extends Pick<Reason, 'text' | 'tier' | 'harm'> {
-  readonly finding: Finding;
+  readonly finding: ReportedFinding;
   /** That of the finding, or what it would be without a question. */
   readonly severity: Severity;
   /** As in `Attribution`. */
@@ -33,7 +33,7 @@ export function distinctHarms(all: readonly Consequence[]): Consequence[] {
 }
 
 /** The open harms of some findings that have this cause. */
-export function harmsWithCause(cause: string, findings: readonly Finding[], timeline: Timeline): Consequence[] {
+export function harmsWithCause(cause: string, findings: readonly ReportedFinding[], timeline: Timeline): Consequence[] {
   const all = findings.flatMap((finding) => {
     const own = openAttributions(finding).filter((one) => one.cause === cause);
     const severity = own[0]?.severity ?? finding.severity;
@@ -53,7 +53,7 @@ export function harmsWithCause(cause: string, findings: readonly Finding[], time
   return distinctHarms(all);
 }
 
-export function consequencesOf(cause: Finding, findings: readonly Finding[], timeline: Timeline): Consequence[] {
+export function consequencesOf(cause: ReportedFinding, findings: readonly ReportedFinding[], timeline: Timeline): Consequence[] {
   const { key, consequences } = cause.mistake!;
   if (consequences) return consequences.map((one) => ({ ...one, finding: cause, tier: 'other harm', isPartial: false }));
   const own = findings.filter((finding) => isConsequence(finding, cause));
@@ -65,20 +65,20 @@ const subjectOf = ({ position }: Mistake): string => position ?? 'a step';
 /** A question about an unread line, as a sentence. */
 export const questionOf = (mistake: Mistake, subject = subjectOf(mistake)): string => `does ${subject} ${mistake.repair}?`;
 
-function leadOf(cause: Finding, worst: string | undefined): string {
+function leadOf(cause: ReportedFinding, worst: string | undefined): string {
   const mistake = cause.mistake!;
   if (mistake.isQuestion) return `${questionOf(mistake)}${worst ? ` If not, ${worst}` : ''}`;
   return `${subjectOf(mistake)} ${mistake.fault}${worst ? `, so ${worst}` : ''}`;
 }
 
-const isReasonOf = ({ harm, finding }: Reason, cause: Finding): boolean =>
+const isReasonOf = ({ harm, finding }: Reason, cause: ReportedFinding): boolean =>
   finding === cause || (harm?.kind === 'unknown' && harm.identity === identityOfFinding(cause));
 
 const isSameHarm = ({ harm, finding }: Reason, consequence: Consequence): boolean =>
   harm ? consequence.harm !== undefined && topicOf(consequence.harm) === topicOf(harm) : consequence.finding === finding;
 
 /** For each verdict, lets the worst reason that the first mistake or question is behind name that cause. */
-export function withCauses(reasons: readonly Reason[], findings: readonly Finding[], timeline: Timeline): readonly Reason[] {
+export function withCauses(reasons: readonly Reason[], findings: readonly ReportedFinding[], timeline: Timeline): readonly Reason[] {
   const causes = findings.filter(({ mistake }) => mistake).sort((a, b) => a.mistake!.rank - b.mistake!.rank);
   const leads = new Map<Reason['code'], { readonly reason: Reason; readonly lead: string }>();
   for (const cause of causes) {
