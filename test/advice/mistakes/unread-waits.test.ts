@@ -94,4 +94,12 @@ test('the API server of a rebooted node contains the work there, and SSH does no
   assert.not.ok(isContained(REBOOT, 'sleep 60', 'until ssh "$node" true; do sleep 5; done'));
 });
 
+test('an uncordon is no contradiction if its drain may be a line that was not read', () => {
+  const isContradiction = (...lines: string[]) => openRules({ 'plan.sh': lines.join('\n') }).includes('input/contradiction');
+  const unread = 'kubectl drain "$(cat /run/target)" --ignore-daemonsets';
+  assert.not.ok(isContradiction(unread, 'kubectl uncordon w-1'));
+  assert.ok(isContradiction('kubectl uncordon w-1', unread));
+  assert.ok(isContradiction(unread, 'kubectl cordon w-2', 'kubectl uncordon w-1'));
+});
+
 test.run();

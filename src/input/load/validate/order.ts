@@ -1,7 +1,7 @@
 import { actionsWith, hasTrait } from '../../../model/actions.js';
 import type { Finding } from '../../../model/finding.js';
 import { findNode, type Inventory, isControlPlane, type Node } from '../../../model/inventory.js';
-import { placeOf } from '../../../model/place.js';
+import { placeOf, samePlace } from '../../../model/place.js';
 import { type Action, type ActionStep, type NodeTarget, type Plan, type Step, everyStep } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
 import { identified } from '../../../model/wording.js';
@@ -11,7 +11,7 @@ import { unusedInput } from '../../read/explain/problem.js';
 export function checkStepOrder(plan: Plan, inventory: Inventory): Finding[] {
   const actions = resolveActions(plan.steps, undefined, inventory);
   const misordered = actions.flatMap((one, index) => {
-    if (one.step.action === 'uncordon') return needlessUncordon(one, actions.slice(0, index));
+    if (one.step.action === 'uncordon') return needlessUncordon(plan, one, actions.slice(0, index));
     if (one.step.action === 'start') return needlessStart(one, actions.slice(0, index));
     return one.step.action === 'drain' ? mismatchedDrain(one, actions, index) : [];
   });
@@ -50,7 +50,15 @@ function resolveActions(steps: readonly Step[], inherited: NodeTarget | undefine
   });
 }
 
-function needlessUncordon(one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
+/** Whether the drain may be a line that was not read. If a known step cordons other nodes, a wrong name is more likely. */
+function mayHideDrain({ outline }: Plan, before: readonly ResolvedAction[]): boolean {
+  if (before.some(({ step }) => CORDONING_ACTIONS.has(step.action))) return false;
+  const unread = outline?.omitted.filter(({ kind }) => kind === 'unread') ?? [];
+  return unread.some(({ after }) => after === undefined || before.some(({ step }) => samePlace(after, step.at)));
+}
+
+function needlessUncordon(plan: Plan, one: ResolvedAction, before: readonly ResolvedAction[]): Finding[] {
+  if (mayHideDrain(plan, before)) return [];
   if (one.reached.some(({ entry }) => entry.unschedulable === true)) return [];
   const message = `uncordons ${describeTarget(one)}, which no step before it has cordoned or drained`;
   return nothingToUndo(one, before, CORDONING_ACTIONS, message, 'not cordoned before');
