@@ -1,6 +1,7 @@
 import { everyStep } from '../../../model/plan.js';
 import { placeOf } from '../../../model/place.js';
 import { reasonIdentity } from '../../../model/wording.js';
+import { isHealthCheck, stopsDespiteChecks } from '../facts/ignored-checks.js';
 import { relation } from '../relation.js';
 import { withoutSecrets } from '../../../source/secrets/find.js';
 
@@ -20,12 +21,19 @@ export const gate = relation({
       what: 'the certainty that it blocks; empty if it passes',
       words: ['certain', 'likely', 'possible', ''],
     },
+    despiteFailure: {
+      type: 'string',
+      what: 'for a health check between two members of the control plane, the step that stops the second even if it fails; otherwise empty',
+    },
   },
-  rows: ({ plan, timeline: { stuck } }) =>
-    everyStep(plan.steps).flatMap((step) =>
+  rows({ plan, inventory, timeline, whole }) {
+    const { stuck } = timeline;
+    const stops = stopsDespiteChecks({ plan, inventory }, (whole ?? { timeline }).timeline.steps);
+    return everyStep(plan.steps).flatMap((step) =>
       step.gates.map((condition) => {
         const text = typeof condition === 'string' ? condition : condition.command;
         const here = stuck?.step === step.id && stuck.gate === text ? stuck : undefined;
+        const unprotected = condition === step.gates.find(isHealthCheck) ? stops.get(step.id) : undefined;
         return {
           values: {
             step: step.id,
@@ -35,12 +43,15 @@ export const gate = relation({
             why: here?.why ?? '',
             since: (here?.since ?? 0) / 1000,
             certainty: here?.certainty ?? '',
+            despiteFailure: unprotected?.id ?? '',
           },
           identity: { gate: typeof condition === 'string' ? text : withoutSecrets(text), ...(here && { why: reasonIdentity(here) }) },
           place: placeOf(step, 'gate'),
+          ...(unprotected && { places: { despiteFailure: placeOf(unprotected, 'action') } }),
           of: step.id,
           steps: [step.id],
         };
       }),
-    ),
+    );
+  },
 });
