@@ -80,6 +80,9 @@ function pollUntilEnd(state: State, loop: Loop): void {
     const isSteady = JSON.stringify(progress) === previous;
     previous = JSON.stringify(progress);
     if (isSteady && isMonotonic(loop, reachableText(state, loop.node), progress)) skipped ??= skipIterations(state, loop, index, progress);
+    // The limit is unknown or too high to reach, but what follows it is known.
+    if (index >= MAX_ATTEMPTS && !state.timeLimit && givesUpByFailing(state, loop))
+      throw new ReplayEnd(state, { kind: 'stop', fails: true, hasUnknownLength: true });
     checkRetries(state, loop, index, before.variables);
   }
 }
