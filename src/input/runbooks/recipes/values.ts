@@ -12,9 +12,12 @@ export const withoutSuffix = (text: string, suffix: string): string =>
   text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text;
 export const lastSegment = (path: string): string => path.split('/').findLast(Boolean) ?? '';
 
+/** Whether a path is the absolute path of the working directory, whose parent is unknown. */
+export const isWorkingDirectory = (host: Host, path: string): boolean => path.startsWith('/') && host.pathIn('', path) === '';
+
 /** Replaces every occurrence, within the limits on size. */
 export function replaced(host: Host, text: string, from: string, to: string): string {
-  const parts = text.split(from);
+  const parts = from === '' ? ['', ...Array.from(text), ''] : text.split(from);
   host.spend((parts.length * (to.length + 1)) / 200);
   return parts.join(to);
 }

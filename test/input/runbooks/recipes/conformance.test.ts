@@ -7,8 +7,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { createContext } from '../../../../src/input/runbooks/context.js';
 import { openShell } from '../../../../src/input/runbooks/shell/shell.js';
+import { hasUnknown } from '../../../../src/source/shell.js';
 import { requires } from '../../../requires.js';
 import { runbook } from '../helpers.js';
+import { JUST_CALLS, TASK_CALLS } from './expressions.js';
 import { JUST_FILES, TASK_FILES } from './fixtures.js';
 
 function interpreted(text, files) {
@@ -100,6 +102,7 @@ withTask('prints the same output as Task', () => {
     'WHO=env task greet',
     'task order',
     'task passed',
+    'task repeated',
     'task conditions',
     'task precedence LATE=cli ZONE=cli SIZE=cli',
     'task nodes:precedence ZONE=cli SIZE=cli POOL=cli',
@@ -109,6 +112,36 @@ withTask('prints the same output as Task', () => {
     'task -d nodes show NODE=a',
     'task -t plain.yml precedence',
   ]);
+});
+
+/** `filesFor` gets one command for each expression. */
+function evaluatesTheSame(call, { known, unknown }, filesFor) {
+  const expressions = [...known, ...unknown];
+  const files = filesFor(expressions.map((text) => `echo "<{{ ${text} }}>"`));
+  const labelled = (lines) => expressions.map((text, index) => `${text}: ${lines[index]}`);
+  inFolder(files, (run) => {
+    const real = run(call).stdout.split('\n');
+    const ours = interpreted(call, files).split('\n');
+    assert.equal(
+      labelled(ours.map((line) => (hasUnknown(line) ? 'unknown' : line))),
+      labelled(real.map((line, index) => (index < known.length ? line : 'unknown'))),
+    );
+  });
+}
+
+withJust('functions have the same results as in just', () => {
+  evaluatesTheSame('just nodes::zone=west nodes show', JUST_CALLS, (commands) => ({
+    justfile: 'set unstable\nmod nodes\n',
+    'node.txt': 'cp-1',
+    'nodes/mod.just': `set unstable\nzone := "east"\nshow:\n  ${commands.join('\n  ')}\n`,
+  }));
+});
+
+withTask('functions have the same results as in Task', () => {
+  const vars = { NINE: 9, TEN: 10, NAMES: ['a', 'b', 'c'], PORTS: { map: { etcd: 2379, api: 6443 } } };
+  evaluatesTheSame('TIER=gold task', TASK_CALLS, (cmds) => ({
+    'Taskfile.yml': JSON.stringify({ version: '3', vars, tasks: { default: { cmds } } }),
+  }));
 });
 
 test.run();

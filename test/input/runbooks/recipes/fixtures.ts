@@ -137,6 +137,11 @@ tasks:
         for n in 1 2; do
           echo $n
         done
+  changed: { run: when_changed, cmd: 'echo {{.WHO}}' }
+  repeated:
+    cmds:
+      - { for: [a, b, a], task: changed, vars: { WHO: '{{.ITEM}}' } }
+      - { cmd: 'false | true || echo failed', set: [pipefail] }
   current: { status: ['true'], cmd: echo current }
   conditions:
     preconditions: [{ sh: 'true', msg: never }]

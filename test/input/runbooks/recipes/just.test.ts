@@ -29,6 +29,12 @@ test('suggests --var names for unknown arguments, environment variables and comm
   assert.is(outline('just go', withJustfile(inline, { variables: { OUTPUT_3: 'cp-1' } })), 'drain cp-1');
 });
 
+test('evaluates recipe_name() of just 1.53, paths in the home directory and error()', () => {
+  assert.is(outline('just cp-2', withJustfile('cp-2:\n  kubectl drain {{ recipe_name() }}\n')), 'drain cp-2');
+  assert.is(outline('just go', withJustfile('go:\n  ssh -i {{ home_dir() }}/key cp-1 kubectl drain cp-2\n')), 'drain cp-2');
+  assert.match(problemsOf('just go', withJustfile('go:\n  kubectl drain {{ error("no node") }}\n')), 'just stops with this error');
+});
+
 test('evaluates backticks from the inventory', () => {
   const justfile = 'nodes := `kubectl get nodes -l pool=a -o name | xargs`\ngo:\n  for n in {{ nodes }}; do kubectl drain $n; done\n';
   assert.is(outline('just go', withJustfile(justfile)), 'each worker-1,worker-2 by 1 (drain)');

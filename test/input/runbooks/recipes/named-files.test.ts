@@ -25,6 +25,18 @@ for (const [file, text] of Object.entries(FILES)) {
   });
 }
 
+test('a comment in a Taskfile or a justfile accepts a finding', () => {
+  for (const file of ['Taskfile.yml', 'justfile']) {
+    const text = FILES[file].replace('sudo reboot', '$& # premortem-ignore: plan/no-drain -- it runs no pods');
+    assert.not.ok(lint({ [file]: text }, '--', 'reboot').items.includes('plan/no-drain:3'), file);
+  }
+});
+
+test('the list of recipes has a pattern for each module or included Taskfile', () => {
+  assert.match(oneLine({ justfile: 'mod nodes\n' }), 'name one of these after --: nodes::*');
+  assert.match(oneLine({ 'Taskfile.yml': 'version: "3"\nincludes: { nodes: nodes.yml }\n' }), 'name one of these after --: nodes:*');
+});
+
 test('a recipe that lacks its argument gets the question at its own line', () => {
   const { open } = lint({ justfile: 'set quiet\nreboot node:\n    ssh {{node}} sudo reboot\n' }, '--', 'reboot');
   assert.equal([...new Set(open.map(({ location }) => location.line))], [2]);

@@ -8,6 +8,18 @@ const withTasks = (tasks, more = {}) => ({
   ...more,
 });
 
+test('places a problem at its reference, or at a whole command that is written with escapes', () => {
+  for (const [task, expected] of [
+    ["{ vars: { A: { ref: '(.B' } }, cmd: kubectl drain cp-1 }", '(.B'],
+    ["{ cmds: [{ for: { matrix: { A: { ref: '(.B' } } }, cmd: kubectl drain cp-1 }] }", '(.B'],
+    ['"kubectl drain \\x24NODE"', 'kubectl drain \\x24NODE'],
+  ]) {
+    const options = withTasks(`  go: ${task}`);
+    const [{ at }] = stepsOf('run.sh', 'task go', options).problems;
+    assert.is(options.files['Taskfile.yml'].slice(at.start, at.end).replaceAll(/["']/g, ''), expected);
+  }
+});
+
 test('runs commands in order and dependencies together', () => {
   const calls = "[{ for: [cp-1, cp-2], task: drain, vars: { NODE: '{{.ITEM}}' } }]";
   assert.is(outline('task go', withTasks(`  go: { cmds: ${calls} }`)), 'each cp-1,cp-2 by 1 (drain)');

@@ -4,7 +4,16 @@ import { hasUnknown, unknownValue } from '../../../../source/shell.js';
 import type { FileSpan } from '../../runbook.js';
 import { firstFile, parentOf, readDotenv } from '../files.js';
 import type { Command, Host } from '../host.js';
-import { lastSegment, matches, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import {
+  isWorkingDirectory,
+  lastSegment,
+  matches,
+  replaced,
+  replacedMatches,
+  unknownFrom,
+  withoutPrefix,
+  withoutSuffix,
+} from '../values.js';
 import { singleQuoted } from '../../../../model/shell-words.js';
 import { isSet, type Module } from './modules.js';
 import type { Expression } from './syntax.js';
@@ -25,6 +34,15 @@ const STYLE =
 
 const rootOf = (module: Module): Module => (module.parent ? rootOf(module.parent) : module);
 const absoluteFolder = ({ host }: JustScope, file: string): string => host.absolutePath(parentOf(host, file));
+
+/** Undefined for a path that ends in a dot or has no parent. */
+function parentDirectory(path: string): string | undefined {
+  const segments = path.split('/');
+  const last = segments.findLastIndex(Boolean);
+  if (last < 0 || segments[last] === '.') return undefined;
+  const parent = segments.slice(0, segments.slice(0, last).findLastIndex(Boolean) + 1).join('/');
+  return parent || (path.startsWith('/') ? '/' : '');
+}
 
 const environmentVariable: Implementation = ([name = '', fallback], scope) =>
   dotenvOf(scope).get(name) ?? scope.host.inherited(name) ?? fallback ?? unknownValue(name);
@@ -70,10 +88,10 @@ const FUNCTIONS: Readonly<Record<string, Implementation>> = {
           0,
         ),
       )
-      .join('/'),
+      .reduce((whole, path) => (whole === '' || whole.endsWith('/') ? whole + path : `${whole}/${path}`), ''),
   file_name: ([path = '']) => lastSegment(path),
   file_stem: ([path = '']) => lastSegment(path).replace(/(?<=.)\.[^.]*$/, ''),
-  parent_directory: ([path = '']) => path.split('/').slice(0, -1).join('/'),
+  parent_directory: ([path = ''], { host }) => (isWorkingDirectory(host, path) ? undefined : parentDirectory(path)),
   uppercase: ([text = '']) => text.toUpperCase(),
   lowercase: ([text = '']) => text.toLowerCase(),
   trim_start: ([text = '']) => text.trimStart(),

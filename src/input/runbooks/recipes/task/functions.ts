@@ -1,10 +1,21 @@
 /** Values and functions of templates (go-task/task, website/src/latest/docs/reference/templating.md). */
+import { uniqueBy } from '../../../../model/collections.js';
 import { isList, lookUp } from '../../../../model/values.js';
+import { resolve } from '../../../../source/paths.js';
 import { hasUnknown, unknownValue } from '../../../../source/shell.js';
 import { compare, splitWords } from '../../text/evaluation.js';
 import { isUnknown } from '../../text/go-template/evaluate.js';
 import type { Host } from '../host.js';
-import { lastSegment, matches, replaced, replacedMatches, unknownFrom, withoutPrefix, withoutSuffix } from '../values.js';
+import {
+  isWorkingDirectory,
+  lastSegment,
+  matches,
+  replaced,
+  replacedMatches,
+  unknownFrom,
+  withoutPrefix,
+  withoutSuffix,
+} from '../values.js';
 import { singleQuoted } from '../../../../model/shell-words.js';
 
 /** A variable that nothing sets. It is empty in conditions and defaults. Printed, it is unknown, because the environment may set it. */
@@ -67,11 +78,20 @@ function equals(args: readonly unknown[]): unknown {
 
 const negated = (value: unknown): unknown => (isUnknown(value) ? value : !isTrue(value));
 
-type Implementation<T> = (args: readonly T[], host: Host) => unknown;
+/** `filepath.Clean`. A `..` stays if it may leave an unknown folder or the repository. */
+function cleanPath(host: Host, path: string): string {
+  const isOpen = hasUnknown(path) || host.pathIn('', path) !== resolve('', path);
+  return isOpen && path.split('/').includes('..') ? path : resolve('', path) || '.';
+}
+
+/** `values` are the arguments before any conversion to text. */
+type Implementation<T> = (args: readonly T[], host: Host, values: readonly unknown[]) => unknown;
 const ofList =
   (compute: (list: readonly unknown[], rest: readonly unknown[]) => unknown): Implementation<unknown> =>
   ([list, ...rest]) =>
     isList(list) ? compute(list, rest) : isUnknown(list) || list instanceof Unset ? list : undefined;
+/** Go prints a space between two such operands. */
+const isScalar = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean';
 const quoted: Implementation<unknown> = (args, host) => args.map((arg) => singleQuoted(show(host, arg))).join(' ');
 
 /** These take values of any type, and keep unknown ones. */
@@ -94,7 +114,7 @@ const GENERAL: Readonly<Record<string, Implementation<unknown>>> = {
   initial: ofList((list) => list.slice(0, -1)),
   reverse: ofList((list) => list.toReversed()),
   compact: ofList((list) => list.filter(isTrue)),
-  uniq: ofList((list) => [...new Set(list)]),
+  uniq: ([list], host) => (isList(list) ? uniqueBy(list, (item) => `${typeof item} ${show(host, item)}`) : undefined),
   concat: (lists) => lists.flat(),
   join: ([separator, list], host) => {
     const items = [list].flat().map((item) => show(host, item));
@@ -102,9 +122,15 @@ const GENERAL: Readonly<Record<string, Implementation<unknown>>> = {
     return items.join(show(host, separator));
   },
   printf: (args, host) => printf(host, args),
-  print: (args, host) => args.map((arg) => show(host, arg)).join(''),
+  print: (args, host) => args.map((arg, index) => (isScalar(arg) && isScalar(args[index - 1]) ? ' ' : '') + show(host, arg)).join(''),
   cat: (args, host) => args.map((arg) => show(host, arg)).join(' '),
-  joinPath: (args, host) => args.map((arg) => show(host, arg)).join('/'),
+  joinPath: (args, host) => {
+    const path = args
+      .map((arg) => show(host, arg))
+      .filter(Boolean)
+      .join('/');
+    return path && cleanPath(host, path);
+  },
   toString: ([value]: readonly unknown[], host: Host) => show(host, value),
   trim: ([value], host) => show(host, value).trim(),
   quote: (args, host) => args.map((arg) => JSON.stringify(show(host, arg))).join(' '),
@@ -114,11 +140,13 @@ const GENERAL: Readonly<Record<string, Implementation<unknown>>> = {
   env: ([name], host) => host.inherited(show(host, name)) ?? new Unset(show(host, name), true),
 };
 
-const numbers = (args: readonly string[]): number[] => args.map((arg) => Math.trunc(Number(arg)) || 0);
+/** Text that is not a decimal integer counts as 0. */
+const integerOf = (value: unknown): number =>
+  isScalar(value) || (typeof value === 'string' && /^[-+]?\d+$/.test(value)) ? Math.trunc(Number(value)) : 0;
 const ordered =
   (operator: string): Implementation<string> =>
-  ([left = '', right = '']) =>
-    Number.isNaN(Number(left) + Number(right)) ? compare(left, operator, right) : compare(Number(left), operator, Number(right));
+  ([left = '', right = ''], _, values) =>
+    values.some(isScalar) ? compare(Number(left), operator, Number(right)) : compare(left, operator, right);
 
 /** These take known text. */
 const TEXTUAL: Readonly<Record<string, Implementation<string>>> = {
@@ -140,13 +168,13 @@ const TEXTUAL: Readonly<Record<string, Implementation<string>>> = {
   splitLines: ([text = '']) => text.split(/\r?\n/),
   splitArgs: ([text = '']) => (/["'\\]/.test(text) ? undefined : splitWords(text)),
   catLines: ([text = '']) => text.replaceAll(/\r?\n/g, ' '),
-  base: ([path = '']) => lastSegment(path),
-  dir: ([path = '']) => path.split('/').slice(0, -1).join('/') || '.',
-  atoi: (args) => numbers(args)[0],
-  int: (args) => numbers(args)[0],
-  add: (args) => numbers(args).reduce((sum, number) => sum + number, 0),
-  add1: (args) => (numbers(args)[0] ?? 0) + 1,
-  sub: (args) => (numbers(args)[0] ?? 0) - (numbers(args)[1] ?? 0),
+  base: ([path = '']) => lastSegment(path) || (path ? '/' : '.'),
+  dir: ([path = ''], host) => (isWorkingDirectory(host, path) ? undefined : cleanPath(host, path.slice(0, path.lastIndexOf('/') + 1))),
+  atoi: ([text]) => integerOf(text),
+  int: (_, __, [value]) => integerOf(value),
+  add: (_, __, values) => values.map(integerOf).reduce((sum, number) => sum + number, 0),
+  add1: (_, __, [value]) => integerOf(value) + 1,
+  sub: (_, __, [left, right]) => integerOf(left) - integerOf(right),
   lt: ordered('<'),
   le: ordered('<='),
   gt: ordered('>'),
@@ -156,11 +184,11 @@ const TEXTUAL: Readonly<Record<string, Implementation<string>>> = {
 /** The result of any other function is unknown. */
 export function callFunction(host: Host, name: string, args: readonly unknown[]): unknown {
   host.spend(args.reduce((sum: number, arg) => sum + (isList(arg) ? arg.length / 2 : 0.1), 0));
-  const general = lookUp(GENERAL, name)?.(args, host);
+  const general = lookUp(GENERAL, name)?.(args, host, args);
   if (general !== undefined) return typeof general === 'string' ? host.bounded(general) : general;
   const unset = args.find((arg) => arg instanceof Unset);
   const texts = args.map((arg) => (arg instanceof Unset ? '' : show(host, arg)));
-  const result = texts.some(hasUnknown) ? undefined : lookUp(TEXTUAL, name)?.(texts, host);
+  const result = texts.some(hasUnknown) ? undefined : lookUp(TEXTUAL, name)?.(texts, host, args);
   if (!unset || typeof result === 'boolean') return result ?? unknownFrom(...texts);
   return result === '' ? new Unset(unset.name, true) : unknownFrom(...texts, unknownValue(unset.name));
 }
