@@ -45,6 +45,16 @@ const tr: Filter = (args, input) => {
   return options.has('s') ? text.replaceAll(/([^])\1+/g, (run, letter: string) => (to.includes(letter) ? letter : run)) : text;
 };
 
+/** Letters precede punctuation, and a suffix such as `.example.com` only breaks ties (GNU coreutils, "Version sort ordering"). */
+function versionKey(text: string): string {
+  if (text.includes('~')) giveUp();
+  const parts = text.split('.');
+  const stem = parts.slice(0, Math.max(1, parts.findLastIndex((part) => !/^[a-z][a-z\d]*$/i.test(part)) + 1)).join('.');
+  return [stem, text]
+    .map((part) => part.replaceAll(/[^a-z\d]/gi, '{$&').replaceAll(/\d+/g, (digits) => digits.padStart(20, '0')))
+    .join('\0');
+}
+
 const sort: Filter = (args, input) => {
   const options = withoutOperands(args, 'k= t= r u n V s');
   const global = ['n', 'V', 'r'].filter((letter) => options.has(letter)).join('');
@@ -56,7 +66,7 @@ const sort: Filter = (args, input) => {
       const fields = separator ? line.split(separator) : options.has('k') ? splitWords(line) : [line];
       const text = fields.slice(Number(from) - 1, to === undefined ? undefined : Number(to)).join(separator ?? ' ');
       if (flags.includes('n')) return Number.parseFloat(known(splitWords(text)[0] ?? '')) || 0;
-      return flags.includes('V') ? text.replaceAll(/\d+/g, (digits) => digits.padStart(20, '0')) : text;
+      return flags.includes('V') ? versionKey(text) : text;
     };
     return (a: string, b: string): number => order(valueOf(a), valueOf(b)) * (flags.includes('r') ? -1 : 1);
   });

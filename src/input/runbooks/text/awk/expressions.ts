@@ -2,7 +2,7 @@
 import { lookUp } from '../../../../model/values.js';
 import { compare, giveUp, known, type Spend, splitWords, type Tokens, unescape } from '../evaluation.js';
 import { regexFor } from '../patterns.js';
-import { printf } from '../printf.js';
+import { printfOnce } from '../printf.js';
 
 export type Value = string | number;
 
@@ -64,7 +64,13 @@ function variable(name: string, key: Expression | undefined): Expression {
     machine.spend(String(value).length / 200);
     table(machine).set(keyOf(machine), value);
   };
-  return Object.assign((machine: Machine) => table(machine).get(keyOf(machine)) ?? '', { assign });
+  const read = (machine: Machine): Value => {
+    const [values, own] = [table(machine), keyOf(machine)];
+    // Reading an element creates it.
+    if (key && !values.has(own)) values.set(own, '');
+    return values.get(own) ?? '';
+  };
+  return Object.assign(read, { assign });
 }
 
 const LINE = field(() => 0);
@@ -76,7 +82,7 @@ const FUNCTIONS: Readonly<Record<string, (values: readonly string[], spend: Spen
   index: ([text = '', part = '']) => text.indexOf(part) + 1,
   substr: ([text = '', start = '1', length]) =>
     text.slice(Math.max(0, numberOf(start) - 1)).slice(0, length ? numberOf(length) : undefined),
-  sprintf: ([format = '', ...values], spend) => printf(format, values, spend),
+  sprintf: ([format = '', ...values], spend) => printfOnce(format, values, spend),
 };
 
 function call(name: string, tokens: Tokens): Expression {
@@ -98,7 +104,7 @@ function call(name: string, tokens: Tokens): Expression {
       const template = String(replacement(machine));
       let count = 0;
       machine.spend((text.length * template.length) / 200);
-      const replaced = text.replace(regex, (match) => (++count, template.replaceAll('&', () => match)));
+      const replaced = text.replace(regex, (match) => (++count, template.replaceAll(/\\?&/g, (mark) => (mark === '&' ? match : '&'))));
       if (count > 0) (target.assign ?? giveUp())(machine, replaced);
       return count;
     };

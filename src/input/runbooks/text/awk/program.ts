@@ -1,6 +1,6 @@
 /** Rules and statements of POSIX awk, without functions, redirections and other input. */
 import { type Filter, giveUp, splitLines, Tokens, unescape, knownArguments } from '../evaluation.js';
-import { printf } from '../printf.js';
+import { printfOnce } from '../printf.js';
 import { binary, CONCATENATION, type Expression, expression, isTrue, type Machine, setLine, until } from './expressions.js';
 
 type Statement = (machine: Machine) => unknown;
@@ -17,7 +17,7 @@ function print(items: readonly Expression[], isFormatted: boolean): Statement {
     const { fields, variables, spend } = machine;
     const values = items.length > 0 ? items.map((item) => String(item(machine))) : [fields[0]!];
     const text = isFormatted
-      ? printf(values[0]!, values.slice(1), spend)
+      ? printfOnce(values[0]!, values.slice(1), spend)
       : `${values.join(String(variables.get('OFS')))}${variables.get('ORS')}`;
     spend(text.length / 200);
     machine.output += text;

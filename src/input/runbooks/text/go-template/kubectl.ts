@@ -1,8 +1,8 @@
 /** The templates of `kubectl get -o go-template`. Whatever depends on an unknown value makes the whole output unknown. */
-import { lookUp } from '../../../../model/values.js';
+import { isRecord, lookUp } from '../../../../model/values.js';
 import { giveUp, known, type Spend } from '../evaluation.js';
 import { asText, fieldOf, itemsOf } from '../fields.js';
-import { printf } from '../printf.js';
+import { printfOnce } from '../printf.js';
 import { type Dialect, renderTemplate } from './evaluate.js';
 import { parseTemplate } from './parse.js';
 
@@ -14,14 +14,17 @@ const FUNCTIONS: Readonly<Record<string, (args: readonly unknown[], spend: Spend
   eq: ([first, ...others]) => others.map(known).includes(known(first)),
   ne: ([first, second]) => known(first) !== known(second),
   not: ([value]) => !isTrue(value),
-  len: ([value]) => (typeof value === 'string' ? known(value) : itemsOf(value)).length,
+  // A mapping that is rebuilt from an inventory lacks keys.
+  len: ([value]) =>
+    (typeof value === 'string' ? new TextEncoder().encode(known(value)) : isRecord(value) ? giveUp() : itemsOf(value)).length,
   println: (args) => `${args.map(show).join(' ')}\n`,
-  printf: ([format, ...args], spend) => printf(show(format).replaceAll('%v', '%s'), args.map(show), spend),
+  printf: ([format, ...args], spend) => printfOnce(show(format).replaceAll('%v', '%s'), args.map(show), spend),
 };
 
 function entries(value: unknown): [unknown, unknown][] {
   if (!isTrue(value)) return [];
-  return Array.isArray(value) ? [...value.entries()] : typeof value === 'object' ? Object.entries(value!) : giveUp();
+  if (Array.isArray(value)) return [...value.entries()];
+  return isRecord(value) ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)) : giveUp();
 }
 
 export function renderGoTemplate(template: string, root: unknown, spend: Spend): string {

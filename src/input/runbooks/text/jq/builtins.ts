@@ -47,7 +47,9 @@ export function operate(left: unknown, operator: string, right: unknown): unknow
 }
 
 function contains(whole: unknown, part: unknown): boolean {
-  if (Array.isArray(part)) return part.every((wanted) => itemsOf(whole).some((item) => contains(item, wanted)));
+  if (typeOf(whole) !== typeOf(part)) giveUp();
+  if (Array.isArray(part))
+    return part.every((wanted) => itemsOf(whole).some((item) => typeOf(item) === typeOf(wanted) && contains(item, wanted)));
   return typeof part === 'string' ? string(whole).includes(known(part)) : isRecord(part) ? giveUp() : order(whole, part) === 0;
 }
 
@@ -98,7 +100,6 @@ const joined = (input: unknown, separator: string): string =>
     .join(separator);
 const sorted = grouped((groups) => groups.flat());
 const unique = grouped((groups) => groups.map(([item]) => item));
-const lowerCase = plain((input) => string(input).toLowerCase());
 
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
   true: () => [true],
@@ -135,7 +136,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   group_by: grouped((groups) => groups),
   min: grouped((groups) => groups[0]?.[0] ?? null),
   max: grouped((groups) => groups.at(-1)?.[0] ?? null),
-  reverse: plain((input) => itemsOf(input).reverse()),
+  reverse: plain((input) => (typeof input === 'string' ? giveUp() : itemsOf(input).reverse())),
   flatten: plain((input) => itemsOf(input).flat(100)),
   add: plain((input) => itemsOf(input).reduce((sum, item) => operate(sum, '+', item), null)),
   join: withValues(1, (input, [separator]) => joined(input, string(separator))),
@@ -149,13 +150,13 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   IN: (input, [source = giveUp(), more], scope) => [more ? giveUp() : source(input, scope).some((item) => order(item, input) === 0)],
   tostring: plain(asText),
   tonumber: plain((input) => (/^-?\d+$/.test(asText(input)) ? Number(input) : giveUp())),
-  ascii_downcase: lowerCase,
-  downcase: lowerCase,
+  ascii_downcase: plain((input) => string(input).replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase())),
+  downcase: plain((input) => string(input).toLowerCase()),
   startswith: onStrings((text, part) => text.startsWith(part)),
   endswith: onStrings((text, part) => text.endsWith(part)),
   ltrimstr: onStrings((text, part) => (text.startsWith(part) ? text.slice(part.length) : text)),
   rtrimstr: onStrings((text, part) => (text.endsWith(part) ? text.slice(0, text.length - part.length) : text)),
-  split: onStrings((text, separator) => text.split(separator)),
+  split: onStrings((text, separator) => (text === '' ? [] : text.split(separator))),
   test: (input, args, scope) =>
     withValues(args.length, (text, [pattern, flags = '']) => {
       const given = /^i?$/.test(string(flags)) ? string(flags) : giveUp();
