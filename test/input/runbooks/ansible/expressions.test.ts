@@ -8,7 +8,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { hasUnknown } from '../../../../src/source/shell.js';
 import { propertyTests, random } from '../../../property.js';
-import { randomExpression, VARIABLES } from './expressions.js';
+import { requires } from '../../../requires.js';
+import { FIXED_EXPRESSIONS, randomExpression, VARIABLES } from './expressions.js';
 import { readPlaybook } from './helpers.js';
 
 const test = suite('Jinja expressions');
@@ -67,6 +68,20 @@ property('every argument is applied, or the result is unknown', ({ forSeeds }) =
     checked();
   }),
 );
+
+requires(
+  test,
+  'ansible-playbook',
+  available,
+)('filters and operators have the same results as in Ansible', () => {
+  const { known, unknown } = FIXED_EXPRESSIONS;
+  const expressions = [...known, ...unknown];
+  const real = realValues(expressions);
+  assert.equal(
+    expressions.map((text) => `${text}: ${JSON.stringify(ourValue(text)) ?? 'unknown'}`),
+    expressions.map((text, index) => `${text}: ${index < known.length ? JSON.stringify(real[index]) : 'unknown'}`),
+  );
+});
 
 test('a named argument of round decides the batch', () => {
   assert.equal([`1.2 | round(method='ceil')`, `1.5 | round(method='floor')`, '2.5 | round'].flatMap(ourValue), [2, 1, 2]);

@@ -56,7 +56,23 @@ const CALLS = [
   ['query', [''], [[`'sequence'`], [`'end=2'`, `'end=2', 'start=4 end=5'`]], {}],
 ];
 
-export const VARIABLES = { lines: 'a\nb\nW' };
+export const VARIABLES = {
+  lines: 'a\nb\nW',
+  group: '\\1',
+  pairs: `{% for key, value in {'a': 1, 'b': 2}.items() %}{{ key }}{{ value }}{% endfor %}`,
+};
+
+/** Calls that are not generated. */
+export const FIXED_EXPRESSIONS = {
+  known: [
+    ...['7 % 3', '(0 - 7) % 3', '7 % (0 - 3)', '2 ** 3', '2 ** 3 ** 2', '2 * 3 ** 2', '(0 - 2) | abs', 'pairs', 'lines | mandatory'],
+    ...[`['a', 'b'].index('b')`, `[1, 2, 3] | zip(['a', 'b']) | list`, '[1, 2] | zip([3, 4], [5]) | list', '[1, true].index(true)'],
+    ...[`{'b': 1, 'a': 2}.values() | list`, `{'b': 1, 'a': 2}.items() | list`, `'/etc/a' | expanduser`, `'/absent/a' | realpath`],
+    ...[`'cp-12' | regex_search('-([0-9]+)', group)`, `'cp' | regex_search('-([0-9]+)', group)`, `'a/b+c~' | urlencode`],
+    ...[`'cp-1.a b' | regex_escape | length`, `'a/b:c=d,e@f' | regex_escape`],
+  ],
+  unknown: [`'a b' | urlencode`, '1 % 0'],
+};
 
 export function randomExpression(next) {
   const pick = (items) => items[Math.floor(next() * items.length)];

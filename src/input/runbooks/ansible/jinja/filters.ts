@@ -80,7 +80,10 @@ const ON_KNOWN_ITEMS: Filters<readonly unknown[]> = {
   version_sort: (items, [reverse]) => items.toSorted((a, b) => compareVersions(a, b) * (reverse ? -1 : 1)),
   min: (items, args) => sort(items, [false, ...args])?.[0],
   max: (items, args) => sort(items, [true, ...args])?.[0],
-  index: (items, [item]) => (items.includes(item) ? items.indexOf(item) : undefined),
+  index(items, [item]) {
+    const index = items.map(keyOf).indexOf(keyOf(item));
+    return index < 0 ? undefined : index;
+  },
   flatten: (items, [levels, skipsNulls = true]) => flatten(items, numberOf(levels ?? Infinity), skipsNulls),
   sort,
 };

@@ -87,7 +87,8 @@ export function applyOperator(operator: string, left: unknown, right: unknown): 
   if (operator === '%' && typeof left === 'string' && !isUnknown(left)) return ON_TEXT['format']!(left, listOf(right).map(textOf), {});
   const calculate = lookUp(ARITHMETIC, operator);
   if (!calculate) return holds(operator, left, right);
-  return typeof left === 'number' && typeof right === 'number' ? calculate(left, right) : undefined;
+  const result = typeof left === 'number' && typeof right === 'number' ? calculate(left, right) : undefined;
+  return Number.isFinite(result) ? result : undefined;
 }
 
 export function compareVersions(left: unknown, right: unknown): number {

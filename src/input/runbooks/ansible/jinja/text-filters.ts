@@ -78,7 +78,7 @@ export const ON_TEXT: Filters<string, string | undefined> = {
     const regex = boundedRegex(pattern, text, `g${regexFlags(ignorecase, multiline)}`);
     return regex && [...text.matchAll(regex)].map(([whole, ...groups]) => (groups.length > 1 ? groups : (groups[0] ?? whole)));
   },
-  regex_escape: (text) => text.replaceAll(/\W/g, '\\$&'),
+  regex_escape: (text) => text.replaceAll(/[-()[\]{}?*+|^$\\.&~# \t\n\r\v\f]/g, '\\$&'),
   urlencode: (text) => (/^[\w./+~-]*$/.test(text) ? text.replaceAll('+', '%2B') : undefined),
   regex_replace(text, [pattern = '', replacement = '', ignorecase, multiline]) {
     checkSize(text.length * replacement.length);
