@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { manifest, UPDATES } from '../gitops/merge/updates.js';
+import { PETS, VERDICTS } from '../gitops/validation/verdicts.js';
 import { requires } from '../requires.js';
 import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { CONTEXT, MANIFESTS, mutatedCases } from './validation/cases.js';
@@ -51,6 +52,22 @@ withServer('diff reports each refused update of a field of a PersistentVolume, a
   const { refused, accepted, missed, falseErrors } = compare(await updateCases(await connect(await controlPlane(), CONTEXT), volumes));
   assert.ok(refused.length > 20 && accepted.length > 20);
   assert.equal([...missed, ...falseErrors].map(describeCase), []);
+});
+
+withServer('the API server gives the recorded verdicts', async () => {
+  // The other tests define another kind of the same name.
+  const plane = await startControlPlane({ controllers: false, serverFlags: SERVER_FLAGS });
+  try {
+    const apply = await connect(plane, [PETS]);
+    const wrong: string[] = [];
+    for (const { title, value, verdict } of VERDICTS) {
+      const reply = await apply(value, { dryRun: true });
+      if (reply.verdict !== verdict) wrong.push(`${reply.verdict} ${title}: ${reply.text}`);
+    }
+    assert.equal(wrong, []);
+  } finally {
+    plane.stop();
+  }
 });
 
 test.run();

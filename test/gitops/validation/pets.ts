@@ -2,7 +2,7 @@
 import { object } from '../pull-request.js';
 
 export function definition(spec: object) {
-  const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', ...spec } } } };
+  const schema = { openAPIV3Schema: { type: 'object', required: ['spec'], properties: { spec: { type: 'object', ...spec } } } };
   const own = { group: 'example.com', scope: 'Namespaced', names: { kind: 'Pet', plural: 'pets' } };
   const versions = [{ name: 'v1', served: true, storage: true, schema }];
   return {

@@ -38,6 +38,13 @@ test('the labels of the namespace decide whether pods are refused or warned abou
   assert.is(findings('audit'), '');
 });
 
+test('a further violation is reported apart from those that the base had', () => {
+  const base = { shop: namespace('enforce', 'baseline'), web: web(HOST_NETWORK) };
+  const findings = mergeManifests(base, { web: web({ ...HOST_NETWORK, 'spec.template.spec.hostPID': true }) }).fresh.join();
+  assert.match(findings, 'hostPID');
+  assert.not.match(findings, 'hostNetwork');
+});
+
 test('a stricter namespace is checked against the workloads that do not change', () => {
   const { fresh } = mergeManifests({ shop: namespace('enforce', 'baseline'), web: web() }, { shop: namespace('enforce', 'restricted') });
   assert.match(fresh.join(), 'under the Pod Security level restricted');

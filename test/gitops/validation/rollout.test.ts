@@ -38,6 +38,23 @@ test('more pods than the access mode of their claim allows are reported', () => 
   assert.is(conflict(claim('ReadWriteOnce'), web({ ...RECREATE, 'spec.template.spec.nodeName': 'w-1' }, 2)), '');
 });
 
+test('pods that their affinity keeps on one node can share a claim, and a conflict of the base is not new', () => {
+  const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+  const conflicts = (affinity: object, before = 1) => {
+    const fields = { ...RECREATE, 'spec.template.spec.affinity': affinity };
+    const { fresh } = mergeManifests({ claim: claim('ReadWriteOnce'), web: web(fields, before) }, { web: web(fields, 3) });
+    return fresh.filter((finding) => finding.includes('manifest/volume-conflict')).length;
+  };
+  const onHosts = (...values: string[]) => ({
+    nodeAffinity: {
+      [REQUIRED]: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values }] }] },
+    },
+  });
+  const together = (topologyKey: string) => ({ podAffinity: { [REQUIRED]: [{ topologyKey, labelSelector: {} }] } });
+  assert.equal([conflicts(onHosts('w-1')), conflicts(onHosts('w-1', 'w-2')), conflicts(onHosts('w-1', 'w-2'), 2)], [0, 1, 0]);
+  assert.equal([conflicts(together('kubernetes.io/hostname')), conflicts(together('topology.kubernetes.io/zone'))], [0, 1]);
+});
+
 test('a new claim that does not fit its volume stays Pending', () => {
   const spec = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' }, nfs: { server: 'nas', path: '/data' } };
   const volume = { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'nas' }, spec };
@@ -65,6 +82,16 @@ test('an AppProject limits the repository, the destination and the objects of it
   assert.is(denials({ 'argocd/web.yaml': member({ ...SOURCE, repoURL: 'https://git.example/bank/deploy' }) }), 'error: its repository');
   assert.is(denials({ 'web/b.yaml': configMap('b', {}, 'bank') }), 'error: the namespace bank');
   assert.is(denials({ 'web/b.yaml': NAMESPACE }), 'error: Namespace shop');
+});
+
+test('an allow list of an AppProject permits only its kinds', () => {
+  const allowing = (kind: string) => denials({ 'argocd/project.yaml': project({ namespaceResourceWhitelist: [{ group: '', kind }] }) });
+  assert.equal(['ConfigMap', '*', 'Secret'].map(allowing), ['', '', 'error: ConfigMap a']);
+});
+
+test('a denial is only a warning if the base has one of its kind', () => {
+  const base = { 'argocd/project.yaml': project(), 'argocd/web.yaml': member(), 'web/a.yaml': configMap('a', {}, 'bank') };
+  assert.match(prepared(base, { 'web/b.yaml': configMap('b', {}, 'mail') }).fresh.join(), /^warning manifest\/project-denied .*mail/);
 });
 
 test('a narrower AppProject is checked against the Applications that do not change', () => {

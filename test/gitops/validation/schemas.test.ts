@@ -5,6 +5,7 @@ import { object } from '../pull-request.js';
 import { CONTAINER, configMap, edited, mergeManifests, web } from '../merge/repository.js';
 import { definition, pet } from './pets.js';
 import { faultsOf } from './faults.js';
+import { PETS, VERDICTS } from './verdicts.js';
 
 const test = suite('validation: schemas');
 const FIRST = 'spec.template.spec.containers.0';
@@ -23,9 +24,34 @@ test('finds wrong types, missing fields and what the API server checks beyond it
     [{ [`${CONTAINER}.resources.limits.memory`]: '768m' }, `warning ${FIRST}.resources.limits.memory`],
     [{ 'spec.replica': 1 }, 'unknown spec.replica'],
     [{ 'spec.futureField': 1 }, 'newer spec.futureField'],
+    [{ [`${CONTAINER}.restartPolicy`]: 'Always' }, `conditional ${FIRST}.restartPolicy`],
     [{ kind: 'Deploymen' }, 'invalid kind'],
   ] as const)
     assert.equal(faultsOf(web(fields)), [fault]);
+});
+
+test('gives the verdict of the API server', () => {
+  const verdictOf = (value) => {
+    const faults = faultsOf(value, value.kind === 'Pet' ? { definition: PETS } : {});
+    return faults.length === 0 ? 'accepted' : faults.every((fault) => fault.startsWith('warning')) ? 'warned' : 'refused';
+  };
+  assert.equal(
+    VERDICTS.map(({ title, value }) => `${verdictOf(value)} ${title}`),
+    VERDICTS.map(({ title, verdict }) => `${verdict} ${title}`),
+  );
+});
+
+test('a node port outside the default range needs another configuration of the API server', () => {
+  const service = object('v1', 'Service', 'a', { type: 'NodePort', ports: [{ port: 80, nodePort: 80 }] });
+  assert.equal(faultsOf(service), ['conditional spec.ports.0.nodePort']);
+});
+
+test('a kind or a group that nearly matches a definition may be misspelled', () => {
+  const defined = [{ group: 'example.com', kind: 'Kennel' }];
+  const faults = (apiVersion: string, kind: string) => faultsOf(object(apiVersion, kind, 'a', {}), { defined });
+  assert.equal(faults('example.com/v1', 'Kenel'), ['conditional kind']);
+  assert.equal(faults('exampel.com/v1', 'Kennel'), ['conditional apiVersion']);
+  assert.equal(faults('acme.org/v1', 'Kenel'), []);
 });
 
 test('a value that something replaces before the API server sees it is no fault', () => {

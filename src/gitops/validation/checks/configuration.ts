@@ -1,5 +1,5 @@
 /** ConfigMaps, Secrets, quotas and limits. */
-import { jsonOrUndefined } from '../../../model/values.js';
+import { isRecord, jsonOrUndefined } from '../../../model/values.js';
 import type { Field } from '../../../kubernetes/admission/field.js';
 import { base64, dataKey, format, qualifiedName } from '../../../kubernetes/formats.js';
 import { type Check, type Checks, each, forbidden, is, keys, nonNegativeQuantities, notEmpty, text, unique, when } from './check.js';
@@ -39,7 +39,10 @@ const holdsJson =
     const isEncoded = field.path[0] === 'data';
     if (!field.isSet || (isEncoded && !base64.test(field.text))) return;
     const content = isEncoded ? atob(field.text) : field.text;
-    if (!DIGEST.test(content) && jsonOrUndefined(content) === undefined) field.refuse('must be JSON');
+    if (DIGEST.test(content)) return;
+    const value = jsonOrUndefined(content);
+    if (value === undefined) field.refuse('must be JSON');
+    else if (value !== null && !isRecord(value)) field.refuse('must be a JSON object');
   };
 
 const quotaName = format(
@@ -71,7 +74,10 @@ export const CONFIGURATION: Checks = {
     totalSize('stringData', 'data'),
     when(is('type', 'kubernetes.io/tls'), needsKey('tls.crt'), needsKey('tls.key')),
     when(is('type', 'kubernetes.io/basic-auth'), needsKey('username', 'password')),
-    when(is('type', 'kubernetes.io/ssh-auth'), needsKey('ssh-privatekey')),
+    when(is('type', 'kubernetes.io/ssh-auth'), (secret) => {
+      const key = entryOf(secret, 'ssh-privatekey');
+      if (key.isZero) key.report('missing', 'is required for this type of Secret');
+    }),
     when(is('type', 'kubernetes.io/dockerconfigjson'), needsKey('.dockerconfigjson'), holdsJson('.dockerconfigjson')),
     when(is('type', 'kubernetes.io/dockercfg'), needsKey('.dockercfg'), holdsJson('.dockercfg')),
     when(is('type', 'kubernetes.io/service-account-token'), (secret) => {
@@ -85,7 +91,7 @@ export const CONFIGURATION: Checks = {
     each(
       'hard.*',
       (field) =>
-        /^(?:pods|services|secrets|configmaps|persistentvolumeclaims|count\/)/.test(field.key) &&
+        /^(?:pods|services|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims|count\/)/.test(field.key) &&
         field.quantity % 1 > 0 &&
         field.refuse('must be an integer'),
     ),

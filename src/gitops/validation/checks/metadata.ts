@@ -35,6 +35,8 @@ const NAMES: readonly (readonly [kinds: RegExp, format: Format])[] = [
 ];
 
 const STANDARD_FINALIZERS = ['kubernetes', 'orphan', 'foregroundDeletion'];
+/** Kinds that are checked by `ValidateObjectMeta` of kubernetes `pkg/apis/core/validation`. */
+const REFUSES_PLAIN_FINALIZERS = /^(?:ConfigMap|Secret|Service|Deployment|Job|CronJob|NetworkPolicy)$/;
 
 /** The checks of the metadata of a whole object. `builtInKind` is undefined for a custom resource. */
 export const objectMetadata = (builtInKind: string | undefined): Check[] => [
@@ -42,7 +44,9 @@ export const objectMetadata = (builtInKind: string | undefined): Check[] => [
   ...LABELS_AND_ANNOTATIONS,
   strictText('metadata.finalizers.*', qualifiedName),
   each('metadata.finalizers.*', (field) => {
-    if (!field.text.includes('/') && !STANDARD_FINALIZERS.includes(field.text)) field.warn('should start with a domain and "/"');
+    if (field.text.includes('/') || STANDARD_FINALIZERS.includes(field.text)) return;
+    if (REFUSES_PLAIN_FINALIZERS.test(builtInKind ?? '')) field.refuse('must start with a domain and "/"');
+    else field.warn('should start with a domain and "/"');
   }),
 ];
 

@@ -30,7 +30,10 @@ export const ZONE_PREFIX = /^(?:CRON_)?TZ=\S* +/;
 
 export const schedule = format('five cron fields, with days of the week from 0 to 6, or a macro such as @daily', (written) => {
   const text = written.replace(ZONE_PREFIX, '');
-  if (text.startsWith('@')) return /^@(?:yearly|annually|monthly|weekly|daily|midnight|hourly|every [\d.]\S*)$/.test(text);
+  if (text.startsWith('@'))
+    return /^@(?:yearly|annually|monthly|weekly|daily|midnight|hourly|every [-+]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:[nuµμm]?s|m|h))+))$/.test(
+      text,
+    );
   const fields = text.trim().split(/\s+/);
   return (
     fields.length === FIELDS.length &&
@@ -38,8 +41,8 @@ export const schedule = format('five cron fields, with days of the week from 0 t
   );
 });
 
-/** Intl ignores case, and the zone database of the API server does not. */
+/** Intl ignores case and accepts offsets, and the zone database of the API server does neither. */
 export function isTimeZone(name: string): boolean {
   const zone = unlessThrows(() => new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone);
-  return zone !== undefined && (zone === name || zone.toLowerCase() !== name.toLowerCase());
+  return zone !== undefined && !/^[-+]/.test(zone) && (zone === name || zone.toLowerCase() !== name.toLowerCase());
 }
