@@ -96,4 +96,47 @@ test('a machine that may be a drained node under another name does not lack its 
   assert.is(lint(playbook, '--assume-cluster').status, 1, 'the question has the severity of the missing drain');
 });
 
+test('the upgrade of a worker needs that of the control plane before it, unless the runbook leaves the control plane alone', () => {
+  const worker = [
+    'kubectl drain worker-1 --ignore-daemonsets',
+    'ssh worker-1 sudo apt-get install -y kubelet=1.33.2-1.1',
+    'ssh worker-1 sudo systemctl restart kubelet',
+    'kubectl uncordon worker-1',
+  ];
+  const server = 'ssh cp-1 sudo kubeadm upgrade apply -y v1.33.2';
+  assert.equal(lint(script(...worker)).items, []);
+  assert.equal(lint(script(server, ...worker)).items, []);
+  assert.equal(lint(script(...worker, server)).items, ['plan/wrong-order:4']);
+});
+
+test('a list in a variable gives its role to addresses', () => {
+  const { cluster, items } = lint(script('MASTERS="10.0.0.1 10.0.0.2 10.0.0.3"', 'for host in $MASTERS; do ssh "$host" sudo reboot; done'));
+  assert.match(cluster, '3 control-plane nodes and 3 workers (hosts from the plan)');
+  assert.equal(items, ['plan/no-wait:3']);
+});
+
+test('the sentences of a runbook name hosts, but a static Pod is none', () => {
+  const text = 'Do this on worker-1, worker-2, worker-3 and worker-4, one at a time. Watch etcd-master-1.\n';
+  const { cluster } = lint({ 'plan.md': `${text}\n\`\`\`sh\nkubectl drain <node> --ignore-daemonsets\nkubectl uncordon <node>\n\`\`\`\n` });
+  assert.match(cluster, '3 control-plane nodes and 4 workers');
+});
+
+test('an Ansible inventory may have balancers, external etcd, and other names for its nodes', () => {
+  const hosts = '[masters]\nm1 node_name=alpha ansible_host=10.0.0.1\n[etcd]\ne1\ne2\ne3\n[haproxy]\nlb1\nlb2\n[workers]\nw1\n';
+  const on = (group: string) => lint({ ...PLAYBOOK, 'plan.yml': PLAYBOOK['plan.yml'].replace('control_plane', group), 'hosts.ini': hosts });
+  assert.match(
+    on('etcd')
+      .open.flatMap(({ mistake }) => mistake?.harms ?? [])
+      .join(),
+    /etcd .*quorum/,
+  );
+  assert.match(
+    on('haproxy')
+      .open.flatMap(({ mistake }) => mistake?.harms ?? [])
+      .join(),
+    'API',
+  );
+  assert.equal(nodesOf(on('masters')), ['alpha']);
+});
+
 test.run();

@@ -2,7 +2,7 @@
 import { ASSUMED, type AssumedCluster, namesInventedObject } from '../../../model/assumed-cluster.js';
 import { uniqueBy } from '../../../model/collections.js';
 import { list, plural } from '../../../model/list.js';
-import { type ActionStep, actionsOf, everyStep } from '../../../model/plan.js';
+import { actionsOf, everyStep } from '../../../model/plan.js';
 import { escapeRegex } from '../../../model/regex.js';
 import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
@@ -12,7 +12,7 @@ import { inventoryDocument } from './document.js';
 import { type Affixes, affixesIn, hostsIn } from './hosts.js';
 import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
 import { platformIn, vendorIn } from './products.js';
-import { readOnDraft, type Trial } from './trial.js';
+import { readOnDraft, type Trial, type Upgrade } from './trial.js';
 import { nodeVariables, type Variables } from './variables.js';
 import { currentVersions, versionsBefore } from './versions.js';
 
@@ -30,7 +30,7 @@ interface Clues {
   /** The Ansible inventory that lists the hosts. */
   readonly listedIn?: string | undefined;
   readonly workers: number;
-  readonly upgrades: readonly { readonly to: string | undefined; readonly hosts: readonly string[] }[];
+  readonly upgrades: readonly Upgrade[];
   readonly workloads: readonly NamedWorkload[];
   /** The text around a placeholder in the name of a node, as in `<worker>.lab.example`. */
   readonly affixes?: Affixes | undefined;
@@ -83,16 +83,6 @@ function outlineOf(found: Clues): Outline {
 const inventoryFor = ({ file }: Parsed, outline: Outline): Parsed =>
   parseInput({ file: `${file} <assumed cluster>`, text: JSON.stringify(inventoryDocument(outline), undefined, 1) });
 
-const upgradesKubernetes = ({ action, component = '' }: ActionStep): boolean =>
-  action === 'upgrade' && !/etcd|containerd|dns/.test(component);
-
-function upgradesIn({ steps, uses }: Trial): Clues['upgrades'] {
-  const hostsOf = (step: ActionStep): string[] => uses.filter((use) => use.steps.includes(step)).map(({ name }) => name);
-  return actionsOf(steps)
-    .filter(upgradesKubernetes)
-    .map((step) => ({ to: step.to, hosts: hostsOf(step) }));
-}
-
 const WORKLOAD = /^(?:(?<namespace>[a-z\d-]+)\/)?(?:(?<kind>Deployment|StatefulSet|DaemonSet)\/)?(?<name>[a-z\d.-]+)$/;
 
 /** kube-system has the components of the cluster, which are no applications. */
@@ -114,7 +104,7 @@ function withTrial(found: Clues, trial: Trial): Clues {
     hosts: uniqueBy([...found.hosts, ...added], ({ name }) => name),
     listedIn,
     affixes: found.affixes ?? affixesIn(trial),
-    upgrades: upgradesIn(trial),
+    upgrades: trial.upgrades,
     workloads: uniqueBy([...found.workloads, ...workloadsIn(trial)], ({ namespace, name }) => `${namespace}/${name}`),
   };
 }

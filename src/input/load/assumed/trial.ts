@@ -2,9 +2,10 @@
 import { groupBy } from '../../../model/collections.js';
 import type { Finding } from '../../../model/finding.js';
 import { machinesOf } from '../../../model/machines.js';
-import type { ActionStep, Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
 import { joinFragments } from '../../read/join/join.js';
+import { withSetupToolUpgrades } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { resolveCommands } from '../../runbooks/commands/resolve/resolve.js';
 import { pendingPlan, expandRunbooks } from '../../runbooks/expand.js';
 import { resolveHost } from '../../runbooks/hosts.js';
@@ -23,6 +24,12 @@ export interface HostUse {
   readonly commands: readonly string[];
 }
 
+/** An upgrade of Kubernetes. One without hosts is done by a provider. */
+export interface Upgrade {
+  readonly to: string | undefined;
+  readonly hosts: readonly string[];
+}
+
 export interface Trial {
   /** That of the runbook and of the files that it includes. */
   readonly text: string;
@@ -32,6 +39,7 @@ export interface Trial {
   readonly steps: readonly Step[];
   readonly findings: readonly Finding[];
   readonly uses: readonly HostUse[];
+  readonly upgrades: readonly Upgrade[];
   /** The Ansible inventory that the runbook uses, and its hosts. */
   readonly listedIn: string | undefined;
   readonly listed: readonly ListedHost[] | undefined;
@@ -45,6 +53,16 @@ function targetsOf(steps: readonly Step[], outer: readonly string[] = []): { nam
   });
 }
 
+const upgradesKubernetes = ({ action, component = '' }: ActionStep): boolean =>
+  action === 'upgrade' && !/etcd|containerd|dns/.test(component);
+
+function upgradesIn(steps: readonly Step[]): Upgrade[] {
+  const targets = groupBy(targetsOf(steps), ({ step }) => step);
+  return actionsOf(steps)
+    .filter(upgradesKubernetes)
+    .map((step) => ({ to: step.to, hosts: (targets.get(step) ?? []).map(({ name }) => name) }));
+}
+
 export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Trial {
   const inventory = joinFragments(readFile(draft).fragments).inventories[0]!;
   const inventories = new Map<string, readonly ListedHost[]>();
@@ -52,7 +70,9 @@ export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Tr
   const pending = { plan: pendingPlan(parsed).plans[0]!, inventory };
   const { pairs, findings } = expandRunbooks([pending], [{ ...parsed, runbook: own }]);
   const [pair] = pairs;
-  const steps = pair ? resolveCommands(pair.plan, inventory).steps : [];
+  const plan = pair && resolveCommands(pair.plan, inventory);
+  const steps = plan?.steps ?? [];
+  const upgrades = plan ? upgradesIn(withSetupToolUpgrades(plan, inventory).steps) : [];
   const calls = (pair?.source?.invocations ?? []).flatMap((call) =>
     call.hosts.map((host) => ({ name: host.slice(host.lastIndexOf('@') + 1), call })),
   );
@@ -69,5 +89,5 @@ export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Tr
   }));
   const [listedIn, listed] = [...inventories][0] ?? [];
   const text = [parsed, ...own.included.values()].map(({ source }) => source.text).join('\n');
-  return { text, isProse, isRead: pair !== undefined, steps, findings, uses, listedIn, listed };
+  return { text, isProse, isRead: pair !== undefined, steps, findings, uses, upgrades, listedIn, listed };
 }
