@@ -137,4 +137,10 @@ test("another program's rule.yaml does not hide the inputs in its directory", ()
   assert.match(stdout, 'real on real');
 });
 
+test('explain refuses a rule that does not exist, and suggests a similar one', () => {
+  const { stderr, status } = premortem(['explain', 'dns/no-lameduk']);
+  assert.match(stderr, /there is no rule[^]*dns\/no-lameduck[^]*premortem rules lists them/);
+  assert.is(status, 2);
+});
+
 test.run();

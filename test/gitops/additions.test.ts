@@ -150,4 +150,13 @@ rendering('the class and the quota of a claim are found in other builds', () => 
   assert.match(prepared({ ...base, ...quota }, claim('2Gi')).unjudged, 'PersistentVolumeClaim');
 });
 
+test('a lower bound of a definition may fall or go, but not rise', () => {
+  const field = `${SPEC}.properties.address.minLength`;
+  const bounded = edited(DEFINITION, { [field]: 7 });
+  assert.equal(
+    [3, null, 10].map((length) => isDoubt(bounded, { [field]: length })),
+    [false, false, true],
+  );
+});
+
 test.run();

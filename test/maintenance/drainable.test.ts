@@ -4,6 +4,7 @@ import { outcomeOfDrain, planDrain, summarizeDrain } from '../../src/maintenance
 import { outcomeOf } from '../../src/maintenance/what-if.js';
 import { wholePopulation } from '../../src/engine/simulate/nodes/build-population.js';
 import { clusterObjects } from '../bench/production-cluster.js';
+import { run } from '../engine/decision/cluster.js';
 import { inventoryOf, inventoryText, withoutPolicy } from './clusters.js';
 import { ask, onCluster, shop, workload } from './shop.js';
 
@@ -130,6 +131,19 @@ test('leaving out the workloads of other nodes changes no result', () => {
     return whole.result;
   });
   assert.ok(new Set(results).size > 1, results.join());
+});
+
+test('the files of two clusters are refused, with the names of both', () => {
+  const inventory = (name: string) =>
+    JSON.stringify({
+      apiVersion: 'premortem.dev/v1alpha1',
+      kind: 'ClusterInventory',
+      metadata: { name },
+      spec: { nodes: [{ name: 'worker-1' }] },
+    });
+  const { status, stderr } = run({ 'a.json': inventory('east'), 'b.json': inventory('west') }, 'drainable', 'worker-1', 'a.json', 'b.json');
+  assert.match(stderr, 'the files describe several clusters: east, west');
+  assert.is(status, 2);
 });
 
 test.run();

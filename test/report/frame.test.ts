@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { layOutTable } from '../../src/report/text/table.js';
 import { cells } from '../../src/report/text/escape.js';
 import { excerpt } from '../../src/report/text/excerpt.js';
 import { frame } from '../../src/report/text/frame.js';
@@ -138,6 +139,15 @@ test('a span longer than the excerpt is underlined as far as it is shown', () =>
   const { text, start, length } = excerpt('a'.repeat(1000), 10, 990, 50, '...');
   assert.is(text.length, 50);
   assert.is(start + length, 50);
+});
+
+test('a column of names is cut in the middle, so that their ends stay apart', () => {
+  const rows = ['01', '02'].map((end) => ({ cells: [`worker-production-east-${end}`] }));
+  const table = layOutTable({ columns: [{ overflow: 'middle' }], rows }, { width: 13, ellipsis: '…' });
+  assert.equal(
+    table.rows.map(([line]) => line!.map(({ text }) => text).join('')),
+    ['work…-east-01', 'work…-east-02'],
+  );
 });
 
 test.run();

@@ -239,4 +239,15 @@ property('every screen renders after any sequence of keys', ({ forSeeds }) => {
     });
 });
 
+keys('Tab completes a trial change as far as its completions agree', () => {
+  const completed = (text: string) => after({ ...start, prompt: { asks: 'try', text, before: '' } }, 'tab').prompt?.text;
+  assert.equal(['wai', 'wait 5m b', 'restart kub', 'xyz'].map(completed), ['wait ', 'wait 5m before ', 'restart kube', 'xyz']);
+});
+
+keys('Tab cycles through the proposed answers, and typing replaces the one shown', () => {
+  const asking: State = { ...start, prompt: { asks: 'stops', text: 'a', before: '', isProposed: true, choices: ['a', 'b'] } };
+  const textAfter = (...all: string[]) => after(asking, ...all).prompt?.text;
+  assert.equal([textAfter('tab'), textAfter('tab', 'tab'), textAfter('tab', 'x')], ['b', 'a', 'x']);
+});
+
 keys.run();

@@ -183,4 +183,6 @@ corpusTests(regular)('the fast path agrees with js-yaml on the corpus, and handl
   assert.ok(read.length > 10, `${read.length} of ${files.length}`);
 });
 
+regular('a text with more events than its length suggests is read in full', () => assert.ok(agrees(`a:\n${'- 1\n'.repeat(5000)}`)));
+
 regular.run();

@@ -257,4 +257,14 @@ test('a long function says where failures are no longer followed, and its polls 
   assert.is(status, 0);
 });
 
+test('a stop among equivalent nodes leaves only the first batch cordoned', () => {
+  const nodes = [
+    { name: 'cp-1', roles: ['control-plane'] },
+    { name: 'w', roles: ['worker'], count: 12 },
+  ];
+  const names = Array.from({ length: 12 }, (_, index) => `w-${index + 1}`).join(' ');
+  const files = { ...waiting(ready('--timeout=30s'), names), ...withSpec({ nodes, workloads: [], services: [] }) };
+  assert.equal(endsOf(files), [[7, ['w-1']]]);
+});
+
 test.run();

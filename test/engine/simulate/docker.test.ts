@@ -105,4 +105,14 @@ test('Docker is down from systemctl stop until it is started, and an upgrade res
   );
 });
 
+test('restarting Docker stops no pod on nodes with another runtime, which is stated as an assumption', () => {
+  const nodes = [
+    { name: 'cp-1', roles: ['control-plane'] },
+    { name: 'worker', count: 3, containerRuntimeVersion: 'containerd://1.6.4' },
+  ];
+  const timeline = simulateSmall({ version: 'v1.22.4', spec: { ...spec, nodes }, steps: restart({ role: 'worker' }) });
+  assert.equal(timeline.impacts, []);
+  assert.match(JSON.stringify(timeline.assumptions), 'a container runtime other than Docker');
+});
+
 test.run();

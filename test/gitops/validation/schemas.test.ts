@@ -133,4 +133,11 @@ test('a document without a name cannot be applied', () => {
   assert.match(inFolder(web(), edited(web(), { 'metadata.name': undefined })).join(), 'metadata.name is missing');
 });
 
+test('the format cidr needs an address and a prefix length that fits it', () => {
+  const isValid = (range: string) =>
+    faultsOf(pet({ range }), { definition: definition({ properties: { range: { type: 'string', format: 'cidr' } } }) }).length === 0;
+  assert.equal(['192.0.2.0/24', '0.0.0.0/0', '2001:db8::/64'].map(isValid), [true, true, true]);
+  assert.equal(['192.0.2.0', '192.0.2.0/33', '2001:db8::/129', 'net/8'].filter(isValid), []);
+});
+
 test.run();

@@ -94,4 +94,11 @@ test('a List is parsed wherever it is split, and rejected wherever it is cut off
   }
 });
 
+test('the endpoints of an external etcd are kept without their credentials', () => {
+  const ClusterConfiguration = `etcd: { external: { endpoints: ["https://root:${SECRET}@192.0.2.31:2379"] } }`;
+  const { data } = trimmed({ ...COREDNS, data: { ClusterConfiguration } });
+  assert.match(data.ClusterConfiguration, '192.0.2.31:2379');
+  assert.not.match(data.ClusterConfiguration, SECRET);
+});
+
 test.run();

@@ -358,4 +358,16 @@ test('a possible harm of the next boot needs a review', () => {
   assert.ok(verdictOfReport(report).grounds['review-first'].includes(message));
 });
 
+test('ip_nonlocal_bind that is not set at boot matters only on the host of a load balancer', () => {
+  const output = runScript({ ...WORKER, 'proc/sys/net/ipv4/ip_nonlocal_bind': '1\n' });
+  const risksWith = (host) =>
+    risksIn(
+      lint(output, {
+        loadBalancers: [{ name: 'api', vendor: 'haproxy', fronts: 'kube-apiserver', hosts: [host], members: [{ node: 'cp-1' }] }],
+      }),
+    );
+  assert.match(risksWith('host-1')[0]?.message, /ip_nonlocal_bind is 1, but 0.*may fail to listen/);
+  assert.equal(risksWith('cp-1'), []);
+});
+
 all.run();

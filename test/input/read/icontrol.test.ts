@@ -308,4 +308,18 @@ withCorpus('rejects the documentation excerpt, which is not valid JSON', () => {
   assert.throws(() => JSON.parse(readFileSync(new URL('f5-common-python.collection-docs.js.txt', corpus), 'utf8')), SyntaxError);
 });
 
+test('a member has the address and the state of its node', () => {
+  const node = {
+    kind: 'tm:ltm:node:nodestate',
+    name: 'm1',
+    fullPath: '/Common/m1',
+    address: '10.0.0.1',
+    session: 'user-disabled',
+    state: 'up',
+  };
+  const members = [{ name: 'm1:6443', fullPath: '/Common/m1:6443', session: 'monitor-enabled', state: 'up' }];
+  const [member] = balancersOf({ items: [node, pool({ ...FULL, members })] })[0]!.members!;
+  assert.equal([member!.address, member!.nodeState], ['10.0.0.1', 'disabled']);
+});
+
 test.run();

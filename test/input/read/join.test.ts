@@ -527,4 +527,17 @@ test('a value that differs between several inputs is reported once', () => {
   ]);
 });
 
+test('a JoinConfiguration names the API endpoint that it discovers the cluster through', () => {
+  const join =
+    'apiVersion: kubeadm.k8s.io/v1beta4\nkind: JoinConfiguration\ndiscovery: { bootstrapToken: { apiServerEndpoint: "10.0.0.100:6443" } }\n';
+  const [cluster] = read([
+    parseInput({ file: 'nodes.json', text: list(NODES) }),
+    parseInput({ file: 'join.yaml', text: join }),
+  ]).inventories;
+  assert.equal(
+    cluster!.apiClients?.map(({ name, endpoint }) => [name, endpoint]),
+    [['discovery', '10.0.0.100:6443']],
+  );
+});
+
 test.run();

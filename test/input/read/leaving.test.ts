@@ -101,4 +101,11 @@ test('installing and starting a container runtime restarts it', () => {
   );
 });
 
+test('the reboot of a host that has been reset waits for nothing on that host, but still for the rest of the cluster', () => {
+  const reboot = { action: 'reboot', node: 'w-1', gate: ['host-up', 'pods-ready'] };
+  const steps = [run('kubeadm reset -f', 'w-1'), reboot, run('kubectl delete node w-1')];
+  const { action, gates } = actionsOf(pairOf({ spec, workers, steps }).plan.steps)[1]!;
+  assert.equal([action, gates], ['wait', ['pods-ready']]);
+});
+
 test.run();

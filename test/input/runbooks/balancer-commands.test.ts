@@ -127,6 +127,11 @@ test('aws elbv2 changes targets and attributes', () =>
     [elb('register-targets', `--targets '[{"Id":"i-03","Port":6443}]'`), 'enable cp-3'],
     [elb('wait target-in-service', '--targets Id=i-01'), 'enable cp-1 lb-member-up'],
     [elb('modify-target-group-attributes', '--attributes Key=deregistration_delay.timeout_seconds,Value=30'), 'configure 30s'],
+    [
+      elb('modify-target-group-attributes', '--attributes Key=deregistration_delay.connection_termination.enabled,Value=true'),
+      'configure true',
+    ],
+    [elb('modify-target-group-attributes', '--attributes Key=deregistration_delay.connection_termination.enabled,Value=yes'), ANY],
     [elb('modify-target-group', '--unhealthy-threshold-count 3'), 'configure 3'],
     [elb('describe-target-health', ''), ''],
     [elb('deregister-targets', '--targets Id=i-01 Id=i-09'), /no member i-09/],

@@ -100,4 +100,14 @@ test('the name of a replaced pod is unknown also if a polling loop has read it',
   assert.match(problemsOf(script), 'depends on an unknown value');
 });
 
+test('etcdctl member list names the members until the script has removed one', () => {
+  const members = [1, 2, 3].map((n) => `{ name: cp-${n}, address: 192.0.2.1${n} }`).join(', ');
+  const text = CLUSTER.replace('topology: stacked', `topology: stacked, members: [${members}]`);
+  const options = { inventory: read([parseInput({ file: 'cluster.yaml', text })]).inventories[0] };
+  const removal = (name) => `id=$(etcdctl member list | grep ${name} | cut -d, -f1)\netcdctl member remove "$id"\n`;
+  const { steps, problems } = stepsOf('run.sh', removal('192.0.2.13') + removal('192.0.2.12'), options);
+  assert.equal(steps, [{ action: 'run', command: 'etcdctl member remove id-of-cp-3' }]);
+  assert.match(problems[0].message, 'depends on an unknown value');
+});
+
 test.run();

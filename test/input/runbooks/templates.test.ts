@@ -76,4 +76,11 @@ test('a template of a Markdown runbook or a playbook is read as one', () => {
   assert.equal(mistakesOf({ 'plan.yml.j2': '- hosts: w-1\n  tasks:\n    - reboot:\n' }), ['plan/no-drain:3']);
 });
 
+test('branches that are not whole commands ask for the rendered file at the first control tag', () => {
+  const text = 'echo {{ name }}\n{% if a %}\nfor n in w-1; do\n{% else %}\nfor n in w-2; do\n{% endif %}\nkubectl drain $n\ndone\n';
+  const { status, stdout } = run({ 'plan.sh.j2': text }, 'lint');
+  assert.is(status, 2);
+  assert.match(stdout, /render the template[^]*plan\.sh\.j2:2:/);
+});
+
 test.run();

@@ -282,4 +282,41 @@ test('a snapshot keeps no credential of a security context or a probe', () => {
   assert.not.match(collected([web(container, { spec })])['cluster.json'], 'hunter2');
 });
 
+const isRefusedInScope = (scope, ...apps) =>
+  /has no room/.test(
+    losses(collected([...apps, quota({ pods: '0' }, { pods: '2' }, { scopeSelector: { matchExpressions: [scope] } })])).join(),
+  );
+
+test('a pod without a priority class gets the default class with the lowest value', () => {
+  const classes = Object.entries({ high: 9, low: 1, lowest: 0 }).map(([name, value]) => ({
+    apiVersion: 'scheduling.k8s.io/v1',
+    kind: 'PriorityClass',
+    metadata: { name },
+    value,
+    globalDefault: value > 0,
+  }));
+  const isRefused = ({ metadata }) =>
+    isRefusedInScope({ scopeName: 'PriorityClass', operator: 'In', values: [metadata.name] }, web(), classes);
+  assert.equal(classes.map(isRefused), [false, true, false]);
+});
+
+test('a quota for affinity across namespaces covers a pod with a term that names or selects namespaces', () => {
+  const isRefused = (affinity) => {
+    const items = web();
+    for (const { spec } of [items[0].spec.template, ...items.filter(({ kind }) => kind === 'Pod')]) spec.affinity = affinity;
+    return isRefusedInScope({ scopeName: 'CrossNamespacePodAffinity', operator: 'Exists' }, items);
+  };
+  const term = (more) => ({ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'db' } }, ...more });
+  const required = (more) => ({ podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term(more)] } });
+  const preferred = (more) => ({
+    podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: term(more) }] },
+  });
+  for (const affinity of [required, preferred])
+    assert.equal(
+      [{}, { namespaces: ['data'] }, { namespaceSelector: {} }].map(affinity).map(isRefused),
+      [false, true, true],
+      affinity.name,
+    );
+});
+
 test.run();

@@ -137,4 +137,12 @@ test('deleting a Service breaks its route at once, unless the route is deleted t
   assert.is(findingsOf(web({}), 'kubectl -n shop delete svc web', 'kubectl -n shop delete ingress store'), '');
 });
 
+test('a dependency on one pod of a StatefulSet is down with that pod, and not with another', () => {
+  const [controller] = workload('StatefulSet', 'db', ['w-1', 'w-3'], { own: { serviceName: 'db' } });
+  const pods = ['w-1', 'w-3'].map((host, at) => pod(`db-${at}`, 'StatefulSet', host, {}, { hostname: `db-${at}`, subdomain: 'db' }));
+  const items = [controller!, ...pods, service('db', { clusterIP: 'None' }), ...web({ container: env({ DB: 'db-0.db:80' }) })];
+  assert.match(findingsOf(items, 'kubectl -n shop delete pod db-0'), /dependency-down: .*db-0.*shop\/web may need it/);
+  assert.not.match(findingsOf(items, 'kubectl -n shop delete pod db-1'), 'dependency-down');
+});
+
 test.run();

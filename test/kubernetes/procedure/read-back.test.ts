@@ -15,7 +15,7 @@ import { applySet } from '../../../src/model/configure.js';
 import { callsOf, hasTag } from '../../../src/model/effects.js';
 import { ACTIONS, actionsOf, GATES } from '../../../src/model/plan.js';
 import { BALANCERS, script, understood } from '../../input/runbooks/balancer-sites.js';
-import { clusterOf, everyAction, F5, nextVersion, PLATFORMS, pairOf } from './sites.js';
+import { clusterOf, generated, everyAction, F5, nextVersion, PLATFORMS, pairOf } from './sites.js';
 
 const MEMBER_STEPS = [
   ...['enable', 'disable', 'force-offline', 'remove'].map((operation) => ({ action: 'lb-member', member: 'cp-2', operation })),
@@ -206,6 +206,18 @@ test('a similar command with another effect stays a doubt', () => {
     `kubectl patch validatingwebhookconfigurations a --type merge -p '${JSON.stringify({ webhooks: [WEBHOOK] })}'`,
   ])
     assert.ok(understood(script(command), cluster).doubts.length > 0, command);
+});
+
+test('a script stops keepalived first and starts it last, if one command names it with the proxy', () => {
+  const members = [1, 2, 3].map((n) => ({ node: `cp-${n}` }));
+  const loadBalancers = [{ name: 'api', vendor: 'haproxy', fronts: 'kube-apiserver', hosts: ['lb-a', 'lb-b'], members }];
+  const orderOf = (operation: string) => {
+    const step = { action: 'run', node: 'lb-a', command: `systemctl ${operation} haproxy keepalived` };
+    const { script: text } = generated([step], clusterOf('kubeadm', { loadBalancers }));
+    return text.match(/(?<=^remote lb-a sudo systemctl ).*/gm);
+  };
+  assert.equal(orderOf('restart'), ['stop keepalived', 'restart haproxy', 'start keepalived']);
+  assert.equal(orderOf('stop'), ['stop keepalived', 'stop haproxy']);
 });
 
 test.run();

@@ -182,4 +182,16 @@ for (const expression of EXPRESSIONS)
   test(`evaluates ${expression}`, () =>
     assert.equal(timelineOf(play('cp-1', `command: "kubectl drain {{ ${expression} }}"`)), ['drain cp-2']));
 
+test('k8s_taint adds or removes a taint as kubectl does', () => {
+  const stepsOf = (task) => readPlaybook(play('localhost', task)).steps;
+  for (const [state, suffix] of [
+    ['present', ''],
+    ['absent', '-'],
+  ]) {
+    const steps = stepsOf(`k8s_taint: { name: cp-2, state: ${state}, taints: [{ key: a, value: b, effect: NoExecute }] }`);
+    assert.equal(steps, stepsOf(`command: "kubectl taint node cp-2 a=b:NoExecute${suffix}"`));
+    assert.is(steps[0].action, 'taint');
+  }
+});
+
 test.run();

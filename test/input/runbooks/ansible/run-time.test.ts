@@ -215,4 +215,24 @@ test('evaluates file and fileglob lookups', () => {
 test('an include with a wholly unknown name reads no file', () =>
   assert.match(readPlaybook(play('cp-1', 'include_tasks: "{{ a }}{{ b }}"')).problems[0].message, /task file/));
 
+test('two branches of kubeadm upgrade that differ only in confirming flags are one upgrade', () => {
+  const upgrade = (condition, flags) => when(condition, `command: kubeadm upgrade apply v1.34.3 ${flags}`);
+  const stepsOf = (...tasks) => timelineOf(play('cp-1', ...tasks));
+  assert.is(stepsOf(upgrade(DEBIAN, '-y'), upgrade(RED_HAT, '--yes --force')).length, 1);
+  assert.is(stepsOf(upgrade(DEBIAN, '-y'), upgrade(RED_HAT, '-y --etcd-upgrade=false')).length, 2);
+});
+
+test('the service facts show Docker as running only if it is the container runtime', () => {
+  const text = play('worker-1', 'service_facts: {}', when("ansible_facts.services['docker.service'].state == 'running'"));
+  const stepsWith = (container_manager) => timelineOf(text, { variables: { container_manager } });
+  assert.equal(['docker', 'containerd'].map(stepsWith), [['reboot worker-1'], []]);
+});
+
+test('first_found includes the first file that exists, and tries every path for a file before the next file', () => {
+  const files = { 'b/first.yml': '- reboot: {}\n', 'a/second.yml': '- service: name=kubelet state=restarted\n' };
+  const including = (terms) => timelineOf(play('worker-1', `include_tasks: "{{ lookup('first_found', ${terms}) }}"`), { files });
+  assert.equal(including("['missing.yml', 'b/first.yml', 'a/second.yml']"), ['reboot worker-1']);
+  assert.equal(including("{'files': ['first.yml', 'second.yml'], 'paths': ['a', 'b']}"), ['reboot worker-1']);
+});
+
 test.run();

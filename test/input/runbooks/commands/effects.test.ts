@@ -119,4 +119,9 @@ test('scaling everything in a namespace without workloads is a warning', () => {
   assert.ok(severities('kube-system').includes('error'));
 });
 
+test('talosctl etcd remove-member removes a member, and listing members does not', () => {
+  const removes = (words) => hasTag({ effects: parseCommand(`talosctl -n cp-1 etcd ${words}`) }, 'may-remove-etcd-member');
+  assert.equal(['remove-member 8e9e05c52164694d', 'members'].map(removes), [true, false]);
+});
+
 test.run();

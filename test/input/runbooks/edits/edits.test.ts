@@ -174,4 +174,11 @@ test('commands that apply unread configuration do not count as simulated', () =>
   assert.equal(resolve(script('talosctl apply-config -n w-1 -f new.yaml --mode reboot')).lines, ['reboot']);
 });
 
+test('an edit sets a feature gate of the kubelet', () => {
+  for (const value of [true, false]) {
+    const { lines } = resolve(onNode(`yq -i '.featureGates.NodeSwap = ${value}' ${KUBELET}\nsystemctl restart kubelet`));
+    assert.equal(lines, [`nodes/cp-1/kubelet/featureGates/NodeSwap=${value}`, 'restart kubelet']);
+  }
+});
+
 test.run();
