@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { valueAt } from '../../src/model/values.js';
 import { requires } from '../requires.js';
 import { application, fluxKustomization, prepared } from './prepared.js';
-import { deployment, hasRenderers, object, texts } from './pull-request.js';
+import { deployment, diffOf, hasRenderers, object, texts } from './pull-request.js';
 
 const test = suite('gitops: builds of which a part is not rendered');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -84,6 +84,17 @@ rendering('a changed AppProject renders the builds of its Applications', () => {
     'web/web.yaml': deployment(2),
   };
   assert.ok(prepared(base, { 'argo/all.yaml': [apps, project('blog')] }).head('Deployment shop/web'));
+});
+
+rendering('the objects of a build that a change repairs are unjudged at the repaired file', () => {
+  const listing = (name: string) => ({ 'apps/web/kustomization.yaml': { resources: [name] } });
+  const base = { 'clusters/prod/web.yaml': fluxKustomization('web'), 'apps/web/web.yaml': deployment(2), ...listing('wbe.yaml') };
+  const { unjudged } = diffOf(base, listing('web.yaml')).json;
+  assert.equal(
+    unjudged.map(({ file }) => file),
+    ['apps/web/kustomization.yaml'],
+  );
+  assert.match(unjudged[0]!.reason, 'the base was not rendered');
 });
 
 test.run();

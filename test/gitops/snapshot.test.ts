@@ -229,4 +229,22 @@ test('a single snapshot is matched to the most similar environment, and the verd
   assert.equal([run(2, 5, 'dev').status, run(2, 5, 'prod').status], [1, 0]);
 });
 
+test('the endpoints of a Service without a known selector follow the pods of a rollout', () => {
+  const service = object('v1', 'Service', 'web', { ports: [{ port: 80 }] });
+  const pods = JSON.parse(quickSnapshot()).items.filter(({ kind, metadata }) => kind === 'Pod' && metadata.namespace === 'shop');
+  const addresses = pods.map(({ metadata, spec }, index) => ({
+    ip: `10.244.0.${index + 1}`,
+    nodeName: spec.nodeName,
+    targetRef: { kind: 'Pod', name: metadata.name },
+  }));
+  const endpoints = { ...object('v1', 'Endpoints', 'web'), subsets: [{ addresses, ports: [{ port: 80 }] }] };
+  const reboot = drill({ action: 'reboot', node: 'w-1', mode: 'graceful', duration: '5m' });
+  const base = { ...reboot, 'cluster.json': quickSnapshot(service, endpoints), 'apps/web.yaml': deployment(2) };
+  const isUnreachableOn = (host: string) => {
+    const { rules } = diffOf(base, { 'apps/web.yaml': deployment(2, { nodeSelector: { 'kubernetes.io/hostname': host } }) });
+    return rules.includes('outage/service-unreachable');
+  };
+  assert.equal(['w-1', 'w-2'].map(isUnreachableOn), [true, false]);
+});
+
 test.run();

@@ -250,4 +250,15 @@ keys('Tab cycles through the proposed answers, and typing replaces the one shown
   assert.equal([textAfter('tab'), textAfter('tab', 'tab'), textAfter('tab', 'x')], ['b', 'a', 'x']);
 });
 
+keys('on the plan, a key begins a trial change of the selected step, and Enter shows that step on the timeline', () => {
+  const plan = after(start, '3', 'j');
+  const { id, from } = written.report.timelines[0]!.steps[1]!;
+  assert.equal(
+    ['i', 'm', '='].map((key) => after(plan, key).prompt?.text),
+    [`restart kube-proxy after ${id}`, `move ${id} after `, `set steps/${id}/`],
+  );
+  const screen = screenOf(after(plan, 'enter'));
+  assert.equal([screen.name, 'at' in screen && screen.at], ['timeline', from]);
+});
+
 keys.run();

@@ -540,4 +540,12 @@ test('a JoinConfiguration names the API endpoint that it discovers the cluster t
   );
 });
 
+test('the same invalid setting in two steps is reported at each, and the plan is not simulated', () => {
+  const steps = ['a', 'b'].map((id) => ({ id, action: 'configure', set: { 'etcd/topology': 'ring' } }));
+  const plan = JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'p' }, spec: { steps } });
+  const { findings, pairs } = read([parseInput({ file: 'nodes.json', text: list(NODES) }), parseInput({ file: 'plan.json', text: plan })]);
+  const pointers = findings.flatMap(({ rule, evidence }) => (rule === 'input/schema' ? evidence[0].place.pointer : []));
+  assert.equal([pointers, pairs], [[0, 1].map((step) => `/0/spec/steps/${step}/set/etcd~1topology`), []]);
+});
+
 test.run();

@@ -36,4 +36,10 @@ test('a host is retired if its Node is deleted before the shutdown', () => {
   assert.equal([isLeftDown(), isLeftDown('kubectl delete node worker-4')], [true, false]);
 });
 
+test('a budget that the plan creates holds its drain, until the plan deletes it', () => {
+  const create = 'kubectl -n shop create pdb api --selector app=api --min-available 1';
+  const isBlocked = (...lines: string[]) => rulesOf(...lines, drainCommand('worker-1')).some((rule) => /block/.test(rule));
+  assert.equal([isBlocked(), isBlocked(create), isBlocked(create, 'kubectl -n shop delete pdb api')], [false, true, false]);
+});
+
 test.run();

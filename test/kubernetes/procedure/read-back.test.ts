@@ -220,4 +220,15 @@ test('a script stops keepalived first and starts it last, if one command names i
   assert.equal(orderOf('stop'), ['stop keepalived', 'stop haproxy']);
 });
 
+test('a script that fails returns a member to service that a switch of a step has taken out', () => {
+  const step = { action: 'lb-member', loadBalancer: 'api', member: 'cp-1', operation: 'disable', switches: { weightless: true } };
+  const { script: text } = generated(
+    [step, { action: 'reboot', node: 'cp-1' }],
+    clusterOf('kubeadm', { loadBalancers: [BALANCERS.haproxy] }),
+  );
+  assert.match(text, /^remote .*k8s\/s1 state drain/m);
+  assert.match(text, /^trap .*k8s\/s1 state ready/m);
+  assert.not.match(text, /^trap .*state drain/m);
+});
+
 test.run();

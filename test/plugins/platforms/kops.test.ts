@@ -52,4 +52,32 @@ test('a version change drains no worker with drainAndTerminate false', () => {
   assert.equal([drains(undefined), drains(false), drains(false, false, true), drains(true, false)], [true, false, true, false]);
 });
 
+test('a version change rolls each instance group with its own settings, and the control plane without a surge', () => {
+  const document = (kind, name, rollingUpdate, others = []) => ({
+    group: 'kops.k8s.io',
+    kind,
+    value: {
+      apiVersion: 'kops.k8s.io/v1alpha2',
+      kind,
+      metadata: { name, labels: { 'kops.k8s.io/cluster': 'c' } },
+      spec: { rollingUpdate },
+    },
+    others: () => others,
+  });
+  const groups = [document('InstanceGroup', 'a', { maxUnavailable: '50%' }), document('InstanceGroup', 'b', { drainAndTerminate: false })];
+  const nodes = ['cp', 'a', 'b'].map((name) => ({
+    name,
+    roles: [name === 'cp' ? 'control-plane' : 'worker'],
+    labels: { 'kops.k8s.io/instancegroup': name },
+  }));
+  const [{ rollout }] = versions.files[0](document('Cluster', 'c', { maxSurge: 2, maxUnavailable: 1 }, groups));
+  assert.equal(
+    rollout('v1.34.1', { inventory: { nodes } }).steps.map((step) => [step.id, step.rollout.maxSurge, step.rollout.maxUnavailable]),
+    [
+      ['cp', 0, 1],
+      ['a', 2, '50%'],
+    ],
+  );
+});
+
 test.run();
