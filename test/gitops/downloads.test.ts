@@ -50,6 +50,36 @@ withServer('an unchanged release is downloaded if its values name what the chang
   );
 });
 
+withServer(
+  'an unchanged release is downloaded if a ConfigMap that it names loses a key, and not for another value',
+  async ({ host, requests }) => {
+    const settings = (data) => ({ 'settings.yaml': { ...object('v1', 'ConfigMap', 'settings'), data } });
+    const base = { ...deployedFrom('http', host, '1.0.0', { values: { mount: 'settings' } }), ...settings({ a: '1', b: '1' }) };
+    await remoteDiff(base, settings({ a: '1', b: '2' }));
+    assert.equal(requests, []);
+    await remoteDiff(base, settings({ a: '1' }));
+    assert.match(JSON.stringify(requests), '1.0.0');
+  },
+);
+
+withServer(
+  'a change of a file that nothing deploys downloads only a release whose values name a repository',
+  async ({ host, requests }) => {
+    const changeBeside = (values) => {
+      const base = {
+        ...texts(deployedFrom('http', host, '1.0.0', { values }), 'apps/web/'),
+        'clusters/prod/web.yaml': fluxKustomization('web'),
+        'far/a.yaml': deployment(2, {}, 'far'),
+      };
+      return remoteDiff(base, { 'far/a.yaml': deployment(3, {}, 'far') });
+    };
+    await changeBeside({ title: 'a' });
+    assert.equal(requests, []);
+    await changeBeside({ repoURL: 'https://git.example.com/fleet' });
+    assert.match(JSON.stringify(requests), '1.0.0');
+  },
+);
+
 withServer('a bump of Kubernetes downloads only the charts of its own cluster', async ({ host, requests }) => {
   const plan = (version) => ({
     'clusters/east/upgrade.yaml': object('upgrade.cattle.io/v1', 'Plan', 'all', { upgrade: { image: 'rancher/k3s-upgrade' }, version }),
