@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository } from './git.js';
-import { folderWith, FRAGILE_TWICE, PLAN, premortem } from './premortem.js';
+import { folderWith, FRAGILE, FRAGILE_TWICE, PLAN, premortem } from './premortem.js';
 
 const test = suite('cli/diff-accepted');
 
@@ -178,6 +178,16 @@ test('a plan that the change makes unreadable is reported first, and its finding
   const mended = diff({ ...files(2), 'plan.yaml': 'kind: [' }, files(2));
   assert.match(mended.stdout, /^plan\.yaml could not be read before the change: its current findings count as new\.$/m);
   assert.is(mended.status, 1);
+});
+
+test('a comment on one of two locations is reported as accepted, and nothing counts as fixed', () => {
+  const before = { ...files(1), 'inventory.yaml': FRAGILE };
+  const comment = '# premortem-ignore: dns/replicas-on-control-plane -- moves next week';
+  const after = { ...before, 'inventory.yaml': FRAGILE.replace(/^(.*coredns-a.*)$/m, `$1 ${comment}`) };
+  const { differences, summary } = diff(before, after).json;
+  const accepted = differences[0].accepted.map(({ before, after, reason }) => [before?.rule, after.location.line, reason]);
+  assert.equal(accepted, [['dns/replicas-on-control-plane', 22, 'moves next week']]);
+  assert.equal([summary.new, summary.gone, summary.better], [0, 0, 0]);
 });
 
 test.run();

@@ -137,6 +137,26 @@ property('a private marker is in no published output, and a committed one is sho
   }),
 );
 
+rendering('an object that exists only for the value of a Secret is masked', () => {
+  const secret = { ...object('v1', 'Secret', 'own'), stringData: { mode: 'marigold' } };
+  const sink = JSON.stringify(container({ args: ['{{ .Values.mode | upper | replace `I` `-` }}'] }));
+  const template = `{{ if hasPrefix "mari" .Values.mode }}\n${sink}\n{{ end }}\n---\n${JSON.stringify(configMap({ shown: 'tulip' }, 'open'))}`;
+  const valuesFrom = [{ kind: 'Secret', name: 'own', valuesKey: 'mode', targetPath: 'mode' }];
+  const { folder, remove } = folderWith(texts({ 'chart/Chart.yaml': CHART }));
+  try {
+    repository(folder);
+    put(folder, texts(withChart(template, {}, { 'release.yaml': [secret, release({}, { valuesFrom })] })));
+    git(folder, 'add', '-A');
+    git(folder, 'commit', '-qm', 'change');
+    const text = published(folder);
+    assert.match(text, 'tulip');
+    assert.match(text, 'shop/sink');
+    assert.not.match(text, /marigold|MAR-GOLD/);
+  } finally {
+    remove();
+  }
+});
+
 rendering('an ignored values file is used on both sides, and masked on both', () => {
   const template = (suffix: string) => ({ 'chart/templates/sink.yaml': configMap({ mode: `{{ .Values.mode }} ${suffix}` }) });
   const files = {

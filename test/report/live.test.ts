@@ -72,6 +72,11 @@ test('a stopped member that is not yet marked down is shown as still in rotation
   assert.match(printed({ states: [{ ...EMPTY, balancers }] }), 'api: cp-1 and cp-3 in rotation; cp-2 unresponsive but still in rotation');
 });
 
+test('hosts that are down are listed in the order of their numbers', () => {
+  const hosts = ['w-10', 'w-2', 'w-1'].map((name) => ({ name, up: false }));
+  assert.match(printed({ states: [{ ...EMPTY, hosts }] }), 'w-1, w-2 and w-10 are down');
+});
+
 test('DNS endpoints are named by their pods, also after these are gone', () => {
   const steps = plan.steps.map(({ replacement: _, ...step }: (typeof plan.steps)[number] & { replacement?: unknown }) => step);
   const state = createReplay(inventory, { ...plan, steps }).stateAt(240_000);

@@ -219,4 +219,11 @@ test('the line-based review lists, filters, shows and tolerates, and control cha
     assert.match(readFileSync(config, 'utf8'), 'reason: "a\\u001b[31m\\u009b\\u007f"');
   }));
 
+test('the table of workloads opens only if one is in the way', async () => {
+  await withReview({}, async ({ after }) => assert.match(await after('7'), /\[7 Workloads\][^]*shop\/search/));
+  await withReview({ 'cluster.json': shop(3, [workload('web', [1, 2, 3])]) }, async ({ after }) =>
+    assert.match(await after('7'), /no workload stands in the way/i),
+  );
+});
+
 test.run();

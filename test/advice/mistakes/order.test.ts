@@ -86,4 +86,16 @@ test('a drain that would delete the data of a store is added without --delete-em
   assert.match(stdout, /kubectl drain "\$node" --ignore-daemonsets --timeout/);
 });
 
+test('fix adds --delete-emptydir-data for a store only with the toleration that it names', () => {
+  const volumes = [{ type: 'emptyDir', name: 'data' }];
+  const store = deployment('store', [3], { losesData: true, volumes, mounts: [{ volume: 'data', type: 'emptyDir', paths: ['/data'] }] });
+  const files = { 'plan.sh': loop(WORKERS, DRAIN, UNCORDON), 'cluster.json': clusterWith([store]) };
+  const edit = /^\+.*kubectl drain .*--delete-emptydir-data/m;
+  const { stdout } = run(files, 'fix');
+  assert.not.match(stdout, edit);
+  assert.match(stdout, /Not edited, because data would be lost:\n.*\n +Then shop\/store loses its data/);
+  const [, toleration] = /run fix again with:\n +--tolerate (\S+)/.exec(stdout);
+  assert.match(run(files, 'fix', '--tolerate', toleration).stdout, edit);
+});
+
 test.run();

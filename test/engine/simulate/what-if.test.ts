@@ -172,6 +172,18 @@ test('if the safe waits exceed the window, those that fit are reported separatel
   assert.is(answers(slow, plan(...rolled).replace('duration: 20m', 'duration: 6m')).waits.within, undefined, 'none does');
 });
 
+test('in a long plan, all batches of a step get the same safe wait', () => {
+  const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s').replace('count: 9', 'count: 110');
+  const cordons = '{ id: close, action: cordon, nodes: { role: worker }, batch: 1, duration: 1s }';
+  const reboots = '{ id: all, action: reboot, nodes: [a, b, c], batch: 1, mode: abrupt, duration: 2m, downtime: 1m }';
+  const { gaps, removes } = answers(slow, plan(reboots, cordons)).waits;
+  assert.ok(removes.includes('etcd-no-quorum'));
+  assert.equal(
+    gaps.filter(({ least }) => least > 0).map(({ after, least }) => [after, least]),
+    ['all#1', 'all#2', 'all#3'].map((id) => [id, 50_000]),
+  );
+});
+
 test('no wait helps if the step itself causes the outage', () => {
   const { waits } = answers(cluster(1), plan(reboot('a'), '{ id: rest, action: wait, duration: 1m }'));
   assert.equal(waits.gaps, []);
