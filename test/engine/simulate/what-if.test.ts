@@ -173,10 +173,11 @@ test('if the safe waits exceed the window, those that fit are reported separatel
 });
 
 test('in a long plan, all batches of a step get the same safe wait', () => {
-  const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s').replace('count: 9', 'count: 110');
-  const cordons = '{ id: close, action: cordon, nodes: { role: worker }, batch: 1, duration: 1s }';
+  const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s');
+  // With this many steps, the limit on executions allows one attempt for each step, but not one for each batch.
+  const pauses = Array.from({ length: 98 }, (_, index) => `{ id: pause-${index}, action: wait, duration: 1s }`);
   const reboots = '{ id: all, action: reboot, nodes: [a, b, c], batch: 1, mode: abrupt, duration: 2m, downtime: 1m }';
-  const { gaps, removes } = answers(slow, plan(reboots, cordons)).waits;
+  const { gaps, removes } = answers(slow, plan(reboots, ...pauses)).waits;
   assert.ok(removes.includes('etcd-no-quorum'));
   assert.equal(
     gaps.filter(({ least }) => least > 0).map(({ after, least }) => [after, least]),
