@@ -7,13 +7,19 @@ import { judgeScripts, PROGRAMS } from './oracle.js';
 requiresPrograms(test, ...PROGRAMS)('no script passes that Bash runs on to the next node too early', async () => {
   const results = await judgeScripts(Array.from({ length: 60 }, (_, seed) => pollingScript(seed)));
   const harmful = results.filter(({ kind }) => kind === 'harmful');
-  const sound = results.filter(({ kind }) => kind === 'sound');
+  const unguarded = results.filter(({ ignoresFailure }) => ignoresFailure);
+  const guarded = results.filter(({ kind, ignoresFailure }) => kind === 'sound' && !ignoresFailure);
   assert.equal(
     harmful.filter(({ passes }) => passes).map(({ script }) => script),
     [],
   );
-  assert.ok(harmful.length >= 10);
-  assert.ok(sound.filter(({ passes }) => passes).length > sound.length / 2);
+  assert.equal(
+    guarded.filter(({ concerns }) => concerns.some(({ rule }) => rule === 'plan/check-ignored')).map(({ script }) => script),
+    [],
+  );
+  for (const scripts of [harmful, unguarded, guarded]) assert.ok(scripts.length >= 10);
+  assert.ok(guarded.filter(({ passes }) => passes).length > guarded.length / 2);
+  assert.ok(unguarded.filter(({ passes }) => !passes).length > unguarded.length / 2);
 });
 
 test.run();

@@ -25,6 +25,8 @@ const PACES = [
 ];
 /** An execution that lasts longer counts as endless. It is longer than a limit of the generator for one node. */
 const HORIZON = 2500;
+/** The work keeps the server from starting again. */
+const BROKEN = { OLD: 0, DOWN: 100, REFUSED: HORIZON, FAILING: 0 };
 
 /** `finished`, `stopped`, `endless`, or `early` with the state of the last node when the script disrupted the next. */
 async function execute(script, environment) {
@@ -42,7 +44,10 @@ function kindOf(executions) {
   return executions.every((execution) => execution === 'finished') ? 'sound' : 'stalling';
 }
 
-/** A script is harmful if an execution goes on too early, sound if all of them finish, and stalling otherwise. */
+/**
+ * A script is harmful if an execution goes on too early, sound if all of them finish, and stalling otherwise.
+ * `ignoresFailure` says whether a sound one also disrupts the next node after a server that never starts again.
+ */
 export async function judgeScripts(scripts) {
   const { ports, stop } = await startServers();
   const recordings = mkdtempSync(join(tmpdir(), 'premortem-waits-'));
@@ -55,9 +60,11 @@ export async function judgeScripts(scripts) {
         executions.push(await execute(script, { ...environment, ...pace }));
         if (kindOf(executions) === 'harmful') break;
       }
+      const kind = kindOf(executions);
+      const ignoresFailure = kind === 'sound' && (await execute(script, { ...environment, ...BROKEN })).startsWith('early');
       const files = { 'plan.sh': script, 'cluster.yaml': clusterFor(script) };
       const { status, concerns } = lintPlan({ name: 'plan.sh', files, args: Object.keys(files) });
-      results.push({ script, executions, kind: kindOf(executions), passes: status === 0, concerns });
+      results.push({ script, executions, kind, ignoresFailure, passes: status === 0, concerns });
     }
   } finally {
     stop();

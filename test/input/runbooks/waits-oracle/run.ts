@@ -8,7 +8,9 @@ const results = await judgeScripts(Array.from({ length: count }, (_, index) => p
 const ofKind = (kind) => results.filter((result) => result.kind === kind);
 const falsePasses = ofKind('harmful').filter(({ passes }) => passes);
 const reported = ofKind('harmful').filter(({ passes }) => !passes);
-const falseAlarms = ofKind('sound').filter(({ passes }) => !passes);
+const guarded = ofKind('sound').filter(({ ignoresFailure }) => !ignoresFailure);
+const unguarded = ofKind('sound').filter(({ ignoresFailure }) => ignoresFailure);
+const falseAlarms = guarded.filter(({ passes }) => !passes);
 
 for (const result of [...falseAlarms, ...falsePasses]) {
   const { script, executions, concerns, passes } = result;
@@ -21,7 +23,12 @@ const hasWrongWait = ({ concerns }) => concerns.some(({ rule }) => rule === 'pla
 const onlyAsks = ({ concerns }) => concerns.every(({ meaning }) => meaning === 'doubt');
 printShare('Harmful scripts that pass', falsePasses, ofKind('harmful'));
 printShare('Other harmful scripts that get plan/wrong-wait', reported.filter(hasWrongWait), reported);
-printShare('Sound scripts that fail', falseAlarms, ofKind('sound'));
+printShare('Sound scripts that fail, although they never go on after a broken server', falseAlarms, guarded);
 printShare('Of those, with nothing but questions', falseAlarms.filter(onlyAsks), falseAlarms);
+printShare(
+  'Sound scripts that go on after a broken server, and fail',
+  unguarded.filter(({ passes }) => !passes),
+  unguarded,
+);
 printShare('Scripts that stop or never end in some execution, and are not judged', ofKind('stalling'), results);
 process.exitCode = Number(falsePasses.length > 0);
