@@ -80,8 +80,10 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
   const { rule, message, place, fault, repair, finding, unread, option, alternative } = suspect;
   const { plan, written } = subject;
   const { caveats, needsConsent, keepsData } = sideEffectsOf(confirmed, subject);
+  // The assumed cluster does not show what the real pods keep in their emptyDir volumes.
+  const keepsEmptyDirs = keepsData || subject.inventory.assumed !== undefined;
   const repairing = (some: readonly Suspect[]): Plan =>
-    keepsData ? keepingEmptyDirs(plan, withRepairs(plan, some)) : withRepairs(plan, some);
+    keepsEmptyDirs ? keepingEmptyDirs(plan, withRepairs(plan, some)) : withRepairs(plan, some);
   const answer = unread && (suspect.answer ?? answerFor(subject, suspect));
   const repeats = all.filter((other) => isRepeat(suspect, other));
   const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, place);

@@ -1,6 +1,7 @@
 /** What the assumed cluster takes from a runbook. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { onFiles } from '../../maintenance/shop.js';
 import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, READY, REBOOT, UNCORDON } from './helpers.js';
 
 const test = suite('the assumed cluster');
@@ -137,6 +138,14 @@ test('an Ansible inventory may have balancers, external etcd, and other names fo
     'API',
   );
   assert.equal(nodesOf(on('masters')), ['alpha']);
+});
+
+test('a drain that a repair adds does not delete emptyDir data, which the real pods may have', () => {
+  for (const before of [[], ['kubectl cordon "$node"']]) {
+    const { stdout } = onFiles({ 'plan.sh': loop(ALL_WORKERS, ...before, REBOOT, NOT_READY, READY, UNCORDON) }, 'lint', 'plan.sh');
+    assert.match(stdout, /\+ +kubectl drain .*--ignore-daemonsets/);
+    assert.not.match(stdout, '--delete-emptydir-data');
+  }
 });
 
 test.run();
