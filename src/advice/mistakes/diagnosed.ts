@@ -47,6 +47,9 @@ function keepingEmptyDirs(written: Plan, repaired: Plan): Plan {
   return replaceSteps(repaired, inserted, (drain) => [{ ...drain, flags: omit(drain.flags ?? {}, ['deleteEmptydirData']) }]);
 }
 
+/** Otherwise nothing says what the real pods keep in their emptyDir volumes. */
+const showsPods = ({ assumed, workloads }: Pair['inventory']): boolean => !assumed && workloads.length > 0;
+
 function sideEffectsOf(
   { suspect, added }: Confirmed,
   { careful }: Subject,
@@ -80,8 +83,7 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
   const { rule, message, place, fault, repair, finding, unread, option, alternative } = suspect;
   const { plan, written } = subject;
   const { caveats, needsConsent, keepsData } = sideEffectsOf(confirmed, subject);
-  // The assumed cluster does not show what the real pods keep in their emptyDir volumes.
-  const keepsEmptyDirs = keepsData || subject.inventory.assumed !== undefined;
+  const keepsEmptyDirs = keepsData || !showsPods(subject.inventory);
   const repairing = (some: readonly Suspect[]): Plan =>
     keepsEmptyDirs ? keepingEmptyDirs(plan, withRepairs(plan, some)) : withRepairs(plan, some);
   const answer = unread && (suspect.answer ?? answerFor(subject, suspect));

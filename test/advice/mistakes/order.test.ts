@@ -98,4 +98,12 @@ test('fix adds --delete-emptydir-data for a store only with the toleration that 
   assert.match(run(files, 'fix', '--tolerate', toleration).stdout, edit);
 });
 
+test('a drain is added without --delete-emptydir-data if the workloads are unknown', () => {
+  const cluster = JSON.parse(clusterWith());
+  Object.assign(cluster.spec, { workloads: undefined, services: undefined });
+  const plan = loop(WORKERS, 'kubectl cordon "$node"', REBOOT, PAUSE, READY, UNCORDON);
+  const { stdout } = run({ 'plan.sh': plan, 'cluster.json': JSON.stringify(cluster) }, 'lint');
+  assert.match(stdout, /\+ +kubectl drain "\$node" --ignore-daemonsets --timeout/);
+});
+
 test.run();
