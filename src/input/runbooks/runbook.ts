@@ -156,14 +156,26 @@ export interface TracedCall {
 /** A command that a runbook runs, or a part of it that no plan can express, as a noun phrase. */
 export type Traced = { readonly at: FileSpan } & (TracedCall | { readonly obstacle: string });
 
+/** A command or task that produces an unknown value. */
+export interface ValueOrigin {
+  /** Its resolved words and its input. */
+  readonly text: string;
+  /** Identifies the place of a command, and the calls that lead there. */
+  readonly site?: string;
+  /** The number of loops around it. */
+  readonly loops?: number;
+}
+
 /** One execution of a command or task. Its functions are called only if its effect turns out to be unknown. */
 export interface Invocation {
   readonly at: FileSpan;
   readonly hosts: readonly string[];
   /** Its resolved words and arguments, its environment and its input. */
   readonly texts: () => readonly string[];
-  /** The same for the commands that produce the unknown values among these. */
-  readonly origins?: () => readonly string[];
+  /** What produces the unknown values among these. */
+  readonly origins?: () => readonly ValueOrigin[];
+  /** This command as the origin of a later one. */
+  readonly asOrigin?: () => ValueOrigin;
   /** Where the files that it names may be, apart from the folder of `at`. */
   readonly folders: readonly string[];
   /** The working directory of a command. */

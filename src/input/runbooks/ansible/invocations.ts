@@ -7,7 +7,7 @@ import { keywordOf } from './iterations.js';
 import { wordSet, textOf, type Mapping, isYes, isMapping, mappingOf } from './jinja/values.js';
 import { variablesOf } from './modules/shell.js';
 import { unknownNames } from '../../../source/shell.js';
-import type { Invocation } from '../runbook.js';
+import type { Invocation, ValueOrigin } from '../runbook.js';
 import type { Run } from './state.js';
 import { KEYWORDS } from './task.js';
 import { nodeOf } from './variables.js';
@@ -36,13 +36,13 @@ const asLines = (mapping: Mapping): string[] => Object.entries(mapping).map(([ke
 const producersIn = memoize((_: Run) => new Map<string, ReadonlyMap<string, Invocation>>());
 
 /** The texts of the tasks that have produced the unknown values in a template. */
-function originsOf(template: string, call: Call, producers: ReadonlyMap<string, Invocation>): string[] {
+function originsOf(template: string, call: Call, producers: ReadonlyMap<string, Invocation>): ValueOrigin[] {
   const names = namesIn(template).flatMap((name) => {
     const unknown = unknownNames(variableLine(call, name));
     return unknown.length > 0 ? [name, ...unknown] : [];
   });
   const tasks = new Set(names.flatMap((name) => producers.get(name) ?? []));
-  return [...tasks].flatMap(({ texts, origins }) => [...texts(), ...(origins?.() ?? [])]);
+  return [...tasks].flatMap(({ texts, origins }) => [...texts().map((text) => ({ text })), ...(origins?.() ?? [])]);
 }
 
 /** `width` is the number of hosts that run the task together. */

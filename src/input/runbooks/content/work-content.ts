@@ -20,6 +20,7 @@ import { isFalseCopy, splitWork } from './command-words.js';
 import { decodedFiles } from './decoded-files.js';
 import { usedFiles } from './local-files.js';
 import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
+import { originsOf } from './origins.js';
 import { type StepUse, useOfHosts, stepUses, usesAt, stepContent, drainStateAfter } from './step-uses.js';
 
 /** The file of a plan, and what its reader has recorded. */
@@ -95,25 +96,6 @@ function usesOfInvocations(all: readonly Invocation[], { plan, inventory }: Pair
 const outlineOf = ({ plan, inventory }: Pair): string[] =>
   stepUses(plan, inventory).map(([{ action }, use]) => JSON.stringify([action, use]));
 
-/** The texts in which the author or the caller of a runbook can name a node. */
-const writtenTexts = memoize((parsed: Parsed): string[] => [
-  ...withIncludes([parsed]).flatMap(({ file, source }) =>
-    file === parsed.file || /\.(?:ba)?sh$/.test(file) ? significantText(source.text) : [],
-  ),
-  ...(parsed.runbook?.variables.values() ?? []),
-  ...(parsed.runbook?.args ?? []),
-]);
-
-/** Where the unknown values of some work come from. The name of a node counts if it is written down, and not if a snapshot supplies it. */
-function originsOf(own: readonly Invocation[], { inventory }: Pair, { parsed }: PlanSource): string[] {
-  const isWritten = (name: string): boolean => writtenTexts(parsed).some((text) => text.includes(name));
-  const home = folderOf(parsed.file);
-  const texts = [...new Set(own.flatMap(({ origins }) => origins?.() ?? []))].map((text) =>
-    home ? text.replaceAll(`${home}/`, '') : text,
-  );
-  return [...new Set(texts.map((text) => withoutNodeNames(withoutPodNames(withoutDotSlash(text), inventory), inventory, isWritten)))];
-}
-
 const WRAPPERS = /^(?:sudo|ssh|env|(?:ba)?sh|python3?|command|shell|-.*|.*[=<$].*|)$/;
 
 function workAt(place: Place, pair: Pair, source: PlanSource, repository: RepositoryFiles): Work {
@@ -161,7 +143,7 @@ function workAt(place: Place, pair: Pair, source: PlanSource, repository: Reposi
     const resolved = [...new Set(actions.flatMap(({ command }) => command ?? []))];
     return { commands: split.commands, resolved, texts: [...[...new Set(rest)].map(toPortable), ...surroundings] };
   }
-  const origins = originsOf(own, pair, source);
+  const origins = originsOf(own, source.invocations, source.parsed, inventory);
   return {
     subject: program ?? '',
     texts: [...portable, ...surroundings],

@@ -1,7 +1,9 @@
 /** Records each command with all that decides what it does. */
-import { memoize, memoizePerKey } from '../../../model/memoize.js';
+import { lazy, memoize, memoizePerKey } from '../../../model/memoize.js';
 import { shellComments, type SimpleCommand, quoteWord, formatCommand, hasUnknown } from '../../../source/shell.js';
-import type { Invocation } from '../runbook.js';
+import type { Invocation, ValueOrigin } from '../runbook.js';
+import { callPath, loopDepth } from './failures/history.js';
+import { fileEntry } from './provenance.js';
 import type { Session, State, Script } from './state.js';
 import { inputOf } from './streams.js';
 import { scalarOf } from './variables.js';
@@ -34,36 +36,47 @@ const linesComputing = memoizePerKey((script: Script, command: string): string[]
 });
 
 export function recordInvocation(state: State, command: SimpleCommand): void {
-  const { at, hosts = [], directory, written, script, session, commandText } = state;
+  const { at, hosts = [], directory, written, script, session, commandText, frame } = state;
   const { words, input = '' } = command;
+  const ownInput = inputOf(state);
   const exported = exportedIn(session);
   for (const name of Object.keys(command.environment)) exported.add(name);
   const names = exportsAll(script) ? [...state.variables.keys()] : [...exported].filter((name) => state.variables.has(name));
   const values = new Map(names.map((name) => [name, scalarOf(state, name) ?? '']));
+  const pathsIn = (): string[] => words.flatMap((word) => word.split(/[=@]/));
   function texts(): string[] {
-    const paths = words.flatMap((word) => word.split(/[=@]/));
-    const own = [formatCommand(command), input, ...paths.map((path) => written.get(path) ?? '')];
+    const own = [formatCommand(command), input, ...pathsIn().map((path) => written.get(path) ?? '')];
     const unknown = [...values].filter(([, value]) => hasUnknown(value)).map(([name]) => `${name}=`);
     const computed = [...words, ...own].some(hasUnknown) ? [commandText, ...unknown] : unknown;
     const environment = [...values].map(([name, value]) => `${name}=${quoteWord(value)}`);
     return [...own, ...environment, ...computed.flatMap((text) => linesComputing(script, text))];
   }
-  const sources = session.provenance.current;
-  function origins(): string[] {
+  const unknownFiles = written.size === 0 ? [] : pathsIn().filter((path) => hasUnknown(written.get(path) ?? ''));
+  const ofFiles = unknownFiles.flatMap((path) => session.provenance.sourcesOf(...fileEntry(path)));
+  const ofStatement = session.provenance.current;
+  function origins(): ValueOrigin[] {
     const isUnknown = [...words, input, ...values.values()].some(hasUnknown);
-    const commands = sources.flatMap((source) => (source.kind === 'output' && source.invocation.shell) || []);
-    return isUnknown ? commands.map((one) => `${formatCommand(one.command)}\n${one.input ?? ''}`) : [];
+    const sources = isUnknown ? [...ofStatement, ...ofFiles] : ofFiles;
+    return sources.flatMap((source) => (source.kind === 'output' && source.invocation.asOrigin?.()) || []);
   }
+  const asOrigin = lazy(
+    (): ValueOrigin => ({
+      text: `${formatCommand(command)}\n${ownInput ?? ''}`,
+      site: [at.file, ...callPath({ frame })].join(),
+      loops: loopDepth(frame),
+    }),
+  );
   const destination = words.some((word) => COPIES.test(word)) ? words.at(-1)!.replace(/^[^/]*:/, '') : undefined;
   const invocation: Invocation = {
     at,
     hosts,
     texts,
     origins,
+    asOrigin,
     folders: [directory],
     directory,
     destination,
-    shell: { command, input: inputOf(state), written },
+    shell: { command, input: ownInput, written },
   };
   session.context.invocations.push(invocation);
   session.provenance.add([{ kind: 'output', invocation }]);

@@ -4,12 +4,10 @@
  */
 import { isDrain, mayPrepare } from '../conditional-steps.js';
 import { leavesOf } from '../groups.js';
-import type { Frame, PossibleJump } from './failures/history.js';
+import { type Frame, isLoop, type PossibleJump } from './failures/history.js';
 import type { Discarded } from './joins.js';
 import { report, type State } from './state.js';
 import { stopsHost } from './steps.js';
-
-const LOOPS: ReadonlySet<unknown> = new Set(['For', 'Select', 'ArithmeticFor', 'While']);
 
 /** The outermost frame that a jump leaves. An `exit` of the runbook itself has none, because nothing follows it. */
 function targetOf({ kind, levels }: NonNullable<State['jump']>, from: Frame): Frame | undefined {
@@ -18,7 +16,7 @@ function targetOf({ kind, levels }: NonNullable<State['jump']>, from: Frame): Fr
     const { parent } = frame;
     if (parent.processDepth < from.processDepth) return parent;
     if (kind === 'return' && parent.node.type === 'Command') return parent;
-    if (!LOOPS.has(parent.node.type) || ++loops < levels) continue;
+    if (!isLoop(parent) || ++loops < levels) continue;
     if (kind === 'break') return parent;
     if (kind === 'continue') return frame;
   }

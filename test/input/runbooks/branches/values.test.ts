@@ -2,20 +2,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { premortem } from '../../../cli/premortem.js';
-import { STRICT_TEXT_LINT } from '../../../pairs/concerns.js';
-import { lintPlan, runBuild, runOnPlan } from '../../../pairs/judge.js';
-import { filesOf } from '../../../procedures/files.js';
+import { lintPlan, runOnPlan } from '../../../pairs/judge.js';
+import { entriesFor, planOf, printed, script, withEntries } from './plans.js';
 
-const CLUSTER = filesOf('kubeadm');
-const planOf = (text, args = [], file = 'plan.sh', more = {}) => ({
-  name: file,
-  files: { ...CLUSTER, ...more, [file]: text },
-  args: [file, ...Object.keys(CLUSTER), ...args],
-});
-const script = (...lines) => ['#!/bin/bash', 'set -eu', ...lines, ''].join('\n');
 const lint = (...lines) => lintPlan(planOf(script(...lines)));
 const messagesOf = ({ concerns }) => concerns.map(({ message }) => message).join('\n');
-const printed = (plan, ...options) => runOnPlan(plan, [...STRICT_TEXT_LINT, ...options], runBuild).stdout;
 
 const WEEKDAY = '[ "$(date +%u)" -lt 6 ]';
 const either = (name, yes, no) => `if ${WEEKDAY}; then ${name}=${yes}; else ${name}=${no}; fi`;
@@ -253,13 +244,6 @@ test('a default that is a credential is not stated', () => {
   for (const format of ['pretty', 'markdown', 'html', 'json']) assert.not.match(printed(plan, '-f', format), 'Qz8xTr4mVb2n', format);
 });
 
-function entriesFor(plan) {
-  return printed(plan, '--verbose')
-    .match(/^ *- \{ rule.*$/gm)
-    .map((entry) => entry.replace('REASON', 'reviewed'));
-}
-
-const withEntries = (entries) => ({ 'premortem.yaml': `ignores:\n${entries.join('\n')}\n` });
 const LOOKUP = `curl -fsS https://cmdb.example/members | awk '$3 == "cp-3" {print $1}'`;
 const LOOKUPS = {
   'an assignment': ['plan.sh', script(`ID=$(${LOOKUP})`, 'etcdctl member remove "$ID"')],

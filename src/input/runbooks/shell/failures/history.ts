@@ -104,8 +104,19 @@ const placeOf = ({ node, script: { text } }: Frame): number =>
   text.length < SHORT_SCRIPT ? text.slice(0, node.pos).split(' ').length : node.pos;
 
 /** The calls that lead to the current command. */
-export function callPath(state: State): number[] {
+export function callPath(state: Pick<State, 'frame'>): number[] {
   const places: number[] = [];
   for (let { frame } = state; frame; frame = frame.parent) if (frame.node.type === 'Command') places.push(placeOf(frame));
   return places;
+}
+
+const LOOPS: ReadonlySet<unknown> = new Set(['For', 'Select', 'ArithmeticFor', 'While']);
+
+export const isLoop = ({ node }: Frame): boolean => LOOPS.has(node.type);
+
+/** The number of loops around a frame, also in its callers. */
+export function loopDepth(from: Frame | undefined): number {
+  let depth = 0;
+  for (let frame = from; frame; frame = frame.parent) if (isLoop(frame)) depth++;
+  return depth;
 }
