@@ -21,6 +21,7 @@ import { withJoiningServers } from './plan/servers.js';
 import { withBootEffects } from '../runbooks/commands/resolve/toggles.js';
 import { consistencyProblems } from './validate/consistency.js';
 import { neededFileProblems } from './validate/needed-files.js';
+import { packageRepositoryProblems } from './validate/package-repositories.js';
 import { registered } from '../../model/registry.js';
 
 interface Surroundings {
@@ -48,8 +49,9 @@ export function resolvePlan({ plan: written, inventory }: Pair, source: PlanSour
   const plan = withReverts({ plan: source ? withBootEffects(resolved, source) : resolved, inventory }, files);
   const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
   const ofFiles = neededFileProblems({ plan, inventory }, source?.invocations ?? []);
+  const ofPackages = packageRepositoryProblems({ plan, inventory }, source?.invocations ?? []);
   const ofContexts = source?.parsed.runbook ? [] : otherClusterProblems(written, inventory);
-  const problems = [...ofPlatforms, ...ofFiles, ...ofContexts, ...consistencyProblems(plan, inventory, today)];
+  const problems = [...ofPlatforms, ...ofFiles, ...ofPackages, ...ofContexts, ...consistencyProblems(plan, inventory, today)];
   const findings = [...(edited?.findings ?? []), ...(source ? withWorkContent(problems, { plan, inventory }, source) : problems)];
   return { plan, expanded: expandPlan(plan, inventory), applied: edited?.applied ?? [], findings };
 }

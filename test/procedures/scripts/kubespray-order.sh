@@ -9,6 +9,7 @@ upgrade() {
   local node=$1
   shift
   kubectl drain "$node" --ignore-daemonsets
+  ssh "$node" "sudo sed -i 's/v1.35/v1.36/' /etc/apt/sources.list.d/kubernetes.list && sudo apt-get update"
   ssh "$node" "sudo apt-get install -y kubeadm='$VERSION-*' kubelet='$VERSION-*'"
   ssh "$node" sudo systemctl restart kubelet
   ssh "$node" sudo kubeadm upgrade "$@"

@@ -35,7 +35,7 @@ function footprintOfCall({ footprint = {}, program, manifest }: Call): Footprint
 }
 
 /** The commands inside ssh or a shell are invocations of their own. */
-function usesOfInvocation({ at, hosts: [host = ''], directory, shell, destination }: Invocation): FileUse[] {
+export function usesOfInvocation({ at, hosts: [host = ''], directory, shell, destination }: Invocation): FileUse[] {
   const place = placeAt(at);
   if (!shell) return destination === undefined ? [] : [{ place, host, footprint: { writes: [destination] } }];
   const words = shell.command.words.map(displayPath);

@@ -21,7 +21,7 @@ import { isUnknown, isYes, listOf, mappingOf, Missing, type OpenMapping, partlyK
 import { type Call, type Outcome, resultOf, SKIPPED, waitSteps } from './modules/call.js';
 import { isPassive, isQueryModule, runModule } from './modules/modules.js';
 import { identifiesHost } from './modules/own-node.js';
-import { namesRepository, noteRepository } from './modules/versions.js';
+import { mayChangeRepository, noteRepository } from './modules/versions.js';
 import { withinTaskLimit } from './modules/waits.js';
 import { withoutOtherHosts } from './other-hosts.js';
 import { noteTaskRun } from './skipped.js';
@@ -187,7 +187,7 @@ export function runAction(task: Task, scope: TaskScope, targets: readonly Target
   if (isPassive(task.module)) run.context.noteRole(task.at, isQueryModule(task.module) ? 'query' : 'harmless');
   if (
     isPassive(task.module) &&
-    !namesRepository(task) &&
+    !mayChangeRepository(task) &&
     !(task.directive ?? task.effectComment) &&
     !task.fields['register'] &&
     !task.fields['until'] &&

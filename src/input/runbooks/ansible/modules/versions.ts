@@ -26,7 +26,9 @@ export function versionProbe(call: Call, command: string): Outcome | undefined {
   return { steps: [], result: { stdout, stdout_lines: [stdout] } };
 }
 
-export const namesRepository = ({ args }: Task): boolean => textOf(args).includes('core:/stable:');
+const namesRepository = ({ args }: Task): boolean => textOf(args).includes('core:/stable:');
+
+export const mayChangeRepository = (task: Task): boolean => task.module.endsWith('_repository') || namesRepository(task);
 
 /** Each repository of pkgs.k8s.io has one minor version. */
 export function noteRepository({ task, scope, target, environment }: Iteration): void {
