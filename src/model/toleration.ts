@@ -16,7 +16,17 @@ export interface Allowance {
   /** Of what a harm needs: the absence of a node causes the outage, so `until-node-returns` allows it too. */
   readonly isOfNode?: true;
   readonly dataLoss?: true;
+  /** Limits `dataLoss` to what is lost with a pod. */
+  readonly isEphemeral?: true;
 }
+
+export const POD_DATA: Allowance = { dataLoss: true, isEphemeral: true };
+
+const losesVolumes = ({ dataLoss, isEphemeral }: Allowance): boolean => dataLoss === true && !isEphemeral;
+
+/** The field `dataLoss` of a toleration in a configuration. */
+export const dataLossField = ({ dataLoss, isEphemeral }: Allowance): { dataLoss?: true | 'ephemeral' } =>
+  dataLoss ? { dataLoss: isEphemeral ? 'ephemeral' : true } : {};
 
 /** A toleration applies where all of its `namespaces`, `selector` and `workloads` match. Without any, it applies to the whole cluster. */
 export interface Toleration extends Allowance {
@@ -45,6 +55,7 @@ const hasOtherCause = ({ downtime, isOfNode }: Allowance): boolean => typeof dow
 /** Whether `given` allows all that `needed` asks for. */
 export function allows(given: Allowance, needed: Allowance): boolean {
   if (needed.dataLoss && !given.dataLoss) return false;
+  if (losesVolumes(needed) && !losesVolumes(given)) return false;
   if (given.downtime === UNTIL_NODE_RETURNS && hasOtherCause(needed)) return false;
   return limitOf(given) >= limitOf(needed);
 }
@@ -56,7 +67,7 @@ export function combineAllowances(all: readonly Allowance[]): Allowance {
   return {
     ...(downtime !== undefined && { downtime }),
     ...(isOfNode && { isOfNode }),
-    ...(all.some(({ dataLoss }) => dataLoss) && { dataLoss: true }),
+    ...(all.some(({ dataLoss }) => dataLoss) && (all.some(losesVolumes) ? { dataLoss: true } : POD_DATA)),
   };
 }
 

@@ -110,8 +110,8 @@ test('standing risks become narrow tolerations, which a second plan shares', () 
       const outages = await pressed(start, "t T 'at night' enter", host);
       assert.match(screen(outages), /REVIEW FIRST: shop\/cache may lose its data|DO NOT START/);
       await pressed(outages, "t 'a cache' enter W y", host);
-      assert.match(read('premortem.yaml'), /workloads: \[shop\/api\]\n +downtime: \dm\n +reason: at night/);
-      assert.match(read('premortem.yaml'), /workloads: \[shop\/cache\]\n +dataLoss: true\n +reason: a cache/);
+      assert.match(read('premortem.yaml'), /^ {2}- { workloads: \[shop\/api\], downtime: \dm, reason: at night }$/m);
+      assert.match(read('premortem.yaml'), /^ {2}- { workloads: \[shop\/cache\], dataLoss: ephemeral, reason: a cache }$/m);
       assert.not.match(read('premortem.yaml'), /ignores|outage\//);
       assert.is(lintStatus(folder, 'second.sh'), 0);
     },

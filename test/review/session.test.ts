@@ -176,7 +176,7 @@ session('a finding can be accepted in a new configuration file or with an ignore
   assert.match(done.notice?.text ?? '', /written/);
   assert.is(
     readFileSync(config, 'utf8').replace(/\w{32}/, 'ID'),
-    `ignores:\n  - rule: ${rule}\n    plan: "plan.yaml#patch"\n    cluster: two-replicas\n    finding: ID\n    severity: warning\n    reason: one night only\n    owner: me\n    ticket: OPS-7\n    until: 2027-01-31\n`,
+    `ignores:\n  - { rule: ${rule}, plan: "plan.yaml#patch", cluster: two-replicas, finding: ID, severity: warning, reason: one night only, owner: me, ticket: OPS-7, until: 2027-01-31 }\n`,
   );
   rmSync(config);
   const again = hostOf(file);

@@ -71,7 +71,7 @@ test('the cursor moves on, and the second review needs no choice', async () => {
     assert.match(await after("7 t 'cache' enter t 'night' enter R T 'night' enter W y"), 'written: premortem.yaml, maintain.sh');
     config = read('premortem.yaml');
   });
-  assert.equal([config.match(/dev\/one/g).length, /name: web\n +prepare: true/.test(config)], [1, true]);
+  assert.equal([config.match(/dev\/one/g).length, /name: web, prepare: true/.test(config)], [1, true]);
   const saved = { ...FILES, 'premortem.yaml': config };
   await reviewOf(saved, async ({ start, after }) => {
     assert.match(screen(start), '4 of 4 nodes would be safe to drain with your choices');

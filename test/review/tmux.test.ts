@@ -62,7 +62,7 @@ test('opens the incident, tries serviceDownAction reset, accepts a finding with 
   session.keys('Enter');
   session.type('team-dns');
   session.keys('Enter', 'Enter', 'Enter', 'Enter');
-  await session.wait(/\+ +owner: team-dns/);
+  await session.wait((screen) => screen.replaceAll(/\s/g, '').includes('owner:team-dns}'));
   assert.not.ok(existsSync(join(context.folder, 'premortem.yaml')), 'nothing is written before it is confirmed');
   session.keys('y');
   await session.wait(/written: premortem\.yaml/);
@@ -72,7 +72,7 @@ test('opens the incident, tries serviceDownAction reset, accepts a finding with 
   await assertTerminalRestored(session, 0);
   assert.is(
     readFileSync(join(context.folder, 'premortem.yaml'), 'utf8'),
-    'ignores:\n  - rule: dns/replicas-on-control-plane\n    plan: "plan.yaml#reboot-masters"\n    cluster: prod-a\n    finding: f1b7b6ecde66aaa6ac45a3d35b850001\n    severity: warning\n    reason: moved in change OPS-7\n    owner: team-dns\n',
+    'ignores:\n  - { rule: dns/replicas-on-control-plane, plan: "plan.yaml#reboot-masters", cluster: prod-a, finding: f1b7b6ecde66aaa6ac45a3d35b850001, severity: warning, reason: moved in change OPS-7, owner: team-dns }\n',
   );
 });
 
@@ -191,7 +191,7 @@ test('a snapshot opens on its nodes, and after t drainable accepts the node', as
   await pick(session, /tolerate the loss/, 'a cache: #1');
   await pick(session, /tolerate \w+ of downtime/, 'a cache: #1');
   session.keys('W');
-  await session.wait(/\+ +reason: "a cache: #1"/);
+  await session.wait((screen) => screen.replaceAll(/\s/g, '').includes('reason:"acache:#1"}'));
   session.keys('y');
   await session.wait(/written: /);
   session.keys('6');

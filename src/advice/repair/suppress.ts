@@ -3,7 +3,7 @@ import { printSuppression } from '../../model/suppression.js';
 import type { Source } from '../../source/source.js';
 import { applyEdits, combineEdits, type Edit, type EditFailure, editFailure, eolOf, lineEnd, lineStart } from './edit.js';
 import { insertItem } from './sequence.js';
-import { yamlLines } from './write.js';
+import { yamlFlow } from './write.js';
 
 /** An accepted finding: the rule, the reason and the expiry. */
 export interface Ignore extends NarrowEntry {
@@ -57,7 +57,7 @@ export function appendToConfig(
 }
 
 const lines = (entries: readonly Readonly<Record<string, unknown>>[], pad: string, eol: string): string =>
-  entries.flatMap((entry) => yamlLines(entry).map((line, i) => `${pad}${i === 0 ? '- ' : '  '}${line}${eol}`)).join('');
+  entries.map((entry) => `${pad}- ${yamlFlow(entry)}${eol}`).join('');
 
 export const ignoreComment = ({ rule, ...fields }: Ignore): string => `# ${printSuppression({ rules: [rule], ...fields })}`;
 

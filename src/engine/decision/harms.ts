@@ -11,7 +11,7 @@ import { isBrief, isRisk } from '../../model/impacts/severity.js';
 import { memoize } from '../../model/memoize.js';
 import { isDerived } from '../../model/mistake.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-import type { Allowance } from '../../model/toleration.js';
+import { type Allowance, POD_DATA } from '../../model/toleration.js';
 import { identityText } from '../../model/wording.js';
 import type { Doubt } from '../../model/doubt.js';
 import { isReached } from './doubt-scope.js';
@@ -68,7 +68,7 @@ function resultOf(outage: Outage, severity: Severity, timeline: Timeline): Resul
   return severity !== 'error' && needsFurtherFailure(outage, timeline) ? 'safe' : 'downtime';
 }
 
-export const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].includes(impact.class['loss'] ?? '');
+const isPodData = (impact: Impact): boolean => ['emptyDir', 'container'].includes(impact.class['loss'] ?? '');
 
 function messageOf({ first, fraction, lasts, isPossible, isAtLeast }: Outage, timeline: Timeline): string {
   const { kind, target, cause, endedBy } = first;
@@ -101,7 +101,8 @@ function neededFor(
 ): Pick<Harm, 'needs' | 'isEmptyDir'> {
   if (kindHas(first.kind, 'stopsDrain')) return {};
   const { loss = 'start' } = first.class;
-  if (loss !== 'start') return { needs: { dataLoss: true }, ...(loss === 'emptyDir' && { isEmptyDir: true }) };
+  const lost: Allowance = impacts.every(isPodData) ? POD_DATA : { dataLoss: true };
+  if (loss !== 'start') return { needs: lost, ...(loss === 'emptyDir' && { isEmptyDir: true }) };
   const longest = longestOutage(impacts, (impact) => (isAtLeast ? impact.worst : impact));
   const mayNotEnd = lasts === null || longest === null || impacts.some(({ worst }) => worst.to === null);
   const isOfNode = impacts.every((impact) => isCausedByNode(impact, timeline));

@@ -13,6 +13,7 @@ import { qualifiedName } from '../../model/resource.js';
 import type { StepPod } from '../../model/step-pods.js';
 import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
 import { plainHarm } from './harms.js';
+import { POD_DATA } from '../../model/toleration.js';
 import { allowanceFor, takesNodeAway, ANY_DOWNTIME } from './needs.js';
 import { gapOf, lossOf } from './pod-notes.js';
 import { dataLossOf } from '../../kubernetes/software/data-loss.js';
@@ -60,13 +61,14 @@ function harmsOfStoppedPods(inventory: Inventory, timeline: Timeline): PodHarm[]
     }
     if (loses !== undefined && workload.kind !== 'Job' && !lost.has(pod.workload)) {
       const message = `a replica of ${pod.workload} may lose ${loses}`;
+      const { emptyDir } = dataLossOf(inventory, workload);
       const harm = {
         ...lossOf(pod),
         message,
         result: 'data loss',
         isPossible: true,
-        ...(dataLossOf(inventory, workload).emptyDir && { isEmptyDir: true as const }),
-        needs: { dataLoss: true },
+        ...(emptyDir && { isEmptyDir: true as const }),
+        needs: emptyDir ? POD_DATA : ({ dataLoss: true } as const),
       } as const;
       found.push({ step, harm, place: placeOf(workload, 'mounts') });
     }
@@ -113,7 +115,7 @@ function harmsOfProtectedPods(inventory: Inventory, { steps }: Timeline, isPrese
         const harm = plainHarm(isJob ? 'data loss' : 'downtime', 'protected-pod', target, message, from);
         return {
           step: id,
-          harm: { ...harm, isAlone: true, needs: isJob ? { dataLoss: true } : ANY_DOWNTIME },
+          harm: { ...harm, isAlone: true, needs: isJob ? POD_DATA : ANY_DOWNTIME },
           place: placeOf(pod),
         };
       });

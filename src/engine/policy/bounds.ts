@@ -3,7 +3,7 @@ import { looksDisruptive } from '../../input/runbooks/commands/steps.js';
 import { freeValues } from '../../model/command-pattern.js';
 import type { Bounds, Concern, Extent } from '../../model/concern.js';
 import { isMoreSevere } from '../../model/finding.js';
-import { type Allowance, parseDowntime, describeAllowance, allows } from '../../model/toleration.js';
+import { type Allowance, parseDowntime, describeAllowance, allows, combineAllowances } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
 import { hasSameSubject, howIdDiffers, OTHER_CONTENT } from './concern-id.js';
 
@@ -29,8 +29,12 @@ export const extentIn = ({ downtime, share, dataLoss }: Bounds): Extent => defin
 
 export const needsOf = ({ bounds, needs }: Bounded): Allowance => needs ?? allowanceIn(bounds);
 
-export const describeShortfall = (given: Allowance, needed: Allowance): string =>
-  `it accepts ${describeAllowance(given) || 'no downtime'}, and the plan needs ${describeAllowance(needed)}`;
+const OTHER_DATA = 'data outside the pods is lost too';
+
+export function describeShortfall(given: Allowance, needed: Allowance): string {
+  if (given.isEphemeral && allows(combineAllowances([given, { dataLoss: true }]), needed)) return OTHER_DATA;
+  return `it accepts ${describeAllowance(given) || 'no downtime'}, and the plan needs ${describeAllowance(needed)}`;
+}
 
 const percentOf = ({ share = '100%' }: Bounds): number => Number.parseInt(share, 10);
 
@@ -71,7 +75,7 @@ export function howExceeded(accepted: Bounds, concern: Bounded): string[] {
   const { severity = 'error' } = now;
   const clauses = howContentDiffers(accepted, concern);
   if (!allows(allowanceIn(accepted), needsOf(concern))) clauses.push(describeShortfall(allowanceIn(accepted), needsOf(concern)));
-  if (accepted.dataLoss === 'ephemeral' && now.dataLoss === 'persistent') clauses.push('data outside the pods is lost too');
+  if (accepted.dataLoss === 'ephemeral' && now.dataLoss === 'persistent') clauses.push(OTHER_DATA);
   if (percentOf(now) > percentOf(accepted)) clauses.push(`up to ${percentOf(now)}% fails instead of ${accepted.share}`);
   if (accepted.severity && isMoreSevere(severity, accepted.severity)) clauses.push(`the severity is now ${severity}`);
   return clauses;

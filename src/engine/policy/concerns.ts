@@ -7,7 +7,7 @@ import { longestOutage } from '../../model/impacts/intervals.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Downtime, toWholeMinutes, combineAllowances, formatDowntime } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
-import { isPodData, harmsOf, ALWAYS } from '../decision/harms.js';
+import { harmsOf, ALWAYS } from '../decision/harms.js';
 import { type FindingOrigin, idsOfFinding } from './finding-id.js';
 import { sizeOf } from './impact-size.js';
 
@@ -38,10 +38,7 @@ const withHeadroom = (worst: Downtime): Downtime => (typeof worst === 'number' ?
 type Part = Omit<Concern, 'cause' | 'scope'>;
 
 function partOfTarget(target: string, harms: readonly Harm[], impacts: readonly Impact[]): Part {
-  const { downtime, dataLoss, isOfNode } = combineAllowances(harms.flatMap(({ needs }) => needs ?? []));
-  const isEphemeral =
-    impacts.every(isPodData) &&
-    harms.every((harm) => !harm.needs?.dataLoss || harm.isPodData || harm.isEmptyDir || harm.kind === 'protected-pod');
+  const { downtime, dataLoss, isOfNode, isEphemeral } = combineAllowances(harms.flatMap(({ needs }) => needs ?? []));
   const worst = downtime === undefined && dataLoss ? undefined : worstDowntime(downtime, impacts);
   const predicted: Extent = {
     ...(worst !== undefined && { downtime: formatDowntime(worst), ...shareOf(impacts) }),
@@ -49,7 +46,7 @@ function partOfTarget(target: string, harms: readonly Harm[], impacts: readonly 
   };
   const name = target || WHOLE_CLUSTER;
   const bounds = { target: name, ...predicted, ...(worst !== undefined && { downtime: formatDowntime(withHeadroom(worst)) }) };
-  return { target, targets: [name], bounds, predicted, needs: definedFields({ downtime: worst, dataLoss, isOfNode }) };
+  return { target, targets: [name], bounds, predicted, needs: definedFields({ downtime: worst, dataLoss, isOfNode, isEphemeral }) };
 }
 
 function partsOfTargets(finding: ReportedFinding, timeline: Timeline): Part[] {

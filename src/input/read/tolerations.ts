@@ -2,7 +2,7 @@
 import type { ConfigDocument } from '../../generated/documents.js';
 import { isSelectorString } from '../../kubernetes/selector.js';
 import type { Finding } from '../../model/finding.js';
-import { type Toleration, parseDowntime } from '../../model/toleration.js';
+import { type Toleration, parseDowntime, POD_DATA } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from './explain/problem.js';
@@ -13,7 +13,7 @@ export const tolerationsIn = ({ tolerate = [] }: Pick<ConfigDocument, 'tolerate'
     by: 'toleration',
     ...definedFields({ namespaces, selector, workloads }),
     ...(downtime !== undefined && { downtime: parseDowntime(downtime)! }),
-    ...(dataLoss && { dataLoss }),
+    ...(dataLoss && (dataLoss === 'ephemeral' ? POD_DATA : { dataLoss: true })),
     reason,
     ...(until !== undefined && { until }),
     place: { file, pointer: `${pointer}/tolerate/${index}` },

@@ -10,7 +10,7 @@ import { findNode, type Workload } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { VerifiedChange } from '../../model/patches.js';
 import { type Choice, isSetting, type Setting, workloadsWith } from '../../model/staging.js';
-import { type Allowance, formatDowntime, allows } from '../../model/toleration.js';
+import { type Allowance, formatDowntime, allows, dataLossField } from '../../model/toleration.js';
 import type { Prepared } from '../../model/work.js';
 import { parseInput } from '../../input/read/parse.js';
 import type { Change } from '../../advice/repair/change.js';
@@ -30,9 +30,10 @@ function workloadEntry(workload: string, fields: object): Entry {
   return ['workloads', { namespace, name, ...fields }];
 }
 
-function tolerationEntry(name: string, { downtime, dataLoss }: Allowance, reason: string): Entry {
-  const allowance = { ...(downtime !== undefined && { downtime: formatDowntime(downtime) }), ...(dataLoss && { dataLoss }) };
-  return ['tolerate', { workloads: [name], ...allowance, reason }];
+function tolerationEntry(name: string, allowance: Allowance, reason: string): Entry {
+  const { downtime } = allowance;
+  const outage = downtime === undefined ? {} : { downtime: formatDowntime(downtime) };
+  return ['tolerate', { workloads: [name], ...outage, ...dataLossField(allowance), reason }];
 }
 
 function entriesOf(setting: Setting): Entry[] {

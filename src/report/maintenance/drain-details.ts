@@ -6,7 +6,7 @@ import { counts } from '../../model/decision.js';
 import { approximateDuration } from '../../model/duration.js';
 import type { NodeDetail, NodeResult } from '../../model/maintenance.js';
 import type { StepPods } from '../../model/step-pods.js';
-import { formatDowntime } from '../../model/toleration.js';
+import { formatDowntime, dataLossField } from '../../model/toleration.js';
 import { fixesOf, fixSentence } from '../findings/verified-fixes.js';
 import { ignoreEntry } from '../sections/acceptances.js';
 import { podLines, podRows, podSummary } from '../sections/step-pods.js';
@@ -73,11 +73,13 @@ const TOLERATE = 'To tolerate this for good, add to premortem.yaml, with your re
 /** The lines of a configuration that tolerates what can be tolerated. */
 function configurationOf({ harms }: NodeResult): string[] {
   const { tolerations, entries: ignores } = lastingAcceptance(harms);
-  const entries = tolerations.map(({ workload, downtime, dataLoss }) => {
+  const entries = tolerations.map((toleration) => {
+    const { workload, downtime } = toleration;
+    const { dataLoss } = dataLossField(toleration);
     const fields = [
       `workloads: [${/^[\w./-]+$/.test(workload) ? workload : JSON.stringify(workload)}]`,
       ...(downtime === undefined ? [] : [`downtime: ${formatDowntime(downtime)}`]),
-      ...(dataLoss ? ['dataLoss: true'] : []),
+      ...(dataLoss ? [`dataLoss: ${dataLoss}`] : []),
     ];
     return `  - { ${fields.join(', ')}, reason: WHY }`;
   });

@@ -7,7 +7,7 @@ import { list, plural } from '../../model/list.js';
 import { openAttributions } from '../../model/mistake.js';
 import { commentEdit, type CommentPosition, withInsertion } from '../../model/question.js';
 import type { Answer } from '../../model/reading.js';
-import { combineAllowances, formatDowntime, toWholeMinutes } from '../../model/toleration.js';
+import { combineAllowances, formatDowntime, toWholeMinutes, dataLossField } from '../../model/toleration.js';
 import { acceptanceOf, lockOf, type Target } from '../acceptance.js';
 import { LITERAL_NAME } from '../cluster/tolerating.js';
 import { answerEntry, describeAnswer, type GuessItem } from '../guesses.js';
@@ -101,13 +101,17 @@ export function accepting(subject: Subject, item: Item): Unreasoned | string {
 export const losesData = ({ harm }: StandingRisk): boolean => harm?.needs?.dataLoss === true;
 
 /** The least toleration that covers a risk in any plan and in the worst scenario of this one. */
-function tolerationOf({ harm, finding }: StandingRisk): { workloads: string[]; downtime?: string; dataLoss?: true } | undefined {
+function tolerationOf({
+  harm,
+  finding,
+}: StandingRisk): { workloads: string[]; downtime?: string; dataLoss?: true | 'ephemeral' } | undefined {
   const [toleration] = lastingAcceptance(harm ? [harm] : []).tolerations;
   if (harm?.subject === undefined || !toleration || !LITERAL_NAME.test(toleration.workload)) return undefined;
   const { workload, ...allowance } = toleration;
   const needs = (finding.concerns ?? []).flatMap((concern) => (concern.target === harm.target ? (concern.needs ?? []) : []));
-  const { downtime, dataLoss } = combineAllowances([allowance, ...needs]);
-  if (dataLoss) return { workloads: [workload], dataLoss };
+  const needed = combineAllowances([allowance, ...needs]);
+  if (needed.dataLoss) return { workloads: [workload], ...dataLossField(needed) };
+  const { downtime } = needed;
   if (downtime === undefined || downtime === 'any') return undefined;
   return { workloads: [workload], downtime: formatDowntime(typeof downtime === 'number' ? toWholeMinutes(downtime) : downtime) };
 }
@@ -115,7 +119,8 @@ function tolerationOf({ harm, finding }: StandingRisk): { workloads: string[]; d
 export function describeToleration(risk: StandingRisk): string {
   const toleration = tolerationOf(risk);
   if (!toleration) return 'No narrow toleration covers this, so it is accepted for this plan alone.';
-  const allowed = toleration.dataLoss ? 'the loss of its data' : `${toleration.downtime} of downtime`;
+  const data = toleration.dataLoss === 'ephemeral' ? 'the data in its pods' : 'any of its data';
+  const allowed = toleration.dataLoss ? `the loss of ${data}` : `${toleration.downtime} of downtime`;
   return `The toleration allows ${toleration.workloads[0]} ${allowed}, on every node and in every plan.`;
 }
 

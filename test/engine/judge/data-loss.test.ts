@@ -23,9 +23,9 @@ function severityOf(rule, cluster, step, allowance?) {
 const underTolerations = (rule, cluster, step) =>
   [undefined, { downtime: 'any' }, { dataLoss: true }].map((allowance) => severityOf(rule, cluster, step, allowance));
 
-function database(volume, nodes) {
+function database(volume, nodes, more = {}) {
   const pods = [...nodes].map((node, index) => ({ name: `db-${index}`, node }));
-  const workloads = [{ name: 'db', namespace: 'shop', kind: 'StatefulSet', volumes: [volume], pods }];
+  const workloads = [{ name: 'db', namespace: 'shop', kind: 'StatefulSet', volumes: [volume], pods, ...more }];
   return document('ClusterInventory', { nodes: [{ name: 'a' }, { name: 'b' }], workloads });
 }
 
@@ -33,6 +33,15 @@ test('deleting every node with the data is an error, and only a toleration of da
   const of = (nodes) => underTolerations('workload/data-left-behind', database({ type: 'local' }, nodes), { action: 'remove', node: 'a' });
   assert.equal(of('a'), ['error', 'error', 'info']);
   assert.equal(of('ab'), ['warning', 'warning', 'info']);
+});
+
+test('a toleration of ephemeral data accepts a lost emptyDir, and no lost volume', () => {
+  const ephemeral = { dataLoss: 'ephemeral' };
+  const drain = { action: 'drain', node: 'a', flags: { deleteEmptydirData: true } };
+  const ofEmptyDir = (allowance?) =>
+    severityOf('outage/irreversible-loss', database({ name: 'data', type: 'emptyDir' }, 'a', { losesData: true }), drain, allowance);
+  assert.equal([ofEmptyDir(), ofEmptyDir(ephemeral)], ['error', 'info']);
+  assert.is(severityOf('workload/data-left-behind', database({ type: 'local' }, 'a'), { action: 'remove', node: 'a' }, ephemeral), 'error');
 });
 
 test('a hostPath that stays behind is a possible loss, unless it holds logs', () => {

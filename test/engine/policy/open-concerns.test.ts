@@ -8,6 +8,7 @@ import { withConcerns } from '../../../src/engine/policy/concerns.js';
 import { grownBaselines } from '../../../src/engine/policy/excuses/baseline-growth.js';
 import { idsOfFinding } from '../../../src/engine/policy/finding-id.js';
 import { settleMistakes } from '../../../src/engine/policy/mistakes.js';
+import { POD_DATA } from '../../../src/model/toleration.js';
 
 const test = suite('policy: what stays open');
 
@@ -40,7 +41,7 @@ test('a toleration of some downtime is none of any downtime', () => {
 
 test('a loss is ephemeral only if all of it is', () => {
   const lossOf = (...harms) => withConcerns(finding({ harms }), { sources, timeline }, { scope: {} }).concerns[0].bounds.dataLoss;
-  assert.equal([lossOf(loss({ isEmptyDir: true })), lossOf(loss({ isEmptyDir: true }), loss())], ['ephemeral', 'persistent']);
+  assert.equal([lossOf(loss({ needs: POD_DATA })), lossOf(loss({ needs: POD_DATA }), loss())], ['ephemeral', 'persistent']);
 });
 
 test('a tolerated outage accepts only the warning that explains it', () => {

@@ -105,9 +105,9 @@ export function toleratesAnyDowntime(workload: Workload, policy: Tolerations): b
 /** Whether a toleration lists its workloads by name. */
 export const namesItsWorkloads = ({ workloads }: Toleration): boolean => workloads?.every((name) => !name.includes('*')) === true;
 
-const grantOf = ({ downtime, dataLoss }: Allowance): Extent => ({
+const grantOf = ({ downtime, dataLoss, isEphemeral }: Allowance): Extent => ({
   ...(downtime !== undefined && { downtime: formatDowntime(downtime) }),
-  ...(dataLoss && { dataLoss: 'persistent' }),
+  ...(dataLoss && { dataLoss: isEphemeral ? 'ephemeral' : 'persistent' }),
 });
 
 function acceptancesOfTarget(harms: readonly Harm[], policy: Tolerations): Acceptance[] {
