@@ -85,6 +85,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       command: 'tsx test/pairs/run-checkouts.ts',
     },
     reviews: { purpose: 'Settles the careful plans of the pairs in tmux, and lints their twins', command: 'tsx test/review/run-pairs.ts' },
+    accepted: { purpose: 'Lints planted mistakes with the entries of their sound plans', command: 'tsx test/pairs/run-accepted.ts' },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
       command: 'STRIDE=1 tsx test/run.ts approval/thresholds',
