@@ -7,6 +7,16 @@ export type DrainState = (typeof DRAIN_STATES)[number];
 
 export const leastDrained = (all: readonly DrainState[]): DrainState => DRAIN_STATES.findLast((state) => all.includes(state)) ?? 'drained';
 
+/** What may follow a step and limit its harm. Stored ids depend on this order. */
+export const SAFEGUARDS = ['node-wait', 'server-wait', 'returned-members'] as const;
+export type Safeguard = (typeof SAFEGUARDS)[number];
+
+const WITHOUT_SAFEGUARD: Readonly<Record<Safeguard, string>> = {
+  'node-wait': 'the plan no longer waits for its node to be Ready',
+  'server-wait': 'the plan no longer waits for its API server or for etcd',
+  'returned-members': 'the plan no longer returns the member to its load balancer',
+};
+
 export interface Use {
   readonly onControlPlane: boolean;
   readonly onWorkers: boolean;
@@ -14,6 +24,7 @@ export interface Use {
   readonly drain: DrainState;
   /** The most hosts that it acts on at the same time. */
   readonly atOnce: number;
+  readonly safeguards?: readonly Safeguard[];
 }
 
 /** The narrowest use that includes all of these. */
@@ -30,4 +41,5 @@ export const howWider = (accepted: Use, now: Use): string[] => [
   ...(now.onWorkers && !accepted.onWorkers ? ['the step now acts on workers'] : []),
   ...(leastDrained([now.drain, accepted.drain]) !== accepted.drain ? ['its nodes are not drained'] : []),
   ...(now.atOnce > accepted.atOnce ? [`the step acts on ${plural(now.atOnce, 'host')} at once instead of ${accepted.atOnce}`] : []),
+  ...(accepted.safeguards ?? []).flatMap((safeguard) => (now.safeguards?.includes(safeguard) ? [] : WITHOUT_SAFEGUARD[safeguard])),
 ];

@@ -88,7 +88,8 @@ function withRemark(concern: Concern, matches: readonly Match[]): Concern {
   const own = matches.filter(({ target }) => target === undefined || (concern.target ?? target) === target);
   const first = own.find(applies);
   if (!first) {
-    const lapsed = own.findLast(({ source, lapses }) => source.place && lapses.length > 0);
+    const ended = own.filter(({ source, lapses }) => source.place && lapses.length > 0);
+    const lapsed = ended.findLast(({ lapses }) => !lapses.includes(OTHER_CONTENT)) ?? ended.at(-1);
     return lapsed ? { ...concern, lapse: { place: lapsed.source.place!, why: lapsed.lapses.join('; ') } } : concern;
   }
   const wide = own.find((match) => applies(match) && match.source.place && match.excess);

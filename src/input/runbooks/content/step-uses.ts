@@ -55,7 +55,7 @@ export function stepContent(step: ActionStep): string[] {
   return [command ?? '', ...checks, JSON.stringify({ ...fields, affects: step.affects, instance: step.instance, switches: step.switches })];
 }
 
-function hostsOf(target: NodeTarget, inventory: Inventory): string[] {
+export function hostsOf(target: NodeTarget, inventory: Inventory): string[] {
   const named = target.names.flatMap((name) => {
     const node = findNode(inventory, name);
     return node?.name === name ? namesOfNode(node) : name;

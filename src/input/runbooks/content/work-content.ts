@@ -21,6 +21,7 @@ import { decodedFiles } from './decoded-files.js';
 import { usedFiles } from './local-files.js';
 import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
 import { originsOf } from './origins.js';
+import { safeguardsOf } from './safeguards.js';
 import { type StepUse, useOfHosts, stepUses, usesAt, stepContent, drainStateAfter } from './step-uses.js';
 
 /** The file of a plan, and what its reader has recorded. */
@@ -157,8 +158,12 @@ function workAt(place: Place, pair: Pair, source: PlanSource, repository: Reposi
 function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: PlanSource, files: RepositoryFiles): DoubtContent {
   const merged = doubt!.content;
   if (!merged?.members?.length) {
-    const { inWords, ...work } = workAt(evidence[0].place, pair, source, files);
-    return guess ? { ...work, texts: [...work.texts, ...outlineOf(pair)] } : { ...work, ...definedFields({ inWords: inWords() }) };
+    const [{ place }] = evidence;
+    const { inWords, ...work } = workAt(place, pair, source, files);
+    if (guess) return { ...work, texts: [...work.texts, ...outlineOf(pair)] };
+    const steps = usesAt(place, pair).map(([step]) => step);
+    const use = { ...work.use, safeguards: safeguardsOf(steps, pair) };
+    return { ...work, use, ...definedFields({ inWords: inWords() }) };
   }
   const all = merged.members.map(({ place }) => workAt(place, pair, source, files));
   // Each member keeps its own use, so that the wide use of one covers no other.
