@@ -1,5 +1,5 @@
 /** What an edit of Kubernetes objects changes in an inventory. `gitops/edits/` derives it from the objects before and after. */
-import type { ClusterObject } from './cluster-object.js';
+import type { ClusterObject, LabelMap } from './cluster-object.js';
 import { type Dns, type Inventory, type Service, type Webhook, type Workload, workloadPath } from './inventory.js';
 import { memoize } from './memoize.js';
 import { type Resource, qualifiedKind, qualifiedName } from './resource.js';
@@ -24,6 +24,16 @@ export const FIRST_REVISION = '';
 /** Items by their identity. Undefined removes an item. */
 export type Replacements<T> = ReadonlyMap<string, T | undefined>;
 
+/** `kubectl label` for the pods that exist at its step. Without names and a selector, it is for all pods of the namespace. */
+export interface PodLabelEdit {
+  readonly namespace: string;
+  readonly names: readonly string[];
+  readonly selector?: string;
+  readonly added: LabelMap;
+  readonly removed: readonly string[];
+  readonly overwrites: boolean;
+}
+
 export interface ClusterEdit {
   readonly workloads: readonly WorkloadEdit[];
   readonly dns: Partial<Dns>;
@@ -31,6 +41,7 @@ export interface ClusterEdit {
   readonly services: Replacements<Service>;
   readonly resources: Replacements<Resource>;
   readonly objects: Replacements<ClusterObject>;
+  readonly podLabels?: PodLabelEdit;
 }
 
 export const NO_EDIT: ClusterEdit = {

@@ -1,4 +1,5 @@
 /** The content of commands that change configuration or pod templates. */
+import type { PodLabelEdit } from './cluster-edit.js';
 import type { WorkloadQuery } from './effects.js';
 
 /** A change to a file on a host, or to a ConfigMap. */
@@ -45,6 +46,7 @@ export interface CallContent {
   readonly maintenance?: MaintenanceRequest;
   readonly edit?: Edit;
   readonly rolls?: Rolled;
+  readonly podLabels?: PodLabelEdit;
   /** All the objects that it creates or updates, if they are known. */
   readonly creates?: readonly CreatedObject[];
   /** The workloads of its local chart, if that could be rendered. */

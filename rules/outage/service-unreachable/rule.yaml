@@ -35,6 +35,8 @@ fix:
     say: Keep at least one replica while the Service has clients.
   - causes: [rolled-out]
     say: Roll out with the strategy RollingUpdate and a maxUnavailable below the number of replicas.
+  - causes: [selector-edited]
+    say: Change the selector only after pods with its labels are Ready.
   - causes: [no-readiness-probe]
     say: Add a readinessProbe.
   - causes: [pods-evicted]

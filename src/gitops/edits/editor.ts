@@ -1,12 +1,14 @@
 /** Judges the edits of a plan in turn, each as `diff` judges the same change in a pull request. */
 import { assumeHarm } from '../../engine/decision/meaning.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
-import { isWorkload } from '../../input/read/desired-object.js';
+import { isWorkload, objectKey } from '../../input/read/desired-object.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { Parsed } from '../../input/read/fragment.js';
-import type { ObjectEditor, EditRequest, EditingStep, EditOutcome } from '../../input/runbooks/objects/request.js';
+import type { ObjectEditor, EditRequest, EditingStep, EditOutcome, LabelOutcome } from '../../input/runbooks/objects/request.js';
 import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { editedSelectors } from '../../kubernetes/service-endpoints.js';
 import { compareMinors, parseVersion } from '../../kubernetes/versions.js';
+import { type ClusterEdit, NO_EDIT, type PodLabelEdit, withEdit } from '../../model/cluster-edit.js';
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
@@ -18,11 +20,23 @@ import { workloadKey } from '../desired/workloads.js';
 import { mergeOf } from '../merge/merge.js';
 import { shortName } from '../merge/sides.js';
 import { effectOfChange, unsimulatedEffects } from './effect.js';
+import { inventoryEditOf } from './inventory-edits.js';
 import { type LiveCluster, initialCluster, asClusterChange, clusterAfter } from './live-cluster.js';
 import type { EditedObject } from './live-object.js';
 import { editedObjectsOf } from './object-edits.js';
 import { orphanFindings, orphansIn } from './orphans.js';
 import { withRevisionNames, withRevisions } from './revisions.js';
+import {
+  initialSelections,
+  isSimulated,
+  overlooksPods,
+  selectionsAfter,
+  servicesWithoutPods,
+  transientSelections,
+  unknownBackends,
+  unknownSuccessors,
+  unmatchedSelectors,
+} from './selections.js';
 import { unjudgedParts } from './unjudged-parts.js';
 
 /** These states do harm only through a later disruption, which the plan's own steps show. They are reported if the plan leaves them. */
@@ -75,6 +89,14 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
   const harms: { readonly finding: Finding; readonly place: Place; readonly mustLast: boolean }[] = [];
   let latest: LiveCluster | undefined;
   const current = (): LiveCluster => latest ?? initial();
+  let selections = initialSelections(inventory);
+
+  /** Records an edit, and returns those of its findings that hold for the labels of single pods too. */
+  function select(effect: ClusterEdit, found: readonly Finding[], place: Place): Finding[] {
+    const edited = editedSelectors(selections.inventory, effect);
+    selections = selectionsAfter(selections, effect, place);
+    return found.filter((finding) => !overlooksPods(finding, selections, edited));
+  }
 
   function commit(edits: readonly EditedObject[], change = asClusterChange(current(), edits)): void {
     latest = clusterAfter(current(), change, edits);
@@ -93,7 +115,7 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     }
   }
 
-  function edit(request: EditRequest, step: EditingStep): EditOutcome | undefined {
+  function editObjects(request: EditRequest, step: EditingStep): EditOutcome | undefined {
     const { place, followsNodeChange } = step;
     if (!hasWorkloads()) return undefined;
     catchUp();
@@ -111,7 +133,8 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     const uncompared = new Set(accepted.flatMap(({ key, mayKeepTemplate }) => (mayKeepTemplate ? key : [])));
     const effect = withRevisionNames(effectOfChange(change, uncompared), current().objects);
     const keepsSelection = effect.services.size === 0 && !effect.workloads.some(({ fields }) => fields.includes('labels'));
-    for (const finding of found.filter((one) => !uncertain.includes(one)))
+    const certain = found.filter((one) => !uncertain.includes(one));
+    for (const finding of select(effect, certain, place))
       harms.push({ finding, place, mustLast: LATENT.test(finding.rule) || (keepsSelection && STOPPED.test(finding.rule)) });
     const { unjudged, listed } = unjudgedParts(change, accepted);
     return {
@@ -121,6 +144,53 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
       unsimulated: unsimulatedEffects(change, effect),
       listed,
     };
+  }
+
+  function editInventory(effect: ClusterEdit, place: Place): void {
+    const before = selections.inventory;
+    const found = effect.services.size > 0 ? servicesWithoutPods(before, withEdit(before, effect), rules) : [];
+    for (const finding of select(effect, found, place)) harms.push({ finding, place, mustLast: false });
+  }
+
+  /** An inventory has all that an edit of only a selector needs. */
+  function editSelector(request: EditRequest, step: EditingStep): EditOutcome | undefined {
+    const before = selections;
+    const { edit: effect, isComplete, guessedNamespaces } = inventoryEditOf(request, before.inventory);
+    const services = [...editedSelectors(before.inventory, effect).values()];
+    if (!isComplete || !services.every((service) => isSimulated(inventory, service))) return undefined;
+    editInventory(effect, step.place);
+    const guesses = guessedNamespaces.map((name) => `whether the kubeconfig context has the namespace ${name}`);
+    const ids = services.map(({ namespace = 'default', name }) => objectKey('Service', namespace, name));
+    const unjudged = [...guesses, ...unknownBackends(inventory, selections, services)];
+    return { edit: effect, ids, unjudged, unsimulated: [], listed: [] };
+  }
+
+  /** The selectors of a request that only an earlier step, which is not read, can make match. */
+  const undecidedSelectors = (request: EditRequest, step: EditingStep): string[] =>
+    step.followsUnknownLabels ? unmatchedSelectors(selections, inventoryEditOf(request, selections.inventory).edit) : [];
+
+  function edit(request: EditRequest, step: EditingStep): EditOutcome | undefined {
+    const isOfSelector = request.verb === 'patch' && request.isOfSelector === true;
+    const undecided = isOfSelector ? undecidedSelectors(request, step) : [];
+    if (undecided.length > 0) {
+      const unjudged = undecided.map((labels) => `whether an earlier step, which is not read, gives pods the labels ${labels}`);
+      return { edit: NO_EDIT, ids: [], unjudged, unsimulated: [], listed: [] };
+    }
+    const before = selections.inventory;
+    const outcome = editObjects(request, step) ?? (isOfSelector ? editSelector(request, step) : undefined);
+    if (!outcome) return undefined;
+    const successors = unknownSuccessors(selections, editedSelectors(before, outcome.edit).values());
+    return { ...outcome, unjudged: [...outcome.unjudged, ...successors] };
+  }
+
+  function followLabels(request: EditRequest | PodLabelEdit, step: EditingStep): LabelOutcome {
+    const { edit: effect, isComplete } =
+      'verb' in request ? inventoryEditOf(request, selections.inventory) : { edit: { ...NO_EDIT, podLabels: request }, isComplete: true };
+    const isKnown = [...editedSelectors(selections.inventory, effect).values()].every((service) => isSimulated(inventory, service));
+    const mayHaveOtherPods = step.followsUnknownLabels || !isComplete;
+    if (!isKnown || (mayHaveOtherPods && unmatchedSelectors(selections, effect).length > 0)) return { edit: NO_EDIT, isComplete: false };
+    editInventory(effect, step.place);
+    return { edit: effect, isComplete };
   }
 
   const lasting = lazy(() => {
@@ -134,8 +204,13 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
 
   return {
     edit,
+    followLabels,
     follow: (request, step) => void followed.push([request, step]),
     orphans: () => (latest ? orphansIn(latest.objects) : []),
-    findings: () => [...allFindings(), ...(latest ? orphanFindings(latest.objects) : [])],
+    findings: () => [
+      ...allFindings(),
+      ...transientSelections(selections).map(assumeHarm),
+      ...(latest ? orphanFindings(latest.objects) : []),
+    ],
   };
 }

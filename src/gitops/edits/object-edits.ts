@@ -26,7 +26,7 @@ import { rolledBack } from './revisions.js';
 /** Short names from `kubectl api-resources`, for the kinds that the dependency graph does not name. */
 const SHORT_NAMES: Readonly<Record<string, string>> = { pdb: 'PodDisruptionBudget', hpa: 'HorizontalPodAutoscaler' };
 
-function isNamed(object: DesiredObject, { kind, name }: NamedObject): boolean {
+export function isNamed(object: Pick<DesiredObject, 'value'>, { kind, name }: NamedObject): boolean {
   if (nameOf(object) !== name || isCustomGroup(apiGroupOf(object))) return false;
   const [word = '', ...group] = kind.toLowerCase().split('.');
   if (group.length > 0 && (apiGroupOf(object) === '' || !group.join('.').endsWith(apiGroupOf(object)))) return false;

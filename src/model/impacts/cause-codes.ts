@@ -43,6 +43,7 @@ export const CAUSE_CODES = [
   'dns-overloaded',
   'no-readiness-probe',
   'object-deleted',
+  'selector-edited',
   'pod-security',
   'limit-range',
   'resource-quota',

@@ -34,7 +34,7 @@ for (const [command, rule] of [
   ['ssh cp-1 "./report.sh; sudo rm -rf /var/lib/etcd"', 'input/plan'],
   ['kubectl -n shop delete statefulset db --cascade=orphan', 'input/plan'],
   ['./reboot-everything.sh', 'input/plan'],
-  ['kubectl -n shop set selector service web app=other', 'input/plan'],
+  ['kubectl -n shop set serviceaccount deployment web other', 'input/plan'],
   ['ssh cp-1 sudo kubeadm frobnicate', 'input/plan'],
   ['ssh cp-1 sudo etcdctl frobnicate', 'input/plan'],
   ['talosctl -n cp-1 frobnicate', 'input/plan'],

@@ -6,6 +6,7 @@ import type { ActionStep } from '../../../model/plan.js';
 import { reloadBalancerSettings } from '../balancer/administration.js';
 import { batchesOf, EMPTY_BATCH, type Batch } from '../plan/batches.js';
 import { QUICK_COMMAND_DURATION } from '../engine/timing.js';
+import { applyLabelEdits } from '../service/edited-selectors.js';
 import { type PodSet, reasonFromStep } from '../workload/pod-set.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler, ActionExecution } from './handler.js';
@@ -48,6 +49,7 @@ const keepsTemplates = ({ choices }: World, step: ActionStep): boolean =>
   }) === 1;
 
 export function applyClusterEdit(world: World, step: ActionStep, edit: ClusterEdit): void {
+  applyLabelEdits(world.workloads, world.inventory(), edit, step, world.clock.now);
   const inventory = withEdit(world.inventory(), edit);
   reloadBalancerSettings(world, inventory);
   world.workloads.applyEdit(edit, inventory, () => keepsTemplates(world, step));

@@ -1,4 +1,6 @@
 import { isPinnedToNode } from '../../../model/inventory.js';
+import type { Cause } from '../../../model/timeline.js';
+import { hasEditedSelector, hasEditedSelectors, reselected } from '../service/edited-selectors.js';
 import { markSinglePodImpact, evaluateEndpoints, servicesOf, currentEndpointsView } from '../service/running.js';
 import type { RunningService, ServiceFacts } from '../service/services.js';
 import type { PodSet } from '../workload/pod-set.js';
@@ -23,38 +25,48 @@ export function observeServices({ before: inventory, population, connections, se
   const countStaleNodes = () =>
     connections.episodes().reduce((sum, episode) => sum + (episode.component === 'kube-proxy' ? episode.weight : 0), 0);
 
-  function update(service: RunningService): void {
+  /** `selector` is set if an edited selector leaves out the Ready pods. */
+  function update(service: RunningService, selector?: Cause): void {
     if (!service.selected && service.sets.every((set) => set.isServing()))
       return ledger.state('service-unreachable', service.facts.key, null);
     const verdict = evaluateEndpoints(service, currentEndpointsView(service.sets));
     if (verdict.fraction === 0) return ledger.state('service-unreachable', service.facts.key, null);
     const staleNodes = countStaleNodes();
+    const causes = verdict.causes.length > 0 ? verdict.causes : service.sets.flatMap((set) => set.losses());
     const live = population.total - staleNodes;
     ledger.state(
       'service-unreachable',
       service.facts.key,
       live > 1e-6
         ? {
-            ...(selectsOnePod(service) && { class: { selection: 'one pod' } }),
+            ...(!selector && selectsOnePod(service) && { class: { selection: 'one pod' } }),
             nodes: live,
             exact: staleNodes === 0,
             fraction: verdict.fraction,
-            exposure: isLocalIngress(service),
+            exposure: !selector && isLocalIngress(service),
             target: service.facts.key,
-            ...markSinglePodImpact(service, inventory),
-            causes: verdict.causes.length > 0 ? verdict.causes : service.sets.flatMap((set) => set.losses()),
+            ...(!selector && markSinglePodImpact(service, inventory)),
+            causes: selector ? [selector] : causes,
           }
         : null,
     );
   }
 
+  function updateEdited(): void {
+    for (const original of working.filter((one) => hasEditedSelector(workloads, one))) {
+      const { service, cause } = reselected(workloads, original);
+      update(service, cause);
+    }
+  }
+
   return () => {
+    if (hasEditedSelectors(workloads)) updateEdited();
     if (read === changes.length) return;
     const relevant = new Set(changes.slice(read).filter((set) => !set.isServing() || degraded.has(set) || sharing.has(set)));
     for (const set of relevant) {
       if (set.isServing()) degraded.delete(set);
       else degraded.add(set);
-      for (const service of served.get(set) ?? NONE) update(service);
+      for (const service of served.get(set) ?? NONE) if (!hasEditedSelector(workloads, service)) update(service);
     }
     read = changes.length;
   };

@@ -1,6 +1,7 @@
 import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import { alsoSelects } from '../../../kubernetes/disruption-budget.js';
 import { conflictingHostPort } from '../../../kubernetes/host-ports.js';
+import { editedSelectors, workloadsBehind } from '../../../kubernetes/service-endpoints.js';
 import { normalizeReference, podReferences, workloadReferences } from '../../../model/workload-ref.js';
 import { deletesOf } from '../../../model/effects.js';
 import { append, groupBy, uniqueBy } from '../../../model/collections.js';
@@ -14,9 +15,17 @@ import { dnsFacts, endpointFacts, hasUnknownPlacement, unlistedDns, type Workloa
 export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: ReadonlyMap<string, unknown>): readonly WorkloadFacts[] {
   const steps = actionsOf(plan.steps);
   const deleted = steps.map(deletesOf);
-  const deletedNamespaces = new Set(deleted.flatMap(({ namespaces }) => namespaces));
+  // An edited selector may match any pod of its namespace.
+  const reselected = steps.flatMap(({ edit }) => (edit ? [...editedSelectors(inventory, edit).values()] : []));
+  const wholeNamespaces = new Set([
+    ...deleted.flatMap(({ namespaces }) => namespaces),
+    ...reselected.map(({ namespace = 'default' }) => namespace),
+  ]);
   const edited = uniqueBy(
-    workloadEditsOf(plan.steps).map(({ workload }) => workload),
+    [
+      ...workloadEditsOf(plan.steps).map(({ workload }) => workload),
+      ...reselected.flatMap((service) => workloadsBehind(service, inventory.workloads)),
+    ],
     workloadPath,
   );
   const named = new Set([
@@ -42,8 +51,8 @@ export function affectedWorkloads(inventory: Inventory, plan: Plan, hosts: Reado
   const affected = new Set([
     ...unplaced(listed),
     ...[...hosts.keys()].flatMap((host) => workloadsByNode(inventory).get(host) ?? []),
-    ...(deletedNamespaces.size + references.size === 0 ? [] : [...listed, ...ownerless]).filter(
-      (facts) => deletedNamespaces.has(facts.namespace ?? '') || isNamed(facts),
+    ...(wholeNamespaces.size + references.size === 0 ? [] : [...listed, ...ownerless]).filter(
+      (facts) => wholeNamespaces.has(facts.namespace ?? 'default') || isNamed(facts),
     ),
   ]);
   // Workloads that share a Service, a host port or a budget with them matter too, wherever they run.

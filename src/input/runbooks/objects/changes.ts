@@ -1,6 +1,7 @@
 /** What `kubectl patch` and `kubectl set` make of an object. Flags follow `kubectl SUBCOMMAND --help` of 1.34. */
 import { immutableJSONPatch, type JSONPatchDocument } from 'immutable-json-patch';
 import { mergePatched, patched } from '../../../kubernetes/patch.js';
+import { isLabelKey, isLabelValue } from '../../../kubernetes/selector.js';
 import { matchesWildcard } from '../../../model/pattern.js';
 import { tokens } from '../../../model/place.js';
 import { type Json, isList, unlessThrows, isRecord, recordOf, stringOf, fieldOf, listAt, textAt, valueAt } from '../../../model/values.js';
@@ -14,6 +15,23 @@ export function patchChange(body: unknown, type: string): ObjectChange | undefin
   if (!isRecord(body)) return undefined;
   if (type === 'merge') return (object) => mergePatched(object, body);
   return type === 'strategic' ? (object) => patched(object, body) : undefined;
+}
+
+const hasOnlyKey = (value: unknown, key: string): boolean => isRecord(value) && Object.keys(value).join() === key;
+
+/** Whether a patch of any type names no other field than `spec.selector`. */
+export function patchesOnlySelector(body: unknown): boolean {
+  if (!isList(body)) return hasOnlyKey(body, 'spec') && hasOnlyKey(fieldOf(body, 'spec'), 'selector');
+  const pointers = body.map(recordOf).flatMap(({ path, from = path }) => [path, from]);
+  return pointers.every((pointer) => /^\/spec\/selector(?:\/|$)/.test(stringOf(pointer)));
+}
+
+/** `kubectl set selector` replaces the whole selector. It fails for other requirements than equalities, and for other kinds than Services. */
+export function selectorChange(expression: string): ObjectChange | undefined {
+  const pairs = expression.split(',').map((requirement) => requirement.split(/==?/).map((word) => word.trim()));
+  if (!pairs.every((pair) => pair.length === 2 && isLabelKey(pair[0]!) && isLabelValue(pair[1]!))) return undefined;
+  const selector: Json = Object.fromEntries(pairs);
+  return (object) => (object['kind'] === 'Service' ? { ...object, spec: { ...recordOf(object['spec']), selector } } : undefined);
 }
 
 /** kubernetes/apiserver: `JSONPatchMaxCopyBytes` in `pkg/server/config.go`, and `maxJSONPatchOperations` in `pkg/endpoints/handlers/patch.go`. */

@@ -7,10 +7,10 @@ import { declaredFlags } from '../commands/program.js';
 import { traitsOf } from '../commands/programs.js';
 import { KUBECTL_FLAGS } from '../commands/programs/kubectl/kubectl.js';
 import { objectsOf } from '../commands/programs/kubectl/objects.js';
-import { type ObjectChange, patchChange, pauseChange, setChange } from './changes.js';
+import { patchChange, patchesOnlySelector, pauseChange, selectorChange, setChange } from './changes.js';
 import { createdManifest } from './generated.js';
 import { type ManifestSource, manifestsAt, kustomizedAt, documentsIn, textOfFile } from './manifests.js';
-import { type EditRequest, KUBECTL_MANAGER, type ManifestVerb } from './request.js';
+import { type EditRequest, KUBECTL_MANAGER, type ManifestVerb, type NamedObject } from './request.js';
 
 /** A field manager that owns no field yet, so that its server-side apply removes none. It stands for the merge of Ansible's k8s module. */
 export const MERGING_MANAGER = 'kubernetes.core';
@@ -25,6 +25,7 @@ const FLAGS: Readonly<Record<string, string>> = {
   delete: `${FILE_FLAGS} ignore-not-found grace-period= now cascade`,
   patch: 'p|patch= patch-file= type= record',
   set: 'c|containers= e|env= limits= requests= record',
+  'set selector': 'record',
   'rollout pause': '',
   'rollout resume': '',
   'rollout undo': '',
@@ -58,10 +59,18 @@ function budgetRequest(words: readonly string[]): EditRequest | undefined {
   return created && { verb: 'create', namespace: created.args.value('namespace'), manifests: [created.manifest] };
 }
 
-function patchOf({ value }: Arguments, source: ManifestSource): ObjectChange | undefined {
+function patchRequest(named: readonly NamedObject[], { value }: Arguments, source: ManifestSource): EditRequest | undefined {
   const file = value('patch-file');
   const [body] = documentsIn(file === undefined ? value('patch') : textOfFile(file, source)) ?? [];
-  return patchChange(body, value('type') ?? 'strategic');
+  const change = patchChange(body, value('type') ?? 'strategic');
+  return change && { verb: 'patch', namespace: value('namespace'), named, change, isOfSelector: patchesOnlySelector(body) };
+}
+
+/** The last operand of `kubectl set selector` is the selector, and all others name objects. */
+function selectorRequest(operands: readonly string[], namespace: string | undefined): EditRequest | undefined {
+  const { named } = objectsOf(operands.slice(0, -1));
+  const change = named.length > 0 ? selectorChange(operands.at(-1)!) : undefined;
+  return change && { verb: 'patch', namespace, named, change, isOfSelector: true };
 }
 
 /** `words` are the arguments of kubectl. Undefined unless all of the command is understood. */
@@ -72,6 +81,7 @@ export function editRequestOf(call: Call, words: readonly string[], source: Mani
   const namespace = args.value('namespace');
   const operands = args.operands.slice(subcommand === '' ? 1 : 2);
   if (args.unknown.length > 0 || [...operands, ...args.all('namespace', 'env', 'limits', 'requests')].some(hasUnknown)) return undefined;
+  if (subcommand === 'selector') return selectorRequest(operands, namespace);
   const isOrphaning = /^(?:orphan|false)$/.test(args.value('cascade') ?? '');
   if (args.has('filename', 'kustomize'))
     return operands.length > 0 || isOrphaning ? undefined : manifestRequest(verb as ManifestVerb, args, source);
@@ -82,6 +92,7 @@ export function editRequestOf(call: Call, words: readonly string[], source: Mani
   if (verb === 'rollout' && subcommand === 'undo') return { verb: subcommand, namespace, named };
   if (verb === 'rollout') return { verb: 'patch', namespace, named, change: pauseChange(subcommand === 'pause') };
   if (verb === 'delete') return named.every(({ kind }) => POLICY_KINDS.test(kind)) ? { verb, namespace, named } : undefined;
-  const change = verb === 'patch' ? patchOf(args, source) : setChange(subcommand, assignments, args);
+  if (verb === 'patch') return patchRequest(named, args, source);
+  const change = setChange(subcommand, assignments, args);
   return change && { verb: 'patch', namespace, named, change };
 }

@@ -1,5 +1,5 @@
 /** What a step asks of the API server, and the interface of the editor that judges it. `gitops/edits/` implements that editor. */
-import type { ClusterEdit } from '../../../model/cluster-edit.js';
+import type { ClusterEdit, PodLabelEdit } from '../../../model/cluster-edit.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Place } from '../../../model/place.js';
 import type { Json } from '../../../model/values.js';
@@ -25,6 +25,15 @@ export interface ManifestRequest {
   readonly serverSide?: { readonly manager: string; readonly forcesConflicts: boolean };
 }
 
+interface PatchRequest {
+  readonly verb: 'patch';
+  readonly named: readonly NamedObject[];
+  /** Returns undefined if it cannot be applied to the object. */
+  readonly change: (object: Json) => Json | undefined;
+  /** It changes no other field than `spec.selector`. */
+  readonly isOfSelector?: boolean;
+}
+
 /** `namespace` is undefined for that of the kubeconfig context. */
 export type EditRequest = { readonly namespace: string | undefined } & (
   | ManifestRequest
@@ -32,8 +41,7 @@ export type EditRequest = { readonly namespace: string | undefined } & (
   /** `orphan` deletes workloads without their pods. */
   | { readonly verb: 'orphan'; readonly named: readonly NamedObject[] }
   | { readonly verb: 'undo'; readonly named: readonly NamedObject[] }
-  /** `change` returns undefined if it cannot be applied to the object. */
-  | { readonly verb: 'patch'; readonly named: readonly NamedObject[]; readonly change: (object: Json) => Json | undefined }
+  | PatchRequest
 );
 
 export interface EditOutcome {
@@ -55,6 +63,15 @@ export interface EditingStep {
   readonly followsNodeChange: boolean;
   /** An earlier step may have stopped or started pods, which changes the status of their objects. */
   readonly followsDisruption: boolean;
+  /** An earlier step that is not read may have created or labelled pods. */
+  readonly followsUnknownLabels: boolean;
+}
+
+/** What a step that is not judged does to selectors and to the labels of pods. */
+export interface LabelOutcome {
+  readonly edit: ClusterEdit;
+  /** It changes no other selectors or labels. */
+  readonly isComplete: boolean;
 }
 
 /** The objects of one cluster, as the steps of one plan change them in turn. */
@@ -63,6 +80,8 @@ export interface ObjectEditor {
   readonly edit: (request: EditRequest, step: EditingStep) => EditOutcome | undefined;
   /** Records a change that another action simulates, such as `scale`. */
   readonly follow: (request: EditRequest, step: EditingStep) => void;
+  /** Records the selectors and pod labels of a request for which `edit` has no outcome. */
+  readonly followLabels: (request: EditRequest | PodLabelEdit, step: EditingStep) => LabelOutcome;
   /** The ids of the workloads that are deleted now, and whose pods still run. */
   readonly orphans: () => readonly string[];
   /** The harms of all edits. */

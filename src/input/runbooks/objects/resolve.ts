@@ -1,7 +1,7 @@
 /** Gives each step that edits objects its effect, and adds what the controllers then do. */
 import { nameOfEntity } from '../../../kubernetes/dependencies/entity.js';
 import { hasTrait } from '../../../model/actions.js';
-import type { ClusterEdit } from '../../../model/cluster-edit.js';
+import type { ClusterEdit, PodLabelEdit } from '../../../model/cluster-edit.js';
 import type { CallContent } from '../../../model/edits.js';
 import { type Call, callsOf } from '../../../model/effects.js';
 import type { Finding } from '../../../model/finding.js';
@@ -11,7 +11,7 @@ import { cached } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Step, type Action, type ActionStep, type Caveat, type Plan, everyStep, actionsOf, type Pair } from '../../../model/plan.js';
 import { registered } from '../../../model/registry.js';
-import { omit, pick } from '../../../model/values.js';
+import { definedFields, omit, pick } from '../../../model/values.js';
 import { isWorkload } from '../../read/desired-object.js';
 import { isWorkloadKind } from '../commands/programs/kubectl/objects.js';
 import { createdObjectOf, templateImagesOf } from '../commands/resolve/applied-objects.js';
@@ -22,8 +22,9 @@ import type { PlanSource } from '../content/work-content.js';
 import { asKubeProxyRestart } from '../plan/kube-proxy.js';
 import { withGatesOnEdits } from './gates.js';
 import { isEditingCall } from './kubectl.js';
+import { mayLabelPods, podLabelsOf } from './labels.js';
 import { withOrphanCaveats } from './orphaned-pods.js';
-import type { EditRequest, EditOutcome, ObjectEditor } from './request.js';
+import type { EditingStep, EditRequest, EditOutcome, ObjectEditor } from './request.js';
 import { appliesManifest, objectCallOf, requestReader, followedRequests, hidesRevision } from './step-requests.js';
 import { withSimulatedObjects } from '../commands/reassess.js';
 
@@ -86,6 +87,26 @@ function controllerSteps(step: ActionStep, { workloads }: ClusterEdit, inventory
   return reactions.map((fields, index) => asKubeProxyRestart(simulatedAs({ ...base, at: step.at, id: `${step.id}/${index + 1}` }, fields)));
 }
 
+/** The gates and the wait of a step follow the reactions of the controllers. */
+function withControllerSteps({ gates, wait, ...step }: ActionStep, edit: ClusterEdit, inventory: Inventory): Step[] {
+  const own: ActionStep = { ...step, gates: [], edit };
+  const steps = [own, ...controllerSteps(own, edit, inventory)];
+  return [...steps.slice(0, -1), { ...steps.at(-1)!, gates, ...(wait && { wait }) }];
+}
+
+/** Only an edited selector depends on the labels of steps that are not judged. Each of these steps stays a doubt. */
+function withFollowedLabels(plan: Plan, edits: ReadonlyMap<ActionStep, ClusterEdit>, inventory: Inventory): Plan {
+  if (!actionsOf(plan.steps).some((step) => (edits.get(step) ?? step.edit)?.services.size)) return plan;
+  return rewriteActions(plan, (step) => {
+    const edit = edits.get(step);
+    if (!edit) return undefined;
+    // `withRollouts` adds the rollout of such a call.
+    if (callsOf(step).some(({ rolls }) => rolls)) return [{ ...step, edit }];
+    const unknownPart = step.action === 'apply' ? 'applies a manifest, of which only selectors and pod labels are simulated' : undefined;
+    return withControllerSteps({ ...step, ...definedFields({ unknownPart }) }, edit, inventory);
+  });
+}
+
 const listedCaveat = (listed: readonly string[]): Caveat => ({
   key: 'application settings',
   severity: 'info',
@@ -96,8 +117,6 @@ const listedCaveat = (listed: readonly string[]): Caveat => ({
 function editedSteps(step: ActionStep, request: EditRequest, outcome: EditOutcome, inventory: Inventory): Step[] {
   const { edit, ids, unjudged, listed } = outcome;
   const {
-    gates,
-    wait,
     workload: _workload,
     async: _async,
     caveats = [],
@@ -106,14 +125,11 @@ function editedSteps(step: ActionStep, request: EditRequest, outcome: EditOutcom
   const own: ActionStep = {
     ...command,
     action: step.action === 'apply' ? 'apply' : 'run',
-    gates: [],
-    edit,
     editedObjects: ids,
     caveats: [...caveats.filter(({ key }) => !key.endsWith(' content')), ...(listed.length > 0 ? [listedCaveat(listed)] : [])],
     ...(unjudged.length > 0 && { unknownPart: `is simulated, but a part of its edit was not judged (${firstOf(unjudged, NAMED)})` }),
   };
-  const steps = [own, ...controllerSteps(step, edit, inventory)];
-  return [...steps.slice(0, -1), { ...steps.at(-1)!, gates, ...(wait && { wait }) }];
+  return withControllerSteps(own, edit, inventory);
 }
 
 /** The outermost loop or parallel group of each step. Edits are judged once and in their written order, which such a group may not keep. */
@@ -146,6 +162,14 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
   let position = -1;
   let count = 0;
   let hasHiddenRevision = false;
+  let hasUnknownLabels = false;
+  const labelEdits = new Map<ActionStep, ClusterEdit>();
+
+  function followLabels(step: ActionStep, request: EditRequest | PodLabelEdit | undefined, editing: EditingStep): void {
+    const { edit, isComplete } = (request && editor?.followLabels(request, editing)) ?? {};
+    if (edit && (edit.podLabels || edit.workloads.length + edit.services.size > 0)) labelEdits.set(step, edit);
+    hasUnknownLabels ||= !isComplete && mayLabelPods(step);
+  }
 
   /** What the position of an edit in the plan leaves unknown. */
   function unknownInPlan(step: ActionStep, { ids, unsimulated, edit }: EditOutcome): string[] {
@@ -166,6 +190,7 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
       place,
       followsNodeChange: firstNodeChange >= 0 && firstNodeChange < position,
       followsDisruption: firstChange < position,
+      followsUnknownLabels: hasUnknownLabels,
     };
     const written = requestOf(step, (step.nodes ?? batch) !== undefined);
     // Each further undo in a loop returns to the other revision.
@@ -174,6 +199,7 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
     if (!request) {
       for (const followed of followedRequests(step, inventory)) editor?.follow(followed, editing);
       hasHiddenRevision ||= hidesRevision(step);
+      followLabels(step, podLabelsOf(step), editing);
       return withOrphanCaveats(step, editor?.orphans() ?? []);
     }
     const [maintenance] = 'manifests' in request ? registered('addonCommands').flatMap((one) => one.maintenanceOf?.(request) ?? []) : [];
@@ -182,12 +208,15 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
     const read = withCalls(step, (call) => ({ ...call, ...contentOf(request) }));
     const outcome = editor?.edit(request, editing);
     hasHiddenRevision ||= !outcome;
-    if (!outcome) return [read];
+    if (!outcome) {
+      followLabels(read, request, editing);
+      return [read];
+    }
     return editedSteps(read, request, { ...outcome, unjudged: [...outcome.unjudged, ...unknownInPlan(step, outcome)] }, inventory);
   });
   const findings = editor?.findings() ?? [];
   return {
-    plan: withGatesOnEdits(edited, inventory),
+    plan: withGatesOnEdits(withFollowedLabels(edited, labelEdits, inventory), inventory),
     applied: [...firstVerbs].flatMap(([path, verb]) => (verb === 'delete' ? [] : path)),
     findings: findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name })),
   };

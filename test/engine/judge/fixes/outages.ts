@@ -294,6 +294,10 @@ export const OUTAGES: FixCases = {
       ],
       cures('Add a readinessProbe', swap('image: web', '$&, readinessProbe: { tcpSocket: { port: 80 } }')),
     ),
+    ...given(
+      [steps(run('kubectl -n shop set selector service web tier=front'))],
+      cures('Change the selector only after', first(run('kubectl -n shop label pod --all tier=front'))),
+    ),
     ...given([cordonAndDrain('worker-1, worker-2')], reduces('Keep a node schedulable', NO_CORDON)),
     ...given(
       [

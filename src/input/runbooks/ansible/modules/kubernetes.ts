@@ -1,5 +1,6 @@
 /** The kubernetes.core modules, as the equivalent kubectl and helm commands. */
-import { jsonOrUndefined } from '../../../../model/values.js';
+import type { Service } from '../../../../model/inventory.js';
+import { isEqual, jsonOrUndefined } from '../../../../model/values.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { isWorkloadKind } from '../../commands/programs/kubectl/objects.js';
 import { MERGING_MANAGER } from '../../objects/kubectl.js';
@@ -113,16 +114,26 @@ function verbOf({ apply, force }: Mapping): string[] {
 /** These arguments change which objects the module edits, or how. */
 const UNREAD_ARGUMENTS = ['merge_type', 'label_selectors', 'append_hash', 'generate_name', 'delete_all', 'delete_options'];
 
-/** Runs kubectl with the objects of the k8s module as its input. Undefined unless they are known, and the input has objects too. */
+/** Whether a manifest gives a Service of the inventory another selector. */
+function editsSelector({ kind, metadata, spec }: Mapping, services: readonly Service[]): boolean {
+  const { name, namespace } = mappingOf(metadata);
+  const { selector } = mappingOf(spec);
+  const isNamed = (service: Service): boolean => service.name === name && (namespace ?? service.namespace) === service.namespace;
+  return kind === 'Service' && selector !== undefined && services.some((one) => isNamed(one) && !isEqual(one.selector, selector));
+}
+
+/** Runs kubectl with the objects of the k8s module as its input. Undefined unless they are known, and the input has what they edit. */
 function withManifest(call: Call, verb: readonly string[]): Outcome | undefined {
   const args = call.args();
-  if (!call.run.context.inventory?.objects?.size || UNREAD_ARGUMENTS.some((name) => name in args)) return undefined;
+  const { inventory } = call.run.context;
+  if (!inventory || UNREAD_ARGUMENTS.some((name) => name in args)) return undefined;
   const { name, namespace, kind, api_version: apiVersion = 'v1', definition, resource_definition: given = definition } = args;
   const documents = given === undefined || typeof given === 'string' ? documentsIn(manifestOf(call)) : listOf(given);
   const objects = documents
     ?.map(mappingOf)
     .map((one) => ({ apiVersion, kind, ...one, metadata: { name, namespace, ...mappingOf(one['metadata']) } }));
   if (!objects?.length || hasUnknown(textOf(documents))) return undefined;
+  if (!inventory.objects?.size && !objects.some((one) => editsSelector(one, inventory.services))) return undefined;
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
   const awaited = isYes(args['wait']) && verb[0] !== 'delete' ? objects.filter((one) => isWorkloadKind(textOf(one.kind))) : [];
   const timeout = `--timeout=${textOf(args['wait_timeout'] ?? WAIT_SECONDS)}s`;

@@ -150,6 +150,8 @@ const copy: Subcommand = {
 /** `oc extract` writes files, unless `--to=-` prints the keys (openshift/oc `pkg/cli/extract/extract.go`). */
 const extract: Subcommand = { irrelevant: 'to= keys= confirm', read: ({ value }) => (value('to') === '-' ? READ_ONLY : UNKNOWN) };
 
+const setSelector: Subcommand = { modelled: 'local', read: ({ has }) => (has('local') ? READ_ONLY : QUICK_CHANGE) };
+
 const pauseOrResume: Subcommand = { read: () => ({ ...QUICK_CHANGE, keepsWorkloads: true }) };
 const NODE_COMMANDS = { drain, cordon: cordon('cordon'), uncordon: cordon('uncordon'), taint: labelOrTaint('taint') };
 
@@ -168,6 +170,7 @@ const kubectlReader = lazy(() =>
       scale,
       'set image': setImage,
       ...aliases('set env, set resources', setTemplate),
+      'set selector': setSelector,
       'rollout restart': rollout,
       'rollout undo': undo,
       'rollout status': rolloutStatus,

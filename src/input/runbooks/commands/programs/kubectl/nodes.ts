@@ -2,6 +2,7 @@
 import type { Arguments } from '../../flags.js';
 import { clusterStep, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
 import { editedObjects, nodesOf, objectsOf } from './objects.js';
+import { podLabelEditOf } from './pod-labels.js';
 import type { StepDraft } from '../../../../../model/step-document.js';
 
 const DRAIN_SWITCHES = ['ignore-daemonsets', 'delete-emptydir-data', 'delete-local-data', 'force', 'disable-eviction'];
@@ -45,6 +46,7 @@ export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
     const reading =
       changes.length === 0 ? UNKNOWN : onNodes(objects, args, { action, [action]: changes.length === 1 ? changes[0] : changes });
     const edited = objectsOf(objects).kinds.includes('Namespace') && editedObjects(objects, args);
-    return { ...reading, ...edited, immediate: true, keepsWorkloads: action === 'label' };
+    const podLabels = action === 'label' ? podLabelEditOf(objectsOf(objects), changes, args) : undefined;
+    return { ...reading, ...edited, ...(podLabels && { podLabels }), immediate: true, keepsWorkloads: action === 'label' };
   },
 });
