@@ -25,6 +25,8 @@ export interface Platform extends ProgramSyntax, HostTraits, RunbookTraits {
   readonly controlPlaneLabel?: string;
   /** Control-plane nodes have both the `control-plane` and the `master` role label, with the value `true`. */
   readonly hasTrueRoleLabels?: true;
+  /** Whether no node has the `master` role label at a version. */
+  readonly lacksMasterLabel?: (version: string | undefined) => boolean;
   /** The domains of the platform's node labels, other than those of Kubernetes and of the clouds. */
   readonly labelDomains?: readonly string[];
   /** The start of the node labels that list what the operating system's image adds. */

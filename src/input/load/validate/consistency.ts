@@ -17,6 +17,7 @@ import { checkNodeReferences } from './nodes.js';
 import { reportUnsimulatedSteps } from './opaque.js';
 import { checkStepOrder } from './order.js';
 import { rollbackConditions } from './rollbacks.js';
+import { unmatchedWaits } from './unmatched-waits.js';
 import { versionDataProblems } from './version-data.js';
 import { pastWindow } from './window.js';
 
@@ -78,6 +79,7 @@ export function consistencyProblems(plan: Plan, inventory: Inventory, today: str
     ...ambiguousReferences(plan, inventory),
     ...checkStepOrder(named, inventory),
     ...emptyEvictionProblems(named, inventory),
+    ...unmatchedWaits(plan, inventory),
     ...reportUnsimulatedSteps(plan, inventory),
     ...podDoubts(plan, inventory),
     ...versionDataProblems(plan, inventory, today),

@@ -1,7 +1,7 @@
 /** Objects as kubectl would list them, and the nodes among them. */
-import { findNode, isControlPlane, type Node, ROLE_LABEL } from '../../../model/inventory.js';
+import { findNode, type Inventory, isControlPlane, MASTER_LABEL, type Node, ROLE_LABEL } from '../../../model/inventory.js';
 import { CONTROLLERS } from '../../../kubernetes/platforms/components.js';
-import { distributionOf } from '../../../kubernetes/platforms/detect.js';
+import { distributionOf, platformOf } from '../../../kubernetes/platforms/detect.js';
 import { poolLabels } from '../../../kubernetes/platforms/rollouts.js';
 import { addressOf, nodesOf } from '../hosts.js';
 import { giveUp } from '../text/evaluation.js';
@@ -38,6 +38,15 @@ const WORKER_LABEL =
 /** The labels of a dump are complete; a hand-written inventory implies some. */
 export const hasAllLabels = ({ labels }: Node): boolean => labels?.['kubernetes.io/hostname'] !== undefined;
 
+/** RKE1 sets `controlplane` (https://github.com/rancher/rke2/issues/653), and it, k3s and RKE2 set `etcd` (rancher/rke2#5077). */
+function installerMaySet(label: string, inventory: Inventory | undefined): boolean {
+  const platform = inventory && !inventory.assumed ? platformOf(inventory) : undefined;
+  if (!platform) return true;
+  if (label === MASTER_LABEL) return !platform.lacksMasterLabel?.(inventory!.kubernetesVersion);
+  if (label === `${ROLE_LABEL}etcd`) return platform.hasTrueRoleLabels === true;
+  return label !== `${ROLE_LABEL}controlplane`;
+}
+
 function nodeLabels(name: string, node: Node, { changes, inventory, query = '', mentions }: ClusterView): Strings {
   const labels = new Map([['kubernetes.io/hostname', name]]);
   if (!hasAllLabels(node)) {
@@ -45,8 +54,10 @@ function nodeLabels(name: string, node: Node, { changes, inventory, query = '', 
     for (const role of node.roles ?? [])
       if (role !== 'worker' || !mentions?.('<none>') || mentions(`${ROLE_LABEL}worker`))
         labels.set(ROLE_LABEL + role, isTrue ? 'true' : '');
-    if (isControlPlane(node) && (isTrue || HAS_MASTER_ROLE.test(query))) labels.set(`${ROLE_LABEL}master`, isTrue ? 'true' : '');
-    for (const [, key = '', value = ''] of query.matchAll(isControlPlane(node) ? SERVER_LABEL : WORKER_LABEL)) labels.set(key, value);
+    const isMaster = isTrue || (HAS_MASTER_ROLE.test(query) && installerMaySet(MASTER_LABEL, inventory));
+    if (isControlPlane(node) && isMaster) labels.set(MASTER_LABEL, isTrue ? 'true' : '');
+    for (const [, key = '', value = ''] of query.matchAll(isControlPlane(node) ? SERVER_LABEL : WORKER_LABEL))
+      if (installerMaySet(key, inventory)) labels.set(key, value);
     if (query.includes('kubernetes.io/os=linux')) labels.set('kubernetes.io/os', 'linux');
     if (node.zone !== undefined) labels.set('topology.kubernetes.io/zone', node.zone);
   }

@@ -31,6 +31,7 @@ export const kubeadm: Platform = {
   connectsLocally: (component, version) => isSince(version, component === 'kubelet' ? '1.33.0' : '1.20.0'),
   // kubernetes#117660, kubernetes#116570
   upgradesKubeProxy: (to) => isSince(to, '1.28.0') || undefined,
+  lacksMasterLabel: (version) => isSince(version, MASTER_RENAME.version),
   renamedRoles: (from, to) => (!hasRenamedMaster(from) && hasRenamedMaster(to) ? [MASTER_RENAME] : []),
   // https://github.com/kubernetes/kubernetes/pull/133778
   removesKubeletFlag: (flag) => flag === `pod-infra-container-image=${FLAGS_FILE}`,
