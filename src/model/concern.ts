@@ -60,6 +60,8 @@ export interface Concern {
   readonly releasedIds?: readonly string[];
   /** The ids that version 0.9.0 printed, which do not cover where its unknown values come from. */
   readonly withoutOrigins?: { readonly id: string; readonly inWords: string | undefined };
+  /** The ids and commands that version 0.9.0 printed, which cover the credentials in command substitutions. */
+  readonly withLiterals?: ConcernIds;
   /** What an entry must allow in the worst scenario. `bounds` round that up. */
   readonly needs?: Allowance;
   /** For the harm to a target: its size in the worst scenario. */
@@ -86,3 +88,5 @@ export const entryFor = ({ cause, scope, bounds, inWords }: Concern): NarrowEntr
 
 /** The predicted and the granted size of an accepted harm. Both are absent for a doubt, and for a finding without a target. */
 export type Extents = Pick<Concern, 'predicted' | 'granted'>;
+
+export type ConcernIds = { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords' | 'withoutOrigins'>;

@@ -8,7 +8,7 @@ import { definedFields } from '../../model/values.js';
 import { hasSameSubject, howIdDiffers, OTHER_CONTENT } from './concern-id.js';
 
 /** A concern, or the bounds that a baseline has recorded of it. */
-type Bounded = Pick<Concern, 'bounds' | 'needs' | 'releasedIds' | 'inWords' | 'withoutOrigins'>;
+type Bounded = Pick<Concern, 'bounds' | 'needs' | 'releasedIds' | 'inWords' | 'withoutOrigins' | 'withLiterals'>;
 
 const idOf = ({ doubt, finding }: Bounds): string | undefined => doubt ?? finding;
 
@@ -62,6 +62,13 @@ function howContentDiffers(accepted: Bounds, concern: Bounded): string[] {
   return ids.map((now) => howIdDiffers(id, now)).reduce((least, clauses) => (clauses.length < least.length ? clauses : least));
 }
 
+function howAnyContentDiffers(accepted: Bounds, concern: Bounded): string[] {
+  const clauses = howContentDiffers(accepted, concern);
+  if (!concern.withLiterals || !clauses.includes(OTHER_CONTENT)) return clauses;
+  const { id, ...others } = concern.withLiterals;
+  return howContentDiffers(accepted, { bounds: { doubt: id }, ...others });
+}
+
 /** Whether bounds cover a concern only as an earlier version saw it, without the commands that produce its unknown values. */
 export function ignoresOrigins(accepted: Bounds, { bounds, inWords, withoutOrigins }: Bounded): boolean {
   const id = idOf(accepted);
@@ -73,7 +80,7 @@ export function ignoresOrigins(accepted: Bounds, { bounds, inWords, withoutOrigi
 export function howExceeded(accepted: Bounds, concern: Bounded): string[] {
   const now = concern.bounds;
   const { severity = 'error' } = now;
-  const clauses = howContentDiffers(accepted, concern);
+  const clauses = howAnyContentDiffers(accepted, concern);
   if (!allows(allowanceIn(accepted), needsOf(concern))) clauses.push(describeShortfall(allowanceIn(accepted), needsOf(concern)));
   if (accepted.dataLoss === 'ephemeral' && now.dataLoss === 'persistent') clauses.push(OTHER_DATA);
   if (percentOf(now) > percentOf(accepted)) clauses.push(`up to ${percentOf(now)}% fails instead of ${accepted.share}`);

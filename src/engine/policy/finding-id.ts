@@ -3,7 +3,7 @@ import { withoutPodNames } from '../../input/runbooks/content/names.js';
 import { stepUses, usesAt, stepContent } from '../../input/runbooks/content/step-uses.js';
 import { countBy } from '../../model/collections.js';
 import { literalPattern } from '../../model/command-pattern.js';
-import type { Concern } from '../../model/concern.js';
+import type { Concern, ConcernIds } from '../../model/concern.js';
 import { isAboutStep } from '../../model/coverage.js';
 import { type DoubtContent, type Doubt, isGeneral } from '../../model/doubt.js';
 import { type ReportedFinding, placesOf } from '../../model/finding.js';
@@ -12,11 +12,12 @@ import { memoize, cached } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import { widestUse } from '../../model/use.js';
+import { isEqual } from '../../model/values.js';
 import { identityText } from '../../model/wording.js';
 import { significantText } from '../../source/secrets/significant.js';
 import { concernId, ERROR_MARK } from './concern-id.js';
 import { type MaskedLines, textAt } from './masked-lines.js';
-import { releasedContents, releasedTargets } from './released-ids.js';
+import { releasedContents, releasedSources, releasedTargets } from './released-ids.js';
 
 /** Where a finding comes from. */
 export interface FindingOrigin {
@@ -96,10 +97,14 @@ function maskedWords(text: string, masked: string): string[] {
 }
 
 /** The ids with which an entry accepts a doubt, or a finding that has no target. */
-export function idsOfFinding(
-  finding: ReportedFinding,
-  origin: FindingOrigin,
-): { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords' | 'withoutOrigins'> {
+export function idsOfFinding(finding: ReportedFinding, origin: FindingOrigin): ConcernIds & Pick<Concern, 'withLiterals'> {
+  const ids = idsUnderMask(finding, origin);
+  const sources = releasedSources(origin.sources);
+  const withLiterals = sources && idsUnderMask(finding, { ...origin, sources });
+  return withLiterals && !isEqual(withLiterals, ids) ? { ...ids, withLiterals } : ids;
+}
+
+function idsUnderMask(finding: ReportedFinding, origin: FindingOrigin): ConcernIds {
   const { rule, plan, doubt, severity, ruled = severity } = finding;
   const content = contentOf(finding, origin);
   const { subject, texts, inWords, origins = [], use = widestUse([]) } = content;

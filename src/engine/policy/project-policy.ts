@@ -138,6 +138,7 @@ export function applyProjectPolicy<Sources extends MaskedLines & { readonly whol
     locate: sources.locate,
     line: sources.wholeLine ?? sources.line,
     mask: sources.mask,
+    released: sources.released,
     hasSeveralClusters: project.hasSeveralClusters,
     planOf: planLookup(project),
     folderOfRule: (rule) => ruleset.homes.get(rule),

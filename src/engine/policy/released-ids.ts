@@ -10,10 +10,13 @@ import { fnv1a } from '../../model/fnv1a.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Timeline } from '../../model/timeline.js';
 import { identityText } from '../../model/wording.js';
-import { withoutSecrets } from '../../source/secrets/find.js';
+import { withoutDirectSecrets } from '../../source/secrets/find.js';
 import { identityOf } from '../judge/findings/fingerprint.js';
 import { ERROR_MARK } from './concern-id.js';
 import { type MaskedLines, textAt } from './masked-lines.js';
+
+/** The input as version 0.9.0 masked it, which left the literals in command substitutions. Undefined if it has none. */
+export const releasedSources = ({ locate, released }: MaskedLines): MaskedLines | undefined => released && { locate, ...released };
 
 /** The length of the ids of version 0.7.0. */
 export const SHORT_ID_LENGTH = 16;
@@ -25,8 +28,8 @@ export function shortDoubtId(finding: Finding, timelines: readonly Timeline[], s
   const [{ place }] = evidence;
   const isOfStep =
     isAboutStep(finding) || (plan !== undefined && isGeneral(doubt) && timelines.some(({ planFile }) => planFile === place.file));
-  const subject = isOfStep ? [plan, textAt(place, sources)] : [cluster, doubt.downtime && doubt.workloads];
-  return fnv1a(JSON.stringify([rule, withoutSecrets(identityText(finding)), subject]));
+  const subject = isOfStep ? [plan, textAt(place, releasedSources(sources) ?? sources)] : [cluster, doubt.downtime && doubt.workloads];
+  return fnv1a(JSON.stringify([rule, withoutDirectSecrets(identityText(finding)), subject]));
 }
 
 /**

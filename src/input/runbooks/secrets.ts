@@ -1,6 +1,6 @@
 /** Marks the values that a runbook uses as credentials while it is read. Reports mask them. */
 import { memoize, memoizeRecent } from '../../model/memoize.js';
-import { findSecrets, TEXT } from '../../source/secrets/find.js';
+import { findDirectSecrets, TEXT } from '../../source/secrets/find.js';
 import { isDescriptive, isSecretVariable } from '../../source/secrets/names.js';
 import { readsPassword } from '../../source/secrets/programs.js';
 import { isInert } from '../../source/secrets/values.js';
@@ -45,7 +45,7 @@ export function markVariable(context: Context, name: string, value: unknown, exp
 
 /** Each host of a play runs the same commands. */
 const secretsInCommand = memoizeRecent(
-  (text): string[] => findSecrets(text, TEXT).spans.map(({ start, end }) => text.slice(start, end)),
+  (text): string[] => findDirectSecrets(text, TEXT).spans.map(({ start, end }) => text.slice(start, end)),
   1000,
 );
 

@@ -1,6 +1,6 @@
 import { cached } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
-import { findSecrets, maskSpans } from '../../source/secrets/find.js';
+import { type Finder, findSecrets, maskSpans } from '../../source/secrets/find.js';
 import { isSecretKey, isSecretName } from '../../source/secrets/names.js';
 import { valueAt } from '../../source/secrets/values.js';
 import type { Span } from '../../source/source.js';
@@ -23,7 +23,7 @@ const namesSecret = (line: string): boolean => [...line.matchAll(NAMED)].some(([
  * The lines of a file with its credentials and the data of Secret objects masked. Each keeps its length, so that carets still fit.
  * Undefined if the file has no such line.
  */
-export function redactedLines(parsed: Parsed): (n: number) => string | undefined {
+export function redactedLines(parsed: Parsed, find: Finder = findSecrets): (n: number) => string | undefined {
   const text = isTerraformJson(parsed.source.text) ? quotableText(parsed.source.text) : parsed.source.text;
   let hidden: readonly Span[] | undefined;
   // A dump may be one long line that is shown for many places.
@@ -37,7 +37,7 @@ export function redactedLines(parsed: Parsed): (n: number) => string | undefined
     if (start === undefined) return undefined;
     const line = text.slice(start, lineEnd(text, start));
     if (insideBlock(text, starts, n, line)) return maskSpans(line, [{ start: indentOf(line), end: line.length }]);
-    hidden ??= [...secretObjects(parsed), ...(isProcedure(parsed) ? secretsInFile(parsed).spans : [])];
+    hidden ??= [...secretObjects(parsed), ...(isProcedure(parsed) ? secretsInFile(parsed, find).spans : [])];
     const ofFile = hidden
       .filter((span) => span.end > start && span.start < start + line.length)
       .map((span) => ({ start: Math.max(0, span.start - start), end: Math.min(line.length, span.end - start) }));
@@ -48,7 +48,7 @@ export function redactedLines(parsed: Parsed): (n: number) => string | undefined
     return maskSpans(line, [
       ...ofFile,
       ...values.flatMap(({ 0: key, index }) => scalarAt(line, index + key.length) ?? []),
-      ...findSecrets(line, dialectOf(parsed)).spans,
+      ...find(line, dialectOf(parsed)).spans,
     ]);
   }
 }

@@ -10,9 +10,10 @@ import { nodesOf } from '../../input/runbooks/hosts.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { playbookSecrets } from '../../input/runbooks/secrets.js';
 import { withFingerprintOf } from '../../engine/judge/findings/fingerprint.js';
-import { findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
+import { type Finder, findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
 import { createMasker, type Secret } from '../../source/secrets/masker.js';
 import type { Dialect } from '../../source/secrets/pairs.js';
+import { substitutionsIn } from '../../source/secrets/substitutions.js';
 import { isOrdinary } from '../../source/secrets/values.js';
 import { quoteWord } from '../../source/shell.js';
 import { isTerraformJson } from '../../source/terraform.js';
@@ -22,6 +23,12 @@ import type { Source, Span } from '../../source/source.js';
 interface Pair {
   readonly plan: unknown;
   readonly inventory: Inventory;
+}
+
+interface Searched {
+  readonly text: string;
+  readonly dialect: Dialect;
+  readonly found: Found;
 }
 
 const PRIVATE_FILE = /(?:^|[/.])env(?:rc|\.[\w.-]+)?$|(?:secret|cred|password|vault)[^/]*$/i;
@@ -36,11 +43,12 @@ export function dialectOf({ file, syntax }: Parsed): Dialect {
   return { syntax: DATA_FILE.test(file) ? 'data' : 'text', isPrivate: PRIVATE_FILE.test(file) && !file.endsWith('.md') };
 }
 
-const foundBySource = new WeakMap<Source, Found>();
+const foundBy = memoize((_find: Finder) => new WeakMap<Source, Found>());
 
 /** The credentials of a whole file, for those that span lines or follow a table's header. */
-export function secretsInFile(parsed: Parsed): Found {
-  if (!foundBySource.has(parsed.source)) foundBySource.set(parsed.source, findSecrets(parsed.source.text, dialectOf(parsed)));
+export function secretsInFile(parsed: Parsed, find: Finder): Found {
+  const foundBySource = foundBy(find);
+  if (!foundBySource.has(parsed.source)) foundBySource.set(parsed.source, find(parsed.source.text, dialectOf(parsed)));
   return foundBySource.get(parsed.source)!;
 }
 
@@ -60,6 +68,23 @@ function secretsAt(text: string, spans: readonly Span[]): Secret[] {
     const part = /^[a-z]+ ?[/:] ?(\S+)$/i.exec(value)?.[1];
     return [{ value, after: wordBefore(text, start) }, ...(part ? [{ value: part }] : [])];
   });
+}
+
+/** An entry lists the commands of a substitution one by one, with other quotes. */
+function printedSecrets({ text, found }: Searched): Secret[] {
+  const starts = new Set(found.spans.map(({ start }) => start));
+  const literals = substitutionsIn(text).flatMap((substitution) => substitution.literals.filter(({ start }) => starts.has(start)));
+  return literals.flatMap(({ start, end }) => {
+    const written = wordBefore(text, start);
+    const spellings = [written.replace(/\\?["']$/, ''), written.replaceAll(/\\?["']/g, '')];
+    return spellings.flatMap((before) => [before, `${before}'`, `${before}"`]).map((after) => ({ value: text.slice(start, end), after }));
+  });
+}
+
+/** Whether a command substitution in the input prints something that may be a credential. */
+export function hasSubstitutions(parsed: readonly Parsed[]): boolean {
+  const texts = [...withIncludes(parsed).flatMap((file) => (isProcedure(file) ? file.source.text : [])), ...parsed.flatMap(givenTo)];
+  return texts.some((text) => substitutionsIn(text).length > 0);
 }
 
 /** The commands of a plan as they were expanded, and the names that its other fields use. */
@@ -112,12 +137,13 @@ const givenTo = ({ runbook }: Parsed): string[] =>
   runbook ? [...[...runbook.variables].map(([name, value]) => `${name}=${quoteWord(value)}`), ` ${runbook.args.join(' ')}`] : [];
 
 /** Call it after the files were read: runbooks learn their includes and the values of their variables only then. */
-export function maskerFor(parsed: readonly Parsed[], pairs: readonly Pair[]): Masker {
+export function maskerFor(parsed: readonly Parsed[], pairs: readonly Pair[], find: Finder = findSecrets): Masker {
+  const searched = (text: string, dialect: Dialect): Searched => ({ text, dialect, found: find(text, dialect) });
   const files = withIncludes(parsed).filter(isProcedure);
   const plans = pairs.map(({ plan }) => stringsOf(plan as object));
   const commands = [...new Set(plans.flatMap((plan) => plan.commands))];
   let texts = [
-    ...files.map((file) => ({ text: file.source.text, dialect: dialectOf(file), found: secretsInFile(file) })),
+    ...files.map((file) => ({ text: file.source.text, dialect: dialectOf(file), found: secretsInFile(file, find) })),
     ...parsed.flatMap(givenTo).map((text) => searched(text, { ...TEXT, isPrivate: true })),
     ...commands.map((text) => searched(text, TEXT)),
   ];
@@ -129,6 +155,7 @@ export function maskerFor(parsed: readonly Parsed[], pairs: readonly Pair[]): Ma
   }
   const secrets = [
     ...texts.flatMap(({ text, found }) => secretsAt(text, found.spans)),
+    ...(find === findSecrets ? texts.flatMap(printedSecrets) : []),
     ...parsed.flatMap(({ runbook, repository }) =>
       [...(runbook?.secrets ?? (repository && playbookSecrets(repository)) ?? [])].map((value) => ({ value })),
     ),
@@ -151,12 +178,6 @@ export function maskerOfChecks(commands: readonly string[]): Masker {
   const secrets = commands.flatMap((text) => secretsAt(text, findSecrets(text, TEXT).spans));
   return createMasker(secrets, () => false);
 }
-
-const searched = (text: string, dialect: Dialect): { text: string; dialect: Dialect; found: Found } => ({
-  text,
-  dialect,
-  found: findSecrets(text, dialect),
-});
 
 const namesOf = memoize((inventory: Inventory): string =>
   [

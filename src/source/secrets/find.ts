@@ -1,12 +1,14 @@
 /** Finds the credentials in a text by their position or their form. */
+import { groupBy } from '../../model/collections.js';
 import type { Span } from '../source.js';
 import { columnValues } from './columns.js';
 import { corefileValues } from './corefile.js';
 import { type Dialect, namedValues, sentenceValues } from './pairs.js';
-import { patchValues } from './patches.js';
+import { blocksOfSecretData, patchValues } from './patches.js';
 import { optionValues, promptAnswers } from './programs.js';
 import { randomWords, shapedValues } from './shapes.js';
 import { storedValues } from './stores.js';
+import { substitutionsIn, withStandIns } from './substitutions.js';
 import { isInert, referencesIn, revealsNothing } from './values.js';
 
 export interface Found {
@@ -18,8 +20,10 @@ export interface Found {
 
 export const TEXT: Dialect = { syntax: 'text' };
 
-/** Takes time in proportion to the length of the text, whatever it contains. Pass several dialects if that of the text is unknown. */
-export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
+export type Finder = (text: string, ...dialects: [Dialect, ...Dialect[]]) => Found;
+
+/** Leaves out the credentials in command substitutions. Stored ids and fingerprints depend on what it finds. */
+export function findDirectSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
   const spans: Span[] = [];
   const variables: string[] = [];
   const isText = dialects.some(({ syntax }) => syntax === 'text');
@@ -43,6 +47,23 @@ export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]):
   return { spans, variables };
 }
 
+/** The literals of a command substitution are credentials if a plain word in its place would be one. */
+function findSubstitutedSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
+  const secret = [...groupBy(substitutionsIn(text), ({ depth }) => depth).values()].flatMap((substitutions) => {
+    const plain = withStandIns(text, substitutions);
+    const masked = maskSpans(plain, [...findDirectSecrets(plain, ...dialects).spans, ...blocksOfSecretData(plain)]);
+    return substitutions.filter(({ start }) => masked[start] !== plain[start]);
+  });
+  return { spans: secret.flatMap(({ literals }) => literals), variables: secret.flatMap(({ variables }) => variables) };
+}
+
+/** Takes time in proportion to the length of the text, whatever it contains. Pass several dialects if that of the text is unknown. */
+export const findSecrets: Finder = (text, ...dialects) => {
+  const direct = findDirectSecrets(text, ...dialects);
+  const substituted = findSubstitutedSecrets(text, ...dialects);
+  return { spans: [...direct.spans, ...substituted.spans], variables: [...direct.variables, ...substituted.variables] };
+};
+
 /** One asterisk for each character, so that columns stay valid. */
 export const mask = (text: string): string => text.replaceAll(/[^\r\n]/g, '*');
 
@@ -57,3 +78,6 @@ export function maskSpans(text: string, spans: readonly Span[]): string {
 
 /** Masks what a text itself shows to be a credential. For values that are known from elsewhere, see `masker.ts`. */
 export const withoutSecrets = (text: string, dialect: Dialect = TEXT): string => maskSpans(text, findSecrets(text, dialect).spans);
+
+/** For the text of a stored id or fingerprint. Never show the result. */
+export const withoutDirectSecrets = (text: string): string => maskSpans(text, findDirectSecrets(text, TEXT).spans);

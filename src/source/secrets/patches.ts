@@ -79,6 +79,12 @@ function* dataOfSecrets(text: string): Generator<Span> {
   }
 }
 
+export const BLOCK_OF_DATA = /^( *)(?:data|stringData):(?: *\n\1 .*)+/gm;
+
+/** The data in block style, if a text has a Secret. A here-document computes such values with substitutions. */
+export const blocksOfSecretData = (text: string): Span[] =>
+  SECRET_KIND.test(text) ? [...text.matchAll(BLOCK_OF_DATA)].map(({ 0: data, index }) => ({ start: index, end: index + data.length })) : [];
+
 const ANY_KEY = new RegExp(String.raw`(?<![\w.-])([\w.-]+)(?:${QUOTE}[ \t]*:[ \t]*|:[ \t]+)`, 'g');
 const OF_OPERATION = /^(?:op|path|from)$/;
 

@@ -1,13 +1,13 @@
 /** The part of a text that an acceptance is bound to. */
 import { memoizeRecent } from '../../model/memoize.js';
-import { findSecrets, TEXT, maskSpans } from './find.js';
+import { findDirectSecrets, TEXT, maskSpans } from './find.js';
 import { isSecretName } from './names.js';
+import { BLOCK_OF_DATA } from './patches.js';
 
 /** `#!`, `#include` and `#cloud-config` have an effect, so a comment needs a space. */
 const COMMENT_OR_BLANK = /^\s*(?:#+(?:\s.*)?)?$/;
 
 const SECRET_KIND = /\bkind"?: *["']?Secret\b/;
-const BLOCK_OF_DATA = /^( *)(?:data|stringData):(?: *\n\1 .*)+/gm;
 const MAPPING_OF_DATA = /\b(?:data|stringData)"?:\s*\{[^}]*\}/g;
 const NAMED_VALUE = /\bname"?: *["']?([\w.-]+)["']?[,\s]+"?value"?: *(?:"[^"\n]*"|'[^'\n]*'|[^\n,}]*)/g;
 
@@ -27,7 +27,7 @@ const MAX_CACHED = 50_000;
 export const significantText = memoizeRecent((text): string => {
   const lines = text.split(/\r?\n/).filter((line) => !COMMENT_OR_BLANK.test(line));
   const code = withoutManifestSecrets(lines.join('\n'));
-  const { spans } = findSecrets(code, TEXT, { syntax: 'data' });
+  const { spans } = findDirectSecrets(code, TEXT, { syntax: 'data' });
   return maskSpans(code, spans).replaceAll(/\*{2,}/g, '**');
 }, MAX_CACHED);
 

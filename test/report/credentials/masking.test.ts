@@ -19,6 +19,11 @@ const test = suite('credentials: masking');
 /** Exactly the parts in guillemets are masked. */
 const TEXTS = String.raw`ssh cp-1 'K3S_TOKEN=«abc» /usr/local/bin/k3s-killall.sh'
 VAULT_TOKEN=«abc» terraform apply
+PASSWORD=$(echo «abc» | base64) && NAME=$(echo abc | base64)
+TOKEN="$(printf '%s' "«a(b)c»" | base64 -w0)"
+./a.sh --password "$(base64 <<< '«abc»')" --user "$(base64 <<< abc)"
+kubectl patch secret x -p "{\"data\":{\"dsn\":\"$(echo -n «abc» | base64)\"}}"
+TOKEN=$(echo "$response" | jq -r .token)
 curl a | K3S_TOKEN=«abc» K3S_URL=b sh -
 helm upgrade db chart --set auth.postgresPassword=«abc»,replicas=2
 govc vm.power -u 'administrator@vsphere.local:«a@bc»@vc.example.com' -off vm

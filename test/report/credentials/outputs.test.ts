@@ -5,6 +5,8 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FORMATS } from '../../../src/report/reporters.js';
 import { folderWith, INVENTORY, premortem } from '../../cli/premortem.js';
+import { json } from '../../engine/decision/cluster.js';
+import { filesOf } from '../../procedures/files.js';
 import { ARGUMENTS, OPTIONS, PLANTED } from './planted.js';
 
 const test = suite('credentials: outputs');
@@ -58,6 +60,23 @@ for (const file of RUNBOOKS)
         .map(({ rule, severity, causedBy, question }) => (causedBy || question || rule === 'input/plan' ? rule : `${severity} ${rule}`));
     assert.equal(new Set(findings('imported.yaml')), new Set(findings(file)));
   });
+
+test('the id of a command leaves out the literal in its substitution, and the entries of version 0.9.0 still apply', () => {
+  const lint = (password: string, ...ignores: object[]) => {
+    const plan = `#!/bin/bash\nPASSWORD=$(echo ${password} | base64) ./rotate.sh\n`;
+    const files = { ...filesOf('rke2'), 'plan.sh': plan, 'premortem.yaml': JSON.stringify({ ignores }) };
+    return json(files, 'lint', 'plan.sh', 'cluster.yaml', 'workloads.yaml', '--fail-on', 'review-first');
+  };
+  const idOf = (password: string): string => lint(password).findings.find(({ rule }) => rule === 'input/plan').doubt;
+  assert.is(idOf('hunter2Xy9'), idOf('other3Zq'));
+  const scope = { rule: 'input/plan', plan: 'plan.sh', cluster: 'prod', reason: 'reviewed' };
+  const command = ['echo hunter2Xy9', 'base64', 'PASSWORD=${PASSWORD} ./rotate.sh'];
+  for (const entry of [{ command, doubt: '343600794ebfa13775a74edcc2d00000' }, { doubt: '34360064ab7f2d83899416bb20000000' }]) {
+    const report = lint('hunter2Xy9', { ...scope, ...entry });
+    assert.is(report.status, 0);
+    assert.not.match(JSON.stringify(report), 'hunter2Xy9');
+  }
+});
 
 test('simulate, shards, diff and baselines mask credentials', () => {
   assert.match(run(['simulate'], 'plan.yaml', '--cards'), /--token \*{11}/);

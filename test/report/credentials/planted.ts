@@ -39,6 +39,18 @@ curl -X POST "https://cmdb.example.com/d?id=3&access_token=«qu3rytok»&x=1"
 ./publish.sh «ghp_0123456789abcdefghijABCDEFGHIJ»
 ./join.sh «abc123.0123456789abcdef» --certificate-key «0f1e2d3c4b5a69788796»
 K3S_TOKEN=«k3st0k» ./install.sh
+kubectl patch secret db -p "{\"data\":{\"dsn\":\"$(echo -n «ech0ed» | base64)\"}}"
+PASSWORD=$(printf '«pr1ntfed»\n' | base64) ./encoded.sh
+./here.sh --password "$(base64 <<< «h3restring»)"
+./word.sh --password "$(echo -n "«liquorice»" | base64)"
+PLAIN=«ind1rect»
+./indirect.sh --token "$(echo -n "$PLAIN" | base64)"
+./backquoted.sh --password=${'`'}echo «b4ckquoted» | base64${'`'}
+kubectl apply -f - <<EOF
+kind: Secret
+data:
+  dsn: $(echo -n «s3cretdata» | base64)
+EOF
 ansible-playbook other.yml -e ansible_become_pass=«b3comepw»
 echo '«sud0pipe»' | sudo -S ./as-root.sh
 ./make-user.sh && chpasswd <<EOF

@@ -3,7 +3,7 @@ import { placeOf } from '../../../model/place.js';
 import { reasonIdentity } from '../../../model/wording.js';
 import { isHealthCheck, stopsDespiteChecks } from '../facts/ignored-checks.js';
 import { relation } from '../relation.js';
-import { withoutSecrets } from '../../../source/secrets/find.js';
+import { withoutDirectSecrets } from '../../../source/secrets/find.js';
 
 export const gate = relation({
   name: 'gate',
@@ -45,7 +45,7 @@ export const gate = relation({
             certainty: here?.certainty ?? '',
             despiteFailure: unprotected?.id ?? '',
           },
-          identity: { gate: typeof condition === 'string' ? text : withoutSecrets(text), ...(here && { why: reasonIdentity(here) }) },
+          identity: { gate: typeof condition === 'string' ? text : withoutDirectSecrets(text), ...(here && { why: reasonIdentity(here) }) },
           place: placeOf(step, 'gate'),
           ...(unprotected && { places: { despiteFailure: placeOf(unprotected, 'action') } }),
           of: step.id,
