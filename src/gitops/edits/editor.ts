@@ -34,6 +34,7 @@ import {
   servicesWithoutPods,
   transientSelections,
   unknownBackends,
+  unknownReadiness,
   unknownSuccessors,
   unmatchedSelectors,
 } from './selections.js';
@@ -179,8 +180,9 @@ export function openEditor(inventory: Inventory, files: readonly Parsed[], rules
     const before = selections.inventory;
     const outcome = editObjects(request, step) ?? (isOfSelector ? editSelector(request, step) : undefined);
     if (!outcome) return undefined;
-    const successors = unknownSuccessors(selections, editedSelectors(before, outcome.edit).values());
-    return { ...outcome, unjudged: [...outcome.unjudged, ...successors] };
+    const services = [...editedSelectors(before, outcome.edit).values()];
+    const unknown = [...unknownSuccessors(selections, services), ...unknownReadiness(inventory, selections, services)];
+    return { ...outcome, unjudged: [...outcome.unjudged, ...unknown] };
   }
 
   function followLabels(request: EditRequest | PodLabelEdit, step: EditingStep): LabelOutcome {

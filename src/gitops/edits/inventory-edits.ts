@@ -1,6 +1,6 @@
 /** What a request does to the selectors of Services and the labels of pod templates, if the input has no objects but an inventory. */
 import { apiGroupOf, kindOf, nameOf } from '../../input/read/desired-object.js';
-import type { EditRequest } from '../../input/runbooks/objects/request.js';
+import type { EditRequest, ManifestVerb } from '../../input/runbooks/objects/request.js';
 import { isCustomGroup } from '../../kubernetes/dependencies/entity.js';
 import { mergePatched } from '../../kubernetes/patch.js';
 import { isLabelKey, isLabelValue, type LabelMap } from '../../kubernetes/selector.js';
@@ -47,10 +47,16 @@ interface Target {
   readonly change: (object: Json) => Json | undefined;
 }
 
-/** The objects that may select or create pods. The last applied manifest is unknown, so an apply is assumed to remove what it omits. */
+/** The last applied manifest is unknown, so an apply is assumed to remove what it omits. A `create` fails if the object exists. */
+function writtenBy(verb: ManifestVerb, manifest: Json, object: Json): Json | undefined {
+  if (verb === 'create') return undefined;
+  return verb === 'merge' ? mergePatched(object, manifest) : manifest;
+}
+
+/** Of manifests, only those that may select or create pods count. */
 function targetsOf(request: EditRequest): Target[] {
   if (request.verb === 'patch') return request.named.map((named) => ({ ...named, namespace: request.namespace, change: request.change }));
-  if (!('manifests' in request) || request.verb === 'delete' || request.verb === 'create') return [];
+  if (!('manifests' in request) || request.verb === 'delete') return [];
   const relevant = request.manifests.filter(
     (value) => kindOf({ value }) === 'Service' || podEntryOf({ value }) || isCustomGroup(apiGroupOf({ value })),
   );
@@ -58,7 +64,7 @@ function targetsOf(request: EditRequest): Target[] {
     kind: [kindOf({ value }), apiGroupOf({ value })].filter(Boolean).join('.'),
     name: nameOf({ value }),
     namespace: textAt(value, 'metadata.namespace') ?? request.namespace,
-    change: (object) => (request.verb === 'merge' ? mergePatched(object, value) : value),
+    change: (object) => writtenBy(request.verb, value, object),
   }));
 }
 
@@ -94,6 +100,6 @@ export function inventoryEditOf(request: EditRequest, { services, workloads }: I
     workloads: results.filter((one) => 'workload' in one),
     services: new Map(results.filter((one) => 'name' in one).map((service) => [qualifiedName(service), service])),
   };
-  const isComplete = known.length > 0 && known.length === targets.length;
+  const isComplete = known.length === targets.length;
   return { edit, isComplete, guessedNamespaces: known.flatMap(({ guess }) => guess ?? []) };
 }

@@ -1,14 +1,16 @@
 /** Follows the selectors of Services and the labels of pods through a plan. The simulation shows when the pods are Ready. */
 import { judgeManifests } from '../../engine/judge/manifests/judge.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
+import { affectedServices } from '../../engine/simulate/service/affected-services.js';
 import { CONTROLLER_LABEL } from '../../engine/simulate/service/selection.js';
+import { workloadFacts } from '../../engine/simulate/workload/facts.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { labelsAfter, selectorText } from '../../kubernetes/pod-labels.js';
 import { hasLabels } from '../../kubernetes/selector.js';
 import { editedSelectors, workloadsBehind } from '../../kubernetes/service-endpoints.js';
 import { type ClusterEdit, type PodLabelEdit, withEdit } from '../../model/cluster-edit.js';
 import type { Finding } from '../../model/finding.js';
-import { type Inventory, isDns, type Service, type Workload, workloadPath } from '../../model/inventory.js';
+import { type Inventory, type Service, type Workload, workloadPath } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { qualifiedName } from '../../model/resource.js';
 import { omit } from '../../model/values.js';
@@ -53,15 +55,32 @@ function sourceOfLabels({ inventory, podLabels }: Selections, service: Service):
   return neighbours.some((workload) => hasMatchingPod(workload, service, [])) ? 'input' : 'command';
 }
 
-/** The simulation follows the endpoints of a Service if the labels of all pods that it may select are known. Cluster DNS is simulated apart. */
+const originalOf = ({ services }: Inventory, service: Service): Service | undefined =>
+  services.find((one) => qualifiedName(one) === qualifiedName(service));
+
+/** The simulation leaves out some Services, such as those of cluster DNS and of node agents. */
+const isObserved = (initial: Inventory, service: Service): boolean =>
+  affectedServices(initial, workloadFacts(initial)).some(({ key }) => key === qualifiedName(service));
+
+/** Whether the simulation can follow the endpoints of a Service. That needs the labels of all pods that it may select. */
 export function isSimulated(initial: Inventory, service: Service): boolean {
-  const neighbours = neighboursOf(initial, service);
   const needsPodLabels = Object.keys(service.selector ?? {}).some((key) => CONTROLLER_LABEL.test(key));
   const isLabelled = ({ labels, pods }: Workload): boolean =>
     labels !== undefined && (!needsPodLabels || pods?.every((pod) => pod.labels) === true);
-  const original = initial.services.find((one) => qualifiedName(one) === qualifiedName(service));
-  const backends = original ? workloadsBehind(original, initial.workloads) : [];
-  return neighbours.every(isLabelled) && backends.length > 0 && !backends.some((one) => initial.dns && isDns(one, initial.dns));
+  return neighboursOf(initial, service).every(isLabelled) && isObserved(initial, service);
+}
+
+/** The selectors that rely on new pods, while the simulation does not show whether those are Ready. */
+export function unknownReadiness(initial: Inventory, after: Selections, edited: Iterable<Service>): string[] {
+  const reliesOnNewPods = (service: Service): boolean => {
+    const original = originalOf(initial, service);
+    const hadPods = original !== undefined && workloadsBehind(original, initial.workloads).length > 0;
+    const hasOldPods = neighboursOf(initial, service).some((workload) => hasMatchingPod(workload, service, after.podLabels));
+    return hadPods && !hasOldPods && sourceOfLabels(after, service) === 'template';
+  };
+  return [...edited]
+    .filter((service) => !isObserved(initial, service) && reliesOnNewPods(service))
+    .map(({ selector }) => `whether pods with the labels ${selectorText(selector)} are Ready`);
 }
 
 /** The edited selectors that match no known pod, as phrases. */
@@ -80,7 +99,7 @@ export const unknownSuccessors = (after: Selections, edited: Iterable<Service>):
 /** An inventory does not show whether other pods serve the ports of a Service. */
 export function unknownBackends(initial: Inventory, after: Selections, edited: Iterable<Service>): string[] {
   return [...edited].flatMap((service) => {
-    const old = initial.services.find((one) => qualifiedName(one) === qualifiedName(service))!;
+    const old = originalOf(initial, service)!;
     const known = workloadsBehind(old, initial.workloads).map(workloadPath);
     const isSelected = (workload: Workload): boolean =>
       hasLabels(workload.labels, service.selector) || hasMatchingPod(workload, service, after.podLabels);

@@ -1,6 +1,9 @@
 /** An edit of a Service's selector is judged against the labels that the pods have at its step. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { root } from '../../cli/premortem.js';
 import { app, drainCommand, type Files, json, snapshotOf, WORKERS } from '../../engine/decision/cluster.js';
 
 const test = suite('edits/selectors');
@@ -188,6 +191,10 @@ for (const [form, cluster] of Object.entries({ 'an inventory': INVENTORY, 'a sna
       assert.equal(harms(command), []);
     });
 
+  test(`with ${form}, a patch of the selector of a workload does not pass`, () => {
+    assert.not.equal(findingsOf(script(`kubectl -n shop patch deploy web -p '{"spec":{"selector":{"matchLabels":{"a":"b"}}}}'`)), []);
+  });
+
   test(`with ${form}, a selector that only an unread step can make match is a question`, () => {
     const unread = 'kubectl apply -f https://example.com/green.yaml';
     assert.match(questions(unread, SELECT), /gives pods the labels tier=front/);
@@ -195,5 +202,14 @@ for (const [form, cluster] of Object.entries({ 'an inventory': INVENTORY, 'a sna
     assert.equal(harms(SELECT, unread), [WITHOUT_PODS, OUTAGE]);
   });
 }
+
+test('the endpoints of cluster DNS are not followed, so a selector that needs new pods is a question', () => {
+  const cluster = readFileSync(join(root, 'examples/shop/cluster.yaml'), 'utf8');
+  const plan = script(patchLabels('deploy/coredns'), SELECT.replace('web', 'kube-dns'));
+  const files = { 'cluster.yaml': cluster, 'plan.sh': plan['plan.sh']!.replaceAll('-n shop', '-n kube-system') };
+  const { verdict, findings } = json(files, 'lint', 'plan.sh', 'cluster.yaml');
+  assert.is(verdict.code, 'incomplete');
+  assert.match(JSON.stringify(findings), 'whether pods with the labels tier=front are Ready');
+});
 
 test.run();

@@ -1,4 +1,5 @@
 /** Reads a kubectl command as a request to edit objects. Flags follow `kubectl SUBCOMMAND --help` of 1.34. */
+import { kindNamed } from '../../../kubernetes/dependencies/object-name.js';
 import type { Call } from '../../../model/effects.js';
 import { lookUp } from '../../../model/values.js';
 import { hasUnknown } from '../../../source/shell.js';
@@ -59,17 +60,20 @@ function budgetRequest(words: readonly string[]): EditRequest | undefined {
   return created && { verb: 'create', namespace: created.args.value('namespace'), manifests: [created.manifest] };
 }
 
+const isService = ({ kind }: NamedObject): boolean => kindNamed(kind) === 'Service';
+
 function patchRequest(named: readonly NamedObject[], { value }: Arguments, source: ManifestSource): EditRequest | undefined {
   const file = value('patch-file');
   const [body] = documentsIn(file === undefined ? value('patch') : textOfFile(file, source)) ?? [];
   const change = patchChange(body, value('type') ?? 'strategic');
-  return change && { verb: 'patch', namespace: value('namespace'), named, change, isOfSelector: patchesOnlySelector(body) };
+  const isOfSelector = named.every(isService) && patchesOnlySelector(body);
+  return change && { verb: 'patch', namespace: value('namespace'), named, change, isOfSelector };
 }
 
 /** The last operand of `kubectl set selector` is the selector, and all others name objects. */
 function selectorRequest(operands: readonly string[], namespace: string | undefined): EditRequest | undefined {
   const { named } = objectsOf(operands.slice(0, -1));
-  const change = named.length > 0 ? selectorChange(operands.at(-1)!) : undefined;
+  const change = named.length > 0 && named.every(isService) ? selectorChange(operands.at(-1)!) : undefined;
   return change && { verb: 'patch', namespace, named, change, isOfSelector: true };
 }
 

@@ -30,7 +30,7 @@ interface PatchRequest {
   readonly named: readonly NamedObject[];
   /** Returns undefined if it cannot be applied to the object. */
   readonly change: (object: Json) => Json | undefined;
-  /** It changes no other field than `spec.selector`. */
+  /** It changes nothing but the selectors of Services. */
   readonly isOfSelector?: boolean;
 }
 
