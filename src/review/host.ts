@@ -23,6 +23,9 @@ export interface Files {
   readonly simulate: (waiting: ProgressListener) => Promise<Subject>;
 }
 
+/** Files whose reading is a part of their simulation, and so runs in the background too. */
+export type UnreadFiles = Pick<Files, 'simulate'>;
+
 /** Changes that are applied in memory, and their summaries for the report. */
 export type Unsaved = Pick<Trial, 'names' | 'changes'>;
 
@@ -37,9 +40,9 @@ export interface ReviewHost {
   /** The files as read at the start. Throws if the command line is invalid. */
   readonly open: () => Files;
   /** Reads the files again, or says why the configuration can no longer be read. */
-  readonly read: (unsaved?: Unsaved) => Files | { readonly why: string };
+  readonly read: (unsaved?: Unsaved) => UnreadFiles | { readonly why: string };
   /** The files as they were read, with other unsaved changes. */
-  readonly withUnsaved: (unsaved: Unsaved) => Files | { readonly why: string };
+  readonly withUnsaved: (unsaved: Unsaved) => UnreadFiles | { readonly why: string };
   /** Lets the screen be drawn, and waiting keys be handled. */
   readonly pause: () => Promise<void>;
   /** The files with a trial applied in memory. Their report names it. */

@@ -31,18 +31,33 @@ export async function mount(
   const listeners = new Set<() => void>();
   let crash: Error | undefined;
   const startWatching = () => watch(() => session.reread());
+  function watchAgain(): void {
+    stop();
+    stop = startWatching();
+  }
   // The session reloads what it has written. A new watcher does not report a created file, which would reload everything twice.
   const write: ReviewHost['write'] = (changes) => {
     const refusal = host.write(changes);
     if (refusal !== undefined) return refusal;
-    stop();
-    stop = startWatching();
+    watchAgain();
     return undefined;
+  };
+  // The files that a runbook includes are known only at the end of a reload.
+  const read: ReviewHost['read'] = (unsaved) => {
+    const files = host.read(unsaved);
+    if ('why' in files) return files;
+    return {
+      async simulate(waiting) {
+        const subject = await files.simulate(waiting);
+        if (!waiting.signal.aborted) watchAgain();
+        return subject;
+      },
+    };
   };
   const start = begin(first, size(), { ...look, columns: size().columns });
   const session: Session = openSession(
     start,
-    { ...host, write },
+    { ...host, read, write },
     {
       changed: () => {
         for (const listener of listeners) listener();

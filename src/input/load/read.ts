@@ -52,6 +52,12 @@ export interface ReadOptions {
   readonly assume?: (inventory: Inventory) => Inventory;
 }
 
+/** The files that a runbook includes are known only after it has been expanded. */
+export function sourcesOf(files: readonly Parsed[]): Map<string, Source> {
+  const assumed = files.flatMap((file) => file.assumed?.inventory ?? []);
+  return new Map([...withIncludes(files), ...assumed].map(({ file, source }) => [file, source]));
+}
+
 /** Reads files into inventories and plans, pairs them, and resolves each plan against its cluster. Never throws on user input. */
 export function read(given: readonly Parsed[], options: ReadOptions = {}): Read {
   const versions = userVersionsOf(given);
@@ -64,9 +70,7 @@ export function read(given: readonly Parsed[], options: ReadOptions = {}): Read 
     pairing.pairs.map(({ plan, inventory }) => ({ plan, inventory: withUserFacts(options.assume?.(inventory) ?? inventory) })),
     files,
   );
-  // The files that a runbook includes are known only after it has been expanded.
-  const assumed = files.flatMap((file) => file.assumed?.inventory ?? []);
-  const sources = new Map([...withIncludes(files), ...assumed].map(({ file, source }) => [file, source]));
+  const sources = sourcesOf(files);
   const canonical = runbooks.pairs.map(({ plan, inventory }) => ({ ...canonicalPlan(plan, inventory, sources), inventory }));
   const findings = [
     ...withinOwnClusters([...readings.flatMap(({ problems }) => problems), ...pairing.findings], pairing.inventories),

@@ -1,4 +1,4 @@
-/** Chooses the thread that answers a question of `review` about a cluster. The screens must keep answering keys meanwhile. */
+/** Chooses the thread that answers a question of `review` about a cluster, or reads its runbooks. The screens must keep answering keys meanwhile. */
 import { existsSync, statSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
@@ -6,11 +6,14 @@ import { canAffordThorough } from '../../maintenance/drains.js';
 import { nodesIn } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
 import type { Question } from '../../review/cluster/questions.js';
-import type { ReviewHost } from '../../review/host.js';
+import type { Read } from '../../input/load/read.js';
+import type { Parsed } from '../../input/read/fragment.js';
+import type { ReviewHost, Unsaved } from '../../review/host.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Files, FixContext } from '../../maintenance/linter.js';
 import { startThread, workerChunk } from '../workers/start.js';
-import { createStepper, type Step, type Stepper } from './answers.js';
+import { createStepper, type Step } from './answers.js';
+import { createUnpacker, type PortableRead } from './portable-read.js';
 
 /** What a worker thread needs to read the files itself, which costs the drawing thread less than copying them. */
 export interface NodeTask extends Pick<FixContext, 'paths' | 'options'> {
@@ -20,20 +23,26 @@ export interface NodeTask extends Pick<FixContext, 'paths' | 'options'> {
 /** How long work continues before keys are handled and new rows are drawn, in milliseconds. */
 export const SLICE = 50;
 
+export type NodeRequest = { readonly question: Question; readonly known: number } | { readonly unsaved: Unsaved };
+
+type Send = <Reply>(request: NodeRequest) => Promise<Reply>;
+
 /** The worker replies to each message once, in order. */
-function stepOn(worker: Worker): (...message: Parameters<Stepper>) => Promise<Step> {
-  const waiting: ((step: Step) => void)[] = [];
+function senderTo(worker: Worker): Send {
+  const waiting: ((reply: unknown) => void)[] = [];
   const crash = new Promise<never>((_, reject) => worker.on('error', reject));
   crash.catch(() => undefined);
-  worker.on('message', (step: Step) => waiting.shift()!(step));
-  return (...message) => {
-    worker.postMessage(message);
-    return Promise.race([crash, new Promise<Step>((resolve) => waiting.push(resolve))]);
+  worker.on('message', (reply: unknown) => waiting.shift()!(reply));
+  return <Reply>(request: NodeRequest) => {
+    worker.postMessage(request);
+    return Promise.race([crash, new Promise<Reply>((resolve) => waiting.push((reply) => resolve(reply as Reply)))]);
   };
 }
 
 export interface ClusterThread {
   readonly ask: ReviewHost['ask'];
+  /** Reads `parsed`, which are the files with the unsaved changes. Undefined if the worker cannot, so that the caller must. */
+  readonly read: (unsaved: Unsaved, parsed: readonly Parsed[], signal: AbortSignal) => Promise<Read | undefined>;
   readonly close: () => void;
 }
 
@@ -46,14 +55,33 @@ export function openClusterThread(context: FixContext, folders: readonly string[
   const chunk = workerChunk('node-worker');
   const canReadAgain = inputs.parsed.every(({ file }) => !isUserFile(file) || statSync(file, { throwIfNoEntry: false })?.isFile());
   const isLarge = files?.read.inventories.every((inventory) => !canAffordThorough(inventory, nodesIn(inventory))) === true;
+  const hasWorker = existsSync(chunk) && canReadAgain;
   const staysHere = ({ asks, choices }: Question): boolean =>
-    !existsSync(chunk) || !canReadAgain || (isLarge && asks === 'nodes' && !choices.some(({ kind }) => kind === 'patch'));
+    !hasWorker || (isLarge && asks === 'nodes' && !choices.some(({ kind }) => kind === 'patch'));
   const here = createStepper(() => context, SLICE, files);
   let worker: Worker | undefined;
-  const there = lazy(() => stepOn((worker = startThread<NodeTask>(chunk, { paths, options, folders }))));
+  const sender = lazy(() => senderTo((worker = startThread<NodeTask>(chunk, { paths, options, folders }))));
+  const there = (question: Question, known: number): Promise<Step> => sender()({ question, known });
+  const unpack = createUnpacker();
+  let lastRead: Promise<unknown> = Promise.resolve();
+  async function readThere(unsaved: Unsaved, parsed: readonly Parsed[], signal: AbortSignal): Promise<Read | undefined> {
+    signal.throwIfAborted();
+    const portable = await sender()<PortableRead | undefined>({ unsaved });
+    return portable && unpack(portable, parsed);
+  }
   return {
+    async read(unsaved, parsed, signal) {
+      // A YAML plan that calls a playbook keeps its secrets where they cannot be copied from.
+      if (!hasWorker || parsed.some(({ repository }) => repository)) return undefined;
+      // A reading cannot be interrupted. Those that wait for it are dropped if a later key supersedes them.
+      const reading = lastRead.then(() => readThere(unsaved, parsed, signal));
+      lastRead = reading.catch(() => undefined);
+      const read = await reading;
+      signal.throwIfAborted();
+      return read;
+    },
     async ask(question, signal, onRows) {
-      const step = staysHere(question) ? here : there();
+      const step = staysHere(question) ? here : there;
       for (let known = 0; ; ) {
         await setImmediate();
         signal.throwIfAborted();

@@ -16,7 +16,7 @@ import { fingerprintsOf } from '../../engine/judge/findings/fingerprint.js';
 import { pretty } from '../../report/formats/pretty.js';
 import { PLAIN_DISPLAY, type ToolInfo } from '../../report/reporter.js';
 import { isFormat, reporters } from '../../report/reporters.js';
-import type { ReviewHost, Files, FixOffer, ProgressListener, Unsaved } from '../../review/host.js';
+import type { ReviewHost, Files, FixOffer, ProgressListener, UnreadFiles, Unsaved } from '../../review/host.js';
 import type { Document, Subject } from '../../review/subject.js';
 import { proposedMitigations, proposalsForConditions } from '../../advice/catalogue/registry.js';
 import { withFault } from '../../engine/simulate/plan/fault.js';
@@ -50,6 +50,7 @@ import { problemOfComment } from '../../input/runbooks/directive.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
+import { cachingParser } from '../../gitops/parser.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import { ticketText } from '../../report/formats/ticket.js';
 import { wavesPage } from '../../report/maintenance/waves-page.js';
@@ -58,6 +59,7 @@ import { wavesPage } from '../../report/maintenance/waves-page.js';
 const FLEET = 4;
 /** The milliseconds in which a frame is drawn. Our own allowance. */
 const FRAME = 40;
+const NOTHING_UNSAVED: Unsaved = { names: [], changes: [] };
 
 export interface ProjectReviewHost extends ReviewHost {
   /** The texts that were read, by file. */
@@ -82,9 +84,10 @@ export function openReviewHost(
   const { seed } = options;
   const applied = selectRules(ruleset, options.only);
   const selection = { ...planRules(ruleset, options.only), rules: applied };
+  const parse = cachingParser();
   function readFiles(): ProjectFiles {
     const config = loadConfiguration(options.config);
-    return { config, inputs: discoverPlans(paths, options, config, NO_PROGRESS), unsaved: [] };
+    return { config, inputs: discoverPlans(paths, options, config, NO_PROGRESS, { parse }), unsaved: [] };
   }
   /** The files on disk, and those with the unsaved decisions. */
   let saved = readFiles();
@@ -155,16 +158,14 @@ export function openReviewHost(
     };
   }
 
-  /** The documents as files to simulate. `first` is set before a screen is open. */
-  function filesOf(files: ProjectFiles, first: boolean, trial?: Trial): Files {
+  /** The documents as files to simulate. `first` is set before a screen is open, and `known` if they have been read. */
+  function filesOf(files: ProjectFiles, first: boolean, trial?: Trial, known?: Read): Files {
     const { inputs: documents, config } = files;
     const lost = trial?.lost ?? [];
     const { parsed, inventory } = documents;
-    // The text of a runbook shows its mistakes. A plan has the table of changes instead.
-    const diagnoses = parsed.some(({ runbook }) => runbook);
-    const checkOptions = { seed, today: day, diagnoses, ...(inventory !== undefined && { inventory }) };
+    const checkOptions = { seed, today: day, diagnoses: true, ...(inventory !== undefined && { inventory }) };
     const assume = memoize((cluster: Inventory) => (trial ? withAssumedValues(cluster, trial) : cluster));
-    const all = readInputs(parsed, { ...checkOptions, assume, declarations: declarationsUnder(config, options) }, ruleset.rules);
+    const all = known ?? readInputs(parsed, { ...checkOptions, assume, declarations: declarationsUnder(config, options) }, ruleset.rules);
     reads.set(documents, all);
     const adapt = (plan: Plan, own: Inventory): Plan => lost.reduce((changed, fault) => withFault(own, changed, fault) ?? changed, plan);
     const read =
@@ -177,7 +178,7 @@ export function openReviewHost(
     const wrong = read.findings.find(({ rule, severity }) => rule.startsWith('input/') && severity === 'error');
     const likely = new Map<string, Timeline | undefined>();
     // The pods of a small cluster are listed when they are first shown.
-    const ways = { seed, today: day, diagnoses, ...(pairs.some(isLarge) && { pods: true }) };
+    const ways = { seed, today: day, diagnoses: true, ...(pairs.some(isLarge) && { pods: true }) };
     async function search(waiting: ProgressListener): Promise<Subject> {
       const [judged] = await Promise.all([beside().judge(pairs, ways, waiting), replayAhead(pairs.find(isLarge), waiting.signal)]);
       return subjectOf(files, read, judged, trial);
@@ -211,9 +212,33 @@ export function openReviewHost(
     };
   }
 
-  function draftedFiles(unsaved: Unsaved): Files {
-    drafted = withUnsaved(saved, unsaved, options.config);
-    return filesOf(drafted, false);
+  function threadOfSaved(): ClusterThread {
+    const { config, inputs } = saved;
+    const read = reads.get(inputs);
+    const files = read?.plans.length === 0 && read.readings.length === 0 ? { parsed: inputs.parsed, read } : undefined;
+    const context = { paths, options: { ...options, today: day }, config, ruleset, inputs };
+    return (clusterThread ??= openClusterThread(context, selection.folders, files));
+  }
+
+  /** Interpreting a runbook can take seconds, so it is left to a worker thread. */
+  async function readInBackground(files: ProjectFiles, unsaved: Unsaved, signal: AbortSignal): Promise<Files> {
+    const { inputs } = files;
+    const hasRunbook = inputs.parsed.some(({ runbook }) => runbook);
+    const read = reads.get(inputs) ?? (hasRunbook ? await threadOfSaved().read(unsaved, inputs.parsed, signal) : undefined);
+    return filesOf(files, false, undefined, read);
+  }
+
+  function draftedFiles(unsaved: Unsaved = NOTHING_UNSAVED): UnreadFiles {
+    const onDisk = saved;
+    const files = withUnsaved(onDisk, unsaved, options.config);
+    drafted = files;
+    return {
+      async simulate(waiting) {
+        // The files that a runbook includes are watched, and are known once it has been read.
+        if (files !== onDisk && !reads.has(onDisk.inputs)) await readInBackground(onDisk, NOTHING_UNSAVED, waiting.signal);
+        return (await readInBackground(files, unsaved, waiting.signal)).simulate(waiting);
+      },
+    };
   }
 
   return {
@@ -230,9 +255,8 @@ export function openReviewHost(
         saved = readFiles();
         clusterThread?.close();
         clusterThread = undefined;
-        // The files that a runbook includes are known once it has been read.
-        const files = filesOf((drafted = saved), false);
-        return unsaved?.changes.length ? draftedFiles(unsaved) : files;
+        drafted = saved;
+        return draftedFiles(unsaved);
       }),
     withUnsaved: (unsaved) => unlessInvalid(() => draftedFiles(unsaved)),
     pause: () => setTimeout(FRAME),
@@ -244,17 +268,7 @@ export function openReviewHost(
       fixOffers.set(inputs, offer);
       return offer;
     },
-    ask(...question) {
-      const { config, inputs } = saved;
-      const read = reads.get(inputs);
-      const files = read?.plans.length === 0 && read.readings.length === 0 ? { parsed: inputs.parsed, read } : undefined;
-      clusterThread ??= openClusterThread(
-        { paths, options: { ...options, today: day }, config, ruleset, inputs },
-        selection.folders,
-        files,
-      );
-      return clusterThread.ask(...question);
-    },
+    ask: (...question) => threadOfSaved().ask(...question),
     close() {
       background?.close();
       clusterThread?.close();
@@ -275,7 +289,7 @@ export function openReviewHost(
   };
 }
 
-function unlessInvalid(read: () => Files): Files | { readonly why: string } {
+function unlessInvalid(read: () => UnreadFiles): UnreadFiles | { readonly why: string } {
   try {
     return read();
   } catch (error) {

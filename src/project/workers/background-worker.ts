@@ -3,6 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { judgeInSlices, type BackgroundRequest, type BackgroundResponse } from './background.js';
 import type { FleetTask } from './fleet.js';
 import { selectRules } from '../../engine/judge/rule/ruleset.js';
+import type { Inventory } from '../../model/inventory.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
 import '../../plugins/registry/all.js';
@@ -10,6 +11,7 @@ import '../../plugins/registry/all.js';
 const { folders, only } = (workerData as WorkerData<FleetTask>).task;
 const rules = loadRuleset(folders).then((known) => selectRules(known, only));
 const dropped = new Set<number>();
+let inventory: Inventory;
 let before: Promise<void> = rules.then(() => undefined);
 
 const respond = (response: BackgroundResponse) => parentPort!.postMessage(response);
@@ -19,7 +21,9 @@ parentPort!.on('message', (order: BackgroundRequest) => {
     dropped.add(order.drop);
     return;
   }
-  const { number, pair, ways } = order;
+  const { number, plan, ways } = order;
+  inventory = order.inventory ?? inventory;
+  const pair = { plan, inventory };
   const stop = () => {
     if (dropped.has(number)) throw new Dropped();
   };

@@ -5,7 +5,8 @@
 import { existsSync } from 'node:fs';
 import { type JudgedPair, judgePair, type Options } from '../../check.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
-import type { Pair } from '../../model/plan.js';
+import type { Inventory } from '../../model/inventory.js';
+import type { Pair, Plan } from '../../model/plan.js';
 import type { ProgressListener } from '../../review/host.js';
 import type { FleetTask } from './fleet.js';
 import { runWork } from './run-work.js';
@@ -19,9 +20,9 @@ const PROGRESS_INTERVAL = 200;
 /** The options that may differ between requests. */
 export type BackgroundOptions = Pick<Options, 'changes' | 'diagnoses' | 'pods' | 'today' | 'seed'>;
 
-/** A pair to analyze, or the number of a cancelled request. */
+/** A pair to analyze, or the number of a cancelled request. A large inventory takes long to copy, so that of the previous pair is left out. */
 export type BackgroundRequest =
-  | { readonly number: number; readonly pair: Pair; readonly ways: BackgroundOptions }
+  | { readonly number: number; readonly plan: Plan; readonly inventory: Inventory | undefined; readonly ways: BackgroundOptions }
   | { readonly drop: number };
 
 /** Progress or a result. */
@@ -103,10 +104,11 @@ export function openBackground(rules: readonly Rule[], task: FleetTask, chunk: s
     else wait?.done(response.result);
   });
   let numbers = 0;
+  let sent: Inventory | undefined;
   const ask = (order: BackgroundRequest) => worker.postMessage(order);
   return {
     judge: (pairs, ways, waiting) =>
-      pairwise(pairs, waiting, async (pair, onProgress) => {
+      pairwise(pairs, waiting, async ({ plan, inventory }, onProgress) => {
         const number = numbers++;
         const { signal } = waiting;
         try {
@@ -116,7 +118,8 @@ export function openBackground(rules: readonly Rule[], task: FleetTask, chunk: s
               signal.addEventListener('abort', () => reject(signal.reason as Error), { once: true });
               waits.set(number, { done, onProgress });
               worker.ref();
-              ask({ number, pair, ways });
+              ask({ number, plan, inventory: inventory === sent ? undefined : inventory, ways });
+              sent = inventory;
             }),
           ]);
         } finally {

@@ -1,4 +1,6 @@
 import { type ReportedFinding, missingFactNames } from '../../model/finding.js';
+import type { Cause } from '../../report/findings/arrangement.js';
+import { describeCause } from '../../report/sections/mistakes.js';
 import { causeChain } from '../../report/findings/cause-chain.js';
 import { planOf, readableText, stepName } from '../../report/findings/readable-names.js';
 import { messageOf } from '../title.js';
@@ -11,7 +13,7 @@ import { hang, wrap } from '../../report/text/wrap.js';
 import type { Item } from '../list.js';
 import type { State } from '../state.js';
 import type { Subject } from '../subject.js';
-import { outageOf, timelineOf } from './finding.js';
+import { mistakeOf, outageOf, timelineOf } from './finding.js';
 import { collectAdvice } from '../../report/sections/missing-facts.js';
 
 interface Pane {
@@ -39,6 +41,8 @@ export function detail(item: Item | undefined, subject: Subject, { size, look }:
     ...clip(indented(`[${finding.rule}]  ${whereOf(finding, subject)}`), 2, pane).map((row) => line(row, 'dim')),
   ];
   const free = room - head.length;
+  const mistake = outage ? undefined : mistakeOf(subject, item.index);
+  if (mistake) return [...head, ...mistakeRows(mistake, free, pane).map((row) => line(row))];
   const about = aboutOf(finding, subject, pane.ellipsis).flatMap((text) => hang(' ', text, pane.columns, 3));
   const fixes = fixRows(finding, subject, pane);
   const fixRoom = causes.length > 0 ? Math.max(Math.floor(free / 4), Math.min(2 * fixes.length, Math.ceil(free / 2))) : free - about.length;
@@ -46,6 +50,18 @@ export function detail(item: Item | undefined, subject: Subject, { size, look }:
   const why = whyRows(causes, free - fix.length, pane);
   const context = clip(about, free - fix.length - why.length, pane);
   return [...head, ...[...context, ...why, ...fix].map((row) => line(row))];
+}
+
+/** The repair gets its rows first. */
+function mistakeRows(mistake: Cause, room: number, pane: Pane): string[] {
+  const { consequences, advice } = describeCause(mistake);
+  const repair = clip(
+    advice.flatMap((text) => hang(' ', escape(text), pane.columns, 6)),
+    Math.ceil(room / 2),
+    pane,
+  );
+  const harms = consequences.flatMap((text) => hang(' - ', escape(text), pane.columns, 3));
+  return [...clip(harms, room - repair.length, pane), ...repair];
 }
 
 /** The first rows of a text, ending in an ellipsis if there are more. */

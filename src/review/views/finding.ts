@@ -1,8 +1,12 @@
 import { describeEffect, headlineIndices } from '../../advice/mitigations/effect.js';
 import { adviceThenOthers } from '../../advice/mitigations/ranking.js';
+import { escape } from '../../model/escape.js';
 import { memoize } from '../../model/memoize.js';
 import type { Finding } from '../../model/finding.js';
 import type { Cause, Timeline } from '../../model/timeline.js';
+import { arrange, type Cause as Mistake } from '../../report/findings/arrangement.js';
+import { withReadableNames } from '../../report/findings/readable-names.js';
+import { causeSection, describeCause } from '../../report/sections/mistakes.js';
 import { frame } from '../../report/text/frame.js';
 import { groupsOf, type OutageWithCauses } from '../../report/findings/grouping.js';
 import { type Line, line } from '../../report/text/paint.js';
@@ -35,6 +39,17 @@ const outagesByFinding = memoize(({ report }: Subject) => {
 /** A finding with its contributing findings, if it is a predicted outage. */
 export const outageOf = (subject: Subject, finding: Finding): OutageWithCauses | undefined => outagesByFinding(subject).get(finding);
 
+const causesByIndex = memoize(({ report: original }: Subject) => {
+  const report = withReadableNames(original);
+  const causes = groupsOf(report).flatMap((group) => arrange(report, group).causes);
+  return new Map(
+    causes.flatMap((cause) => [cause.original, ...cause.repeats].map((one) => [report.findings.indexOf(one), cause] as const)),
+  );
+});
+
+/** The mistake that a finding reports, with its consequences and its repair. */
+export const mistakeOf = (subject: Subject, index: number): Mistake | undefined => causesByIndex(subject).get(index);
+
 /** The distinct events that lead to a finding, in chronological order. */
 export function chainOf(subject: Subject, index: number): readonly Cause[] {
   const finding = subject.report.findings[index]!;
@@ -52,6 +67,11 @@ export function chainOf(subject: Subject, index: number): readonly Cause[] {
 /** A width that disables wrapping, for screen readers. */
 const ALOUD = 100_000;
 
+function spokenMistake(mistake: Mistake): string[] {
+  const { lead, consequences, advice, lines } = describeCause(mistake);
+  return [...(consequences.length > 0 ? [lead] : []), ...consequences, ...advice, ...lines].map(escape);
+}
+
 /** The full text of a finding. `aloud` leaves out the carets, for screen readers. */
 export function findingLines(state: State, { finding: name, link }: FindingScreen, aloud = false): FindingText {
   const subject = shown(state);
@@ -62,12 +82,15 @@ export function findingLines(state: State, { finding: name, link }: FindingScree
   const { sources } = subject;
   const columns = aloud ? ALOUD : Math.min(state.size.columns, 110);
   const own = outageOf(subject, finding);
-  const head = aloud
-    ? spokenFinding(finding, own, timeline, subject).map((text) => line(text))
-    : own
-      ? outageWithoutFix(own, timeline, sources, state.look, columns)
-      : findingSection(finding, { marks: new Set() }, sources, state.look, columns);
-  const lines: Line[] = [...head];
+  const mistake = mistakeOf(subject, index);
+  function head(): Line[] {
+    if (aloud)
+      return [...spokenFinding(finding, own, timeline, subject), ...(mistake ? spokenMistake(mistake) : [])].map((text) => line(text));
+    if (own) return outageWithoutFix(own, timeline, sources, state.look, columns);
+    if (mistake) return causeSection(mistake, { sources, look: state.look, columns });
+    return findingSection(finding, { marks: new Set() }, sources, state.look, columns);
+  }
+  const lines = [...head()];
   const links: number[] = [];
   const chain = chainOf(subject, index);
   if (chain.length > 0) {
