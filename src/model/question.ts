@@ -1,4 +1,5 @@
 /** The answers that a question about a line of a runbook can get, each as an edit. */
+import type { Place } from './place.js';
 
 /** The words of `premortem:` comments. */
 export const CHANGES_NOTHING = 'changes nothing in the cluster';
@@ -17,13 +18,14 @@ export interface Insertion {
   readonly text: string;
 }
 
-/** Where a comment applies to a command or task: on a new line above this one. */
-export interface CommentPosition {
-  readonly file: string;
-  readonly line: number;
-  readonly indent: string;
-  readonly eol: string;
+/** Where a comment applies to a command or task, with the line breaks and blanks that it needs there. */
+export interface CommentPosition extends Omit<Insertion, 'text'> {
+  readonly before: string;
+  readonly after: string;
 }
+
+/** A position for each kind of comment that can answer a question. */
+export type CommentPositions<Position = CommentPosition> = Readonly<Partial<Record<EffectKind | 'waits', Position>>>;
 
 export interface PossibleAnswer {
   /** `confirm`, `skip` and `run` answer a guess. */
@@ -33,21 +35,24 @@ export interface PossibleAnswer {
   readonly edit: Insertion;
 }
 
-/** The answers for one line, the likeliest first. */
+/** The answers to one question about a line, the likeliest first. */
 export interface LineAnswers {
   readonly file: string;
   readonly line: number;
-  readonly comment?: CommentPosition;
-  /** The comment can say what the line stops, also in other words than those of `answers`. */
-  readonly canStop: boolean;
+  /** What the finding asks about. */
+  readonly place: Place;
+  /** A comment can also have other words than those of `answers`. */
+  readonly comments: CommentPositions;
   readonly answers: readonly PossibleAnswer[];
+  /** Why there is no comment. `harm`: the work can harm. `shared`: it would cover another command. `syntax`: none can stand there. */
+  readonly obstacle?: 'harm' | 'shared' | 'syntax';
 }
 
-export const commentEdit = ({ file, line, indent, eol }: CommentPosition, phrase: string): Insertion => ({
+export const commentEdit = ({ file, line, column, before, after }: CommentPosition, phrase: string): Insertion => ({
   file,
   line,
-  column: 1,
-  text: `${indent}${commentOf(phrase)}${eol}`,
+  column,
+  text: `${before}${commentOf(phrase)}${after}`,
 });
 
 export function withInsertion(text: string, { line, column, text: inserted }: Insertion): string {

@@ -57,7 +57,11 @@ export interface LineReading {
   /** If it is not part of the simulated path: when it runs, as a clause. */
   readonly condition?: string;
   /** What a comment can say about its unknown commands. */
-  readonly statable?: readonly EffectKind[];
+  readonly statable?: {
+    readonly effects: readonly EffectKind[];
+    /** Empty for a task that is no step. */
+    readonly programs: readonly string[];
+  };
 }
 
 type Position = Pick<LineReading, 'file' | 'line'>;

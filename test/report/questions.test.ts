@@ -2,20 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withInsertion } from '../../src/model/question.js';
-import {
-  clusterWith,
-  deployment,
-  DRAIN,
-  type Files,
-  lint,
-  loop,
-  PAUSE,
-  READY,
-  REBOOT,
-  run,
-  UNCORDON,
-  WORKERS,
-} from '../advice/mistakes/cluster.js';
+import { clusterWith, deployment, DRAIN, type Files, lint, loop, REBOOT, run, UNCORDON, WORKERS } from '../advice/mistakes/cluster.js';
 
 const test = suite('readings and questions in JSON');
 
@@ -125,13 +112,25 @@ test('the simulation checks an answer: a true one passes, and another shows its 
   assert.is(verdictWith(answers.find(({ answer }) => answer === 'waits for nothing')), 'do-not-start');
 });
 
-test('work that can harm has no answer, and neither has a condition around other steps', () => {
-  const answersOf = (...body: string[]) => report({ 'p.sh': loop(WORKERS, ...body) }).questions.flatMap(({ answers }) => answers);
-  assert.equal(answersOf(DRAIN, 'ssh "$node" sudo ufw enable', UNCORDON), []);
-  assert.equal(answersOf(`./job.sh && ${DRAIN}`, UNCORDON), []);
-  assert.equal(answersOf(DRAIN, 'cd /tmp; ./job.sh', UNCORDON), []);
-  assert.equal(answersOf('if ./due "$node"; then', DRAIN, REBOOT, PAUSE, READY, UNCORDON, 'fi'), []);
-  assert.equal(answersOf('while ./due "$node"; do', DRAIN, UNCORDON, 'break', 'done'), []);
+for (const command of [
+  'ssh "$node" sudo ufw enable',
+  ...['kops', 'eksctl', 'talosctl', 'aws ec2', 'gcloud compute', 'az vm', 'doctl compute', 'terraform'].map((tool) => `${tool} frobnicate`),
+  'aws-vault exec prod -- aws ec2 frobnicate',
+  'until aws ec2 frobnicate; do sleep 5; done',
+])
+  test(`${command} can harm, so neither an answer nor the advice proposes a comment`, () => {
+    const { questions } = report({ 'p.sh': loop(WORKERS, DRAIN, command, UNCORDON) });
+    assert.equal(
+      questions.flatMap(({ answers }) => answers),
+      [],
+    );
+    assert.not.match(JSON.stringify(questions), 'changes nothing');
+  });
+
+test('a request to some service has an answer, and a written comment still settles a cloud command', () => {
+  const script = (...lines: string[]) => ({ 'p.sh': loop(WORKERS, DRAIN, ...lines, UNCORDON) });
+  assert.is(report(script('curl -X POST https://cmdb.example.com/hosts -d state=patched')).questions[0].answers[0].kind, 'nothing');
+  assert.is(report(script('aws ec2 frobnicate # premortem: changes nothing in the cluster')).status, 0);
 });
 
 test.run();

@@ -92,6 +92,32 @@ test('work that can harm has only an acceptance, which needs a reason', () =>
     assert.is(lintStatus(folder), 0);
   }));
 
+for (const [command, sentence] of [
+  ['kops frobnicate', /No comment is offered on a line with work that can harm/],
+  ['./cmdb.py && ./chat.sh', /would also cover another command: separate them with e/],
+] as const)
+  test(`the review says why ${command} has no comment`, () =>
+    review(loop(WORKERS, DRAIN, command, UNCORDON), async ({ start }) => {
+      assert.match(screen(start), sentence);
+      assert.match(screen(start), /\na accept {2}e edit/);
+      assert.not.match(screen(start), 'premortem:');
+    }));
+
+test('a YAML plan has the mistakes that lint finds, with their consequences', () => {
+  const steps = [{ action: 'reboot', nodes: ['w-1', 'w-2'], batch: 1 }];
+  const plan = JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'p' }, spec: { steps } });
+  const mistakesIn = (findings) => findings.flatMap(({ rule, mistake, severity }) => (mistake ? `${severity} ${rule}` : []));
+  const check = async ({ start, folder, after }: Review) => {
+    const linted = JSON.parse(premortem(['lint', 'p.yaml', 'cluster.json', '-f', 'json'], { cwd: folder }).stdout);
+    const [first] = mistakesIn(linted.findings);
+    assert.equal(mistakesIn(start.subject.report.findings), mistakesIn(linted.findings));
+    const search = `/ '${first.split(' ')[1]}' enter`;
+    assert.match(await after(search), / - .*shop\/web[^]*Fix \(verified by simulation\)/);
+    assert.match(await after(`${search} enter`), /As a result:[^]*shop\/web[^]*Fix \(verified by simulation\)/);
+  };
+  return reviewOf({ 'p.yaml': plan, 'cluster.json': clusterWith() }, check, { inventory: ['cluster.json'] }, 'p.yaml');
+});
+
 const FRAGILE = clusterWith([
   deployment('api', [3]),
   deployment('cache', [4], { volumes: [{ name: 'data', type: 'emptyDir' }], losesData: true }),

@@ -2,7 +2,7 @@
 import { simulatedComponents } from '../../kubernetes/platforms/components.js';
 import { DURATION } from '../../model/duration.js';
 import { type Call, isHarmlessCall } from '../../model/effects.js';
-import { describeRisks } from '../../model/footprint.js';
+import { describeRisks, UNKNOWN_FOOTPRINT } from '../../model/footprint.js';
 import type { Inventory } from '../../model/inventory.js';
 import { type EffectKind, OWN_NODE } from '../../model/question.js';
 import { definedFields, omit } from '../../model/values.js';
@@ -75,14 +75,24 @@ function managesCluster({ program, footprint }: Call): boolean {
   return isTool(program) && !isShell && !mayCallAnotherService;
 }
 
+/** Whether the comments are meant for a call: nothing is known about all that it touches. */
+export const mayTakeEffect = (call: Call): boolean =>
+  isUnexplained(call) && !managesCluster(call) && (call.footprint ?? UNKNOWN_FOOTPRINT).isUnknown === true;
+
+/** A tool for clusters, machines or clouds can do harm with any subcommand. A client for any service, such as curl, is no such tool. */
+function isInfrastructureTool({ program }: Call): boolean {
+  const { actsRemotely, runsCommands, callsAnyService } = traitsOf(program);
+  return actsRemotely === true && !runsCommands && !callsAnyService;
+}
+
 /**
  * The comments that can settle a command. There are none if anything is known about its risks, because a comment does not overrule what was
  * read. A name that suggests a disruption leaves only `stops`.
  */
-export function statableEffects(document: StepDocument, inventory: Inventory | undefined): readonly EffectKind[] {
+function statableEffects(document: StepDocument, inventory: Inventory | undefined): readonly EffectKind[] {
   const { action, command, affects } = document;
   if (action !== 'run' || typeof command !== 'string' || affects !== undefined) return [];
-  const calls = parseCommand(command).calls.filter((call) => !isHarmlessCall(call));
+  const calls = actingCalls(command);
   if (calls.length === 0 || !calls.every(isUnexplained) || isKnownCommand(document, hasTarget(document))) return [];
   const hosts = hasTarget(document) ? namedNodes(document) : undefined;
   const risks = risksOfCommand(command, { hosts, inventory });
@@ -91,6 +101,14 @@ export function statableEffects(document: StepDocument, inventory: Inventory | u
   const disruptive = calls.filter(({ looksDisruptive }) => looksDisruptive);
   if (disruptive.length === 0) return ['nothing', 'stops'];
   return disruptive.some(({ program }) => isKnownProgram(program)) ? [] : ['stops'];
+}
+
+/** The calls of a command that are not known to be harmless. */
+export const actingCalls = (command: unknown): Call[] => parseCommand(String(command)).calls.filter((call) => !isHarmlessCall(call));
+
+/** The comments that are proposed for a command. Work that can harm is accepted with a reason, although a written comment still applies to it. */
+export function offeredEffects(document: StepDocument, inventory: Inventory | undefined): readonly EffectKind[] {
+  return actingCalls(document.command).some(isInfrastructureTool) ? [] : statableEffects(document, inventory);
 }
 
 /** Gives the effect to a command that it can settle. Every other step stays as it was read. */

@@ -1,6 +1,8 @@
 /** The questions about a plan, each with the edits that answer it. JSON and the review list the same ones. */
 import { questionOf } from '../../engine/decision/consequences.js';
+import { uniqueBy } from '../../model/collections.js';
 import { askedPlaces, type Finding } from '../../model/finding.js';
+import { samePlace } from '../../model/place.js';
 import type { LineAnswers } from '../../model/question.js';
 import { lineKey } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
@@ -22,7 +24,7 @@ export interface OpenQuestion {
   readonly fix: string | undefined;
   /** Set if a harm depends on the answer. */
   readonly cause?: Cause;
-  /** One question can be about several tasks. */
+  /** One question can be about several tasks. Of a line with several commands, the answers are for the one that it shows. */
   readonly lines: readonly LineAnswers[];
 }
 
@@ -32,8 +34,8 @@ export function openQuestions(report: Report, group: Group, sources: Sources): O
   const minor = entries.flatMap(({ finding }) => (isAsked(finding) ? [[finding]] : []));
   const { timeline } = group;
   function placed(findings: readonly Finding[]): Pick<OpenQuestion, 'findings' | 'location' | 'lines'> {
-    const keys = new Set(findings.flatMap(askedPlaces).map((place) => lineKey(sources.locate(place))));
-    const lines = (timeline?.coverage?.answers ?? []).filter((line) => keys.has(lineKey(line)));
+    const asked = uniqueBy(findings.flatMap(askedPlaces), (place) => lineKey(sources.locate(place)));
+    const lines = (timeline?.coverage?.answers ?? []).filter((line) => asked.some((place) => samePlace(place, line.place)));
     return { findings, location: sources.locate(findings[0]!.evidence[0].place), lines };
   }
   const withHarms = causes

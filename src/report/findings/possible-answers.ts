@@ -1,11 +1,25 @@
 /** The answers that each open question of a runbook can get. */
-import { commentPosition, type Commentable } from '../../input/runbooks/readings/comment-positions.js';
+import { type Commentable, type Commentables, commentPositions } from '../../input/runbooks/readings/comment-positions.js';
+import { type Functions, functionsIn } from '../../input/runbooks/readings/covered-calls.js';
+import { isShellFile } from '../../input/runbooks/shell/calls.js';
 import { knownPhrases } from '../../kubernetes/addons/wait-phrases.js';
 import { groupBy } from '../../model/collections.js';
 import { askedPlaces, type Finding } from '../../model/finding.js';
 import { findNode, type Inventory } from '../../model/inventory.js';
-import { CHANGES_NOTHING, commentEdit, type Insertion, type LineAnswers, OWN_NODE, type PossibleAnswer } from '../../model/question.js';
+import { type Place, placeKey, placeOf, samePlace, tokens } from '../../model/place.js';
+import { lazy } from '../../model/memoize.js';
+import {
+  CHANGES_NOTHING,
+  commentEdit,
+  type EffectKind,
+  type Insertion,
+  type LineAnswers,
+  OWN_NODE,
+  type PossibleAnswer,
+} from '../../model/question.js';
 import { lineKey, type Guess, type LineReading, type RunbookReading } from '../../model/reading.js';
+import type { Timeline } from '../../model/timeline.js';
+import { definedFields } from '../../model/values.js';
 import type { Source } from '../../source/source.js';
 import type { Sources } from '../reporter.js';
 
@@ -13,6 +27,7 @@ export interface Asked {
   /** The open findings that ask something. */
   readonly findings: readonly Finding[];
   readonly lines: readonly LineReading[];
+  readonly steps: Timeline['steps'];
   readonly reading: RunbookReading;
   readonly inventory: Inventory;
   readonly texts: ReadonlyMap<string, Source>;
@@ -23,13 +38,13 @@ const NODE_ACTIONS = /^(?:cordon|drain|uncordon|reboot|shutdown)$/;
 
 const variablesIn = (text: string): string[] => [...text.matchAll(/\$\{?([A-Za-z_]\w*)/g)].map((match) => `$${match[1]}`);
 
-function textOf({ file, line, endLine }: Commentable, { sources }: Asked): string {
-  return Array.from({ length: endLine - line + 1 }, (_, index) => sources.line(file, line + index) ?? '').join('\n');
+function textOf({ file, firstLine, lastLine }: Commentable, { sources }: Asked): string {
+  return Array.from({ length: lastLine - firstLine + 1 }, (_, index) => sources.line(file, firstLine + index) ?? '').join('\n');
 }
 
 /** The nodes that a command runs on or names, in the words of its runbook. */
-function stoppedCandidates(own: LineReading, position: Commentable, asked: Asked): string[] {
-  const { lines, sources, inventory, texts } = asked;
+function stoppedCandidates({ own, place }: Question, position: Commentable, asked: Asked): string[] {
+  const { lines, steps, sources, inventory, texts } = asked;
   const onNodes = lines.filter(({ actions = [] }) => actions.some((action) => NODE_ACTIONS.test(action)));
   const namesIn = (text: string): string[] => text.split(/[^\w.-]+/).filter((word) => findNode(inventory, word) !== undefined);
   const loops = [...(texts.get(own.file)?.text ?? '').matchAll(/\bfor (\w+) in (.*)/g)].filter((match) => namesIn(match[2]!).length > 0);
@@ -37,27 +52,76 @@ function stoppedCandidates(own: LineReading, position: Commentable, asked: Asked
   const nodeVariables = new Set([...inSteps, ...loops.map((match) => `$${match[1]}`)]);
   const text = textOf(position, asked);
   const variables = variablesIn(text).filter((name) => nodeVariables.has(name));
-  return own.nodes ? [OWN_NODE] : [...new Set([...variables, ...namesIn(text)])];
+  // Another command of the line may run on nodes although this one does not.
+  const runsLocally = steps.some(({ step, nodes }) => nodes.length === 0 && samePlace(placeOf(step, 'command'), place));
+  return own.nodes && !runsLocally ? [OWN_NODE] : [...new Set([...variables, ...namesIn(text)])];
 }
 
-/** A comment speaks of its whole statement, so that must hold nothing but waits and unknown commands. */
-function hasNoOtherStep({ file, line, endLine }: Commentable, { lines }: Asked): boolean {
-  const inside = lines.filter((one) => one.file === file && one.line >= line && one.line <= endLine);
-  return inside.every(({ actions = [], statable }) => actions.every((action) => action === 'wait' || (action === 'run' && statable)));
+/** `waits for` replaces its statement, which must hold nothing but waits and unknown commands. The other steps of a shared line are not its own. */
+function hasNoOtherStep({ file, firstLine, lastLine, sharesLines }: Commentable, { lines }: Asked): boolean {
+  const inside = lines.filter((one) => one.file === file && one.line >= firstLine && one.line <= lastLine);
+  const isReplaceable = (action: string, { statable }: LineReading): boolean =>
+    action === 'run' ? statable !== undefined : action === 'wait' || sharesLines === true;
+  return inside.every((line) => (line.actions ?? []).every((action) => isReplaceable(action, line)));
 }
 
-function commentAnswers(own: LineReading, findings: readonly Finding[], position: Commentable, asked: Asked): PossibleAnswer[] {
-  const answer = (kind: PossibleAnswer['kind'], words: string): PossibleAnswer => ({ kind, words, edit: commentEdit(position, words) });
-  const statable = position.isCompound ? [] : (own.statable ?? []);
-  const needed = findings.flatMap(({ mistake }) => mistake?.answer ?? []);
-  const mayWait = position.isPoll === true || own.actions?.includes('wait') === true;
-  const isWait = needed.length > 0 || mayWait;
-  const waits = isWait ? [...needed, ...[...knownPhrases(asked.inventory), 'nothing'].map((phrase) => `waits for ${phrase}`)] : [];
+/** One question about a line. */
+interface Question {
+  readonly own: LineReading;
+  readonly place: Place;
+  readonly findings: readonly Finding[];
+}
+
+/** Another question about the same text, such as that about a condition, is not settled by what the command changes. */
+function effectsOf({ own: { statable }, place }: Question): readonly EffectKind[] {
+  const isAboutCommand = statable?.programs.length === 0 || tokens(place.pointer).at(-1) === 'command';
+  return statable && isAboutCommand ? statable.effects : [];
+}
+
+const neededWaits = (findings: readonly Finding[]): string[] => findings.flatMap(({ mistake }) => mistake?.answer ?? []);
+
+/** The positions of the comments that fit what is asked. */
+function fittingComments(question: Question, found: Commentables, asked: Asked): Commentables {
+  const { own, findings } = question;
+  const position = found.waits;
+  const isOwnWait = own.actions?.includes('wait') === true && !(position?.sharesLines && found.nothing);
+  const isWait = neededWaits(findings).length > 0 || position?.isPoll === true || isOwnWait;
+  const waits = position && isWait && hasNoOtherStep(position, asked) ? position : undefined;
+  // The question about a poll is what it waits for.
+  const effects = waits?.isPoll ? [] : effectsOf(question);
+  return definedFields({
+    nothing: effects.includes('nothing') ? found.nothing : undefined,
+    stops: effects.includes('stops') ? found.stops : undefined,
+    waits,
+  });
+}
+
+function commentAnswers(question: Question, comments: Commentables, asked: Asked): PossibleAnswer[] {
+  function answers(kind: 'waits' | 'nothing' | 'stops', phrases: (position: Commentable) => readonly string[]): PossibleAnswer[] {
+    const position = comments[kind];
+    return position ? [...new Set(phrases(position))].map((words) => ({ kind, words, edit: commentEdit(position, words) })) : [];
+  }
+  const knownWaits = (): string[] => [...knownPhrases(asked.inventory), 'nothing'].map((phrase) => `waits for ${phrase}`);
   return [
-    ...[...new Set(waits)].map((words) => answer('waits', words)),
-    ...(statable.includes('nothing') ? [answer('nothing', CHANGES_NOTHING)] : []),
-    ...(statable.includes('stops') ? stoppedCandidates(own, position, asked).map((name) => answer('stops', `stops ${name}`)) : []),
+    ...answers('waits', () => [...neededWaits(question.findings), ...knownWaits()]),
+    ...answers('nothing', () => [CHANGES_NOTHING]),
+    ...answers('stops', (position) => stoppedCandidates(question, position, asked).map((name) => `stops ${name}`)),
   ];
+}
+
+/** Undefined for a question that no comment is meant for, such as a missing value. */
+function obstacleOf(question: Question, found: Commentables): LineAnswers['obstacle'] {
+  const { own, place, findings } = question;
+  if (effectsOf(question).length > 0) return found.coversOthers ? 'shared' : 'syntax';
+  const isWork = own.actions?.includes('run') === true && tokens(place.pointer).at(-1) === 'command';
+  if (isWork) return 'harm';
+  if (neededWaits(findings).length === 0) return undefined;
+  return found.replacesOthers || found.waits ? 'shared' : 'syntax';
+}
+
+function functionsOf({ lines, texts }: Asked): Functions {
+  const files = [...new Set(lines.map(({ file }) => file))].flatMap((file) => texts.get(file) ?? []);
+  return new Map(files.flatMap(({ file, text }) => (isShellFile(file, text) ? [...functionsIn(text)] : [])));
 }
 
 function appended({ file, text = '' }: RunbookReading['answers'], entry: string): Insertion {
@@ -78,22 +142,27 @@ function guessAnswers({ key, setAside }: Guess, { answers }: RunbookReading): Po
 
 export function possibleAnswers(asked: Asked): LineAnswers[] {
   const { findings, lines, reading, texts, sources } = asked;
-  const places = findings.flatMap((finding) => askedPlaces(finding).map((place) => ({ finding, key: lineKey(sources.locate(place)) })));
-  const byLine = groupBy(places, ({ key }) => key);
+  const places = findings.flatMap((finding) => askedPlaces(finding).map((place) => ({ finding, place })));
+  const byLine = groupBy(places, ({ place }) => lineKey(sources.locate(place)));
+  const functions = lazy(() => functionsOf(asked));
   const guesses = groupBy(
     reading.guesses.filter(({ answer }) => !answer),
     ({ place }) => lineKey(sources.locate(place)),
   );
-  return lines.flatMap((own): LineAnswers | [] => {
-    const { file, line } = own;
-    const about = byLine.get(lineKey(own))?.map(({ finding }) => finding);
-    if (!about) return [];
-    const found = commentPosition(file, texts.get(file)?.text ?? '', line);
-    const position = found && hasNoOtherStep(found, asked) ? found : undefined;
-    const comments = position ? commentAnswers(own, about, position, asked) : [];
-    const canStop = position?.isCompound === false && own.statable?.includes('stops') === true;
+  function answersTo(question: Question): LineAnswers {
+    const { own, place } = question;
+    const location = sources.locate(place);
+    const { file, line } = location;
+    const text = texts.get(file)?.text ?? '';
+    const found = commentPositions({ location, text, programs: own.statable?.programs ?? [], functions: functions() });
+    const comments = fittingComments(question, found, asked);
     const [guess] = guesses.get(lineKey(own)) ?? [];
-    const answers = [...(guess ? guessAnswers(guess, reading) : []), ...comments];
-    return { file, line, ...(position && { comment: position }), canStop, answers };
+    const answers = [...(guess ? guessAnswers(guess, reading) : []), ...commentAnswers(question, comments, asked)];
+    const obstacle = guess || Object.keys(comments).length > 0 ? undefined : obstacleOf(question, found);
+    return { file, line, place, comments, answers, ...definedFields({ obstacle }) };
+  }
+  return lines.flatMap((own) => {
+    const byPlace = groupBy(byLine.get(lineKey(own)) ?? [], ({ place }) => placeKey(place));
+    return [...byPlace.values()].map((same) => answersTo({ own, place: same[0]!.place, findings: same.map(({ finding }) => finding) }));
   });
 }

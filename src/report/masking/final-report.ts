@@ -28,7 +28,7 @@ function withReadings(timeline: Timeline, { plan, inventory }: Pair, checked: Ch
   if (!reading || !timeline.coverage) return timeline;
   const lines = completeReadings(plan, timeline, [...report.findings, ...report.suppressed.map(({ finding }) => finding)], sources);
   const findings = report.findings.filter((finding) => asksAbout(finding, timeline));
-  const answers = possibleAnswers({ findings, lines, reading, inventory, texts: checked.sources, sources });
+  const answers = possibleAnswers({ findings, lines, steps: timeline.steps, reading, inventory, texts: checked.sources, sources });
   return { ...timeline, coverage: { ...timeline.coverage, lines, answers } };
 }
 

@@ -5,7 +5,7 @@ import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import { placeOf, samePlace } from '../../model/place.js';
 import { CHANGES_NOTHING, commentOf } from '../../model/question.js';
-import type { GuessSummary } from '../../model/reading.js';
+import { type GuessSummary, lineKey } from '../../model/reading.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Location } from '../../source/source.js';
 import type { Arrangement } from '../findings/arrangement.js';
@@ -29,7 +29,8 @@ export interface QuestionRow {
   readonly isUrgent: boolean;
 }
 
-const DESCRIBE = `write \`${commentOf(CHANGES_NOTHING)}\` or \`${commentOf('stops NODE')}\` above it. If it drains nodes, see \`premortem drainable\``;
+export const DESCRIBE = `write \`${commentOf(CHANGES_NOTHING)}\` or \`${commentOf('stops NODE')}\` above it. If it drains nodes, see \`premortem drainable\``;
+export const ACCEPT = 'review what the command does, and accept it with a reason';
 
 /** A longer text, such as a here-document, is shown by its first line. */
 const MAX_LINES = 6;
@@ -60,13 +61,13 @@ function guessQuestion({ action, nodes, pace, reason, setAside }: GuessSummary):
 }
 
 /** The row shows the command, so the question does not name it again. */
-function questionOf(finding: ReportedFinding, timeline: Timeline | undefined): Pick<QuestionRow, 'question' | 'fix'> {
+function questionOf(finding: ReportedFinding, timeline: Timeline | undefined, changeFix: string): Pick<QuestionRow, 'question' | 'fix'> {
   const { guess, message, evidence, remediation } = finding;
   if (guess) return { question: guessQuestion(guess), fix: remediation?.includes('--var') ? remediation : undefined };
   const step = timeline?.steps.find((one) => samePlace(placeOf(one.step, 'command'), evidence[0].place))?.step;
   if (step && runsUnknownProgram(step) && !finding.isQuestion) {
     const waits = step.gates.some((gate) => typeof gate === 'object' && gate.command.includes(step.command ?? ''));
-    return waits ? { question: 'What does it wait for?', fix: undefined } : { question: 'What does it change?', fix: DESCRIBE };
+    return waits ? { question: 'What does it wait for?', fix: undefined } : { question: 'What does it change?', fix: changeFix };
   }
   const name = step && timeline && stepName(step.id, timeline).replace(/ \([^`]*$/, '');
   const subject = name && message.startsWith(name) ? /^(?: \([^()]*\))?/.exec(message.slice(name.length))![0] : undefined;
@@ -101,7 +102,8 @@ export function questionRows(questions: Arrangement['questions'], timeline: Time
       (a.at.file === b.at.file ? a.at.line - b.at.line : 0),
   );
   return sorted.map(({ findings, position, own, at, isError }) => {
-    const asked = own.map(({ finding }) => questionOf(finding, timeline));
+    const canHarm = timeline?.coverage?.answers?.some((one) => lineKey(one) === lineKey(at) && one.obstacle === 'harm');
+    const asked = own.map(({ finding }) => questionOf(finding, timeline, canHarm ? ACCEPT : DESCRIBE));
     const question = [...new Set(asked.map((one) => one.question))].join(' ');
     const isUrgent = isError || own.some(({ finding }) => finding.isQuestion === true || finding.guess !== undefined);
     return {

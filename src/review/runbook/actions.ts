@@ -1,6 +1,6 @@
 /** The keys that settle what is under the cursor. */
 import { uniqueBy } from '../../model/collections.js';
-import { CHANGES_NOTHING, type LineAnswers, type PossibleAnswer } from '../../model/question.js';
+import { CHANGES_NOTHING, type CommentPosition, type LineAnswers } from '../../model/question.js';
 import type { Answer } from '../../model/reading.js';
 import { type GuessItem, guessItems, parseCorrection } from '../guesses.js';
 import { type Next, type Prompt, type RunbookScreen, type State, stay, withNotice } from '../state.js';
@@ -63,21 +63,19 @@ function guessActions(state: State, guess: GuessItem, item: Item | undefined): A
   ];
 }
 
-function commentActions(state: State, item: Item, { comment, canStop, answers }: LineAnswers): Action[] {
-  if (!comment) return [];
-  const decision = (phrase: string): Decision => commenting(state.subject, item, comment, phrase);
-  const phrasesOf = (kind: PossibleAnswer['kind']): string[] => answers.flatMap((one) => (one.kind === kind ? one.words : []));
-  const prompt = (asks: 'stops' | 'waits', lead: string) => (): Next => {
-    const choices = phrasesOf(asks).map((words) => words.slice(lead.length));
+function commentActions(state: State, item: Item, { line, comments, answers }: LineAnswers): Action[] {
+  const decision = (position: CommentPosition, phrase: string): Decision => commenting(state.subject, item, line, position, phrase);
+  const prompt = (asks: 'stops' | 'waits', lead: string, position: CommentPosition) => (): Next => {
+    const choices = answers.flatMap(({ kind, words }) => (kind === asks ? words.slice(lead.length) : []));
     const settle = (text: string): Decision | string =>
-      state.subject.problemOfComment(state.timeline, lead + text) ?? decision(lead + text);
+      state.subject.problemOfComment(state.timeline, lead + text) ?? decision(position, lead + text);
     return asking(state, { asks, text: choices[0] ?? '', isProposed: true, choices, settle });
   };
-  const nothing: Action = { key: 'h', label: 'changes nothing', run: () => decided(state, decision(CHANGES_NOTHING)) };
+  const { waits, nothing, stops } = comments;
   return [
-    ...(phrasesOf('waits').length > 0 ? [{ key: 'w', label: 'waits for', run: prompt('waits', 'waits for ') }] : []),
-    ...(phrasesOf('nothing').length > 0 ? [nothing] : []),
-    ...(canStop ? [{ key: 's', label: 'stops', run: prompt('stops', 'stops ') }] : []),
+    ...(waits ? [{ key: 'w', label: 'waits for', run: prompt('waits', 'waits for ', waits) }] : []),
+    ...(nothing ? [{ key: 'h', label: 'changes nothing', run: () => decided(state, decision(nothing, CHANGES_NOTHING)) }] : []),
+    ...(stops ? [{ key: 's', label: 'stops', run: prompt('stops', 'stops ', stops) }] : []),
   ];
 }
 

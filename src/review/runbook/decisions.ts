@@ -23,8 +23,8 @@ export function repairing(subject: Subject, item: Item): Decision | string {
   return { summary: `${item.cause.original.mistake!.position} is repaired`, items: [item.key], edits };
 }
 
-export function commenting({ textOf }: Subject, item: Item, position: CommentPosition, phrase: string): Decision {
-  const { file, line } = position;
+export function commenting({ textOf }: Subject, item: Item, line: number, position: CommentPosition, phrase: string): Decision {
+  const { file } = position;
   const before = textOf(file) ?? '';
   const after = withInsertion(before, commentEdit(position, phrase));
   return { summary: `line ${line} ${phrase}`, items: [item.key], edits: [{ kind: 'text', file, before, after }] };

@@ -1,4 +1,7 @@
 /** What the line under the cursor was taken for, and what follows from it. */
+import { findResult } from '../../model/collections.js';
+import type { LineAnswers } from '../../model/question.js';
+import { ACCEPT, DESCRIBE } from '../../report/sections/questions.js';
 import { firstOf, list, plural } from '../../model/list.js';
 import type { LineReading } from '../../model/reading.js';
 import { actionWords } from '../../report/findings/margin.js';
@@ -59,6 +62,21 @@ interface Detail {
   readonly lines?: readonly string[];
 }
 
+const OBSTACLES: Readonly<Record<NonNullable<LineAnswers['obstacle']>, string>> = {
+  harm: 'No comment is offered on a line with work that can harm: review it, and accept it with a.',
+  shared: 'A comment here would also cover another command: separate them with e, or accept the line with a.',
+  syntax: 'No comment can be written for this command here: move it to a plain line of its own with e, or accept it with a.',
+};
+
+/** Without a comment to offer, the reason replaces the general advice. */
+function adviceFor(lines: readonly LineAnswers[], fix: string | undefined): string[] {
+  if (lines.some(({ answers }) => answers.length > 0)) return [];
+  const obstacle = findResult(lines, (one) => one.obstacle);
+  const isGeneral = fix === DESCRIBE || fix === ACCEPT;
+  const own = fix === undefined || (obstacle && isGeneral) ? [] : [capitalized(fix)];
+  return obstacle ? [OBSTACLES[obstacle], ...own] : own;
+}
+
 function detailOf(item: Item): Detail {
   const [finding] = item.findings;
   switch (item.kind) {
@@ -69,8 +87,7 @@ function detailOf(item: Item): Detail {
     case 'question': {
       const { question, cause, fix, lines } = item.question;
       const consequences = cause ? describeCause(cause).consequences.map((text) => `If not: ${text}`) : [];
-      const hasAnswers = lines.some(({ answers }) => answers.length > 0);
-      return { title: question, consequences, advice: fix === undefined || hasAnswers ? [] : [capitalized(fix)] };
+      return { title: question, consequences, advice: adviceFor(lines, fix) };
     }
     case 'standing': {
       const title = `Any drain of these nodes has ${plural(item.risks.length, 'standing risk')}. Settle them once for the cluster.`;

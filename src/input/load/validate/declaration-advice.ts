@@ -2,7 +2,7 @@
 import type { ActionStep } from '../../../model/plan.js';
 import { callsOf } from '../../../model/effects.js';
 import { CHANGES_NOTHING, commentOf } from '../../../model/question.js';
-import { statableEffects } from '../../runbooks/stated-effects.js';
+import { offeredEffects } from '../../runbooks/stated-effects.js';
 import { programReaders } from '../../runbooks/commands/programs.js';
 
 const LIST_STOPS = 'Otherwise list what it stops, as in `affects: { nodes: [NAME] }`, or describe a network cut with `action: disconnect`.';
@@ -16,7 +16,7 @@ const mayDrainNodes = (step: ActionStep): boolean =>
   callsOf(step).some(({ program, host, effect }) => effect.kind === 'unknown' && host === undefined && !programReaders().has(program));
 
 function commentAdvice({ command = '', nodes }: ActionStep): string {
-  const kinds = statableEffects({ action: 'run', command, ...(nodes && { nodes: nodes.names ?? [] }) }, undefined);
+  const kinds = offeredEffects({ action: 'run', command, ...(nodes && { nodes: nodes.names ?? [] }) }, undefined);
   const stops = `\`${commentOf('stops NAME')}\``;
   if (kinds.includes('nothing'))
     return `Write \`${commentOf(CHANGES_NOTHING)}\` above the command, or name the nodes, components or workloads that it stops with ${stops}.`;

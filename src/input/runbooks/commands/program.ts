@@ -16,6 +16,8 @@ export type Program = (args: readonly string[], command: SimpleCommand) => Readi
 export interface Traits {
   /** It changes the cluster or other machines from wherever it runs. */
   readonly actsRemotely?: true;
+  /** Its arguments alone decide which service it calls. */
+  readonly callsAnyService?: true;
   /** It acts through the Kubernetes API alone. */
   readonly callsApi?: true;
   /** It takes the arguments of kubectl. */

@@ -93,16 +93,17 @@ const programTable = lazy(
           multipass,
           hcloud,
           ipmitool,
-          curl,
         },
         'rke pvesh openstack',
       ),
+      ...group({ actsRemotely: true, callsAnyService: true }, { curl }),
+      ...group({ actsRemotely: true, callsAnyService: true, executesInput: true }, {}, 'socat nc ncat netcat'),
       ...group(
         { actsRemotely: true, executesInput: true },
         { vagrant, 'incus lxc': incus },
-        `socat nc ncat netcat ${appliances()
+        appliances()
           .map(({ program }) => program)
-          .join(' ')}`,
+          .join(' '),
       ),
       ...group({ executesInput: true }, { 'docker nerdctl podman': docker, perl }, 'batch crontab expect python ruby node'),
       ...group({ executesInput: true, runsCommands: true }, {}, 'at'),

@@ -1,4 +1,5 @@
 /** Reads a code block. */
+import { statesEffect } from '../stated-effects.js';
 import { machineNamed } from './machines.js';
 import { upTo } from '../../../model/collections.js';
 import { memoize } from '../../../model/memoize.js';
@@ -60,7 +61,8 @@ function labelComments(session: Session, block: Block, lines: readonly Excerpt[]
   }
   for (const [index, command] of splitCommands(textOf(lines).includes('premortem:') ? lines : []).entries()) {
     const above = lines[lines.indexOf(command[0]!) - 1];
-    const isReplaced = /# ?premortem:/.test(command.at(-1)!.text) || (index > 0 && /^\s*# ?premortem:/.test(above!.text));
+    const comment = /# ?(premortem:.*)/.exec(command.at(-1)!.text) ?? (index > 0 ? /^\s*# ?(premortem:.*)/.exec(above!.text) : null);
+    const isReplaced = comment !== null && !statesEffect(comment[1]!);
     if (isReplaced) setAside(session, spanOf(command), 'replaced by a premortem: comment', { isCode: true });
   }
 }

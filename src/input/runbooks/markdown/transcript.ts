@@ -3,6 +3,7 @@ import { splitBefore } from '../../../model/collections.js';
 import { parseShell } from '../../../source/shell.js';
 import { isKnownProgram, traitsOf } from '../commands/programs.js';
 import { looksDisruptive } from '../commands/steps.js';
+import { isDirective } from '../directive.js';
 import { type Excerpt, slice, spanOf, textOf } from './session.js';
 import { says } from './words/words.js';
 
@@ -138,7 +139,9 @@ export function splitTranscript(lines: readonly Excerpt[], isScript: boolean): {
       continue;
     }
     const entered = slice(line, prompt?.length ?? 0);
-    const host = hosts.find(Boolean);
+    // A `premortem:` comment belongs to the command below it.
+    const promptBelow = isRemark && isDirective(line.text.replace('#', '')) ? PROMPT.exec(lines[index + 1]?.text ?? '') : null;
+    const host = (promptBelow?.slice(1) ?? hosts).find(Boolean);
     const standsAlone = LOGIN.test(entered.text) || LOGOUT.test(entered.text) || (isRemark && isLeadInComment(entered.text));
     if (startsGroup || standsAlone || typed.at(-1)!.host !== host) typed.push({ lines: [], host });
     typed.at(-1)!.lines.push(entered);

@@ -2,7 +2,8 @@
 import { groupBy, uniqueBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { EffectKind } from '../../../model/question.js';
-import { statableEffects } from '../stated-effects.js';
+import { isUnrecognized } from '../shell/steps.js';
+import { actingCalls, offeredEffects } from '../stated-effects.js';
 import type { Plan } from '../../../model/plan.js';
 import { byPosition, lineKey, type LineReading, type Reading, type RunbookReading } from '../../../model/reading.js';
 import { definedFields } from '../../../model/values.js';
@@ -97,11 +98,14 @@ function readingOf(facts: readonly Fact[]): Pick<LineReading, 'reading' | 'actio
 
 const ALL_EFFECTS: readonly EffectKind[] = ['nothing', 'stops'];
 
-function statableAt(facts: readonly Fact[], inventory: Inventory | undefined): EffectKind[] | undefined {
-  const commands = facts.flatMap(({ step }) => (step?.document.action === 'run' ? step.document : []));
-  const each = uniqueBy(commands, ({ command }) => command).map((document) => statableEffects(document, inventory));
-  const shared = ALL_EFFECTS.filter((kind) => each.length > 0 && each.every((kinds) => kinds.includes(kind)));
-  return shared.length > 0 ? shared : undefined;
+function statableAt(facts: readonly Fact[], inventory: Inventory | undefined): LineReading['statable'] {
+  const runs = facts.flatMap(({ step }) => (step?.document.action === 'run' && !isDeclared(step) ? step.document : []));
+  const commands = uniqueBy(runs, ({ command }) => command).filter(isUnrecognized);
+  const each = commands.map((document) => offeredEffects(document, inventory));
+  const effects = ALL_EFFECTS.filter((kind) => each.length > 0 && each.every((kinds) => kinds.includes(kind)));
+  if (effects.length === 0) return undefined;
+  const programs = commands.flatMap(({ command }) => actingCalls(command).map(({ program }) => program));
+  return { effects, programs };
 }
 
 /** The readings by file and line. `written` are the steps before waits were merged into their neighbours. */
@@ -120,7 +124,7 @@ export function lineReadings(
     const { at } = claim ?? own[0]!;
     const reading = readingOf(own);
     const status = claim?.status ?? (reading.reading === 'unreached' ? 'skipped' : 'read');
-    const statable = unexplained.has(key) ? ALL_EFFECTS : statableAt(own, recorded.inventory);
+    const statable = unexplained.has(key) ? { effects: ALL_EFFECTS, programs: [] } : statableAt(own, recorded.inventory);
     return { file: at.file, line: lineOf(at), status, ...definedFields({ reason: claim?.reason, statable }), ...reading };
   });
   return lines.sort(byPosition);

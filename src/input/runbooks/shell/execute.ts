@@ -2,7 +2,7 @@
 import { hasUnknown, type Syntax, unknownValue, visitShell } from '../../../source/shell.js';
 import type { Comment } from '../../../source/source.js';
 import { directiveSteps, effectIn } from '../directive.js';
-import { remainingSteps, type StatedEffect } from '../stated-effects.js';
+import { remainingSteps, type StatedEffect, statesEffect } from '../stated-effects.js';
 import { addSteps } from './steps.js';
 import { negate } from '../text/evaluation.js';
 import { calculate } from './arithmetic.js';
@@ -75,8 +75,9 @@ export function execute(state: State, node: Executable): Status {
 
 /** In a replay. `before` is the failure as it was before the node ran. */
 function afterFailure(state: State, node: Executable, isCertain: boolean, before: State['failure']): void {
-  const isDeclared = node.type === 'Statement' && state.script.directives.has(node);
-  if (!isDeclared && !endsOnFailure(state, node)) return;
+  const directive = node.type === 'Statement' ? state.script.directives.get(node) : undefined;
+  const isReplaced = directive !== undefined && !statesEffect(directive.text);
+  if (!isReplaced && !endsOnFailure(state, node)) return;
   const hasFailed = hasFailedSince(state, before);
   // The command has run, so no earlier branch has left its function or script.
   if (hasFailed) Object.assign(state, { mayHaveReturned: false, mayHaveExited: false });

@@ -16,6 +16,9 @@ export type CellKind = 'empty' | 'number' | 'date' | 'time' | 'duration' | 'node
 export const isDitto = (text: string): boolean => /^(?:同上|ditto|(?:same )?as above|same|〃)$/i.test(text);
 export const withoutPlaceholder = (text: string): string => text.replace(/^(?:[-—–/]+|n\/?a|none|null|无)$/i, '');
 
+/** The words of a `premortem:` comment behind a command are neither an instruction nor its nodes. */
+export const withoutShellDirectives = (text: string): string => text.replaceAll(/ # ?premortem:[^`\n]*/g, '');
+
 /** For text whose position does not matter. */
 const NOWHERE: FileSpan = { file: '', start: 0, end: 0 };
 

@@ -4,11 +4,11 @@ import { runCommands } from '../markdown/commands.js';
 import { definiteTarget, stepsOn } from '../markdown/prose/steps.js';
 import { durationOf, targetOf } from '../markdown/prose/targets.js';
 import { DISRUPTION, gatesIn } from '../markdown/prose/vocabulary.js';
-import type { Session } from '../markdown/session.js';
+import type { Excerpt, Session } from '../markdown/session.js';
 import { splitTranscript } from '../markdown/transcript.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
-import { changesIn, commandsIn } from './cells.js';
+import { changesIn, commandsIn, withoutShellDirectives } from './cells.js';
 import type { Fields } from './fields.js';
 
 export interface StepRow {
@@ -35,13 +35,20 @@ export function reportRow({ session, at }: StepRow, severity: 'error' | 'warning
   return [];
 }
 
+/** A step accounts for as much of its row as its text is long, which a comment must not extend. */
+function withSpanOfCommand({ text, at }: Excerpt): Excerpt {
+  const commentLength = text.length - withoutShellDirectives(text).length;
+  return { text, at: { ...at, end: at.end - commentLength } };
+}
+
 export function commandSteps({ session, at }: StepRow, commands: string, node: string | undefined): RunbookStep[] {
   const lines = commands
     .split('\n')
     .filter(Boolean)
     .map((text) => ({ at, text: text.replace(/^\$ /, '') }));
   session.login = undefined;
-  return splitTranscript(lines, true).typed.flatMap((typed) => runCommands(session, typed.lines, { node, host: typed.host ?? node }));
+  const { typed } = splitTranscript(lines, true);
+  return typed.flatMap((group) => runCommands(session, group.lines.map(withSpanOfCommand), { node, host: group.host ?? node }));
 }
 
 export function checkSteps(row: StepRow, node: string | undefined): RunbookStep[] {

@@ -8,7 +8,7 @@ import { clauseSteps, definiteTarget, paceIn } from '../markdown/prose/steps.js'
 import { namedTarget, type Target, targetOf, withoutPace } from '../markdown/prose/targets.js';
 import { DISRUPTION, isFiller } from '../markdown/prose/vocabulary.js';
 import { remember } from '../markdown/session.js';
-import type { RunbookStep } from '../runbook.js';
+import type { FileSpan, RunbookStep } from '../runbook.js';
 import { clausesIn, commandsIn, mentionsDisruption } from './cells.js';
 import { checkSteps, commandSteps, reportRow, type StepRow, waitSteps, withDetails } from './row-details.js';
 import { type RowReading, withAnswer } from './row-guess.js';
@@ -20,11 +20,14 @@ function isUnderstood(clause: Clause): boolean {
   return clause.documents !== undefined && !(clause.verb.action === 'backup' && DISRUPTION.test(clause.text));
 }
 
+const commandsOf = (command: string, action: string, at: FileSpan): string =>
+  command.replaceAll(/`\s*(?:,|then|and)?\s*`/g, '\n').replaceAll(/^`|`$/gm, '') || commandsIn(action, at);
+
 /** What the row asks for. Undefined if it is not understood, which is then reported. */
 function readingOf(row: StepRow, listed: Target | undefined): RowReading | undefined {
   const { session, fields, at, visited } = row;
   const refuse = (severity: 'error' | 'warning', message: string): undefined => void reportRow(row, severity, message);
-  const commands = fields.command.replaceAll(/`\s*(?:,|then|and)?\s*`/g, '\n').replaceAll(/^`|`$/gm, '') || commandsIn(fields.action, at);
+  const commands = commandsOf(fields.command, fields.action, at);
   const all = clausesIn(fields.action, session.inventory, visited);
   const clauses = commands
     ? all.filter((clause) => changesCluster(clause) && DISRUPTION.test(clause.text) && !clause.verb!.command.test(commands))
@@ -65,7 +68,7 @@ function readingOf(row: StepRow, listed: Target | undefined): RowReading | undef
   const words = [fields.action, ...all.map(({ text }) => text), fields.target, fields.pace, fields.notes].join(' ');
   return {
     clauses,
-    commands,
+    commands: fields.commented ? commandsOf(fields.command && fields.commented, fields.commented, at) : commands,
     target,
     batch: target && paceIn(words, target),
     isPerNode: changes && !named && !/\bfor \w+ in\b|^ansible/.test(commands),

@@ -1,5 +1,5 @@
 /** Runs the command of a task, or the command that is equivalent to its module, in the shell interpreter. */
-import { statableEffects } from '../../stated-effects.js';
+import { offeredEffects } from '../../stated-effects.js';
 import { afterSteps } from '../../recovery/record.js';
 import { stepsSoFar } from '../failures/rescue.js';
 import type { Connection } from '../../commands/connections.js';
@@ -108,7 +108,7 @@ function asMinorStep(call: Call, step: RunbookStep): RunbookStep[] {
   const risks = onlyWaits(step) ? [] : risksOfStep(call, step);
   const name = baseName(simpleCommands(command).find(({ words }) => words[0] !== 'set')?.words[0] ?? command);
   if (risks.length > 0) noteMinorTask(call, name, risks);
-  if (statableEffects(step.document, call.run.context.inventory).includes('nothing')) call.run.context.noteRole(call.at, 'unexplained');
+  if (offeredEffects(step.document, call.run.context.inventory).includes('nothing')) call.run.context.noteRole(call.at, 'unexplained');
   return [];
 }
 

@@ -26,6 +26,9 @@ import { askAboutUnmet } from './unmet.js';
 
 type Leftover = { readonly label: Label; readonly lines: Scanned[]; readonly details: Set<string> };
 
+/** The comment `waits for the reboot` asks for no reboot. */
+const DECLARED_WAIT = /# ?premortem: *waits [^`|\r\n]*/g;
+
 /** A sentence that mentions a complete command may mean it to be run, even if that command does not look disruptive. */
 function withMentionedChanges(session: Session, line: Scanned): Scanned {
   if (!session.hasCommands || line.commands.length + line.kinds.length > 0) return line;
@@ -36,7 +39,8 @@ function withMentionedChanges(session: Session, line: Scanned): Scanned {
 }
 
 /** The lines and parts of lines that nothing has claimed, grouped by their labels. */
-function leftoversOf(session: Session, source: Excerpt, claims: readonly FileSpan[]): Leftover[] {
+function leftoversOf(session: Session, written: Excerpt, claims: readonly FileSpan[]): Leftover[] {
+  const source = { ...written, text: written.text.replaceAll(DECLARED_WAIT, (comment) => ' '.repeat(comment.length)) };
   const { context, labels } = session;
   const claimed = new Map(claims.filter(({ file }) => file === source.at.file).map((at) => [keyOf(at), { at, reason: undefined }]));
   const owners = [{ at: source.at, reason: 'not understood', isCode: true } as const, ...labels.values(), ...claimed.values()];
