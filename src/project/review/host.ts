@@ -180,7 +180,11 @@ export function openReviewHost(
     // The pods of a small cluster are listed when they are first shown.
     const ways = { seed, today: day, diagnoses: true, ...(pairs.some(isLarge) && { pods: true }) };
     async function search(waiting: ProgressListener): Promise<Subject> {
-      const [judged] = await Promise.all([beside().judge(pairs, ways, waiting), replayAhead(pairs.find(isLarge), waiting.signal)]);
+      const judging = beside().judge(pairs, ways, waiting);
+      const replay = (): Promise<void> => replayAhead(pairs.find(isLarge), waiting.signal);
+      // The start of a replay holds a key, and the next answer would discard it.
+      const isAnswering = files.unsaved.length > 0;
+      const [judged] = await Promise.all([judging, isAnswering ? judging.then(replay) : replay()]);
       return subjectOf(files, read, judged, trial);
     }
     return {
