@@ -85,6 +85,15 @@ for (const [name, files] of Object.entries(WITH_EFFECT))
     if (stops) assert.is(countQuestions(answered(files, stops)), questions.length - 1);
   });
 
+for (const [cell, command] of [
+  ['`./job && sudo reboot`', './job && sudo reboot'],
+  ['./job --all', './job --all'],
+])
+  test(`a question about the cell ${cell} shows its whole command, and no rest of the row is asked about`, () => {
+    const texts = report(table(cell)).questions.map(({ text }) => text);
+    assert.equal(texts, [command]);
+  });
+
 test('in a loop on one line, what stops is named by the variable of that loop', () => {
   const files = drained('for one in w-1 w-2; do ./job "$one"; done');
   const answer = questionAbout(files, './job').answers.find((one) => one.answer === 'stops $one');

@@ -2,7 +2,7 @@
 import { withoutEscapes } from '../../../source/terminal.js';
 import type { Input } from '../../read/fragment.js';
 import { RunbookError } from '../runbook.js';
-import type { Row } from '../tables/columns.js';
+import type { Cell, Row } from '../tables/columns.js';
 import { type Excerpt, slice } from './session.js';
 import tokenize from './micromark.js';
 import { withUnfencedCommands } from './unfenced.js';
@@ -24,7 +24,7 @@ export interface Block extends Excerpt {
   /** Of a line of an indented block, in which commands have no backticks. */
   readonly isPlain?: boolean;
   /** Of a table. */
-  readonly rows: (Row & { cells: Excerpt[] })[];
+  readonly rows: (Row & { cells: Cell[] })[];
 }
 
 const KINDS: Readonly<Record<string, Block['kind']>> = {
@@ -80,17 +80,23 @@ function parseBlocks(source: Excerpt, outer: readonly ListItem[], html: boolean)
   return blocks;
 }
 
+function withoutDividers(cell: Excerpt): Excerpt {
+  const start = /^\s*\|?\s*/.exec(cell.text)![0].length;
+  const rest = cell.text.slice(start).trimEnd();
+  return slice(cell, start, start + rest.replace(/(?<!\\)\|$/, '').trimEnd().length);
+}
+
 function addPart(block: Block, type: string, excerpt: Excerpt): void {
   if (type === 'codeFencedFenceInfo') block.language = /\w[\w-]*/.exec(excerpt.text.toLowerCase())?.[0] ?? '';
   if (type === 'codeFlowValue') block.lines.push(excerpt);
   if (type === 'tableRow') block.rows.push({ at: excerpt.at, cells: [] });
   if (type !== 'tableHeader' && type !== 'tableData') return;
-  const text = excerpt.text
-    .trim()
-    .replaceAll(/^\||(?<!\\)\|$|\*\*|~~[^~]*~~/g, '')
+  const content = withoutDividers(excerpt);
+  const text = content.text
+    .replaceAll(/\*\*|~~[^~]*~~/g, '')
     .replaceAll('\\|', '|')
     .replaceAll(/<br ?\/?>/gi, '\n');
-  block.rows.at(-1)!.cells.push({ at: excerpt.at, text: text.trim() });
+  block.rows.at(-1)!.cells.push({ at: content.at, written: content.text, text: text.trim() });
 }
 
 /** Lines that open or close a tab or a note in Hugo, MkDocs and Docusaurus. */

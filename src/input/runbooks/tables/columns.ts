@@ -2,9 +2,14 @@
 import type { Excerpt } from '../markdown/session.js';
 import type { FileSpan } from '../runbook.js';
 
+export interface Cell extends Excerpt {
+  /** Its text in the file, with markup and escapes. */
+  readonly written?: string;
+}
+
 export interface Row {
   readonly at: FileSpan;
-  readonly cells: readonly Excerpt[];
+  readonly cells: readonly Cell[];
   /** It is hidden in a workbook, or on a hidden sheet. */
   readonly isHidden?: boolean;
 }

@@ -11,6 +11,7 @@ import { DISRUPTION, PROHIBITION } from '../markdown/prose/vocabulary.js';
 import type { Session } from '../markdown/session.js';
 import { changesIn, hasDisruptiveCommand, kindOfCell, mentionsDisruption, withoutPlaceholder } from './cells.js';
 import { filledCells, type Row, textOfRow, titlesOf } from './columns.js';
+import { commandCellsOf } from './command-places.js';
 import { type Fields, fieldsOf } from './fields.js';
 import type { Layout } from './layout.js';
 import { rowSteps } from './row.js';
@@ -42,7 +43,8 @@ function addLooseRow(outline: Outline, row: Row): void {
   const { session } = outline;
   const action = row.cells.findLastIndex(({ text }) => mentionsDisruption(text));
   const fields = fieldsOf(row, { header: undefined, columns: { action }, inferred: [] }, session.inventory, undefined);
-  const stepRow = { session, fields, at: row.at, visited: [], scope: undefined, isRepeated: false, hasInferredColumns: true };
+  const cells = commandCellsOf(row, { columns: { action } }, fields);
+  const stepRow = { session, fields, at: row.at, cells, visited: [], scope: undefined, isRepeated: false, hasInferredColumns: true };
   addInstruction(outline, { text: fields.action, at: row.at }, () => rowSteps(stepRow, undefined), { scope: undefined });
 }
 

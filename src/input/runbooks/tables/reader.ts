@@ -6,7 +6,7 @@ import { openOutline } from '../markdown/outline.js';
 import { schedule } from '../markdown/schedule.js';
 import type { Excerpt } from '../markdown/session.js';
 import { RunbookError, type RunbookReader } from '../runbook.js';
-import type { Row } from './columns.js';
+import type { Cell, Row } from './columns.js';
 import { decodeLegacy } from './encodings.js';
 import { findLayout, NO_STEPS } from './layout.js';
 import { readSteps } from './table.js';
@@ -21,13 +21,14 @@ function split({ file, text }: Input, separator: string): { rows: Row[]; unclose
   const field = new RegExp(`(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\r\n]*))([${separator}]|\r*\n|\r|$)`, 'gy');
   field.lastIndex = Number(text.startsWith('\uFEFF'));
   const rows: Row[] = [];
-  let cells: Excerpt[] = [];
+  let cells: Cell[] = [];
   let unclosed: Excerpt | undefined;
   for (const match of text.matchAll(field)) {
     const [whole, quoted, plain = '', ending = ''] = match;
     const at = { file, start: match.index, end: match.index + whole.length - ending.length };
     cells.push({
       at,
+      written: text.slice(at.start, at.end),
       text: withoutEscapes(quoted?.replaceAll('""', '"') ?? plain)
         .replaceAll(/\r\n?/g, '\n')
         .replaceAll('\u00A0', ' ')

@@ -8,13 +8,16 @@ import type { Excerpt, Session } from '../markdown/session.js';
 import { splitTranscript } from '../markdown/transcript.js';
 import type { FileSpan, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
-import { changesIn, commandsIn, withoutShellDirectives } from './cells.js';
+import { changesIn, commandsIn } from './cells.js';
+import type { Cell } from './columns.js';
+import { type CommandCells, commandPlaces } from './command-places.js';
 import type { Fields } from './fields.js';
 
 export interface StepRow {
   readonly session: Session;
   readonly fields: Fields;
   readonly at: FileSpan;
+  readonly cells: CommandCells;
   /** The nodes that earlier rows disrupted, which "the other nodes" leaves out. */
   readonly visited: readonly string[];
   /** The nodes of the enclosing heading or loop. The row is read once for each. */
@@ -35,20 +38,26 @@ export function reportRow({ session, at }: StepRow, severity: 'error' | 'warning
   return [];
 }
 
-/** A step accounts for as much of its row as its text is long, which a comment must not extend. */
-function withSpanOfCommand({ text, at }: Excerpt): Excerpt {
-  const commentLength = text.length - withoutShellDirectives(text).length;
-  return { text, at: { ...at, end: at.end - commentLength } };
+/** Stored acceptances are bound to all commands of a row, so each of its calls has the place of the row. */
+function moveCallsToRow({ session, at }: StepRow, first: number): void {
+  const { invocations } = session.context;
+  const calls = invocations.splice(first);
+  for (const call of calls) invocations.push(call.at.file === at.file ? { ...call, at } : call);
 }
 
-export function commandSteps({ session, at }: StepRow, commands: string, node: string | undefined): RunbookStep[] {
-  const lines = commands
-    .split('\n')
-    .filter(Boolean)
-    .map((text) => ({ at, text: text.replace(/^\$ /, '') }));
+export function commandSteps(row: StepRow, commands: string, cell: Cell, node: string | undefined): RunbookStep[] {
+  const { session } = row;
+  const texts = commands.split('\n').filter(Boolean);
+  const places = commandPlaces(cell, texts.length);
+  const lines = texts.map((text, index) => ({ at: places[index]!, text: text.replace(/^\$ /, '') }));
   session.login = undefined;
+  const firstCall = session.context.invocations.length;
+  // A transcript takes the length of a line from its text, which may differ from what is written.
+  const withPlace = ({ text, at }: Excerpt): Excerpt => ({ text, at: places.findLast(({ start }) => start <= at.start)! });
   const { typed } = splitTranscript(lines, true);
-  return typed.flatMap((group) => runCommands(session, group.lines.map(withSpanOfCommand), { node, host: group.host ?? node }));
+  const steps = typed.flatMap((group) => runCommands(session, group.lines.map(withPlace), { node, host: group.host ?? node }));
+  moveCallsToRow(row, firstCall);
+  return steps;
 }
 
 export function checkSteps(row: StepRow, node: string | undefined): RunbookStep[] {
@@ -64,7 +73,10 @@ export function checkSteps(row: StepRow, node: string | undefined): RunbookStep[
   const words = commands === check ? '' : check.replaceAll(/`[^` ]+ [^`]*`|^(?:wait|verify|check|confirm|确认|检查|等待)/gi, '');
   const target = definiteTarget({ target: targetOf(words, session.inventory) });
   const gates = gatesIn(target?.rest ?? words).map((gate) => ({ action: 'gate', gate }) as const);
-  const steps = [...commandSteps(row, commands, node), ...stepsOn(session, gates, target?.nodes ?? (node ? [node] : session.latest), at)];
+  const steps = [
+    ...commandSteps(row, commands, row.cells.check, node),
+    ...stepsOn(session, gates, target?.nodes ?? (node ? [node] : session.latest), at),
+  ];
   return steps.length > 0 ? steps : reportRow(row, 'info', 'the check of this row is not understood and is not waited for');
 }
 
@@ -72,7 +84,9 @@ export function waitSteps(row: StepRow, node: string | undefined): RunbookStep[]
   const { wait } = row.fields;
   const duration = durationOf(wait.normalize('NFKC'));
   if (duration) return duration === '0m' ? [] : [{ at: row.at, document: { action: 'wait', duration } }];
-  return wait === '0' ? [] : checkSteps({ ...row, fields: { ...row.fields, check: wait } }, node);
+  return wait === '0'
+    ? []
+    : checkSteps({ ...row, fields: { ...row.fields, check: wait }, cells: { ...row.cells, check: row.cells.wait } }, node);
 }
 
 function durationIn(row: StepRow): string | undefined {

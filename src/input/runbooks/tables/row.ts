@@ -85,7 +85,7 @@ function stepsOf(row: StepRow, reading: RowReading, current: string | undefined)
   const stepsFor = (node: string | undefined, batches = 1): RunbookStep[] => {
     if (commands !== '' || clauses.some(changesCluster)) session.latest = undefined;
     const nodes = node ? [node] : (target?.nodes ?? session.latest);
-    const parts = [clauseSteps(session, shared, nodes, at), commandSteps(row, commands, node)];
+    const parts = [clauseSteps(session, shared, nodes, at), commandSteps(row, commands, row.cells.command, node)];
     const steps = remember(session, (commandsFirst ? parts.toReversed() : parts).flat());
     return [...withDetails(row, steps, isWait, batches), ...checkSteps(row, node), ...waitSteps(row, node)];
   };

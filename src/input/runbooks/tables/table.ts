@@ -9,6 +9,7 @@ import { DESCRIBE, spendOnPhrase } from '../markdown/session.js';
 import type { RunbookContext } from '../runbook.js';
 import { mentionsDisruption } from './cells.js';
 import { filledCells, headerWidth, type Row, textOfRow } from './columns.js';
+import { commandCellsOf } from './command-places.js';
 import { type Fields, fieldsOf } from './fields.js';
 import { findLayout, type Layout, layoutBelow } from './layout.js';
 import { caveatOf, readOtherRows, reportOtherNodes, setAside } from './other-rows.js';
@@ -34,8 +35,11 @@ function joinRows({ instructions, session }: Outline, { action, command }: Field
     });
 }
 
-function addRow(outline: Outline, fields: Fields, { at }: Row, { inferred }: Layout): void {
+function addRow(outline: Outline, fields: Fields, row: Row, layout: Layout): void {
   const { session, visited } = outline;
+  const { at } = row;
+  const { inferred } = layout;
+  const cells = commandCellsOf(row, layout, fields);
   const text = [fields.action, fields.target, fields.command, fields.directive].join(' ');
   const before = [...new Set(visited)];
   if (DISRUPTION.test(text) || /upgrade|升级/i.test(text)) visited.push(...(namedTarget(text, session.inventory)?.nodes ?? []));
@@ -43,7 +47,14 @@ function addRow(outline: Outline, fields: Fields, { at }: Row, { inferred }: Lay
   const enclosing = frameOf(outline).scope;
   const continuesLoop = outline.instructions.at(-1)?.scope === enclosing || !/^(?:wait|check|verify|等待|观察|检查)/i.test(fields.action);
   const scope = !hasNodes && continuesLoop ? enclosing : undefined;
-  const shared = { session, at, visited: before, scope: scope?.nodes, hasInferredColumns: inferred.some((column) => column !== 'number') };
+  const shared = {
+    session,
+    at,
+    cells,
+    visited: before,
+    scope: scope?.nodes,
+    hasInferredColumns: inferred.some((column) => column !== 'number'),
+  };
   let readings = 0;
   addInstruction(
     outline,
