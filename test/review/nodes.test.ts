@@ -141,14 +141,14 @@ test('long names lose what all nodes share', () => {
 test('t needs a reason and a confirmation, creates the configuration, and leaves a note', () =>
   withReview({}, async ({ after, config }) => {
     assert.match(await after("j t t '  ' enter"), /a reason is needed/);
-    assert.match(await after("j t t 'agreed' enter W"), /\+ +- workloads: \[shop\/db\]/);
+    assert.match(await after("j t t 'agreed' enter W"), /\+ +- { workloads: \[shop\/db\]/);
     assert.match(await after("j t t 'agreed' enter W n"), /nothing was written/);
     assert.not.ok(existsSync(config));
     assert.match(
       await after("j enter t t 'agreed' enter W y 6"),
       /1 blocked, 4 safe[^]*> w-2 +safe .*tolerated: [^]*\(tolerated:\sagreed\)/,
     );
-    assert.match(readFileSync(config, 'utf8'), /^tolerate:\n {2}- workloads: \[shop\/db\]\n {4}downtime: 2m\n {4}reason: agreed\n$/);
+    assert.match(readFileSync(config, 'utf8'), /^tolerate:\n {2}- { workloads: \[shop\/db\], downtime: 2m, reason: agreed }\n$/);
   }));
 
 const CONFIGURATIONS = {
