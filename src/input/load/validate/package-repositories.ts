@@ -23,7 +23,7 @@ const FIRST_MINOR = 29;
 const pinnedPackagePattern = lazyRegex`\b(${kubeletPackages})[=-]1\.(\d\d)\b`;
 const PACKAGE_MANAGER = /^(?:apt|apt-get|dnf5?|yum|zypper|package)$/;
 const INSTALLS = /^(?:install|upgrade|update|downgrade)$/;
-const SOURCE_FILE = /^\/etc\/(?:apt\/sources\.list|yum\.repos\.d|zypp\/repos\.d)/;
+const SOURCE_FILE = /^\/etc\/(?:apt\/sources\.list(?:\.d\/.*(?:\.list|\.sources|\*))?|(?:yum\.|zypp\/)repos\.d\/.*(?:\.repo|\*))$/;
 /** These change the sources without naming their file. */
 const SOURCE_COMMAND = /\b(?:(?:add-apt|apt-add)-repository|config-manager|addrepo)\b|--(?:enablerepo|repofrompath)\b/;
 const REFRESHES_LISTS = /\bapt(?:-get)?(?: -\S+)* update\b|\b(?:add-apt|apt-add)-repository\b|^update[_-]cache: (?!false|no)/im;
@@ -52,10 +52,11 @@ function readCall(invocation: Invocation): PackageCall {
   return { text: `${command}\n${shell.input ?? ''}`, manager, changesSources: writesSources || SOURCE_COMMAND.test(command) };
 }
 
-/** A template or a copied file shows no version. It counts if it is about Kubernetes. */
-function mayEnable({ text }: PackageCall, minor: number): boolean {
-  const named = [...text.matchAll(/(?<![\d.])1\\?\.(\d\d)\b/g)].map(([, digits]) => Number(digits));
-  return named.length > 0 ? named.includes(minor) : /kube|k8s/.test(text);
+/** A substitution names the new version last. A template or a copied file shows none, and its name proves nothing. */
+function enables({ text }: PackageCall, minor: number): boolean {
+  const written = text.replaceAll(/^(?:regexp|search_string): .*$/gm, '');
+  const named = [...written.matchAll(/(?<![\d.])1\\?\.(\d\d)\b/g)];
+  return Number(named.at(-1)?.[1]) === minor;
 }
 
 interface Omission {
@@ -66,11 +67,11 @@ interface Omission {
 /** `calls` end with the installation. */
 function omissionIn(calls: readonly Invocation[], minor: number): Omission | undefined {
   const all = calls.map(readCall);
-  const enabling = all.findIndex((call) => call.changesSources && mayEnable(call, minor));
+  const enabling = all.findIndex((call) => call.changesSources && enables(call, minor));
   if (enabling < 0)
     return {
-      missing: `enables the package repository of v1.${minor}`,
-      advice: `enable the repository of v1.${minor} on each node first. If its repository has all versions, accept this question`,
+      missing: `is known to enable the package repository of v1.${minor}`,
+      advice: `enable the repository of v1.${minor} on each node first. If a node has it already, or gets it from a file, accept this question`,
     };
   const isRefreshed = calls[enabling]!.module === 'apt_repository' || all.slice(enabling).some(({ text }) => REFRESHES_LISTS.test(text));
   if (isRefreshed || !all.at(-1)!.manager!.startsWith('apt')) return undefined;

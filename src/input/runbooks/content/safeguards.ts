@@ -1,4 +1,4 @@
-/** What a plan does after a step that limits the harm of that step. Whoever accepts the step relies on it. */
+/** Finds the later waits and commands that limit the harm of a step. An acceptance of the step is bound to them. */
 import { operationOf } from '../../../model/balancer-requests.js';
 import { callsOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
@@ -18,19 +18,25 @@ interface Execution {
   readonly hosts: ReadonlySet<string>;
   /** The innermost loop over nodes. */
   readonly loop: Step | undefined;
+  /** The innermost group that runs in the background. */
+  readonly job: Step | undefined;
 }
 
 const executionsOf = memoizePerKey((plan: Plan, inventory: Inventory): Execution[] => {
-  function below(step: Step, loop: Step | undefined, ofLoop: ReadonlySet<string>): Execution[] {
-    if (step.kind === 'action') return [{ step, loop, hosts: step.nodes ? new Set(hostsOf(step.nodes, inventory)) : ofLoop }];
-    if (step.kind !== 'each') return step.steps.flatMap((inner) => below(inner, loop, ofLoop));
-    const hosts = new Set(hostsOf(step.nodes, inventory));
-    return step.steps.flatMap((inner) => below(inner, step, hosts));
+  function below(step: Step, outer: Omit<Execution, 'step'>): Execution[] {
+    if (step.kind === 'action') return [{ ...outer, step, hosts: step.nodes ? new Set(hostsOf(step.nodes, inventory)) : outer.hosts }];
+    const ofLoop = step.kind === 'each' && { loop: step, hosts: new Set(hostsOf(step.nodes, inventory)) };
+    const ofJob = step.kind === 'sequence' && step.background === true && { job: step };
+    return step.steps.flatMap((inner) => below(inner, { ...outer, ...ofLoop, ...ofJob }));
   }
-  return plan.steps.flatMap((step) => below(step, undefined, new Set()));
+  return plan.steps.flatMap((step) => below(step, { loop: undefined, job: undefined, hosts: new Set() }));
 });
 
 const sharesHost = (one: Execution, other: Execution): boolean => [...one.hosts].some((host) => other.hosts.has(host));
+
+/** A wait that gives up, or that runs in another background job, does not stop the plan. */
+const holdsBack = ({ step, job }: Execution, own: Execution): boolean =>
+  step.continueAfter === undefined && (job === undefined || job === own.job);
 
 /** Whether one of the gates follows before the step goes on to other hosts. */
 function isAwaited(all: readonly Execution[], index: number, gates: readonly Gate[]): boolean {
@@ -40,7 +46,7 @@ function isAwaited(all: readonly Execution[], index: number, gates: readonly Gat
     if (own.loop && later.loop !== own.loop) return false;
     const isOfSameHosts = later.hosts.size === 0 || sharesHost(own, later);
     if (!isOfSameHosts && samePlace(later.step.at, own.step.at)) return false;
-    if (isOfSameHosts && later.step.gates.some((gate) => gates.includes(gate))) return true;
+    if (isOfSameHosts && holdsBack(later, own) && later.step.gates.some((gate) => gates.includes(gate))) return true;
   }
   return false;
 }

@@ -22,7 +22,6 @@ const ENABLED = {
   sed: [SWITCH, UPDATE, INSTALL],
   tee: [`echo '${SOURCE}' | sudo tee ${LIST}`, UPDATE, INSTALL],
   'a redirection': [`echo '${SOURCE}' >${LIST}`, UPDATE, INSTALL],
-  'a copy': [`sudo cp /tmp/kubernetes.list ${LIST}`, UPDATE, INSTALL],
   'add-apt-repository': [`sudo add-apt-repository -y '${SOURCE}'`, INSTALL],
   'one line': [[SWITCH, UPDATE, INSTALL].join(' && ')],
   'a file of dnf': ['sudo sed -i s/v1.35/v1.36/ /etc/yum.repos.d/kubernetes.repo', DNF],
@@ -37,6 +36,10 @@ const NOT_ENABLED = {
   dnf: on('cp-1', DNF),
   'another version': on('cp-1', `sudo sed -i s/v1.34/v1.35/ ${LIST}`, UPDATE, INSTALL),
   'another repository': on('cp-1', 'sudo cp /tmp/docker.list /etc/apt/sources.list.d/docker.list', UPDATE, INSTALL),
+  'a copy of unknown content': on('cp-1', `sudo cp /tmp/kubernetes.list ${LIST}`, UPDATE, INSTALL),
+  'a reversed substitution': on('cp-1', `sudo sed -i s/v1.36/v1.35/ ${LIST}`, UPDATE, INSTALL),
+  'a backup': on('cp-1', `sudo cp ${LIST} ${LIST}.before-1.36`, UPDATE, INSTALL),
+  'a change of the mode': on('cp-1', `sudo chmod 644 ${LIST}`, UPDATE, INSTALL),
   'a later change': on('cp-1', INSTALL, SWITCH, UPDATE),
   'a query': on('cp-1', `grep v1.36 ${LIST} || true`, UPDATE, INSTALL),
   'another node': [...on('cp-2', SWITCH, UPDATE, INSTALL), ...on('cp-1', UPDATE, INSTALL)],
@@ -46,7 +49,7 @@ for (const [name, lines] of Object.entries(NOT_ENABLED))
   test(`a question with ${name}`, () =>
     assert.match(
       asked(lines),
-      /^\d: this command may not find kubeadm 1.36, because no earlier step on cp-1 enables the package repository of v1.36$/,
+      /^\d: this command may not find kubeadm 1.36, because no earlier step on cp-1 is known to enable the package repository of v1.36$/,
     ));
 
 test('apt must read the lists of the new repository', () => {
@@ -58,11 +61,11 @@ const APT = 'apt: { name: kubeadm=1.36.3-1.1, update_cache: true }';
 
 test('a playbook gets the same question, unless a task enables the repository', () => {
   assert.match(questionsOf(playbook(APT), 'plan.yml').join(), /^3: this command may not find kubeadm 1.36/);
+  assert.is(questionsOf(playbook(`template: { src: kubernetes.list.j2, dest: ${LIST} }`, APT), 'plan.yml').length, 1);
   for (const task of [
     `apt_repository: { repo: "${SOURCE}" }`,
     'apt_repository: { repo: "deb https://mirror.example/kubernetes/v1.36/ /" }',
     `replace: { path: ${LIST}, regexp: v1.35, replace: v1.36 }`,
-    `template: { src: kubernetes.list.j2, dest: ${LIST} }`,
     `shell: ${SWITCH}`,
   ])
     assert.equal(questionsOf(playbook(task, APT), 'plan.yml'), [], task);

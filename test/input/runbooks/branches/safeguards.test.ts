@@ -36,13 +36,18 @@ test('an added wait ends no entry', () => {
   assert.is(statusWith(entriesFor(planOf(textOf(WORK))), textOf(WORK, SERVING, READY)), 0);
 });
 
-test('a wait after the loop, or for another node, is no safeguard', () => {
+test('a wait after the loop, for another node, in the background or with an ignored failure is no safeguard', () => {
   const textOf = (...lines) => FORMS['a loop'](['worker-1', 'worker-2'], lines);
   const entries = entriesFor(planOf(textOf(WORK, READY)));
-  const twins = [`${textOf(WORK)}${READY}\n`, textOf(WORK, READY.replace('$node', 'worker-3'))];
+  const twins = [
+    `${textOf(WORK)}${READY}\n`,
+    textOf(WORK, READY.replace('$node', 'worker-3')),
+    textOf(WORK, `${READY} &`),
+    textOf(WORK, `${READY} || true`),
+  ];
   assert.equal(
     twins.map((text) => statusWith(entries, text)),
-    [1, 1],
+    [1, 1, 1, 1],
   );
 });
 
