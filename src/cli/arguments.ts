@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { didYouMean, nearest } from '../source/nearest.js';
-import { type Command, CommandError, type Option, type Values } from './command.js';
+import { type Command, type Option, type Values } from './command.js';
+import { CommandError } from '../model/command-error.js';
 import { COMMANDS } from './commands.js';
 import { quoted } from '../model/command-error.js';
 import { isDate } from '../model/time-zone.js';
@@ -156,5 +157,3 @@ function countArguments(command: Command, words: readonly string[]): void {
   if (words.length > most) throw new CommandError(`${command.name} does not take ${quoted(words[most]!)}`, usage);
   if (words.includes('')) throw new CommandError(`an empty ${what === 'NODE' ? 'node name or ' : ''}path was given`, usage);
 }
-
-export { quoted };

@@ -5,7 +5,7 @@ import type { Work } from '../model/work.js';
 import { normalizePath, readTextFile } from '../project/discovery/files.js';
 import { hostCheckLines } from '../report/maintenance/host-check.js';
 import { paint } from '../report/text/paint.js';
-import { CommandError } from './command.js';
+import { CommandError } from '../model/command-error.js';
 import { outputCapabilities, refuseOverwriting, writeOutputs } from './output.js';
 import { selectFromArguments, type SelectionValues } from './selected-nodes.js';
 import { terminalProgress } from './terminal/progress.js';

@@ -95,5 +95,3 @@ export interface Command {
   readonly takes: { readonly least: number; readonly most: number; readonly what: string };
   readonly load: () => Promise<{ readonly run: (paths: readonly string[], values: Values) => Promise<number> }>;
 }
-
-export { CommandError } from '../model/command-error.js';

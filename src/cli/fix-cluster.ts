@@ -6,8 +6,8 @@ import { fixCluster, manifestsAmong, withoutRepository } from '../maintenance/fi
 import type { Progress } from '../model/progress.js';
 import { writesOf } from '../project/system/write-changes.js';
 import { clusterFixJson, clusterFixText } from '../report/maintenance/patches.js';
-import { CommandError } from './command.js';
-import { note, refuseOverwriting, writeOutputs } from './output.js';
+import { CommandError } from '../model/command-error.js';
+import { noteWrites, refuseOverwriting, writeOutputs } from './output.js';
 import { selectFromArguments, type SelectionValues } from './selected-nodes.js';
 
 export type ClusterFixValues = SelectionValues & { readonly write?: boolean; readonly notes?: boolean };
@@ -36,7 +36,10 @@ export async function runOnCluster(
   const text = values.format === 'json' ? clusterFixJson(fix) : clusterFixText(fix, values.verbose === true, kubectl);
   writeOutputs([{ text, file: values.output }], values.write ? writesOf(files) : []);
   if (files.length > 0 && !values.quiet)
-    note(values.write ? `wrote ${files.map(({ file }) => file).join(', ')}` : 'nothing was written: add --write to apply the diff');
+    noteWrites(
+      files.map(({ file }) => file),
+      values.write,
+    );
   return fix.remaining.length === 0 ? 0 : 1;
 }
 

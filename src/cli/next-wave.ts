@@ -7,7 +7,7 @@ import { type OpenedGate, openGate } from '../project/maintenance/open-gate.js';
 import type { Rollout, RolloutRequest } from '../maintenance/waves/rollout.js';
 import type { Progress } from '../model/progress.js';
 import { withoutSecrets } from '../source/secrets/find.js';
-import { CommandError } from './command.js';
+import { CommandError } from '../model/command-error.js';
 import { optionsOf } from './flags/options.js';
 import { liveCluster } from './gate/live-cluster.js';
 import { type GateValues, timingOf } from './gate/options.js';

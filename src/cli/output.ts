@@ -6,8 +6,9 @@ import type { Report } from '../model/report.js';
 import { unlessThrows } from '../model/values.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import { FORMATS } from '../report/reporters.js';
-import { quoted } from './arguments.js';
-import { CommandError, type Definition, type Target, type Values } from './command.js';
+import { quoted } from '../model/command-error.js';
+import { type Definition, type Target, type Values } from './command.js';
+import { CommandError } from '../model/command-error.js';
 import { canonicalPath } from '../project/discovery/files.js';
 import { detectCapabilities } from './terminal/capabilities.js';
 import { attemptWrite, type FileWrite, writeFiles } from '../project/system/writing/write-files.js';
@@ -133,3 +134,7 @@ export function outputCapabilities({ color, output, verbose }: Pick<Values, 'col
   const capabilities = detectCapabilities({ color, terminal: shown !== undefined, columns: shown?.columns, env: process.env });
   return { ...capabilities, ...(verbose && { verbose }) };
 }
+
+/** Says what became of the files of a diff that was printed. */
+export const noteWrites = (files: readonly string[], isWritten: boolean | undefined): void =>
+  note(isWritten ? `wrote ${files.join(', ')}` : 'nothing was written: add --write to apply the diff');

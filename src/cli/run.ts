@@ -1,7 +1,7 @@
 import { existsSync, writeSync } from 'node:fs';
 import { parse, type Request } from './arguments.js';
 import { escape, inert } from '../model/escape.js';
-import type { CommandError } from './command.js';
+import type { CommandError } from '../model/command-error.js';
 import { helpOf, overview, shortHelpOf } from './help.js';
 import { print, printToStderr } from './terminal/streams.js';
 import { VERSION } from '../project/version.js';

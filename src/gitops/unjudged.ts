@@ -1,6 +1,6 @@
 /** Says what a change touches that was not judged. */
 import { yamlLines } from '../advice/repair/write.js';
-import type { DoubtContent, Unused } from '../model/doubt.js';
+import type { Unused } from '../model/doubt.js';
 import type { Masker } from '../model/masked.js';
 import type { Place } from '../model/place.js';
 import { memoize } from '../model/memoize.js';
@@ -8,7 +8,7 @@ import { NOT_JUDGED, UNDEPLOYED } from '../report/compare/rendered-diff.js';
 import { firstOf } from '../model/list.js';
 import { isEqual, textAt, valueAt, type Json, recordOf, isRecord } from '../model/values.js';
 import { type DesiredObject, kindOf, nameOf } from '../input/read/desired-object.js';
-import { significantContent, withoutByteOrderMark } from '../source/secrets/significant.js';
+import { significantContent } from '../source/secrets/significant.js';
 import type { Deployer } from './delivery.js';
 import { isDeployer } from './deployer-kinds.js';
 import { lostSelection } from './labels/edits.js';
@@ -165,20 +165,13 @@ export function unjudgedRemarks(entries: readonly Unjudged[]): string[] {
 const objectText = (key: string, object: DesiredObject | undefined): string =>
   `${key}\n${object ? yamlLines(withSortedKeys(withoutSecretValues(object))).join('\n') : ''}`;
 
-/** Both sides of what was not judged: of the objects that give the reason, or else of the whole file. Earlier versions had only the new side. */
-function editedTexts({ file, reason }: Unjudged, change: RepositoryChange): Pick<DoubtContent, 'texts' | 'releasedTexts'> {
+/** Both sides of what was not judged: of the objects that give the reason, or else of the whole file. */
+function editedTexts({ file, reason }: Unjudged, change: RepositoryChange): string[] {
   const objects = unjudgedObjects(change).filter((one) => one.file === file && one.reason === reason);
-  if (objects.length > 0)
-    return {
-      texts: objects.map(({ key, old, object }) => `${objectText(key, old)}\n---\n${objectText(key, object)}`),
-      releasedTexts: objects.map(({ key, object }) => objectText(key, object)),
-    };
+  if (objects.length > 0) return objects.map(({ key, old, object }) => `${objectText(key, old)}\n---\n${objectText(key, object)}`);
   const [before = '', after = ''] = [change.base, change.head].map(({ tree }) => tree.text(file));
   const contentOf = (text: string): string => significantContent(baseName(file), text);
-  return {
-    texts: [`before\n${contentOf(withoutByteOrderMark(before))}`, `after\n${contentOf(withoutByteOrderMark(after))}`],
-    releasedTexts: [contentOf(after)],
-  };
+  return [`before\n${contentOf(before)}`, `after\n${contentOf(after)}`];
 }
 
 function withSortedKeys<T>(value: T): T {
@@ -200,6 +193,6 @@ export const unjudgedFindings = (entries: readonly Unjudged[], change: Repositor
     const message = identified(`the change to ${file} was not judged (${reason})`, 'gitops/unjudged', file, reason);
     const unused: Unused = entry.isOfApplication
       ? { irrelevant: 'it concerns only an application' }
-      : { doubt: { cause: 'unjudged-edit', content: { subject: file, ...mask(editedTexts(entry, change)) } } };
+      : { doubt: { cause: 'unjudged-edit', content: { subject: file, texts: mask(editedTexts(entry, change)) } } };
     return unusedInput(UNJUDGED, place, message, 'not judged', { severity: 'info', ...unused });
   });

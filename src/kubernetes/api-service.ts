@@ -7,7 +7,8 @@ import { type Inventory, isControlPlane, namesOfNode } from '../model/inventory.
 import { memoize } from '../model/memoize.js';
 import { type Place, placeOf } from '../model/place.js';
 import { holdersOf, VIRTUAL_IP } from './dependencies/address-index.js';
-import { API, type EntityId, nodeId } from './dependencies/entity.js';
+import { API, nodeId } from './dependencies/entity.js';
+import { type EntityId } from '../model/edge.js';
 import { hostKey } from './dependencies/ip-range.js';
 import { objectsOfKind, servicesById } from './dependencies/objects.js';
 

@@ -46,12 +46,7 @@ export const base64 = format('base64', (text) => {
   return joined.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(joined);
 });
 
-/** An IPv6 address may end in an IPv4 address. */
-export const ipAddress = format('an IP address', (text) => {
-  const octets = /(?:^|:)(\d+(?:\.\d+){3})$/.exec(text)?.[1];
-  if (octets === undefined) return isIp(text) && text.split('::').length <= 2;
-  return octets.split('.').every((octet) => Number(octet) < 256) && (octets === text || isIp(`${text.slice(0, -octets.length)}0:0`));
-});
+export const ipAddress = format('an IP address', isIp);
 
 export const cidr = format('an address range such as 192.0.2.0/24', (text) => {
   const [, address = '', length] = /^([^/]+)\/(\d+)$/.exec(text) ?? [];

@@ -5,7 +5,8 @@ import type { NodeTemplate } from '../model/rollout.js';
 import { fromPlatforms } from './platforms/names.js';
 import { untoleratedTaint } from './scheduler/filters/taint-toleration.js';
 import { HOSTNAME } from './scheduler/topology.js';
-import { labelValue, matchesExtendedRequirement, type Requirement } from './selector.js';
+import { labelValue, matchesExtendedRequirement } from './selector.js';
+import { type Requirement } from '../model/cluster-object.js';
 
 type Constraints = { readonly [Key in 'nodeSelector' | 'nodeAffinity' | 'tolerations']: Workload[Key] };
 

@@ -1,7 +1,8 @@
 /** What `kubectl label` makes of the labels of a pod. test/lab/selectors.test.ts compares this with kubectl. */
 import type { PodLabelEdit } from '../model/cluster-edit.js';
 import { omit } from '../model/values.js';
-import { type LabelMap, labelValue, matchesSelectorString } from './selector.js';
+import { labelValue, matchesSelectorString } from './selector.js';
+import { type LabelMap } from '../model/cluster-object.js';
 
 interface NamedPod {
   readonly name: string;

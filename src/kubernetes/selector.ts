@@ -4,8 +4,6 @@ import { append } from '../model/collections.js';
 import { cached, memoize } from '../model/memoize.js';
 import { lookUp } from '../model/values.js';
 
-export type { LabelMap, LabelSelector, Requirement };
-
 export const labelValue = (labels: LabelMap, key: string): string | undefined => lookUp(labels, key);
 
 /** All requirements of a selector, with `matchLabels` expressed as `In`. */

@@ -2,7 +2,8 @@
 import type { Container, Port } from '../model/cluster-object.js';
 import { type Inventory, isDns, type Service, type Workload } from '../model/inventory.js';
 import { memoize, memoizePerKey } from '../model/memoize.js';
-import { type EntityId, serviceId, workloadId } from './dependencies/entity.js';
+import { serviceId, workloadId } from './dependencies/entity.js';
+import { type EntityId } from '../model/edge.js';
 import { referenceEdges } from './dependencies/objects.js';
 import { isPassivePort } from './dependencies/port-use.js';
 import { backendsOf, servicesSelecting } from './dependencies/selected-pods.js';

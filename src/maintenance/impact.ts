@@ -1,5 +1,6 @@
 /** `impact`: what relies on an object. */
-import { type EntityId, nameOfEntity } from '../kubernetes/dependencies/entity.js';
+import { nameOfEntity } from '../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../model/edge.js';
 import { findEntities } from '../kubernetes/dependencies/find-entity.js';
 import { graphOf } from '../kubernetes/dependencies/graph.js';
 import { impactOf } from '../kubernetes/dependencies/impact.js';

@@ -1,4 +1,4 @@
-import type { ImpactKind } from './timeline.js';
+import type { ImpactKind } from './impacts/kinds.js';
 
 /** The results of `simulate` beyond the timeline. Times are integer milliseconds since the start of the plan. */
 

@@ -46,8 +46,6 @@ export interface Concern {
   readonly cause: { readonly rule: string; readonly steps: readonly string[] };
   /** Everything that it harms or leaves in doubt, however few of them a message names. */
   readonly targets: readonly string[];
-  /** Of a merged question: what accepts each of its places alone. */
-  readonly parts?: readonly { readonly place: Place; readonly concern: Omit<Concern, 'cause' | 'scope'> }[];
   /** The target of its harms. Absent if it stands for the whole finding. */
   readonly target?: string;
   /** The narrowest bounds that accept it, without the scope. */
@@ -57,12 +55,6 @@ export interface Concern {
   readonly isClusterUnidentified?: true;
   /** For unknown work: its commands, and the id of everything but their arguments. An entry has these in the place of `bounds.doubt`. */
   readonly inWords?: { readonly command: string | string[]; readonly doubt: string };
-  /** Ids that an earlier version may have printed for it. */
-  readonly releasedIds?: readonly string[];
-  /** The ids that version 0.9.0 printed, which do not cover where its unknown values come from. */
-  readonly withoutOrigins?: { readonly id: string; readonly inWords: string | undefined };
-  /** The ids and commands that version 0.9.0 printed, which cover the credentials in command substitutions. */
-  readonly withLiterals?: ConcernIds;
   /** What an entry must allow in the worst scenario. `bounds` round that up. */
   readonly needs?: Allowance;
   /** For the harm to a target: its size in the worst scenario. */
@@ -89,5 +81,3 @@ export const entryFor = ({ cause, scope, bounds, inWords }: Concern): NarrowEntr
 
 /** The predicted and the granted size of an accepted harm. Both are absent for a doubt, and for a finding without a target. */
 export type Extents = Pick<Concern, 'predicted' | 'granted'>;
-
-export type ConcernIds = { readonly id: string } & Pick<Concern, 'releasedIds' | 'inWords' | 'withoutOrigins'>;

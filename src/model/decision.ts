@@ -2,7 +2,7 @@
 import type { Extents, NarrowEntry } from './concern.js';
 import type { Place } from './place.js';
 import type { Suppression } from './suppression.js';
-import type { ImpactKind } from './timeline.js';
+import type { ImpactKind } from './impacts/kinds.js';
 import type { Allowance, Toleration } from './toleration.js';
 import type { UnconfirmedVolumes } from './declaration.js';
 

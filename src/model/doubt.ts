@@ -48,10 +48,8 @@ export interface DoubtContent {
   readonly subject: string;
   /** The commands, input and files, without comments. The policy masks and hashes them, and leaves this list empty. */
   readonly texts: readonly string[];
-  /** The commands that produce its unknown values. They are hashed with the texts, which version 0.9.0 did not do. */
+  /** The commands that produce its unknown values. They are hashed with the texts. */
   readonly origins?: readonly string[];
-  /** The texts that an earlier version hashed, if they differ. */
-  readonly releasedTexts?: readonly string[];
   /** The commands that an entry shows, and the texts without the arguments of these commands. */
   readonly inWords?: {
     readonly commands: readonly string[];
@@ -64,9 +62,6 @@ export interface DoubtContent {
   readonly position?: string;
   /** The local files among the texts. */
   readonly files?: readonly string[];
-  /** Tasks that are harmless, and that a stored id may include, with their texts. */
-  readonly clearedMembers?: readonly Place[];
-  readonly clearedTexts?: readonly string[];
   /** The tasks for which a merged doubt stands. */
   readonly members?: readonly { readonly name: string; readonly place: Place }[];
 }

@@ -3,7 +3,8 @@ import type { AcceptedBy, Harm } from './decision.js';
 import type { Attribution, Mistake } from './mistake.js';
 import type { Place } from './place.js';
 import type { GuessSummary } from './reading.js';
-import type { Impact, ImpactKind } from './timeline.js';
+import type { Impact } from './timeline.js';
+import type { ImpactKind } from './impacts/kinds.js';
 import type { Doubt } from './doubt.js';
 import type { VerdictCode } from './verdict.js';
 
@@ -141,8 +142,6 @@ export interface Finding {
   readonly isQuestion?: true;
   /** The plan is simulated with guessed hosts or batches until this finding is settled. */
   readonly guessesHosts?: true;
-  /** The findings that one question merges, until the policy has given them their concerns. */
-  readonly parts?: readonly Finding[];
   /** For `input/guess`: how the text was read. */
   readonly guess?: GuessSummary;
   /**
@@ -199,8 +198,8 @@ export const PUBLISHED_CHANGE = 'upgrade/published-change';
 export const placesOf = ({ alike, evidence }: Finding): readonly Place[] => alike?.map(({ place }) => place) ?? [evidence[0].place];
 
 /** The places that a question is about. One doubt can stand for several tasks. */
-export function askedPlaces({ evidence, alike = [], doubt, concerns = [] }: ReportedFinding): Place[] {
-  const parts = [...alike, ...(doubt?.content?.members ?? []), ...concerns.flatMap((concern) => concern.parts ?? [])];
+export function askedPlaces({ evidence, alike = [], doubt }: ReportedFinding): Place[] {
+  const parts = [...alike, ...(doubt?.content?.members ?? [])];
   return [evidence[0].place, ...parts.map(({ place }) => place)];
 }
 
@@ -225,3 +224,10 @@ export const filesOfUnknownWork = (findings: readonly Finding[], plan: string): 
 /** The concerns of a reported finding that nothing accepts. */
 export const openConcerns = ({ concerns = [], tolerated = [] }: ReportedFinding): Concern[] =>
   concerns.filter((concern) => !tolerated.some(({ target }) => target === concern.target));
+
+/** Appends a clause to the message. A finding without an identity has its fingerprint from the message, and must keep it. */
+export const withClause = (finding: Finding, clause: string): Finding => ({
+  ...finding,
+  identity: finding.identity ?? finding.missing?.fact ?? finding.message,
+  message: `${finding.message}; ${clause}`,
+});

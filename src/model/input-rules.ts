@@ -206,6 +206,14 @@ export const INPUT_RULES: readonly Description[] = [
     'Remove it. For baseline entries, run `premortem baseline prune`.',
   ),
   rule(
+    'suppression/outdated',
+    'warning',
+    'advice',
+    'An entry has an id that may be from an earlier release',
+    'Releases before 0.10.0 printed ids that cover more than they showed. Such an entry accepts nothing, and looks like one whose content has changed.',
+    'If the entry is that old, run `premortem fix --migrate`. Otherwise review the risk, and replace the entry with the one that the report prints.',
+  ),
+  rule(
     'suppression/loose',
     'info',
     'advice',

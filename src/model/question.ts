@@ -58,7 +58,7 @@ export const commentEdit = ({ file, line, column, before, after }: CommentPositi
 export function withInsertion(text: string, { line, column, text: inserted }: Insertion): string {
   const before = text.split('\n').slice(0, line - 1);
   const lineStart = before.reduce((sum, { length }) => sum + length + 1, 0);
-  const offset = (line === 1 && text.startsWith('\uFEFF') ? 1 : lineStart) + column - 1;
+  const offset = lineStart + column - 1;
   return text.slice(0, offset) + inserted + text.slice(offset);
 }
 

@@ -17,8 +17,6 @@ import type { Site } from './site.js';
 import type { StepPods, StoppedWorkloads } from './step-pods.js';
 import type { Wording } from './wording.js';
 
-export { IMPACT_KINDS, type ImpactKind } from './impacts/kinds.js';
-
 /** What follows the name of a Service in the target of an impact that hits only those who come from outside of the cluster. */
 export const OUTSIDE = ' from outside';
 
@@ -382,7 +380,7 @@ export interface Timeline {
   readonly plan: string;
   readonly cluster: string;
   readonly planFile: string;
-  /** The files that describe the cluster. A stored report of an earlier version lacks them. */
+  /** The files that describe the cluster. Only a whole simulation has them. */
   readonly clusterFiles?: readonly string[];
   /** As in its inventory. */
   readonly assumed?: AssumedCluster;

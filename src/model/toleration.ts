@@ -22,7 +22,7 @@ export interface Allowance {
 
 export const POD_DATA: Allowance = { dataLoss: true, isEphemeral: true };
 
-const losesVolumes = ({ dataLoss, isEphemeral }: Allowance): boolean => dataLoss === true && !isEphemeral;
+export const losesVolumes = ({ dataLoss, isEphemeral }: Allowance): boolean => dataLoss === true && !isEphemeral;
 
 /** The field `dataLoss` of a toleration in a configuration. */
 export const dataLossField = ({ dataLoss, isEphemeral }: Allowance): { dataLoss?: true | 'ephemeral' } =>

@@ -43,21 +43,16 @@ export interface Work {
   readonly isSimultaneous?: boolean;
   /** How many commands may run on the operator's machine at once. One by default. */
   readonly localJobs?: number | undefined;
-  /** The version of the steps that the calling script knows, unless it is the latest. Scripts of 0.6.0 know version 1. */
+  /** The version of the steps that the calling script knows. The latest by default. */
   readonly stepsVersion?: number | undefined;
 }
 
-/**
- * Version 2 adds the step `check-boot`, and version 3 the steps `together` and `gather`. Version 4 runs the work on a node as a detached job.
- * Version 5 adds the steps that remember the members of load balancers.
- */
+/** Version 5 adds the steps that remember the members of load balancers. */
 export const STEPS_VERSION = 5;
+export const OLDEST_STEPS_VERSION = 4;
 
 /** Whether the script can note how it found the member of a load balancer. */
 export const remembersMembers = ({ stepsVersion = STEPS_VERSION }: Work): boolean => stepsVersion >= 5;
-
-/** Whether the nodes of a wave get their work at the same time. */
-export const worksTogether = ({ stepsVersion = STEPS_VERSION }: Work): boolean => stepsVersion >= 3;
 
 /** All text of the user that the script runs. */
 export const typedCommands = ({ commands, balancerCommands }: Work): string[] => [

@@ -1,5 +1,6 @@
 /** The tree of `premortem impact` for the objects that a finding is about. */
-import { API, DNS, type EntityId } from '../kubernetes/dependencies/entity.js';
+import { API, DNS } from '../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../model/edge.js';
 import { findEntities } from '../kubernetes/dependencies/find-entity.js';
 import { graphOf } from '../kubernetes/dependencies/graph.js';
 import { impactOf } from '../kubernetes/dependencies/impact.js';

@@ -6,7 +6,8 @@ import type { OutageWithCauses } from '../report/findings/grouping.js';
 import { describeActiveImpact } from '../report/simulation/impact-text.js';
 import { placesAlone, placesOf } from '../report/findings/places.js';
 import { describeOutage, describeFinding } from '../report/findings/description.js';
-import { endOf, interval, formatOffset } from '../report/text/phrases.js';
+import { endOf, interval } from '../report/text/phrases.js';
+import { formatOffset } from '../model/offset.js';
 import { asQuoted } from '../report/reporter.js';
 import type { Subject } from './subject.js';
 

@@ -1,5 +1,5 @@
 import { escape } from '../model/escape.js';
-import { formatOffset } from '../report/text/phrases.js';
+import { formatOffset } from '../model/offset.js';
 import { indexOf, type Subject } from './subject.js';
 import { chainOf, describeMitigations, describeCertainty, timelineOf } from './views/finding.js';
 import { trialSentences } from '../report/sections/trials.js';

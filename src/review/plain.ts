@@ -9,7 +9,7 @@ import type { DisplayOptions } from '../report/reporter.js';
 import { withoutBatch } from '../report/simulation/hazards.js';
 import { verdict } from '../report/sections/verdict.js';
 import { plural } from '../model/list.js';
-import { formatOffset } from '../report/text/phrases.js';
+import { formatOffset } from '../model/offset.js';
 import { acceptedOf, describeExpiry, describeOrigin } from './accepted.js';
 import { clusterStateLines } from './cluster-state.js';
 import { withMaintenance } from './cluster/answers.js';

@@ -18,9 +18,9 @@ const MORE_OUTPUT = /==== START logs for |^(?:kind: | {4}"kind": "|\{(?:"apiVers
  */
 export function findLogs(text: string): Log[] {
   const logs: Log[] = [];
-  const candidates = /^\uFEFF?(=.*)/gm;
+  const candidates = /^=.*/gm;
   for (let match = candidates.exec(text); match; match = candidates.exec(text)) {
-    const line = match[1]!.trimEnd();
+    const line = match[0].trimEnd();
     const first = { start: match.index, end: candidates.lastIndex };
     const hasPrefix = line.startsWith(LOG_START);
     if (!hasPrefix && !LOG_START.startsWith(line)) continue;
@@ -35,11 +35,4 @@ export function findLogs(text: string): Log[] {
     else if (isWhole) break;
   }
   return logs;
-}
-
-/** Whether a character occurs in the logs of a text and nowhere else. */
-export function isOnlyInLogs(text: string, character: string): boolean {
-  let at = text.indexOf(character);
-  for (const { start, end } of findLogs(text)) if (at >= start && at < end) at = text.indexOf(character, end);
-  return at < 0;
 }

@@ -1,11 +1,6 @@
 import { countLeading } from '../model/collections.js';
 import type { Span } from './source.js';
 
-const BOM = 0xfeff;
-
-/** The offset after a byte-order mark, if there is one. */
-export const textStart = (text: string): 0 | 1 => (text.charCodeAt(0) === BOM ? 1 : 0);
-
 /** The offsets at which lines begin. Lines end with `\n` or `\r\n`, which is SARIF's default. */
 export function lineStarts(text: string): readonly number[] {
   const starts = [0];
@@ -23,14 +18,14 @@ export function lineAround(text: string, offset: number): Span {
   const lineStart = offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
   const newline = text.indexOf('\n', offset);
   const line = text.slice(lineStart, newline < 0 ? text.length : newline);
-  const indent = line.search(/[^\s\uFEFF]/);
+  const indent = line.search(/\S/);
   return indent < 0 ? { start: offset, end: offset } : { start: lineStart + indent, end: lineStart + line.trimEnd().length };
 }
 
 /** The first non-blank line, which is the location of problems with the whole text. */
 export function firstLine(text: string): Span {
-  const first = text.search(/[^\s\uFEFF]/);
-  return first < 0 ? { start: textStart(text), end: textStart(text) } : lineAround(text, first);
+  const first = text.search(/\S/);
+  return first < 0 ? { start: 0, end: 0 } : lineAround(text, first);
 }
 
 /** The span of the code point at `offset`. At the end of the text, the empty span after its last visible character. */

@@ -1,4 +1,4 @@
-import { lineAt, textStart } from './lines.js';
+import { lineAt } from './lines.js';
 import type { Locate, Location, Source, Span } from './source.js';
 
 const indices = new WeakMap<Source, number[]>();
@@ -28,11 +28,11 @@ function point(source: Source, offset: number): { line: number; column: number }
   }
   const starts = startsUntil(source, 0, offset);
   const line = lineAt(starts, offset);
-  const begin = line === 0 ? Math.min(textStart(source.text), offset) : starts[line]!;
+  const begin = starts[line]!;
   return { line: line + 1, column: offset - begin + 1 };
 }
 
-/** Converts a span to SARIF's convention: 1-based lines and UTF-16 columns, without a byte-order mark, end exclusive. */
+/** Converts a span to SARIF's convention: 1-based lines and UTF-16 columns, end exclusive. */
 export function locationOf(source: Source, span: Span): Location {
   const start = point(source, span.start);
   const end = point(source, Math.max(span.start, span.end));
@@ -55,12 +55,12 @@ export function locator(sources: ReadonlyMap<string, Source>): Locate {
   };
 }
 
-/** Line `n`, from 1, without its line end and without a byte-order mark; undefined where there is none. */
+/** Line `n`, from 1, without its line end; undefined where there is none. */
 export function lineOf(source: Source, n: number): string | undefined {
   const starts = startsOf(source, n + 1);
   const start = starts[n - 1];
   if (start === undefined) return undefined;
   const next = starts[n];
-  const line = source.text.slice(n === 1 ? textStart(source.text) : start, next === undefined ? undefined : next - 1);
+  const line = source.text.slice(start, next === undefined ? undefined : next - 1);
   return line.endsWith('\r') ? line.slice(0, -1) : line;
 }

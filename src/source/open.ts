@@ -19,8 +19,8 @@ const KUBERNETES = /^(?:apiVersion|kind|items|metadata|spec) *:/m;
 export function looksStructured(text: string): boolean {
   const start = text.slice(0, BEGINNING);
   if (KUBERNETES.test(start)) return true;
-  const line = start.split('\n').find((candidate) => !/^[\s\uFEFF]*(?:#|$)/.test(candidate));
-  return line === undefined || FIRST_ENTRY.test(line.replace('\uFEFF', '').trimStart());
+  const line = start.split('\n').find((candidate) => !/^\s*(?:#|$)/.test(candidate));
+  return line === undefined || FIRST_ENTRY.test(line.trimStart());
 }
 
 /**
@@ -28,13 +28,11 @@ export function looksStructured(text: string): boolean {
  * indicate JSON: YAML would silently misread its mistakes. Any other text yields one problem and no document. Never throws on user input.
  */
 export function openText(file: string, text: string): Opened {
-  const start = text.search(/[^\s\uFEFF]/);
-  const wide = start >= 0 && isUtf16(text);
-  if (wide) return nothing(file, text, "this is not UTF-8 but UTF-16, which PowerShell's > produces: save it as UTF-8");
+  const start = text.search(/\S/);
   if (start < 0 || !/[{[]/.test(text[start]!)) return openYaml(file, text);
   const json = parseJson(file, text);
   if (json.complete) return { ...json, syntax: 'json' };
-  const quoted = /[\s\uFEFF[{]*"/y.test(text) && !text.startsWith('{{', start);
+  const quoted = /[\s[{]*"/y.test(text) && !text.startsWith('{{', start);
   if (quoted && /\.json$/i.test(file)) return { ...json, syntax: 'json' };
   const yaml = openYaml(file, text);
   return yaml.complete || !quoted ? yaml : { ...json, syntax: 'json' };
@@ -63,12 +61,4 @@ export const UNFETCHED = 'Git LFS has not fetched this file: git lfs pull (on Gi
 function nothing(file: string, text: string, message: string): Opened {
   const problem: SyntaxProblem = { message, span: firstLine(text) };
   return { source: jsonSource(file, text, []), documents: [], problems: [problem], complete: false, syntax: 'yaml' };
-}
-
-/** Detects UTF-16 that was decoded as UTF-8: nulls appear only at every second position. */
-function isUtf16(text: string): boolean {
-  const nulls = [0, 0];
-  const start = text.slice(0, 64);
-  for (let i = 0; i < start.length; i++) if (start[i] === '\0') nulls[i % 2]!++;
-  return Math.min(...nulls) === 0 && Math.max(...nulls) >= start.length / 3;
 }

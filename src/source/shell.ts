@@ -58,7 +58,7 @@ export function parseShell(text: string): ShellScript {
   const problems: SyntaxProblem[] = [];
   try {
     // Replacements keep every offset.
-    const script = parse(text.replace(/^\uFEFF/, ' ').replaceAll(/(\\?)\r\n/g, (_, slash) => (slash ? ' \\\n' : '\n\n')));
+    const script = parse(text.replaceAll(/(\\?)\r\n/g, (_, slash) => (slash ? ' \\\n' : '\n\n')));
     visitShell(script, (node, depth) => {
       if (depth > MAX_SYNTAX_DEPTH) throw new RangeError('too deep');
       if (node.type === 'Script') for (const { pos, message } of node.errors ?? []) problems.push(problemAt(pos, message));

@@ -114,9 +114,9 @@ export function openCapture(file: string, text: string): Opened | undefined {
 function findNoise(text: string, logs: readonly Log[]): TextSpan[] {
   const logAt = new Map(logs.map((log) => [log.start, log]));
   const noise: TextSpan[] = [];
-  const unindented = /^\uFEFF?(\S.*)/gm;
+  const unindented = /^\S.*/gm;
   for (let match = unindented.exec(text); match; match = unindented.exec(text)) {
-    const line = match[1]!.trimEnd();
+    const line = match[0].trimEnd();
     const span = { start: match.index, end: unindented.lastIndex };
     const log = logAt.get(span.start);
     if (log) {

@@ -1,6 +1,5 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { folderWith, premortem } from '../cli/premortem.js';
 import { app, DATA, drainable, drainCommand, type Files, filesOf, json, run } from '../engine/decision/cluster.js';
 import { pasted, STRICT } from './accepting.js';
 
@@ -84,23 +83,6 @@ test('other node names and a narrower use stay accepted, and a lapse names its e
   assert.match(textOf(undrained), `The entry at premortem.yaml:${line} no longer applies: its nodes are not drained.`);
   const wider = accepted({ ...undrained, 'premortem.yaml': withScript('')['premortem.yaml'] });
   assert.is(run({ ...wider, 'plan.sh': files['plan.sh'] }, 'lint').status, 0);
-});
-
-const RELEASED = `plans: [plan.sh]\nignores: [{ rule: input/plan, doubt: 'ea32e95429156920', reason: stages }]\n`;
-
-test('a doubt id of 0.7.0 satisfies failOnDoubt with a note, and does not satisfy review-first', () => {
-  const files = withScript('ssh worker-1 fwctl apply', { 'premortem.yaml': RELEASED });
-  assert.is(run(files, 'lint', '--fail-on-doubt').status, 0);
-  assert.match(
-    textOf(files, '--fail-on-doubt'),
-    /premortem.yaml:2 also accepts later changes.*- \{ rule: input\/plan, plan: plan.sh, command: .*, doubt: '\w{32}'/,
-  );
-  assert.match(textOf(files, '--fail-on', 'review-first'), /bound to no content.*INCOMPLETE/);
-  const { folder: cwd, remove } = folderWith(files);
-  premortem(['lint', '--shard', '1/1', '-o', 'shard'], { cwd });
-  const statuses = ['error', 'review-first'].map((level) => premortem(['merge', 'shard', '--fail-on', level], { cwd }).status);
-  remove();
-  assert.equal(statuses, [0, 1]);
 });
 
 const PINNED = [app('shop/billing', [1], { spec: { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } } })];

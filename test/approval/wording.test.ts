@@ -72,10 +72,10 @@ for (const name of cases)
 
 const STORED = join(root, 'test/released/acceptances-0.8.0');
 
-for (const kind of readdirSync(STORED).filter((name) => name !== 'cluster.yaml' && name !== 'edit'))
+for (const kind of readdirSync(STORED).filter((name) => name !== 'edit'))
   test(`the stored project ${kind} is decided without its messages`, async () => {
     const plans = readdirSync(join(STORED, kind)).filter((name) => /^(?:plan|more)\./.test(name));
-    await assertIndependence([...plans.map((name) => join(STORED, kind, name)), join(STORED, 'cluster.yaml')]);
+    await assertIndependence([...plans.map((name) => join(STORED, kind, name)), join(STORED, '../cluster.yaml')]);
   });
 
 test('the findings about inputs are decided without their messages', async () => {

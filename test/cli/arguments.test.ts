@@ -1,7 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from '../../src/cli/arguments.js';
-import { CommandError } from '../../src/cli/command.js';
+import { CommandError } from '../../src/model/command-error.js';
 import { COMMANDS } from '../../src/cli/commands.js';
 import { outputTargets } from '../../src/cli/flags/targets.js';
 import { helpOf, overview } from '../../src/cli/help.js';

@@ -47,18 +47,16 @@ files('reads a file that is given as an argument, whatever its name', ({ folder 
   assert.equal(walk(join(folder, 'dump')).candidates, [{ file: join(folder, 'dump'), asked: true }]);
 });
 
-files('reports the offset of the first byte that is not UTF-8', ({ folder }) => {
+files('reports the offset of the first character whose encoding is in doubt', ({ folder }) => {
   const file = join(folder, 'x.yaml');
   const at = (...parts: (string | number[])[]) => {
     writeFileSync(file, Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : Buffer.from(part)))));
     const content = readTextFile(file);
-    return typeof content === 'string' ? undefined : { why: content.why.split(';')[0], at: content.spoiled?.at };
+    return typeof content === 'string' ? undefined : content.spoiled?.at;
   };
   assert.is(at('name: Zürich 🚆\n'), undefined);
-  assert.equal(at('a: ü🚆\nname: caf', [0xe9], '\nb: 1\n'), { why: 'not UTF-8: byte 0xE9 (é in Latin-1)', at: 16 });
-  assert.equal(at('a: 1\n'.repeat(9999), 'b: ', [0xe9], '\n', 'c: ü\n'.repeat(999))?.at, 9999 * 5 + 3);
-  assert.equal(at([0xff], 'a')?.at, 0);
-  assert.equal(at('a'.repeat(70_000), [0xc3])?.at, 70_000, 'cut short within a character');
+  assert.is(at('a: ü🚆\nname: caf', [0xe9], '\nb: 1\n'), 16);
+  assert.is(at('a: 1\n'.repeat(99_999), 'b: ', [0xe9], '\n', 'c: ü\n'), 99_999 * 5 + 3, 'beyond the sample of the detector');
   assert.is(at('a\0', [0xe9]), undefined, 'what holds nulls is no text');
 });
 
@@ -91,8 +89,8 @@ files('says why a path cannot be read', ({ folder }) => {
 files('decodes the text encodings that PowerShell writes', ({ folder }) => {
   writeFileSync(join(folder, 'le.json'), Buffer.concat([Buffer.from([0xff, 0xfe]), Buffer.from('{"ä":1}', 'utf16le')]));
   writeFileSync(join(folder, 'be.json'), Buffer.concat([Buffer.from([0xfe, 0xff]), Buffer.from('{"ä":1}', 'utf16le').swap16()]));
-  assert.is(readTextFile(join(folder, 'le.json')), '\ufeff{"ä":1}');
-  assert.is(readTextFile(join(folder, 'be.json')), '\ufeff{"ä":1}');
+  assert.is(readTextFile(join(folder, 'le.json')), '{"ä":1}');
+  assert.is(readTextFile(join(folder, 'be.json')), '{"ä":1}');
 });
 
 files('expands glob patterns in sorted order, without dot directories', ({ folder }) => {

@@ -23,15 +23,15 @@ run('the same input gives the same output and status in a fresh process and a re
   }
 });
 
-run('a file that is not UTF-8 is reported at the invalid byte and not used, and the other files are linted', () => {
+run('a file whose encoding is in doubt is reported at that character and not used, and the other files are linted', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN });
   const file = join(folder, 'inventory-b.yaml');
   try {
-    writeFileSync(file, Buffer.from(INVENTORY.replace('name: small', 'name: caf\u00e9'), 'latin1'));
+    writeFileSync(file, Buffer.from(INVENTORY.replace('name: small', 'name: gr\u00f6\u00dfe'), 'latin1'));
     writeFileSync(join(folder, 'notes.txt'), Buffer.from('d\u00e9sol\u00e9', 'latin1'));
     const { status, stdout, stderr } = premortem(['lint', '-f', 'concise', folder]);
     assert.is(status, 2);
-    assert.match(stdout, /inventory-b\.yaml:3:22: error not UTF-8: byte 0xE9 \(é in Latin-1\); save it as UTF-8/);
+    assert.match(stdout, /inventory-b\.yaml:3:21: error not UTF-8, and it may be Windows-1252 or GB18030: save it as UTF-8/);
     assert.is(stdout.includes('notes.txt'), false, 'what is no document is left alone');
     assert.match(stdout, /[1-9]\d+ rules checked/);
     assert.is(/\n\s+at /.test(stderr), false);

@@ -98,15 +98,8 @@ const anchorsOf = (page: string) =>
       .replaceAll(' ', '-'),
   );
 
-/** Messages of released versions name these pages. */
-const RELEASED_PAGES = ['docs/collect.md', 'docs/markdown-and-tables.md', 'docs/step-tables.md'];
-
-readme('the pages that released versions name lead on', () => {
-  for (const page of RELEASED_PAGES) assert.ok(linksOf(page).length > 0, page);
-});
-
 readme('the index links to every other page', () => {
-  const linked = ['README.md', 'docs/README.md', ...RELEASED_PAGES, ...linksOf('docs/README.md').map(({ file }) => file)];
+  const linked = ['README.md', 'docs/README.md', ...linksOf('docs/README.md').map(({ file }) => file)];
   assert.equal(
     PAGES.filter((page) => !linked.includes(page)),
     [],

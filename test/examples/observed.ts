@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import type { Certainty } from '../../src/model/finding.js';
-import type { ImpactKind } from '../../src/model/timeline.js';
+import type { ImpactKind } from '../../src/model/impacts/kinds.js';
 
 /** What was seen, in words that a prediction can be held against. Durations as in a plan; what is absent is not compared. */
 export interface Expected {

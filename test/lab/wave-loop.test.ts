@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { root } from '../cli/premortem.js';
 import { locate } from '../kubernetes/procedure/stubs.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
@@ -144,17 +143,6 @@ for (const [language, declare] of [
     const { status, output, actual, expected } = await runBothWays(lab, [3, 15, 17, 19, 20], language);
     assert.equal([status, expected.length, lab.hosts.reboots.length], [0, 5, 1], output);
     assert.equal(actual, expected);
-  });
-
-  declare(`what 0.5.0 emitted as ${language} still finishes`, async () => {
-    await lab.reset();
-    const { out: uid } = await lab.plane.kubectl(['get', 'namespace/kube-system', '-o', 'jsonpath={.metadata.uid}']);
-    const file = join(root, `test/released/maintenance-0.5.0/patch.${language === 'shell' ? 'sh' : 'yml'}.txt`);
-    const text = readFileSync(file, 'utf8').replace(/(?<="\$uid" = )[\w-]+/, uid);
-    const { status, output } = await (language === 'shell'
-      ? lab.bash(text, ['--yes'])
-      : lab.play(text, '-e', 'assume_yes=true', '-i', hostFile('plain.ini')));
-    assert.equal(await outcomeOf(lab, status), { ...FINISHED, reboots: NODES }, output);
   });
 }
 

@@ -171,6 +171,7 @@ function stepsFor(name, files, ...options) {
     'cluster.json',
     '--forecast',
     'forecast.txt',
+    '--steps-version=4',
     '--maintenance',
     'one',
   );

@@ -267,19 +267,18 @@ test('marks that may belong to another maintenance stop a loop, unless it is tol
   assert.match(next('--marked', undefined, midway).text, 'was collected during a maintenance that has not finished worker-4');
 });
 
-const MAINTENANCE = '--maintenance m1 --forecast forecast.json';
+const MAINTENANCE = '--maintenance m1 --steps-version 5 --forecast forecast.json';
 const verbsOf = ({ stdout }: { stdout: string }) => stdout.match(/^\S+/gm)?.join(' ');
 
 test('only the marks of the named maintenance count', () => {
   const [own, other] = ['m1', 'm0'].map((id) => next(`worker-4 ${MAINTENANCE}`, marked('worker-4', `done today maintenance=${id}`)));
   assert.equal(
     [own.stdout, verbsOf(other)],
-    ['', 'wave identify mark cordon drain check-cordoned drain identify mark reboot await-reboot mark retry uncordon mark end'],
+    [
+      '',
+      'wave identify mark cordon drain together check-boot check-cordoned drain identify mark reboot await-reboot mark gather together retry gather uncordon mark end',
+    ],
   );
-});
-
-test('only a script that knows the step is told to check the next boot, while the node still runs', () => {
-  assert.match(verbsOf(next(`worker-4 ${MAINTENANCE} --steps-version 2`)), 'drain check-boot check-cordoned drain identify mark reboot');
 });
 
 test('a dry run gets its steps from a snapshot in another folder', () => {
@@ -308,7 +307,7 @@ test('the steps stop an API server gracefully where the forecast does, so the ne
   );
 });
 
-test('what an abrupt shutdown may do holds a loop with a forecast of 0.5.0, unless only errors fail', () => {
+test('what an abrupt shutdown may do holds a loop with a forecast that names no precautions, unless only errors fail', () => {
   const forecast = { 'forecast.json': JSON.stringify({ version: 1, cluster: 'cluster', waves: [] }) };
   const incident = readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8');
   const files = { ...forecast, 'inventory.yaml': incident.replace('prod-a', 'cluster') };

@@ -11,7 +11,10 @@ const readingsOf = (files: Files) =>
   Object.fromEntries(
     report(files).timelines[0].runbookLines.map(({ line, reading, actions = [] }) => [line, [reading, ...actions].join(' ')]),
   );
-const answered = (files: Files, { insert }) => ({ ...files, [insert.file]: withInsertion(files[insert.file] ?? '', insert) });
+function answered(files: Files, { insert }) {
+  const [, mark, text] = /^(\uFEFF?)(.*)$/s.exec(files[insert.file] ?? '');
+  return { ...files, [insert.file]: mark + withInsertion(text, insert) };
+}
 
 const SCRIPT = `set -e
 say() {

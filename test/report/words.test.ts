@@ -1,17 +1,8 @@
 import { describeDurationRange, describeDuration, approximateDuration, formatDuration, milliseconds } from '../../src/model/duration.js';
 import { suite } from 'uvu';
 import { list, plural } from '../../src/model/list.js';
-import {
-  amount,
-  clock,
-  fractionOf,
-  interval,
-  lookupsThatFail,
-  formatOffset,
-  portion,
-  formatSpanRange,
-  zoneOf,
-} from '../../src/report/text/phrases.js';
+import { amount, clock, fractionOf, interval, lookupsThatFail, portion, formatSpanRange, zoneOf } from '../../src/report/text/phrases.js';
+import { formatOffset } from '../../src/model/offset.js';
 import { columnsOf, hang, wrap, wrapCommand } from '../../src/report/text/wrap.js';
 import * as assert from 'uvu/assert';
 

@@ -9,7 +9,7 @@ const json = suite('source: JSON');
 json('locates values, keys and raw text on demand', () => {
   const parsed = parseJson(
     'f',
-    '\uFEFF {\r\n  "a/b": [1, {"__proto__": 1.30, "\\u0061\\"": "x\\\\"}],\r\n  "😀": "é", "n": 12345678901234567890\r\n}\r\n',
+    ' {\r\n  "a/b": [1, {"__proto__": 1.30, "\\u0061\\"": "x\\\\"}],\r\n  "😀": "é", "n": 12345678901234567890\r\n}\r\n',
   );
   assert.equal(describeProblems(parsed), []);
   assert.is(at(parsed, '/0/a~1b/1/__proto__'), '2:28 "1.30"');

@@ -120,7 +120,13 @@ test('a broken dump is an error at its line, and nothing of it is used', () => {
     assert.is(lineOfProblem(streamed), lineOfProblem(whole));
   }
   assert.is(readBothWays(indented.slice(0, indented.lastIndexOf(']'))).streamed.problems.length, 1);
-  assert.match(readBothWays(Buffer.from(indented, 'latin1')).streamed.problems[0]!.message, 'UTF-8');
+});
+
+test('a streamed dump may have letters of Windows-1252, and a doubtful encoding is an error', () => {
+  const withName = (name: string) =>
+    readBothWays(Buffer.from(indented.replaceAll(/[^\0-~]/g, '').replace('"Secret"', `"${name}"`), 'latin1')).streamed;
+  assert.equal(withName('Prüfer').problems, []);
+  assert.match(withName('Größe').problems[0]!.message, 'UTF-8');
 });
 
 test('a dump above the size limit is refused', () => {

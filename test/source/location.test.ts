@@ -6,7 +6,7 @@ import { parseYaml } from '../../src/source/yaml/parse.js';
 
 const location = suite('source: lines and columns');
 
-const TEXT = '\uFEFFa: 1\r\n\r\n"😀": ["é",\n  x]\nlast: "y"';
+const TEXT = 'a: 1\r\n\r\n"😀": ["é",\n  x]\nlast: "y"';
 const { source } = parseYaml('f.yaml', TEXT);
 
 location('converts JSON pointers to lines and columns', () => {

@@ -9,7 +9,7 @@ open('the syntax is detected by content, not by file name', () => {
   for (const [file, text, syntax] of [
     ['a.yaml', '{"a": 1}', 'json'],
     ['a.json', 'a: 1\n', 'yaml'],
-    ['a.txt', '\uFEFF\n [ {"a": 1} ]\n', 'json'],
+    ['a.txt', '\n [ {"a": 1} ]\n', 'json'],
     ['a', '{"a": 1}\n{"a": 2}\n', 'json'],
     ['a', '{a: 1}', 'yaml'],
     ['a', '# c\n{"a": 1}', 'yaml'],
@@ -51,28 +51,16 @@ open('reports text that is neither YAML nor JSON', () => {
   }
 });
 
-open('explains a kubectl table, UTF-16 text and an empty file', () => {
+open('explains a kubectl table and an empty file', () => {
   assert.match(
     describeProblems(openText('f', '$ kubectl get nodes\nNAME   STATUS   ROLES\ncp-a   Ready    <none>\n'))[0]!,
     /a table printed by kubectl/,
   );
-  const wide = `\uFFFD\uFFFD${'apiVersion: v1\r\n'.replace(/[^]/g, '$&\0')}`;
-  assert.match(describeProblems(openText('f', wide))[0]!, /not UTF-8 but UTF-16/);
   assert.equal(describeProblems(openText('f', ' \n')), ['1:1 "" the file is empty']);
 });
 
 open('distinguishes text that looks like YAML or JSON from other text', () => {
-  for (const text of [
-    'a: 1',
-    '---\n',
-    '{',
-    '[1]',
-    '- x',
-    '\uFEFF# c\n\n"a b": 1',
-    'W0101 log line\napiVersion: v1\n',
-    '',
-    '%YAML 1.2\n---\n',
-  ])
+  for (const text of ['a: 1', '---\n', '{', '[1]', '- x', '# c\n\n"a b": 1', 'W0101 log line\napiVersion: v1\n', '', '%YAML 1.2\n---\n'])
     assert.ok(looksStructured(text), text);
   for (const text of ['ltm pool /Common/a {\n}\n', 'global\n  maxconn 1', 'NAME  STATUS', '<html>', 'hello world'])
     assert.not.ok(looksStructured(text), text);

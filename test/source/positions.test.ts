@@ -35,7 +35,7 @@ function agree(seed: number, written: Written, parsed: Parsed): number {
 function offset(text: string, line: number, column: number): number {
   const lines = text.split('\n').slice(0, line - 1);
   const before = lines.reduce((sum, { length }) => sum + length + 1, 0);
-  return before + column - 1 + (line === 1 && text.startsWith('\uFEFF') ? 1 : 0);
+  return before + column - 1;
 }
 
 property('locates every value, key and comment in random YAML', ({ forSeeds }) => {

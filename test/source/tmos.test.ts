@@ -116,8 +116,8 @@ test('reads quoted strings with escapes, braces and line breaks', () => {
   assert.is(at('/0/ltm monitor http ~1Common~1my mon/recv'), 'ok');
 });
 
-test('reads CRLF, a byte-order mark, wide characters and a missing final newline', () => {
-  const text = `\uFEFF${POOL.replaceAll('\n', '\r\n').trimEnd()}`.replace('reset', 'r\u{1F600}set');
+test('reads CRLF, wide characters and a missing final newline', () => {
+  const text = POOL.replaceAll('\n', '\r\n').trimEnd().replace('reset', 'r\u{1F600}set');
   const { document, problems, at } = read(text);
   assert.equal(problems, []);
   assert.is(document['ltm pool /Common/k8s']!['service-down-action'], 'r\u{1F600}set');

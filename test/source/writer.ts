@@ -39,7 +39,6 @@ class Writer {
   constructor(seed: number) {
     this.next = random(seed);
     this.newline = this.next() < 0.3 ? '\r\n' : '\n';
-    if (this.next() < 0.2) this.out.text = '\uFEFF';
   }
 
   chance(p: number): boolean {

@@ -18,8 +18,8 @@ yaml('an explicit null counts as a document', () => {
   assert.equal(parseYaml('f', '--- null\n---\na: 1\n').documents, [null, { a: 1 }]);
 });
 
-yaml('handles a byte-order mark, CRLF, wide characters and a missing final newline', () => {
-  const parsed = parseYaml('f', '\uFEFFa: 1\r\n"😀": [ "é", 日本 ]\r\nb: "😀"  # 😀\r\nc: x');
+yaml('handles CRLF, wide characters and a missing final newline', () => {
+  const parsed = parseYaml('f', 'a: 1\r\n"😀": [ "é", 日本 ]\r\nb: "😀"  # 😀\r\nc: x');
   assert.equal(parsed.documents, [{ a: 1, '😀': ['é', '日本'], b: '😀', c: 'x' }]);
   assert.is(keyAt(parsed, '/0/a'), '1:1 "a"');
   assert.is(at(parsed, '/0/😀/1'), '2:14 "日本"');

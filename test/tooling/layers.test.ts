@@ -70,6 +70,8 @@ const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^micromark/, /markdown\/micromark/],
   [/^(@e965\/xlsx|fflate)$/, /tables\/workbook\//],
   [/^ignore$/, /(git|source)-ignore\.ts$/],
+  [/^(@exodus\/bytes\/|jschardet$)/, /^project\/system\/encoding\//],
+  [/^ipaddr\.js$/, /(ip-range|join\/addresses)\.ts$/],
   [/^string-width$/, /^report\//],
   [/^sarif$/, /^report\/formats\/sarif/],
   [/^d3-\w+$/, /^report\/browser\//],

@@ -6,7 +6,8 @@ import { list } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { type Action, type ActionStep, actionsOf, type Plan, type Step } from '../../model/plan.js';
-import type { Counterfactual, Impact, ImpactKind, TimelineStep } from '../../model/timeline.js';
+import type { Counterfactual, Impact, TimelineStep } from '../../model/timeline.js';
+import type { ImpactKind } from '../../model/impacts/kinds.js';
 
 /** The plan as written, and its simulated result. */
 export interface MitigationContext {

@@ -4,7 +4,7 @@ import { isOfOnePod } from '../../model/impacts/intervals.js';
 import { findNode, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { ACTIONS, type ActionStep, actionsOf, type Gate, type Step } from '../../model/plan.js';
-import { IMPACT_KINDS } from '../../model/timeline.js';
+import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
 import { type MitigationContext, stepsCausing } from './mitigation.js';
 
 export const DISRUPTIVE = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'targetsEtcd');

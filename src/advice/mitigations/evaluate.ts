@@ -1,4 +1,6 @@
-import { type Counterfactual, type Impact, IMPACT_KINDS, type ImpactKind } from '../../model/timeline.js';
+import { type Counterfactual, type Impact } from '../../model/timeline.js';
+import { type ImpactKind } from '../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
 import { firstOf } from '../../model/list.js';
 import { settingCommands } from '../../kubernetes/procedure/settings.js';
 import type { MitigationContext } from '../catalogue/mitigation.js';

@@ -6,7 +6,8 @@ import { IMPACT_KINDS, KINDS } from '../../model/impacts/kinds.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { isBrief, outageSeverity } from '../../model/impacts/severity.js';
 import { contains, memoize } from '../../model/memoize.js';
-import { type Counterfactual, type Impact, type ImpactKind, OPERATOR, type Timeline } from '../../model/timeline.js';
+import { type Counterfactual, type Impact, OPERATOR, type Timeline } from '../../model/timeline.js';
+import { type ImpactKind } from '../../model/impacts/kinds.js';
 import { addsHarm, type Effect, effectOn } from './effect.js';
 import { exceeds } from '../compare.js';
 

@@ -3,15 +3,9 @@ import { exceeds, isWorse } from '../compare.js';
 import { isExpectedAndSevere, isSevere } from './ranking.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import { memoize } from '../../model/memoize.js';
-import {
-  type Counterfactual,
-  type Impact,
-  IMPACT_KINDS,
-  type ImpactKind,
-  OPERATOR,
-  type Residue,
-  type Timeline,
-} from '../../model/timeline.js';
+import { type Counterfactual, type Impact, OPERATOR, type Residue, type Timeline } from '../../model/timeline.js';
+import { type ImpactKind } from '../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
 import { definedFields } from '../../model/values.js';
 import type { Run } from '../../engine/simulate/engine/run.js';
 import { type ImpactTotals, impactTotalsOf, outageKey } from '../../engine/simulate/results/impact-totals.js';

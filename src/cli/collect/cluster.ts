@@ -8,7 +8,7 @@ import { withReferences } from '../../input/collect/references.js';
 import type { Resource } from '../../input/collect/resources.js';
 import type { Snapshot, Source } from '../../input/collect/snapshot.js';
 import type { Progress } from '../../model/progress.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { getKubelets, getPathPrefix, getRequestedApis } from './endpoints.js';
 import { type Kubectl, mapConcurrently } from './kubectl.js';
 import {

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { describeDuration } from '../../model/duration.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { note } from '../output.js';
 import { describeSystemError } from '../../project/system/error-message.js';
 

@@ -12,7 +12,7 @@ import { type Item, itemOf, type Source } from '../../input/collect/snapshot.js'
 import { keptPartOf, trimObject } from '../../input/collect/trim.js';
 import { qualifiedKind } from '../../model/resource.js';
 import { groupOf } from '../../input/read/kubectl/objects.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { manifestOf } from './helm-secret.js';
 import { type Failure, type Kubectl, mapConcurrently, outputOf } from './kubectl.js';
 

@@ -1,7 +1,8 @@
 import '../../plugins/registry/traits.js';
 import { didYouMean } from '../../source/nearest.js';
-import { quoted } from '../arguments.js';
-import { CommandError, type Values } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { COMMANDS } from '../commands.js';
 import { bash } from '../completion/bash.js';
 import { fish } from '../completion/fish.js';

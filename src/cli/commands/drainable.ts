@@ -2,7 +2,7 @@ import '../../plugins/registry/all.js';
 import { assessDrains, type DrainRequest } from '../../maintenance/drainable/drainable.js';
 import { drainableJson, drainableLines, drainableMarkdown } from '../../report/maintenance/drainable.js';
 import { paint } from '../../report/text/paint.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { outputCapabilities, writeOutput } from '../output.js';
 import { runArguments } from '../run-arguments.js';
 import { isPath, selectFromArguments, type SelectionValues } from '../selected-nodes.js';

@@ -18,24 +18,25 @@ import { loadRuleset } from '../../project/rules/ruleset.js';
 import { today } from '../../project/system/today.js';
 import { writesOf } from '../../project/system/write-changes.js';
 import { runWork } from '../../project/workers/run-work.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { type ClusterFixValues, runOnCluster } from '../fix-cluster.js';
 import { optionsOf } from '../flags/options.js';
-import { note, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
+import { note, noteWrites, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
 import { runArguments } from '../run-arguments.js';
 import { isPath } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 import { namedClusterPaths } from '../../project/discovery/inventories.js';
 
-type FixValues = ClusterFixValues & { readonly emit?: Language };
+type FixValues = ClusterFixValues & { readonly emit?: Language; readonly migrate?: string };
 
 const PATCH_FILE = /\.(?:diff|patch)$/;
 const CLUSTER_OPTIONS = ['live', 'context', 'kubeconfig', 'selector', 'notes', 'format'] as const;
 
 /** Repairs the plans among the paths. A cluster without a plan gets patches instead. */
 export async function run(paths: readonly string[], values: FixValues): Promise<number> {
-  checkUsage(values);
+  checkUsage(paths, values);
+  if (values.migrate !== undefined) return (await import('../migrate.js')).runMigration(values.migrate, values);
   const progress = terminalProgress(values.quiet ?? false);
   const given = optionsOf(values);
   const options = { ...given, today: given.today ?? today() };
@@ -58,7 +59,9 @@ const clusterOptionOf = (values: FixValues): string | undefined => CLUSTER_OPTIO
 
 const isForPlan = (values: FixValues): boolean => hasAdHocPlans(values) || values.emit !== undefined;
 
-function checkUsage(values: FixValues): void {
+function checkUsage(paths: readonly string[], values: FixValues): void {
+  if (values.migrate !== undefined && (paths.length > 0 || isForPlan(values) || clusterOptionOf(values)))
+    throw new CommandError('--migrate takes no plan or cluster', 'the report names the files to edit');
   if (values.write && values.emit)
     throw new CommandError('--write and --emit exclude each other', 'save the new runbook with --output FILE');
   if (values.write && hasAdHocPlans(values))
@@ -100,7 +103,7 @@ function printRepairs(result: ProjectFix, values: FixValues): number {
   writeOutputs([{ text: isEmptyPatch ? '' : text, file: values.output }], values.write ? writesOf(changes) : []);
   if (isEmptyPatch) printToStderr(text);
   if (values.quiet) return result.status;
-  if (files.length > 0) note(values.write ? `wrote ${files.join(', ')}` : 'nothing was written: add --write to apply the diff');
+  if (files.length > 0) noteWrites(files, values.write);
   if (values.write && result.plans.some(({ runbook }) => runbook)) note('runbooks are never written: apply the suggested lines yourself');
   return result.status;
 }

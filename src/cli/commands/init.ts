@@ -1,8 +1,9 @@
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import '../../plugins/registry/all.js';
-import { quoted } from '../arguments.js';
-import { type Values, CommandError } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { rulesEntry } from '../../project/config/add-entries.js';
 import { discoverInputs } from '../../project/discovery/discover.js';
 import { runbookFinder } from '../../project/discovery/folder-runbooks.js';

@@ -1,7 +1,8 @@
 import '../../plugins/registry/all.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { DisplayOptions } from '../../report/reporter.js';
-import { CommandError, type Values } from '../command.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { openReviewHost } from '../../project/review/host.js';
 import { outputCapabilities, printRuleProblems } from '../output.js';

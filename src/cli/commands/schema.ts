@@ -1,7 +1,8 @@
 import '../../plugins/registry/traits.js';
-import { type Values, CommandError } from '../command.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { didYouMean } from '../../source/nearest.js';
-import { quoted } from '../arguments.js';
+import { quoted } from '../../model/command-error.js';
 import { writeOutput } from '../output.js';
 import { KINDS, schemaText } from '../schemas.js';
 

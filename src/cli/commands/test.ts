@@ -1,7 +1,8 @@
 import '../../plugins/registry/all.js';
 import { cases, type FailedCase } from '../../report/rules/test-results.js';
 import { type RuleCase, runCase } from '../../project/rules/cases.js';
-import { CommandError, type Values } from '../command.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { settings } from '../../project/config/settings.js';
 import { writeOutput, outputCapabilities, printRuleProblems } from '../output.js';
 import { bundledCases, casesIn, loadRuleset } from '../../project/rules/ruleset.js';

@@ -9,7 +9,8 @@ import { formatReport, type PrintableReport, type ReportFormat } from '../../pro
 import { upgradableLines } from '../../report/maintenance/upgradable.js';
 import { hasUnknown } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
-import { CommandError, type Target } from '../command.js';
+import { type Target } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { outputTargets } from '../flags/targets.js';
 import { type ClusterValues, openFromArguments } from '../open-cluster.js';
 import { outputCapabilities, writeOutputs } from '../output.js';

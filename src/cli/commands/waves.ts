@@ -4,7 +4,7 @@ import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import type { Waves } from '../../model/maintenance.js';
 import type { Masked } from '../../model/masked.js';
 import type { Progress } from '../../model/progress.js';
-import type { Work } from '../../model/work.js';
+import { OLDEST_STEPS_VERSION, type Work } from '../../model/work.js';
 import { playbookWith, scriptWith } from '../../kubernetes/procedure/waves/emit.js';
 import { quoted } from '../../model/command-error.js';
 import type { Language } from '../../maintenance/fix/emit.js';
@@ -18,7 +18,7 @@ import { versionSourceText } from '../../report/sections/readiness.js';
 import { paint } from '../../report/text/paint.js';
 import { readStatedWork } from '../../input/runbooks/work.js';
 import type { HostCheckValues } from '../check-hosts.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { outputTargets } from '../flags/targets.js';
 import type { NextValues } from '../next-wave.js';
 import { note, type Output, outputCapabilities, writeOutput, writeOutputs } from '../output.js';
@@ -110,9 +110,21 @@ function balancerCommandsOf({ 'leave-balancer': leave, 'join-balancer': join, ne
   return { leave, join };
 }
 
+/** A script asks for its steps with `--maintenance`. Throws a CommandError if it is too old to carry them out. */
+function stepsVersionOf(values: WavesValues): number | undefined {
+  const version = countOf(values, 'steps-version');
+  const isScript = version !== undefined || values.maintenance !== undefined;
+  if (isScript && (version ?? 1) < OLDEST_STEPS_VERSION)
+    throw new CommandError(
+      `this script or playbook knows only steps of version ${version ?? 1}, which lack the checks of version ${OLDEST_STEPS_VERSION}`,
+      'emit it again with premortem waves --emit, and run the new one',
+    );
+  return version;
+}
+
 /** Throws a CommandError if the work is for the script, which cannot run one of its commands as it is. */
 function workOf(values: WavesValues): Work {
-  const { ordered = [], reboot, to, emit = 'plan', maintenance, next } = values;
+  const { ordered = [], reboot, to, emit = 'plan', maintenance } = values;
   const commands = readStatedWork(ordered, reboot === true);
   const isForScript = emit !== 'plan' || maintenance !== undefined;
   for (const [index, { refusal, option }] of commands.entries())
@@ -124,7 +136,7 @@ function workOf(values: WavesValues): Work {
     upgradesTo: to,
     balancerCommands: balancerCommandsOf(values),
     localJobs: countOf(values, 'local-jobs'),
-    stepsVersion: countOf(values, 'steps-version') ?? (next ? 1 : undefined),
+    stepsVersion: stepsVersionOf(values),
   };
 }
 

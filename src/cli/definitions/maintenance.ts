@@ -112,7 +112,7 @@ With --next: 0 a wave is printed, or nothing if all is done; 1 no remaining node
       { name: 'forecast', value: 'FILE', help: 'accept the harms that this output of waves -f json names' },
       { name: 'marked', help: 'only the annotation premortem.dev/maintenance shows what is done' },
       { name: 'maintenance', value: 'ID', help: 'count only the marks of this maintenance, and print all steps' },
-      { name: 'steps-version', value: 'N', help: 'print only steps that a script of this version knows' },
+      { name: 'steps-version', value: 'N', help: 'with --maintenance: the version of the steps that the script knows' },
       { name: 'skip', value: 'NODE', repeatable: true, help: 'go on without this node, and accept its faults' },
       { name: 'pace', value: 'PERCENT', help: 'how long waves take, relative to their estimates' },
       { name: 'record', value: 'FILE', help: 'append the verdict of the gate and the checks to this file' },

@@ -125,6 +125,9 @@ With a snapshot and no plan, it prints a script with the budgets, replicas, prob
 sleeps that make the nodes drainable. If a PATH has their manifests, it prints a diff instead.
 It never changes a cluster. --live, --selector, --notes and --format always select this mode.
 
+With --migrate, it prints a diff of the entries that releases before 0.10.0 wrote. Make the report
+with premortem 0.10.0, in the same folder: premortem lint --fail-on error -f json -o REPORT
+
 Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 it still fails,
 or harms remain; 2 invalid input or usage, or the file could not be written.`,
   options: [
@@ -135,6 +138,7 @@ or harms remain; 2 invalid input or usage, or the file could not be written.`,
       choices: ['shell', 'ansible'],
       help: 'print the fixed plan as a new script or playbook instead of the diff',
     },
+    { name: 'migrate', value: 'REPORT', help: 'update the entries of earlier releases, from this JSON report of 0.10.0' },
     selector,
     { name: 'notes', help: 'also add the probes and preStop sleeps whose absence is only a note' },
     ...live,

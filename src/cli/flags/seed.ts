@@ -1,5 +1,6 @@
-import { quoted } from '../arguments.js';
-import { CommandError, type Values } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { isSeed } from '../../project/options.js';
 
 /** The value of `--seed` as an option of `check`. Throws a CommandError unless it is a plain 32-bit integer. */

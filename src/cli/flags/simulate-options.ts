@@ -24,8 +24,9 @@ import {
   type ReportedEvent,
 } from '../../engine/simulate/plan/progress-events.js';
 import { didYouMean } from '../../source/nearest.js';
-import { quoted } from '../arguments.js';
-import { CommandError, type Values } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { optionOf, parseTimeOffset, type PlanRelativeTimes, sincePlanStart, parseStepTime } from './times.js';
 
 export interface SimulateOptions {

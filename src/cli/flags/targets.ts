@@ -1,5 +1,6 @@
-import { quoted } from '../arguments.js';
-import { CommandError, type Target, type Values } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import { type Target, type Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { canonicalPath } from '../../project/discovery/files.js';
 
 /** The requested formats and their destinations. Throws a CommandError if two share a destination. */

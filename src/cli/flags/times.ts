@@ -2,8 +2,8 @@ import { milliseconds } from '../../model/duration.js';
 import type { Plan } from '../../model/plan.js';
 import { timeAmbiguity, instantsOf, type LocalTime, localTime, offsetText } from '../../model/time-zone.js';
 import type { TimedEvent, ReportedEvent } from '../../engine/simulate/plan/progress-events.js';
-import { quoted } from '../arguments.js';
-import { CommandError } from '../command.js';
+import { quoted } from '../../model/command-error.js';
+import { CommandError } from '../../model/command-error.js';
 
 /** Parses an offset as `--at` takes it, to milliseconds: `9m10s`, `9:10` (minutes and seconds) or `1:09:10`. */
 export function parseTimeOffset(option: string, text: string): number {

@@ -1,7 +1,7 @@
 /** `--alerts`: the requests to Prometheus or Alertmanager. */
 import { type Alert, alertDifferences, alertmanagerAlerts, gapIn, prometheusAlerts, seriesOf } from '../../maintenance/gate/alerts.js';
 import type { Difference } from '../../maintenance/gate/recovery/difference.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 
 export interface AlertServer {
   /** Its URL without credentials and query, for messages. */

@@ -2,7 +2,8 @@ import { MAX_DURATION, milliseconds } from '../../model/duration.js';
 import { SETTLE_TIME } from '../../model/gate-command.js';
 import { quoted } from '../../model/command-error.js';
 import type { KubectlTarget } from '../collect/kubectl.js';
-import { CommandError, type Values } from '../command.js';
+import type { Values } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { checkSelector } from '../node-name.js';
 import type { Timing } from './poll.js';
 

@@ -6,7 +6,7 @@ import type { Question, Verdict } from '../../maintenance/gate/verdict.js';
 import { describeDuration } from '../../model/duration.js';
 import { describeSystemError } from '../../project/system/error-message.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { alertServerOf, checkAlerts } from './alerts.js';
 
 /** Adds the results of the checks to a verdict. */

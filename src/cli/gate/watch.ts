@@ -4,7 +4,7 @@ import type { Verdict } from '../../maintenance/gate/verdict.js';
 import { nodeProgressOf } from '../../maintenance/gate/watch/node-progress.js';
 import { type Rollout, rolloutAfter } from '../../maintenance/gate/watch/rollout.js';
 import { quoted } from '../../model/command-error.js';
-import { CommandError } from '../command.js';
+import { CommandError } from '../../model/command-error.js';
 import { failedPoll, type Polling } from './poll.js';
 
 /** Resolves to the last state. Throws a CommandError if the selector matches no node. */

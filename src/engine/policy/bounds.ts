@@ -3,13 +3,13 @@ import { looksDisruptive } from '../../input/runbooks/commands/steps.js';
 import { freeValues } from '../../model/command-pattern.js';
 import type { Bounds, Concern, Extent } from '../../model/concern.js';
 import { isMoreSevere } from '../../model/finding.js';
-import { type Allowance, parseDowntime, describeAllowance, allows, combineAllowances } from '../../model/toleration.js';
+import { type Allowance, parseDowntime, describeAllowance, allows, combineAllowances, POD_DATA } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
 import { hasSameSubject, howIdDiffers, OTHER_CONTENT } from './concern-id.js';
 import { howMoved } from '../../model/position.js';
 
 /** A concern, or the bounds that a baseline has recorded of it. */
-type Bounded = Pick<Concern, 'bounds' | 'needs' | 'releasedIds' | 'inWords' | 'withoutOrigins' | 'withLiterals'>;
+type Bounded = Pick<Concern, 'bounds' | 'needs' | 'inWords'>;
 
 const idOf = ({ doubt, finding }: Bounds): string | undefined => doubt ?? finding;
 
@@ -23,7 +23,7 @@ export function isMeantFor(accepted: Bounds, { bounds }: Bounded): boolean {
 /** The downtime and the data loss of some bounds. */
 export const allowanceIn = ({ downtime, dataLoss }: Bounds): Allowance => ({
   ...(downtime !== undefined && { downtime: parseDowntime(downtime)! }),
-  ...(dataLoss && { dataLoss: true }),
+  ...(dataLoss && (dataLoss === 'ephemeral' ? POD_DATA : { dataLoss: true })),
 });
 
 export const extentIn = ({ downtime, share, dataLoss }: Bounds): Extent => definedFields({ downtime, share, dataLoss });
@@ -42,9 +42,9 @@ const percentOf = ({ share = '100%' }: Bounds): number => Number.parseInt(share,
 const matchesCommand = (pattern: string, command: string): boolean => freeValues(pattern, command)?.some(looksDisruptive) === false;
 
 /** Each command needs a pattern, and each pattern a command. */
-function hasSameCommands({ command = [] }: Bounds, { inWords }: Bounded): boolean {
-  const patterns = [command].flat();
-  const commands = [inWords?.command ?? []].flat();
+export function hasSameCommands(accepted: Pick<Bounds, 'command'>, now: Pick<Bounds, 'command'>): boolean {
+  const patterns = [accepted.command ?? []].flat();
+  const commands = [now.command ?? []].flat();
   return (
     commands.every((one) => patterns.some((pattern) => matchesCommand(pattern, one))) &&
     patterns.every((pattern) => commands.some((one) => matchesCommand(pattern, one)))
@@ -55,36 +55,17 @@ function hasSameCommands({ command = [] }: Bounds, { inWords }: Bounded): boolea
 function howContentDiffers(accepted: Bounds, concern: Bounded): string[] {
   const id = idOf(accepted);
   if (id === undefined) return [];
-  const hasCommand = accepted.command !== undefined;
-  if (hasCommand && !hasSameCommands(accepted, concern)) return [OTHER_CONTENT];
-  const { bounds, releasedIds = [], inWords, withoutOrigins } = concern;
-  const ofCommand = hasCommand ? [inWords?.doubt, withoutOrigins?.inWords] : [];
-  const ids = [idOf(bounds), ...releasedIds, withoutOrigins?.id, ...ofCommand].filter((one) => one !== undefined);
-  return ids.map((now) => howIdDiffers(id, now)).reduce((least, clauses) => (clauses.length < least.length ? clauses : least));
-}
-
-function howAnyContentDiffers(accepted: Bounds, concern: Bounded): string[] {
-  const clauses = howContentDiffers(accepted, concern);
-  if (!concern.withLiterals || !clauses.includes(OTHER_CONTENT)) return clauses;
-  const { id, ...others } = concern.withLiterals;
-  return howContentDiffers(accepted, { bounds: { doubt: id }, ...others });
-}
-
-/** Whether bounds cover a concern only as an earlier version saw it, without the commands that produce its unknown values. */
-export function ignoresOrigins(accepted: Bounds, { bounds, inWords, withoutOrigins }: Bounded): boolean {
-  const id = idOf(accepted);
-  if (id === undefined || !withoutOrigins) return false;
-  return [idOf(bounds), inWords?.doubt].every((now) => now === undefined || howIdDiffers(id, now).includes(OTHER_CONTENT));
+  if (accepted.command === undefined) return howIdDiffers(id, idOf(concern.bounds) ?? '');
+  return concern.inWords && hasSameCommands(accepted, concern.inWords) ? howIdDiffers(id, concern.inWords.doubt) : [OTHER_CONTENT];
 }
 
 /** Clauses that say how a concern exceeds some bounds. Empty if they cover it. */
 export function howExceeded(accepted: Bounds, concern: Bounded): string[] {
   const now = concern.bounds;
   const { severity = 'error' } = now;
-  const clauses = howAnyContentDiffers(accepted, concern);
+  const clauses = howContentDiffers(accepted, concern);
   if (accepted.position !== undefined) clauses.push(...howMoved(accepted.position, now.position ?? ''));
   if (!allows(allowanceIn(accepted), needsOf(concern))) clauses.push(describeShortfall(allowanceIn(accepted), needsOf(concern)));
-  if (accepted.dataLoss === 'ephemeral' && now.dataLoss === 'persistent') clauses.push(OTHER_DATA);
   if (percentOf(now) > percentOf(accepted)) clauses.push(`up to ${percentOf(now)}% fails instead of ${accepted.share}`);
   if (accepted.severity && isMoreSevere(severity, accepted.severity)) clauses.push(`the severity is now ${severity}`);
   return clauses;

@@ -7,7 +7,7 @@ import type { Impact, Timeline } from '../../model/timeline.js';
 import { type Downtime, toWholeMinutes, combineAllowances, formatDowntime } from '../../model/toleration.js';
 import { definedFields } from '../../model/values.js';
 import { harmsOf, ALWAYS } from '../decision/harms.js';
-import { type FindingOrigin, idsOfFinding } from './finding-id.js';
+import { type FindingOrigin, idOfFinding } from './finding-id.js';
 import { sizeOf } from './impact-size.js';
 
 /** In steps of this many percent, so that a few more nodes do not end an acceptance. */
@@ -59,9 +59,8 @@ function partsOfTargets(finding: ReportedFinding, timeline: Timeline): Part[] {
 
 function wholeFinding(finding: ReportedFinding, origin: FindingOrigin): Part {
   const { doubt, targets = doubt?.workloads ?? [] } = finding;
-  const { id, ...ids } = idsOfFinding(finding, origin);
-  const parts = finding.parts?.map((part) => ({ place: part.evidence[0].place, concern: wholeFinding(part, origin) }));
-  return { ...ids, ...(parts && { parts }), targets, bounds: doubt ? { doubt: id } : { finding: id } };
+  const { id, ...inWords } = idOfFinding(finding, origin);
+  return { ...inWords, targets, bounds: doubt ? { doubt: id } : { finding: id } };
 }
 
 /** Adds the concerns to a finding, and drops the texts that its id stands for. */
@@ -78,8 +77,7 @@ export function withConcerns(
   const position = where.scope.plan === GENERATED_PLANS ? undefined : doubt?.content?.position;
   const shared = { ...definedFields({ position }), ...limit };
   const concerns = parts.map((part) => ({ ...part, ...where, cause: { rule, steps }, bounds: { ...part.bounds, ...shared } }));
-  const { parts: _parts, ...own } = finding;
-  if (!doubt?.content) return { ...own, concerns };
-  const { releasedTexts: _released, clearedTexts: _cleared, inWords: _words, origins: _origins, ...content } = doubt.content;
-  return { ...own, concerns, doubt: { ...doubt, content: { ...content, texts: [] } } };
+  if (!doubt?.content) return { ...finding, concerns };
+  const { inWords: _words, origins: _origins, ...content } = doubt.content;
+  return { ...finding, concerns, doubt: { ...doubt, content: { ...content, texts: [] } } };
 }

@@ -3,7 +3,7 @@ import { withoutPodNames } from '../../input/runbooks/content/names.js';
 import { stepUses, usesAt, stepContent } from '../../input/runbooks/content/step-uses.js';
 import { countBy } from '../../model/collections.js';
 import { literalPattern } from '../../model/command-pattern.js';
-import type { Concern, ConcernIds } from '../../model/concern.js';
+import type { Concern } from '../../model/concern.js';
 import { isAboutStep } from '../../model/coverage.js';
 import { type DoubtContent, type Doubt, isGeneral } from '../../model/doubt.js';
 import { type ReportedFinding, placesOf } from '../../model/finding.js';
@@ -12,12 +12,10 @@ import { memoize, cached } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import { widestUse } from '../../model/use.js';
-import { isEqual } from '../../model/values.js';
 import { identityText } from '../../model/wording.js';
 import { significantText } from '../../source/secrets/significant.js';
 import { concernId, ERROR_MARK } from './concern-id.js';
 import { type MaskedLines, textAt } from './masked-lines.js';
-import { releasedContents, releasedSources, releasedTargets } from './released-ids.js';
 
 /** Where a finding comes from. */
 export interface FindingOrigin {
@@ -59,11 +57,9 @@ function contentOfRule(finding: ReportedFinding, origin: FindingOrigin): DoubtCo
   const steps = stepsOf(finding, origin);
   const fields = steps.flatMap(([step]) => stepContent(step)).map((text) => withoutPodNames(text, origin.inventory!));
   const ofGeneratedStep = isAboutStep(finding) && !origin.plan ? [textAt(evidence[0].place, origin.sources)] : [];
-  const common = [...identitiesOf(finding, origin), ...fields, ...ofGeneratedStep];
   return {
     subject: '',
-    texts: [...common, ...targets.map((name) => `target ${name}`)],
-    ...releasedTargets(finding, common, origin.inventory),
+    texts: [...identitiesOf(finding, origin), ...fields, ...ofGeneratedStep, ...targets.map((name) => `target ${name}`)],
     use: widestUse(steps.map(([, use]) => use)),
   };
 }
@@ -96,36 +92,21 @@ function maskedWords(text: string, masked: string): string[] {
   return [...all!].flatMap(([word, count]) => (count > (kept!.get(word) ?? 0) && /^\p{L}{3,}$/u.test(word) ? word : []));
 }
 
-/** The ids with which an entry accepts a doubt, or a finding that has no target. */
-export function idsOfFinding(finding: ReportedFinding, origin: FindingOrigin): ConcernIds & Pick<Concern, 'withLiterals'> {
-  const ids = idsUnderMask(finding, origin);
-  const sources = releasedSources(origin.sources);
-  const withLiterals = sources && idsUnderMask(finding, { ...origin, sources });
-  return withLiterals && !isEqual(withLiterals, ids) ? { ...ids, withLiterals } : ids;
-}
-
-function idsUnderMask(finding: ReportedFinding, origin: FindingOrigin): ConcernIds {
+/** The id of a doubt, or of a finding that has no target. Unknown work can also be written as its commands and the id of the rest. */
+export function idOfFinding(finding: ReportedFinding, origin: FindingOrigin): { readonly id: string } & Pick<Concern, 'inWords'> {
   const { rule, plan, doubt, severity, ruled = severity } = finding;
-  const content = contentOf(finding, origin);
-  const { subject, texts, inWords, origins = [], use = widestUse([]) } = content;
+  const { subject, texts, inWords, origins = [], use = widestUse([]) } = contentOf(finding, origin);
   const hidden = new Map<string, string>([[ERROR_MARK, ERROR_MARK]]);
   const hide = (text: string): string => cached(hidden, text, () => significantText(origin.sources.mask(text)));
   const ownPlan = doubt && isInPlan(finding) ? plan : undefined;
-  const idOf = (all: readonly string[]): string => concernId(JSON.stringify([rule, ownPlan, hide(subject)]), all.map(hide), use);
-  const isError = doubt !== undefined && ruled === 'error';
-  const marks = isError ? [ERROR_MARK] : [];
-  const ofOrigins = origins.map((text) => `from ${text}`);
-  const id = idOf([...texts, ...ofOrigins, ...marks]);
-  const releasedIds = releasedContents(finding, content, isError).map(idOf);
-  const unbound =
-    origins.length === 0 ? undefined : { id: idOf([...texts, ...marks]), inWords: inWords && idOf([...inWords.texts, ...marks]) };
-  const ids = { id, releasedIds: releasedIds.filter((other) => other !== id), ...(unbound && { withoutOrigins: unbound }) };
-  if (!inWords) return ids;
+  const marks = doubt !== undefined && ruled === 'error' ? [ERROR_MARK] : [];
+  const shared = [...origins.map((text) => `from ${text}`), ...marks];
+  const idOf = (own: readonly string[]): string =>
+    concernId(JSON.stringify([rule, ownPlan, hide(subject)]), [...own, ...shared].map(hide), use);
+  const id = idOf(texts);
+  if (!inWords) return { id };
   const credentials = new Set(inWords.resolved.flatMap((text) => maskedWords(text, origin.sources.mask(text))));
   const withoutCredentials = (text: string): string => hide(text).replaceAll(WORD, (word) => (credentials.has(word) ? '**' : word));
   const commands = [...new Set(inWords.commands.map((text) => literalPattern(withoutCredentials(text).replaceAll('**', '<hidden>'))))];
-  return {
-    ...ids,
-    inWords: { command: commands.length === 1 ? commands[0]! : commands, doubt: idOf([...inWords.texts, ...ofOrigins, ...marks]) },
-  };
+  return { id, inWords: { command: commands.length === 1 ? commands[0]! : commands, doubt: idOf(inWords.texts) } };
 }

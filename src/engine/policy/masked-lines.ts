@@ -7,8 +7,6 @@ export interface MaskedLines {
   readonly locate: Locate;
   readonly line: (file: string, n: number) => string | undefined;
   readonly mask: Masker;
-  /** The same with the credentials in command substitutions. Never print it. */
-  readonly released?: Pick<MaskedLines, 'line' | 'mask'> | undefined;
 }
 
 /** The lines of a place, without their indentation. */

@@ -1,7 +1,8 @@
 /** Finds the parts on which a cluster relies, and follows the dependency graph to what those parts rely on. */
 import { type DesiredObject, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
 import { isDns } from '../../input/read/join/dns.js';
-import { type EntityId, entityId, nameOfEntity, workloadId } from '../../kubernetes/dependencies/entity.js';
+import { entityId, nameOfEntity, workloadId } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { webhookId } from '../../kubernetes/dependencies/extractors/api-extensions.js';
 import { ingressControllersOf } from '../../kubernetes/dependencies/extractors/selection.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';

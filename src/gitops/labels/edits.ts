@@ -1,6 +1,6 @@
 /** Judges an edit of the labels of an object by what selects or reads them. */
 import { type DesiredObject, keyOf, kindOf } from '../../input/read/desired-object.js';
-import type { LabelMap } from '../../kubernetes/selector.js';
+import type { LabelMap } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
 import { isEqual, omit, pick, recordAt, textAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';

@@ -1,12 +1,8 @@
 /** The label selectors in a manifest, with the kinds that they can select. */
 import { type DesiredObject, kindOf } from '../../input/read/desired-object.js';
-import {
-  isSelectorString,
-  type LabelMap,
-  type LabelSelector,
-  matchesLabelSelector,
-  matchesSelectorString,
-} from '../../kubernetes/selector.js';
+import { isSelectorString, matchesLabelSelector, matchesSelectorString } from '../../kubernetes/selector.js';
+import { type LabelSelector } from '../../model/cluster-object.js';
+import { type LabelMap } from '../../model/cluster-object.js';
 import { findResult } from '../../model/collections.js';
 import { memoize } from '../../model/memoize.js';
 import { isList, isRecord, type Json, omit, recordOf, recordsOf, stringOf, textsAt } from '../../model/values.js';

@@ -1,6 +1,6 @@
 /** What is gone after a merge: the pruned objects, and what Kubernetes and controllers delete with them. */
 import type { Edge } from '../../model/edge.js';
-import type { EntityId } from '../../kubernetes/dependencies/entity.js';
+import type { EntityId } from '../../model/edge.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
 import { memoize } from '../../model/memoize.js';
 import type { ClusterChange } from '../clusters.js';

@@ -1,5 +1,5 @@
 /** One cluster before and after a merge, both laid over the same snapshot, so that only the manifests differ. */
-import type { EntityId } from '../../kubernetes/dependencies/entity.js';
+import type { EntityId } from '../../model/edge.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type Json, numberAt, recordAt } from '../../model/values.js';

@@ -1,5 +1,6 @@
 /** What may create or use an object although no rendered manifest shows it. */
-import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { Edge } from '../../model/edge.js';
 import { isEqual, textAt } from '../../model/values.js';

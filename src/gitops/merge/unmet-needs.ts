@@ -1,5 +1,6 @@
 /** Compares the dependency graphs before and after a merge: which needs are unmet afterwards that were not before. */
-import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { addressEdges } from '../../kubernetes/dependencies/extractors/addresses.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
 import { uniqueBy } from '../../model/collections.js';

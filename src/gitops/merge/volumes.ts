@@ -1,5 +1,6 @@
 /** Whether deleting objects deletes the data in persistent volumes (https://kubernetes.io/docs/concepts/storage/persistent-volumes/). */
-import { type EntityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { memoize } from '../../model/memoize.js';
 import type { DataOutcome } from '../../model/merge.js';
 import { type DesiredObject, keyOf } from '../../input/read/desired-object.js';

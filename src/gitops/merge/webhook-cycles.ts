@@ -2,7 +2,8 @@
  * A webhook that fails closed must not admit what its own backend needs, or the backend cannot return once it is down
  * (https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/).
  */
-import { type EntityId, workloadId } from '../../kubernetes/dependencies/entity.js';
+import { workloadId } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { webhookBackends, webhookId } from '../../kubernetes/dependencies/extractors/api-extensions.js';
 import { failsClosed, LEADER_LEASE, seesObject, type StartupObject } from '../../kubernetes/maintenance-webhooks.js';
 import { requirementsOf } from '../../kubernetes/selector.js';

@@ -1,6 +1,7 @@
 /** Resolves the fields of a manifest that name other objects. */
 import { type DesiredObject, keyOf, namespaceOf } from '../../input/read/desired-object.js';
-import { type EntityId, entityId, entityKind, isCustomGroup } from '../../kubernetes/dependencies/entity.js';
+import { entityId, entityKind, isCustomGroup } from '../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { memoize } from '../../model/memoize.js';
 import { fieldOf, isList, type Json, listAt, lookUp, pathKeys, recordOf, textAt, valueAt, valueAtKeys } from '../../model/values.js';
 import { ARGO_TABLES } from './argo.js';

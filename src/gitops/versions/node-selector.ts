@@ -1,4 +1,5 @@
-import { matchesRequirement, type Requirement, requirementsOf } from '../../kubernetes/selector.js';
+import { matchesRequirement, requirementsOf } from '../../kubernetes/selector.js';
+import { type Requirement } from '../../model/cluster-object.js';
 import { type Inventory, isControlPlane, labelOf, type Node } from '../../model/inventory.js';
 import { quietCursor } from '../../model/cursor.js';
 import type { Json } from '../../model/values.js';

@@ -52,10 +52,9 @@ function containedSteps(variant: Pair, plan: Plan, continues: boolean): string[]
 function harmDoubt({ doubt, stepIds }: WrittenRecovery, variant: Pair, source: PlanSource): Finding {
   const bound = withWorkContent([doubt], variant, source)[0]!;
   if (!bound.doubt?.content) return bound;
-  // Version 0.8.0 reported the first command alone.
-  const { inWords: _inWords, texts, releasedTexts = texts, ...content } = bound.doubt.content;
+  const { inWords: _inWords, texts, ...content } = bound.doubt.content;
   const steps = actionsOf(variant.plan.steps).filter(({ id }) => isStepOf(id, stepIds));
-  return { ...bound, doubt: { ...bound.doubt, content: { ...content, releasedTexts, texts: [...texts, ...steps.flatMap(stepContent)] } } };
+  return { ...bound, doubt: { ...bound.doubt, content: { ...content, texts: [...texts, ...steps.flatMap(stepContent)] } } };
 }
 
 /** The steps of a recovery have no names in a report, and the place of the finding shows which one is meant. */

@@ -6,7 +6,8 @@ import { machinesOf } from '../../model/machines.js';
 import { hasUnknown } from '../../source/shell.js';
 import { isKnownCommand, risksOfCommand } from './commands/steps.js';
 import { hasTarget, namedNodes, onlyWaits } from './groups.js';
-import type { CoveredWork, FileSpan, RunbookProblem, RunbookStep, StepDocument } from './runbook.js';
+import type { CoveredWork, FileSpan, RunbookProblem, RunbookStep } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 import { actingCalls, callsInfrastructure, isUnexplained } from './stated-effects.js';
 
 /** What a comment declares. `isShort`: it is written in words, and not as a step. */

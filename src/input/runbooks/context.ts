@@ -1,7 +1,6 @@
 import { unlessThrows } from '../../model/values.js';
 import { MAX_RUNBOOK_CHARACTERS } from '../../source/limits.js';
 import {
-  type Answer,
   type FileSpan,
   type LineRole,
   type RepositoryFiles,
@@ -10,6 +9,7 @@ import {
   type RunbookGuess,
   type RunbookProblem,
 } from './runbook.js';
+import { type Answer } from '../../model/reading.js';
 
 /** Our own limits. The main ones are stated in docs/reference/inputs.md. */
 export const LIMITS = {

@@ -3,7 +3,8 @@ import { mayExpireDuringReboot } from '../../kubernetes/reboot-duration.js';
 import { milliseconds, type Range, range } from '../../model/duration.js';
 import type { GateDocument } from '../../model/step-document.js';
 import { gatesOf } from './groups.js';
-import type { RunbookStep, StepDocument } from './runbook.js';
+import type { RunbookStep } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 
 type DeadlineDocument = NonNullable<StepDocument['deadlines']>[number];
 

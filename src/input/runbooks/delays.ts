@@ -1,6 +1,7 @@
 /** Actions that start some time after their command has returned. */
 import { gatesOf, leavesOf } from './groups.js';
-import type { RunbookStep, StepDocument } from './runbook.js';
+import type { RunbookStep } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 
 const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };
 const AWAITS_STOP: ReadonlySet<unknown> = new Set(['host-down', 'node-not-ready', 'node-rebooted']);

@@ -4,7 +4,8 @@ import { PATCHING, withoutCommand } from '../../model/stand-ins.js';
 import { simulatedCommand } from '../../kubernetes/platforms/stand-ins.js';
 import { showUnknown } from '../../source/shell.js';
 import { namedNodes } from './groups.js';
-import type { FileSpan, RunbookStep, StepDocument } from './runbook.js';
+import type { FileSpan, RunbookStep } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 import type { StepDraft } from '../../model/step-document.js';
 import { isRecord } from '../../model/values.js';
 

@@ -5,7 +5,8 @@ import { isReadOnlyCall } from '../../model/effects.js';
 import { endsPlan, type OnFailure } from '../../model/plan.js';
 import { parseCommand } from './commands/parse.js';
 import { traitsOf } from './commands/programs.js';
-import { type Consequence, FAILURE, type FailureSite, type RunbookStep, type StepDocument } from './runbook.js';
+import { type Consequence, FAILURE, type FailureSite, type RunbookStep } from './runbook.js';
+import { type StepDocument } from '../../model/step-document.js';
 
 const CALLS_API: ReadonlySet<unknown> = actionsWith('callsApi');
 

@@ -33,8 +33,7 @@ export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place
   const unused = unusedInput('input/plan', place, message, showUnknown(problem.advice), accountOfProblem(problem));
   const finding: Finding = problem.guessesHosts ? { ...unused, guessesHosts: true } : unused;
   const members = problem.members?.map(({ name, at }) => ({ name: showUnknown(name), place: placeAt(at) }));
-  const clearedMembers = problem.clearedMembers?.map(placeAt) ?? [];
-  return finding.doubt && members ? { ...finding, doubt: { content: { subject: 'tasks', texts: [], members, clearedMembers } } } : finding;
+  return finding.doubt && members ? { ...finding, doubt: { content: { subject: 'tasks', texts: [], members } } } : finding;
 }
 
 /** What `import` could not turn into steps stays a finding of the imported plan, until its entry under `unresolved` is deleted. */

@@ -66,7 +66,6 @@ function merged(findings: readonly Finding[], pair: Pair, source: PlanSource): F
     ...(alike.length > 1 && { alike, count: alike.length }),
     doubt: { ...(lead.doubt?.cause && { cause: lead.doubt.cause }), content },
     ...(findings.some(({ guessesHosts }) => guessesHosts) && { guessesHosts: true }),
-    parts: ranked,
   };
 }
 

@@ -4,7 +4,7 @@ import { soleBalancerCommand } from './commands/balancers/reading.js';
 import { parseCommand } from './commands/parse.js';
 import { manifestsOperation } from './commands/resolve/static-pods.js';
 import { looksDisruptive } from './commands/steps.js';
-import type { StepDocument } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 
 const KEEPS_PODS: ReadonlySet<unknown> = actionsWith('keepsPods');
 

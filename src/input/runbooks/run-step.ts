@@ -7,7 +7,8 @@ import { isKnownCommand, isReadOnlyCommand, OWN_NODES } from './commands/steps.j
 import { createContext } from './context.js';
 import { documentsOf } from './documents.js';
 import { hasTarget, leavesOf, namedNodes } from './groups.js';
-import { type RepositoryFiles, RunbookError, type RunbookProblem, type RunbookStep, type StepDocument } from './runbook.js';
+import { type RepositoryFiles, RunbookError, type RunbookProblem, type RunbookStep } from './runbook.js';
+import { type StepDocument } from '../../model/step-document.js';
 import { loadScript } from './shell/script.js';
 import { initialState, runWithFailures } from './shell/shell.js';
 import { unreachedCommands } from './shell/unreached.js';

@@ -13,8 +13,6 @@ export interface FileSpan extends Span {
   readonly file: string;
 }
 
-export type { StepDocument };
-
 /** What follows if a command or task fails. */
 export interface Consequence {
   /** `retry`: it is repeated until it succeeds. */
@@ -113,8 +111,6 @@ export interface RunbookProblem {
   readonly isAboutReach?: boolean;
   /** The tasks for which it stands, if it merges several. */
   readonly members?: readonly { readonly name: string; readonly at: FileSpan }[];
-  /** Similar tasks that are harmless. */
-  readonly clearedMembers?: readonly FileSpan[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */
   readonly missingVariables?: readonly string[];
   /** It only says that this host is no node. */
@@ -135,15 +131,11 @@ export interface RunbookGuess extends GuessSummary {
   readonly variable?: string | undefined;
 }
 
-export type { Answer };
-
 /** The repository around a runbook. Paths are written like the runbook's own; whatever is outside the repository does not exist. */
 export interface RepositoryFiles {
   readonly read: (file: string) => string | undefined;
   /** Reads a file without making it a part of the runbook. */
   readonly peek?: (file: string) => string | undefined;
-  /** The text of a file that is not valid UTF-8, read as Windows-1252. */
-  readonly readLegacy?: (file: string) => string | undefined;
   /** A digest of a file that is not text. */
   readonly digest?: (file: string) => string | undefined;
   /** Sorted names in a folder; those of folders end with a slash. */
@@ -307,8 +299,6 @@ export interface RunbookReader {
   readonly read: (input: Input, context: RunbookContext) => readonly RunbookStep[];
   /** The comments that may suppress findings. */
   readonly comments?: (input: Input) => readonly Comment[];
-  /** Decodes a file that is not UTF-8; undefined if it is not of this format. */
-  readonly decode?: (file: string, bytes: Uint8Array) => string | undefined;
 }
 
 /** Invalid syntax or an exceeded limit: the runbook is not simulated, and the exit status is 2. */

@@ -3,7 +3,8 @@ import type { Inventory } from '../../model/inventory.js';
 import { haveAmbiguousDeadline, withDeadlinesOf, withoutLongDeadlines } from './deadlines.js';
 import { applyDelays } from './delays.js';
 import { gatesOf, hasTarget, isClusterGate, namedNodes, onlyWaits } from './groups.js';
-import type { RunbookStep, StepDocument } from './runbook.js';
+import type { RunbookStep } from './runbook.js';
+import type { StepDocument } from '../../model/step-document.js';
 
 const GATE_FIELDS = ['action', 'gate', 'node', 'nodes', 'deadlines', 'cleansUp'];
 

@@ -10,7 +10,8 @@ import { parseCommand } from './commands/parse.js';
 import { isKnownProgram, isTool, traitsOf } from './commands/programs.js';
 import { isKnownCommand, risksOfCommand } from './commands/steps.js';
 import { hasTarget, namedNodes } from './groups.js';
-import { type FileSpan, RunbookError, type RunbookStep, type StepDocument } from './runbook.js';
+import { type FileSpan, RunbookError, type RunbookStep } from './runbook.js';
+import { type StepDocument } from '../../model/step-document.js';
 
 export interface StatedEffect {
   readonly at: FileSpan;

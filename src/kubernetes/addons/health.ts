@@ -14,7 +14,7 @@ export interface Symptom {
   readonly degree: number;
   /** The end of a sentence that begins with the object's name, such as `is degraded`. */
   readonly text: string;
-  /** The key that this symptom has in a snapshot from an earlier version of premortem. */
+  /** The key that this symptom has in a snapshot without the feature `health`. */
   readonly formerKey?: string;
 }
 

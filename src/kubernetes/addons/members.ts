@@ -1,4 +1,4 @@
-import type { Requirement } from '../selector.js';
+import type { Requirement } from '../../model/cluster-object.js';
 import { type Range } from '../../model/duration.js';
 import type { Inventory, Pod, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';

@@ -4,7 +4,8 @@ import { apiBalancer, type Inventory, type LoadBalancer, findNode } from '../../
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import type { Edge } from '../../model/edge.js';
-import { addressId, API, type EntityId, entityId, nodeId, serviceId } from './entity.js';
+import { addressId, API, entityId, nodeId, serviceId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { hostKey, isLoopback } from './ip-range.js';
 import { objectsOfKind, servicesById } from './objects.js';
 

@@ -6,7 +6,7 @@ import { type Place, placeOf } from '../../model/place.js';
 import { platformOf } from '../platforms/detect.js';
 import { holdersOf, splitEndpoint, nodeAt } from './address-index.js';
 import type { Edge } from '../../model/edge.js';
-import type { EntityId } from './entity.js';
+import type { EntityId } from '../../model/edge.js';
 import { hostKey, isLoopback } from './ip-range.js';
 import { mentionsOf } from './mentions.js';
 

@@ -3,7 +3,8 @@ import { type Inventory, type Workload, workloadPath } from '../../model/invento
 import { memoize } from '../../model/memoize.js';
 import { interceptsPodCreation } from '../webhooks.js';
 import type { Edge } from '../../model/edge.js';
-import { DNS, type EntityId, workloadId } from './entity.js';
+import { DNS, workloadId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { cniAgentsOf } from './extractors/cni.js';
 import { edgesOf } from './graph.js';
 import { workloadsById } from './objects.js';

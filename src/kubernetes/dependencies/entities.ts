@@ -3,7 +3,8 @@ import { findNode, type Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { type Place, placeOf } from '../../model/place.js';
 import { holdersOf } from './address-index.js';
-import { type Entity, type EntityId, nameOfEntity, nodeId, serviceId, workloadId } from './entity.js';
+import { type Entity, nameOfEntity, nodeId, serviceId, workloadId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { webhookId } from './extractors/api-extensions.js';
 
 /** Everything that the input defines, with its place. */

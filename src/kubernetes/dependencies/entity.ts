@@ -3,8 +3,6 @@ import type { EntityId, EntityName } from '../../model/edge.js';
 import type { Service, Workload } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 
-export type { EntityId, EntityName };
-
 export interface Entity extends EntityName {
   readonly id: EntityId;
   /** False only if the input lists all objects of the kind. Undefined if it is referred to and the input does not say. */

@@ -1,6 +1,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import { holdersOf, resolveAddress, serviceNamed } from './address-index.js';
-import type { Entity, EntityId } from './entity.js';
+import type { Entity } from './entity.js';
+import type { EntityId } from '../../model/edge.js';
 import { graphOf } from './graph.js';
 import { findNodeGroup } from './node-groups.js';
 import { kindNamed, parseObjectName } from './object-name.js';

@@ -2,7 +2,7 @@
 import type { Inventory } from '../../model/inventory.js';
 import type { Edge } from '../../model/edge.js';
 import type { Mutable } from '../../model/values.js';
-import type { EntityId } from './entity.js';
+import type { EntityId } from '../../model/edge.js';
 import { type Graph, graphOf } from './graph.js';
 import { nodesOfGroup } from './node-groups.js';
 import { workloadsById } from './objects.js';

@@ -1,39 +1,36 @@
-/** IPv4 and IPv6 addresses as numbers. */
+/** IPv4 and IPv6 addresses and their ranges. */
+import ipaddr from 'ipaddr.js';
 
-interface Ip {
-  readonly bits: 32 | 128;
-  readonly value: bigint;
-}
+const FOUR_NUMBERS = /^\d+(?:\.\d+){3}$/;
 
-function parseIp(text: string): Ip | undefined {
-  if (/^\d{1,3}(?:\.\d{1,3}){3}$/.test(text))
-    return { bits: 32, value: text.split('.').reduce((sum, part) => (sum << 8n) + BigInt(part), 0n) };
-  if (!text.includes(':')) return undefined;
-  const [head = [], tail] = text.split('::').map((half) => (half === '' ? [] : half.split(':')));
-  const zeros = tail ? Array.from({ length: Math.max(0, 8 - head.length - tail.length) }, () => '0') : [];
-  const groups = [...head, ...zeros, ...(tail ?? [])];
-  if (groups.length !== 8 || !groups.every((group) => /^[\da-f]{1,4}$/i.test(group))) return undefined;
-  return { bits: 128, value: groups.reduce((sum, group) => (sum << 16n) + BigInt(`0x${group}`), 0n) };
+/** As Kubernetes reads an address: IPv4 has four decimal numbers, and IPv6 has no zone (`ParseIPSloppy` of k8s.io/utils/net). */
+function parseIp(text: string): ipaddr.IPv4 | ipaddr.IPv6 | undefined {
+  if (!FOUR_NUMBERS.test(text)) return ipaddr.IPv6.isValid(text) && !text.includes('%') ? ipaddr.IPv6.parse(text) : undefined;
+  const octets = text.split('.').map(Number);
+  return octets.every((octet) => octet < 256) ? new ipaddr.IPv4(octets) : undefined;
 }
 
 export const isIp = (text: string): boolean => parseIp(text) !== undefined;
 
 /** Equal for all spellings of an address or host name. */
-export const hostKey = (host: string): string => (host.includes(':') ? `:${parseIp(host)?.value ?? host}` : host.toLowerCase());
+export const hostKey = (host: string): string => (host.includes(':') ? (parseIp(host)?.toString() ?? host) : host.toLowerCase());
+
+const bitsOf = (ip: ipaddr.IPv4 | ipaddr.IPv6): number => (ip.kind() === 'ipv4' ? 32 : 128);
 
 /** False if either is malformed, or if their families differ. */
 export function isInRange(address: string, cidr: string): boolean {
   const [base = '', length = ''] = cidr.split('/');
-  const [ip, network] = [parseIp(address), parseIp(base)];
-  if (!ip || ip.bits !== network?.bits || !/^\d{1,3}$/.test(length) || Number(length) > ip.bits) return false;
-  const shift = BigInt(ip.bits - Number(length));
-  return ip.value >> shift === network.value >> shift;
+  const ip = parseIp(address);
+  const network = parseIp(base);
+  if (!ip || ip.kind() !== network?.kind()) return false;
+  return /^\d{1,3}$/.test(length) && Number(length) <= bitsOf(ip) && ip.match(network, Number(length));
 }
 
 /** The address of a range that holds only one. */
 export function singleAddressOf(cidr: string): string | undefined {
   const [base = '', length] = cidr.split('/');
-  return parseIp(base)?.bits === Number(length) ? base : undefined;
+  const ip = parseIp(base);
+  return ip && bitsOf(ip) === Number(length) ? base : undefined;
 }
 
 export const isLoopback = (host: string): boolean => host === 'localhost' || host === '::1' || host.startsWith('127.');

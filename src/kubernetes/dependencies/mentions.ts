@@ -4,7 +4,7 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Place } from '../../model/place.js';
 import { lazyRegex } from '../../model/regex.js';
 import { fromPlatforms } from '../platforms/names.js';
-import type { EntityId } from './entity.js';
+import type { EntityId } from '../../model/edge.js';
 
 export interface UsedMention extends Mention {
   readonly from: EntityId;

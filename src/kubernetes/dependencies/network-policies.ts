@@ -3,7 +3,8 @@ import type { ClusterObject, PolicyPeer, PolicyRule } from '../../model/cluster-
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { NAMESPACE_NAME } from '../scheduler/selection.js';
-import { findByLabels, type LabelSelector, matchesLabelSelector, requirementsOf } from '../selector.js';
+import { findByLabels, matchesLabelSelector, requirementsOf } from '../selector.js';
+import { type LabelSelector } from '../../model/cluster-object.js';
 import { workloadId } from './entity.js';
 import { isInRange } from './ip-range.js';
 import { objectsOfKind } from './objects.js';

@@ -1,7 +1,8 @@
 /** Zones and node pools, which are the entities of their node labels. */
 import { type Inventory, labelOf } from '../../model/inventory.js';
 import { poolLabels } from '../platforms/rollouts.js';
-import { type EntityId, nameOfEntity, nodeId } from './entity.js';
+import { nameOfEntity, nodeId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 
 export const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone'];
 

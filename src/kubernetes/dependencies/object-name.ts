@@ -1,7 +1,8 @@
 /** How users name an entity: `KIND/NAMESPACE/NAME`, `KIND/NAME` or an address, each with an optional `:PORT`. */
 import { splitEndpoint } from './address-index.js';
 import type { When } from '../../model/edge.js';
-import { type EntityId, entityId } from './entity.js';
+import { entityId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 import { isIp } from './ip-range.js';
 
 /** Each kind with kubectl's short name. */

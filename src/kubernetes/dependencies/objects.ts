@@ -3,7 +3,8 @@ import { type ClusterObject, placeBelow, type Port } from '../../model/cluster-o
 import type { Inventory, Service, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Edge, EdgeType } from '../../model/edge.js';
-import { type EntityId, serviceId, workloadId } from './entity.js';
+import { serviceId, workloadId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 
 export const workloadsById = memoize(
   ({ workloads }: Inventory): ReadonlyMap<EntityId, Workload> => new Map(workloads.map((workload) => [workloadId(workload), workload])),

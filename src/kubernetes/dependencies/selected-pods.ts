@@ -3,7 +3,8 @@ import { append } from '../../model/collections.js';
 import type { Inventory, Pod, Service, Workload } from '../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
-import { findByLabels, hasLabels, type LabelMap } from '../selector.js';
+import { findByLabels, hasLabels } from '../selector.js';
+import { type LabelMap } from '../../model/cluster-object.js';
 
 export interface Backend {
   readonly workload: Workload;

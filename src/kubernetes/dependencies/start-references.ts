@@ -3,7 +3,8 @@ import { placeBelow, type Reference } from '../../model/cluster-object.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
-import { type EntityId, entityId, nameOfEntity, workloadId } from './entity.js';
+import { entityId, nameOfEntity, workloadId } from './entity.js';
+import { type EntityId } from '../../model/edge.js';
 
 export interface StartReference {
   readonly workload: Workload;

@@ -1,7 +1,7 @@
 /** The commands that show an outage during a rehearsal. They are for a test cluster, so they change nothing and name no node. */
 import type { ActionStep } from '../../model/plan.js';
 import type { Site } from '../../model/site.js';
-import type { ImpactKind } from '../../model/timeline.js';
+import type { ImpactKind } from '../../model/impacts/kinds.js';
 import { readyz } from './api-server.js';
 import { drain } from './kubectl.js';
 import { platformCommands } from './platform.js';

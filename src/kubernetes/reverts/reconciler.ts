@@ -1,4 +1,4 @@
-import type { EntityName } from '../dependencies/entity.js';
+import type { EntityName } from '../../model/edge.js';
 import type { GroupKind } from '../../model/resource.js';
 import type { Json } from '../../model/values.js';
 

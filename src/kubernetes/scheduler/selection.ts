@@ -1,6 +1,7 @@
 import type { PodAffinityTermDocument as Term } from '../../generated/documents.js';
 import { cached, memoize } from '../../model/memoize.js';
-import { labelValue, matchesLabelSelector, type Requirement, requirementsOf } from '../selector.js';
+import { labelValue, matchesLabelSelector, requirementsOf } from '../selector.js';
+import { type Requirement } from '../../model/cluster-object.js';
 import type { PodTemplate } from './framework.js';
 
 /** Labels that a controller adds to the pods of one revision. No other workload has the same values. */

@@ -19,7 +19,7 @@ import { aboutCluster, type Cluster } from '../cluster.js';
 import { assessorOf } from '../assessor.js';
 import { type DecidedDrain, findPatches } from '../drainable/patches.js';
 import { maskedLines } from '../../report/masking/redact.js';
-import { printable } from './summary.js';
+import { printable } from '../../report/text/shown-diff.js';
 import { objectsOfCluster } from '../drainable/edited-cluster.js';
 import type { Masked } from '../../model/masked.js';
 

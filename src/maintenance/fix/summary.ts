@@ -16,7 +16,7 @@ import { unconfirmedGuesses } from '../../report/sections/coverage.js';
 import { plural } from '../../model/list.js';
 import { collectAdvice } from '../../report/sections/missing-facts.js';
 import { wrap } from '../../report/text/wrap.js';
-import { shownDiff } from '../../report/text/shown-diff.js';
+import { patchLines, printable } from '../../report/text/shown-diff.js';
 import type { Emitted } from './emit.js';
 import { type Sources, suggestedCommand } from '../../report/reporter.js';
 import type { ProjectFix } from './fix.js';
@@ -156,15 +156,8 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, sourc
   ];
 }
 
-/** Keeps the tabs and the carriage return that a patch needs to apply. */
-export const printable = (text: string): string =>
-  text.replace(/\r$/, '').split('\t').map(escape).join('\t') + (text.endsWith('\r') ? '\r' : '');
-
-function diffLines({ changes, removals, suggestions, sources }: ProjectFix, withPlanDiff: boolean): string[] {
-  return [...(withPlanDiff ? [...changes, ...removals] : []), ...suggestions]
-    .flatMap((change) => shownDiff(change, sources))
-    .map(({ kind, text }) => (kind === 'file' || kind === '@' ? '' : kind) + printable(text));
-}
+const diffLines = ({ changes, removals, suggestions, sources }: ProjectFix, withPlanDiff: boolean): string[] =>
+  patchLines([...(withPlanDiff ? [...changes, ...removals] : []), ...suggestions], sources);
 
 /** What lint says about a new runbook, and what its reader must know. */
 export function emittedLines(emitted: Emitted): string[] {

@@ -2,7 +2,7 @@ import { provisioners } from '../../kubernetes/addons/installations.js';
 import { isControlPlane } from '../../model/inventory.js';
 import { lazy } from '../../model/memoize.js';
 import { recordOf, recordsOf, stringOf } from '../../model/values.js';
-import type { LabelMap } from '../../kubernetes/selector.js';
+import type { LabelMap } from '../../model/cluster-object.js';
 import type { ListedObject } from './state.js';
 
 export interface NodeState extends ListedObject {

@@ -1,5 +1,5 @@
 import { type Json, recordOf, recordsOf, stringOf } from '../../model/values.js';
-import type { LabelMap } from '../../kubernetes/selector.js';
+import type { LabelMap } from '../../model/cluster-object.js';
 import { TERMINAL_PHASES } from '../../model/inventory.js';
 import type { NodeState } from './node-state.js';
 import type { ListedObject } from './state.js';

@@ -80,8 +80,8 @@ export function unseenIn(before: ClusterState, now: ClusterState): string[] {
       ? [`${before.file} is from an earlier version of collect, which left out the devices in ResourceSlices`]
       : []),
     ...unseenOfNodes(before, now),
-    ...(!now.hasHealth ? [`${now.file} is from an earlier version of collect, which left out ${HEALTH}`] : []),
-    ...(now.hasHealth && !before.hasHealth
+    ...(!now.has('health') ? [`${now.file} is from an earlier version of collect, which left out ${HEALTH}`] : []),
+    ...(now.has('health') && !before.has('health')
       ? [`${before.file} is from an earlier version of collect, which left out ${HEALTH}: only their own times show what is new`]
       : []),
   ];

@@ -4,6 +4,7 @@ import { collectedResources } from '../../input/collect/resources.js';
 import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { qualifiedKind, qualifiedName } from '../../model/resource.js';
+import { hasFeature, type SnapshotFeature } from '../../model/snapshot-features.js';
 import { type Json, listAt, recordAt, recordOf, stringOf, textAt } from '../../model/values.js';
 import { groupOf } from '../../input/read/kubectl/objects.js';
 import { timeOf } from '../../input/read/kubectl/pod-start.js';
@@ -31,8 +32,8 @@ export interface ClusterState {
   /** The status of each request, by its name. */
   readonly sources: Json;
   readonly snapshot: Json;
-  /** False for a snapshot of a version of `collect` that kept no conditions, restart counts, Leases or events. */
-  readonly hasHealth: boolean;
+  /** Whether `collect` has kept a group of fields. */
+  readonly has: (feature: SnapshotFeature) => boolean;
   readonly all: readonly ListedObject[];
   /** `kind` is `Kind` or `Kind.group`. */
   readonly objects: (kind: string) => readonly ListedObject[];
@@ -88,7 +89,7 @@ export function clusterStateOf(file: string, snapshot: Json): ClusterState {
     time: timeOf(snapshot.collectedAt),
     sources,
     snapshot,
-    hasHealth: snapshot.health !== undefined,
+    has: (feature) => hasFeature(snapshot, feature),
     all,
     objects,
     find: ({ kind, id }) => cached(indexes, kind, () => new Map(objects(kind).map((object) => [object.id, object]))).get(id),

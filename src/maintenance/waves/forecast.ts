@@ -19,8 +19,7 @@ export interface Forecast {
   readonly volumes: readonly UnconfirmedVolumes[];
   /** The number of nodes and the duration of the wave of each node, in the order of the waves. Durations are in milliseconds. */
   readonly waves: ReadonlyMap<string, { readonly size: number; readonly takes: number }>;
-  /** Absent from the forecasts of 0.5.0. */
-  readonly precautions: readonly string[] | undefined;
+  readonly precautions: readonly string[];
   readonly controlPlane: Omit<ControlPlaneUpgrade, 'harms'> | undefined;
 }
 
@@ -56,7 +55,7 @@ export function readForecast(file: string, text: string): Forecast {
     harms,
     volumes: json.mayStart === true ? recordsOf(json.unconfirmedVolumes).map(volumesOf) : [],
     waves: new Map(waves.map(stageOf).flatMap(({ nodes, takes }) => nodes.map((node) => [node, { size: nodes.length, takes }]))),
-    precautions: Array.isArray(json.precautionNames) ? json.precautionNames.map(stringOf) : undefined,
+    precautions: listAt(json, 'precautionNames').map(stringOf),
     controlPlane: isRecord(json.controlPlaneUpgrade) ? stageOf(json.controlPlaneUpgrade) : undefined,
   };
 }

@@ -129,7 +129,7 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterW
   const [waves, fleeting] = [new Map<string, ReturnType<typeof simulate>>(), new Set<Harm>()];
   const waveOf = (nodes: readonly string[]): ReturnType<typeof simulate> => cached(waves, nodes.join(), () => simulate(nodes));
 
-  /** Another loop, such as a script of 0.5.0, neither stops an API server first nor leaves a balancer. It is held only where that fails `lint`. */
+  /** A loop of the user neither stops an API server first nor leaves a balancer. It is held only where that fails `lint`. */
   function inAllScenarios(nodes: readonly string[]): Harm[] {
     const { plan, inAnyMode } = waveOf(nodes);
     const { all, failing } = inAnyMode();

@@ -8,7 +8,7 @@ import { SETTLE_TIME } from '../../model/gate-command.js';
 import { type Inventory, isControlPlaneNode, namesOfNode, type Workload } from '../../model/inventory.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
 import { actionsOf } from '../../model/plan.js';
-import { type NodeMaintenance, stopsHost, type WorkCommand, worksTogether } from '../../model/work.js';
+import { type NodeMaintenance, stopsHost, type WorkCommand } from '../../model/work.js';
 import { API_SERVER_STOP_TIME, stopApiServer } from '../../kubernetes/procedure/api-server.js';
 import { platformCommandsFor } from '../../kubernetes/procedure/platform.js';
 import { namesOfLeftBalancers } from '../../kubernetes/procedure/waves/balancers.js';
@@ -80,7 +80,7 @@ const showsStop = memoizePerKey((inventory: Inventory, command: string): boolean
 function workPhases(inventory: Inventory, work: NodeMaintenance, suffix: string, isOnServer: boolean): Phase[] {
   const { commands, reboots, upgradesTo: to, localJobs = 1 } = work;
   const component = platformOf(inventory)?.bundlesKubelet ? 'kubernetes' : 'kubelet';
-  const onNodes = worksTogether(work) && !hasManualWork(inventory, work) ? Infinity : 1;
+  const onNodes = hasManualWork(inventory, work) ? 1 : Infinity;
   const parts = commands.map((command, index): Phase & Pick<WorkCommand, 'reboot'> => {
     const documents = workDocuments(command, stopsHost(command) && showsStop(inventory, command.text));
     const steps = documents.map((one, n) => ({

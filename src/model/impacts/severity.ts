@@ -2,7 +2,8 @@ import type { Certainty, Severity } from '../finding.js';
 import { sumOf } from '../collections.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../inventory.js';
 import { memoize } from '../memoize.js';
-import type { Impact, ImpactKind, TimelineStep } from '../timeline.js';
+import type { Impact, TimelineStep } from '../timeline.js';
+import type { ImpactKind } from './kinds.js';
 
 /** What decides the severity of a predicted outage. */
 export interface OutageFacts {

@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import { normalizePath } from '../discovery/files.js';
+import { decodeText } from '../system/encoding/text.js';
 
 const MAX_OUTPUT = 1 << 30;
 
@@ -109,7 +110,7 @@ export function readFilesBefore({ base, was }: ChangeSet, files: readonly string
   // The batch input is line-based.
   const names = files.filter((file) => !oldName(file).includes('\n'));
   const contents = readGitObjects(names.map((file) => `${base}:./${normalizePath(relative('.', oldName(file)))}`));
-  return new Map(names.flatMap((file, i) => (contents[i] ? [[file, contents[i].toString('utf8')] as const] : [])));
+  return new Map(names.flatMap((file, i) => (contents[i] ? [[file, decodeText(contents[i]).text] as const] : [])));
 }
 
 /** A file's content in a commit, following submodules to their recorded commit. Undefined if it did not exist. */
@@ -135,5 +136,5 @@ export function repositoryOf(folder: string): string | undefined {
 
 /** The output of git. Undefined if it fails. */
 function tryGit(args: readonly string[]): string | undefined {
-  return unlessThrows(() => git(args).toString('utf8'));
+  return unlessThrows(() => decodeText(git(args)).text);
 }

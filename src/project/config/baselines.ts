@@ -20,7 +20,7 @@ export const baselinePath = ({ baseline, file }: Settings): string =>
   baseline?.value ?? normalizePath(join(file === undefined ? '.' : dirname(file), NAME));
 
 /** Reads a baseline. An invalid one accepts nothing. */
-function readBaseline(parsed: Parsed): { readonly findings: BaselineDocument['findings']; readonly problems: readonly Finding[] } {
+export function readBaseline(parsed: Parsed): { readonly findings: BaselineDocument['findings']; readonly problems: readonly Finding[] } {
   if (parsed.problems.length > 0) return { findings: [], problems: parsed.problems };
   const [document] = parsed.documents;
   const problems = mismatches('BaselineDocument', document, 0, parsed);

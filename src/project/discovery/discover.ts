@@ -24,8 +24,6 @@ import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
 import { filesForPlan, hasPlan, namedFilesOf } from './named-files.js';
 import { lazy } from '../../model/memoize.js';
 
-export type { InputFilter };
-
 /**
  * Reads the files that the arguments select, and the inventories that their plans refer to. An unreadable file is a finding and does not
  * stop the others. `before` gives a file's settings before a change, so that an inventory removed from the configuration is still checked.

@@ -1,12 +1,12 @@
 import { closeSync, type Dirent, fstatSync, openSync, readdirSync, readFileSync, readSync, realpathSync, statSync } from 'node:fs';
-import { isUtf8 } from 'node:buffer';
 import { isAbsolute, join, normalize, resolve, sep, relative } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleOf } from './bundles.js';
-import { isOnlyInLogs } from '../../source/dump-logs.js';
+import { LOG_START } from '../../source/dump-logs.js';
 import { CommandError } from '../../model/command-error.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from './git-ignore.js';
+import { decodeText } from '../system/encoding/text.js';
 import { describeSystemError } from '../system/error-message.js';
 
 /** A file to read. `asked`: an argument or a plan names it directly, so it must be of a supported format. */
@@ -193,49 +193,12 @@ export function tooLarge(size: number): string {
   return `it has ${megabytes} MB; the limit is 4096 MB for a file written by kubectl get -o json, and 512 MB for other input. Run premortem collect for a smaller snapshot`;
 }
 
-/** Decodes UTF-8, or UTF-16 with a byte-order mark, which PowerShell writes when `kubectl` is redirected. */
 function decode(file: string, bytes: Buffer): string | Unreadable {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return bytes.toString('utf16le');
-  if (bytes[0] === 0xfe && bytes[1] === 0xff)
-    return Buffer.from(bytes.subarray(0, bytes.length & ~1))
-      .swap16()
-      .toString('utf16le');
-  // A file with NUL bytes is binary, which the parser reports.
-  if (isUtf8(bytes) || bytes.includes(0)) return bytes.toString('utf8');
-  const text = bytes.toString('utf8');
+  const { text, problem } = decodeText(bytes);
   // A container may log any bytes, and a dump may be cut off within a character.
-  if (isOnlyInLogs(text, '\uFFFD')) return text;
-  const wrong = firstInvalidByte(bytes);
-  const byte = bytes[wrong]!;
-  const meant = byte >= 0xa0 ? ` (${String.fromCharCode(byte)} in Latin-1)` : '';
-  return {
-    file,
-    why: `not UTF-8: byte 0x${byte.toString(16).toUpperCase()}${meant}; save it as UTF-8, for example with iconv -f latin1 -t utf-8`,
-    spoiled: { text, at: bytes.toString('utf8', 0, wrong).length },
-  };
+  if (problem === undefined || text.includes(LOG_START)) return text;
+  return { file, why: problem.why, spoiled: { text, at: problem.at } };
 }
-
-/** The offset of the first invalid UTF-8 byte. A prefix that ends inside a character is checked together with the bytes that follow. */
-function firstInvalidByte(bytes: Buffer): number {
-  let right = 0;
-  let wrong = bytes.length;
-  // A line feed is never part of another character: a binary search finds the line, so that large files stay cheap.
-  while (wrong - right > 1) {
-    const middle = bytes.lastIndexOf(LINE_FEED, right + Math.floor((wrong - right) / 2));
-    const end = middle < right ? bytes.indexOf(LINE_FEED, right) : middle;
-    if (end < 0 || end + 1 >= wrong) break;
-    if (isUtf8(bytes.subarray(right, end + 1))) right = end + 1;
-    else wrong = end + 1;
-  }
-  for (let at = right; at < wrong;) {
-    const size = [1, 2, 3, 4].find((length) => at + length <= bytes.length && isUtf8(bytes.subarray(at, at + length)));
-    if (size === undefined) return at;
-    at += size;
-  }
-  return right;
-}
-
-const LINE_FEED = 0x0a;
 
 /** A path with forward slashes and without `./`. */
 export function normalizePath(path: string): string {

@@ -19,7 +19,7 @@ import { removedInventories } from './inventories.js';
 import type { Progress } from '../../model/progress.js';
 import { isLfsPointer, UNFETCHED } from '../../source/open.js';
 import { folderOfRules, isBesideRule, isRuleFile, unconfiguredRulesFinding } from './unconfigured-rules.js';
-import { configuredPlans, loadRunbook } from './runbooks.js';
+import { configuredPlans, loadRunbook, readerFor } from './runbooks.js';
 import type { FoundRunbooks } from './found-runbooks.js';
 import { isZip, unsupportedFormat, withSupportedFormats } from './unsupported.js';
 import { readWorkbook, withSheets } from './workbooks.js';
@@ -107,7 +107,9 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     let result: Parsed | undefined;
     const text = typeof content === 'string' ? content : content.spoiled?.text;
     const runbook = factsOnly || streamed || isZip(text ?? '') ? undefined : loadRunbook(file, content, asked && !place, configuration);
-    const unsupported = asked && !runbook && !streamed && text !== undefined ? unsupportedFormat(file, text) : undefined;
+    const isSpoiledRunbook = typeof content !== 'string' && text !== undefined && isRunbookText(file, text);
+    const unsupported =
+      asked && !runbook && !isSpoiledRunbook && !streamed && text !== undefined ? unsupportedFormat(file, text) : undefined;
     if (runbook) result = workbook && 'sheets' in workbook ? withSheets(runbook, workbook) : runbook;
     else if (unsupported && !isRecognized(parseInput({ file, text: text! })))
       problems.push(fileProblem(file, cannotRead(file, unsupported), place));
@@ -152,6 +154,8 @@ export function createLoader(configuration: Configuration, progress: Progress, b
 
   return { take, addRunbook, folders, known, parsed, problems, unrecognized, gitIgnored, unconfigured };
 }
+
+const isRunbookText = (file: string, text: string): boolean => !isZip(text) && readerFor({ file, text }) !== undefined;
 
 function cannotRead(file: string, why: string): string {
   return `cannot read ${file}: ${why}`;

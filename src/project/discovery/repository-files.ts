@@ -21,11 +21,6 @@ function rootOf(folder: string): string {
 
 const digestOfFile = (path: string): string | undefined => (statSync(path).isFile() ? digestOf(readFileSync(path)) : undefined);
 
-function legacyText(path: string): string | undefined {
-  const content = readTextFile(path);
-  return typeof content === 'string' ? undefined : new TextDecoder('windows-1252').decode(readFileSync(path));
-}
-
 /** Symbolic links are resolved first, so that none leads out of the repository. */
 export function repositoryFiles(runbook: string): RepositoryFiles {
   const here = process.cwd();
@@ -53,7 +48,6 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
       }
       return texts.get(file);
     },
-    readLegacy: (file) => access(file, legacyText),
     digest: (file) => cached(digests, file, () => access(file, digestOfFile)),
     list: (folder) =>
       cached(listings, folder, () =>

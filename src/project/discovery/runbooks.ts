@@ -1,7 +1,5 @@
 /** Opens the runbooks that the command line or `plans` names. */
-import { readFileSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
-import { findResult } from '../../model/collections.js';
 import { isPlan } from '../../input/load/documents.js';
 import type { Input, Parsed } from '../../input/read/fragment.js';
 import { ansibleReader } from '../../input/runbooks/ansible/reader.js';
@@ -16,7 +14,7 @@ import { workbookReader } from '../../input/runbooks/tables/workbook/reader.js';
 import { terraformReader } from '../../input/runbooks/terraform/reader.js';
 import { matchesPath } from '../../source/paths.js';
 import type { ConfiguredPlan, Configuration } from '../../engine/policy/settings.js';
-import { relativeToCwd, normalizePath, readTextFile, STDIN, type Unreadable } from './files.js';
+import { relativeToCwd, normalizePath, readTextFile, type Unreadable } from './files.js';
 import { CommandError } from '../../model/command-error.js';
 import type { ProjectOptions } from '../../model/options.js';
 import type { DiscoveredInputs } from '../../input/load/discovered-inputs.js';
@@ -63,11 +61,6 @@ export const READERS: readonly RunbookReader[] = [
 export const readerFor = (input: Input): RunbookReader | undefined =>
   templateReaderFor(input, READERS) ?? READERS.find((reader) => reader.accepts(input));
 
-function decoded(file: string): string | undefined {
-  const bytes = readFileSync(file);
-  return findResult(READERS, (reader) => reader.decode?.(file, bytes));
-}
-
 /** Undefined if the file is not named as a plan, or is of no runbook format. */
 export function loadRunbook(
   file: string,
@@ -77,14 +70,15 @@ export function loadRunbook(
 ): Parsed | undefined {
   const entry = planEntryFor(file, configuration);
   if (!isArgument && !entry) return undefined;
-  const text = typeof content === 'string' ? content : content.spoiled && file !== STDIN ? decoded(file) : undefined;
-  const reader = text === undefined ? undefined : readerFor({ file, text });
-  if (text === undefined || !reader) return undefined;
+  if (typeof content !== 'string') return undefined;
+  const input = { file, text: content };
+  const reader = readerFor(input);
+  if (!reader) return undefined;
   const files = repositoryFiles(file);
   if (!isArgument && files.read(file) === undefined) return undefined;
   const inventory = configuration.of(file).inventory?.map(({ value }) => value);
   const given = { files, variables: new Map(Object.entries(entry?.vars ?? {})), args: entry?.args ?? [] };
-  return { ...openRunbook({ file, text }, reader, given), ...(inventory && { inventory }) };
+  return { ...openRunbook(input, reader, given), ...(inventory && { inventory }) };
 }
 
 const mayReadFiles = ({ documents, source }: Parsed): boolean => documents.some(isPlan) && /command|manifest/.test(source.text);

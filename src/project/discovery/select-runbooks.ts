@@ -12,7 +12,10 @@ function isRelevant(path: string, { args, vars = {} }: ProjectOptions, config: C
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new CommandError(`--only-runbooks takes files, and ${quoted(path)} is none`);
   const file = normalizePath(path);
-  const parsed = isWorkbookName(file) ? undefined : loadRunbook(file, readTextFile(file), true, config);
+  if (isWorkbookName(file)) return false;
+  const content = readTextFile(file);
+  // A runbook with a doubtful encoding is selected too, so that the run reports that.
+  const parsed = loadRunbook(file, typeof content === 'string' ? content : (content.spoiled?.text ?? content), true, config);
   if (!parsed?.runbook) return false;
   const runbook = {
     ...parsed.runbook,

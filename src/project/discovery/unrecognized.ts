@@ -41,7 +41,7 @@ const INPUT_KEY =
  * dump.
  */
 export function isUnrelated({ file, source: { text } }: Parsed): boolean {
-  const content = text.replace(/^\uFEFF?[ \t]*(?:#|\/\/|\/\*|\*).*\s*/gm, '').trimStart();
+  const content = text.replace(/^[ \t]*(?:#|\/\/|\/\*|\*).*\s*/gm, '').trimStart();
   return FIRST_KEY.test(content) && !/:\s*[[{]$/.test(content.trimEnd()) && !INPUT_KEY.test(text) && !INPUT_NAME.test(basename(file));
 }
 

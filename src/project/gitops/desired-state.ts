@@ -5,7 +5,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { Configuration } from '../../engine/policy/settings.js';
 import { relativeToCwd } from '../discovery/files.js';
 import { type DiscoveredInputs, isUserFile } from '../../input/load/discovered-inputs.js';
-import type { InputFilter } from '../discovery/discover.js';
+import type { InputFilter } from '../discovery/loader.js';
 import { loadDrill, uniquePlans } from '../discovery/drills.js';
 import { commentedPlaces, changedSubject, isWithin } from '../../gitops/blame.js';
 import { editedSnapshots, type RepositoryChange } from '../../gitops/change.js';

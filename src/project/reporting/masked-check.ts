@@ -1,18 +1,13 @@
 import { check, type Options } from '../../check.js';
-import type { Checked as CoreChecked } from '../../engine/judge/checked.js';
+import type { Checked } from '../../engine/judge/checked.js';
 import type { Rule } from '../../engine/judge/rule/rule.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { maskerFor, maskReport } from '../../report/masking/secrets.js';
-
-export interface Checked extends CoreChecked {
-  /** The former name of `simulated`. */
-  readonly played: CoreChecked['simulated'];
-}
 
 /** Reads, simulates and applies the rules, as a pure function. The report and the plans have no credentials; `sources` are as given. */
 export function maskedCheck(files: readonly Parsed[], rules: readonly Rule[], options: Options = {}): Checked {
   const checked = check(files, rules, options);
   const mask = maskerFor(files, checked.simulated);
   const simulated = checked.simulated.map((pair) => ({ ...pair, plan: mask(pair.plan), written: mask(pair.written) }));
-  return { ...checked, report: maskReport(checked.report, mask), simulated, played: simulated };
+  return { ...checked, report: maskReport(checked.report, mask), simulated };
 }

@@ -1,21 +1,14 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import type { Change } from '../../advice/repair/change.js';
 import { CommandError } from '../../model/command-error.js';
+import { decodeText, encodeLike } from './encoding/text.js';
 import { describeSystemError } from './error-message.js';
 import { type FileWrite, writeFiles } from './writing/write-files.js';
-
-type Encode = (text: string) => Buffer;
-
-const utf8: Encode = (text) => Buffer.from(text);
-/** The encodings that input is read in. A byte-order mark is part of the text. */
-const ENCODINGS: readonly Encode[] = [utf8, (text) => Buffer.from(text, 'utf16le'), (text) => Buffer.from(text, 'utf16le').swap16()];
 
 /** The writes that make the changes, each in the encoding of its file. Throws a CommandError if a file is read-only or has changed. */
 export function writesOf(changes: readonly Change[]): FileWrite[] {
   return changes.map((change) => {
-    const encode = encodingOf(change);
-    if (typeof encode === 'string') throw new CommandError(encode);
-    return { file: change.file, content: encode(change.after), action: change.before === undefined ? 'create' : 'replace' };
+    return { file: change.file, content: contentOf(change), action: change.before === undefined ? 'create' : 'replace' };
   });
 }
 
@@ -30,22 +23,26 @@ export function writeChanges(changes: readonly Change[]): string | undefined {
   }
 }
 
-/** The encoding in which the file holds the text that the change was made from, or why it must not be written. */
-function encodingOf({ file, before }: Change): Encode | string {
-  const changed = `${file} has changed on disk since it was read: nothing was written to it`;
-  let bytes: Buffer;
+/** Throws a CommandError unless the file holds the text that the change was made from. */
+function contentOf({ file, before, after }: Change): Buffer {
+  const refusal = (why: string): CommandError => new CommandError(`${file} ${why}: nothing was written to it`);
+  const bytes = bytesOf(file);
+  if (bytes === undefined && before === undefined) return Buffer.from(after);
+  if (bytes === undefined || decodeText(bytes).text !== before) throw refusal('has changed on disk since it was read');
+  if (isReadOnly(file)) throw refusal('is read-only');
+  const content = encodeLike(bytes, after);
+  if (content) return content;
+  throw refusal('has an encoding that cannot hold its new text, so save it as UTF-8 first');
+}
+
+/** Undefined if there is no such file. */
+function bytesOf(file: string): Buffer | undefined {
   try {
-    bytes = readFileSync(file);
+    return readFileSync(file);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') return `cannot read ${file}: ${describeSystemError(error)}`;
-    return before === undefined ? utf8 : changed;
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw new CommandError(`cannot read ${file}: ${describeSystemError(error)}`);
   }
-  if (before === undefined) return changed;
-  if (isReadOnly(file)) return `${file} is read-only: nothing was written to it`;
-  const encode = ENCODINGS.find((one) => one(before).equals(bytes));
-  return (
-    encode ?? (bytes.toString() === before ? `${file} is not valid UTF-8: save it as UTF-8 first; nothing was written to it` : changed)
-  );
 }
 
 /** Renaming a file over it would succeed regardless, and root may write anything, so the mode counts too. */

@@ -7,7 +7,7 @@ import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { pointer, select } from 'd3-selection';
 import { zoom, zoomIdentity, type ZoomTransform } from 'd3-zoom';
 import { ticks } from '../chart/ticks.js';
-import { formatOffset } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 type Scale = ScaleLinear<number, number>;
 

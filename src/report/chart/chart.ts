@@ -5,7 +5,8 @@ import { labelIn, legendOrder, type Row, rowsOf } from './lanes.js';
 import { type Line, line } from '../text/paint.js';
 import { type Scale, scaleOf } from './scale.js';
 import { stepLabel } from './step-label.js';
-import { clock, formatOffset, lastingEnd, zoneOf } from '../text/phrases.js';
+import { clock, lastingEnd, zoneOf } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { plural } from '../../model/list.js';
 import { wrap } from '../text/wrap.js';
 

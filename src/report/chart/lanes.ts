@@ -1,6 +1,8 @@
 import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { victimsOf } from '../../model/impacts/victims.js';
-import { IMPACT_KINDS, type ClassKey, type Impact, type ImpactKind, type Lane, type Timeline } from '../../model/timeline.js';
+import { type ClassKey, type Impact, type Lane, type Timeline } from '../../model/timeline.js';
+import { type ImpactKind } from '../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
 import { cells, shorten } from '../text/escape.js';
 import { escape } from '../../model/escape.js';
 import { amount, endOf, IN_PART, isPart, type OpenEnd } from '../text/phrases.js';

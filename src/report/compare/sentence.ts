@@ -4,7 +4,7 @@ import { approximateDuration } from '../../model/duration.js';
 import type { ReportedFinding } from '../../model/finding.js';
 import { firstOf, list } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
-import type { ImpactKind } from '../../model/timeline.js';
+import type { ImpactKind } from '../../model/impacts/kinds.js';
 import { fractionOf, formatSpanRange } from '../text/phrases.js';
 import type { Acceptance, Difference } from './difference.js';
 import type { Shown } from './print.js';

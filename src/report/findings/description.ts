@@ -12,7 +12,8 @@ import { outcomesDiffer } from '../sections/unknowns.js';
 import type { OutageWithCauses } from './grouping.js';
 import { fixesOf, fixSentence } from './verified-fixes.js';
 import { firstOf } from '../../model/list.js';
-import { amount, clock, conditions, endOf, interval, lookupsThatFail, onTheClock, formatOffset, portion } from '../text/phrases.js';
+import { amount, clock, conditions, endOf, interval, lookupsThatFail, onTheClock, portion } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 /** The text of a finding, shared by all formats. */
 export interface FindingDescription {

@@ -5,7 +5,7 @@ import { type Mark, type Spot, spotsOf } from '../text/mark.js';
 import { asQuoted, type Sources } from '../reporter.js';
 import { impactsOf } from './description.js';
 import { list, plural } from '../../model/list.js';
-import { formatOffset } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 const MAX_LOCATIONS = 16;
 

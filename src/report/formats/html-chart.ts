@@ -6,7 +6,8 @@ import { labelIn, legendOrder, MINOR, type Row, rowsOf, type Segment } from '../
 import { stepLabel } from '../chart/step-label.js';
 import { ticks } from '../chart/ticks.js';
 import { stepName } from '../findings/readable-names.js';
-import { clock, IN_PART, interval, formatOffset, zoneOf } from '../text/phrases.js';
+import { clock, IN_PART, interval, zoneOf } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { plural } from '../../model/list.js';
 
 const LEFT = 220;

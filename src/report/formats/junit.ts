@@ -8,7 +8,7 @@ import { groupSimilar } from '../findings/places.js';
 import { cacheLocations, type Reporter, type Sources } from '../reporter.js';
 import { describeOutage, describeFinding, withCount } from '../findings/description.js';
 import { sentence } from '../sections/verdict.js';
-import { formatOffset } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { trialSentences } from '../sections/trials.js';
 
 /**

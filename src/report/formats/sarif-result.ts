@@ -15,7 +15,8 @@ import type { Replacement, Sources } from '../reporter.js';
 import { during, describeOutage, describeFinding, headlineImpacts, withCount } from '../findings/description.js';
 import { uriOf } from '../text/uri.js';
 import { list } from '../../model/list.js';
-import { endOf, interval, nounOf, formatOffset } from '../text/phrases.js';
+import { endOf, interval, nounOf } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import type { Location as SourceLocation } from '../../source/source.js';
 
 /** Most different cause chains of one result, and related places. */

@@ -1,6 +1,6 @@
 import { cached } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
-import { type Finder, findSecrets } from '../../source/secrets/find.js';
+import { findSecrets } from '../../source/secrets/find.js';
 import { blankSpans, maskBlanks } from '../../source/secrets/mask.js';
 import { isSecretKey, isSecretName } from '../../source/secrets/names.js';
 import { valueAt } from '../../source/secrets/values.js';
@@ -37,7 +37,7 @@ export function maskedLines(parsed: Parsed): (n: number) => string | undefined {
 }
 
 /** The lines of a file with its credentials and the data of Secret objects blanked. Undefined if the file has no such line. */
-export function redactedLines(parsed: Parsed, find: Finder = findSecrets): (n: number) => RedactedLine | undefined {
+export function redactedLines(parsed: Parsed): (n: number) => RedactedLine | undefined {
   const text = isTerraformJson(parsed.source.text) ? quotableText(parsed.source.text) : parsed.source.text;
   let hidden: readonly Span[] | undefined;
   // A dump may be one long line that is shown for many places.
@@ -57,7 +57,7 @@ export function redactedLines(parsed: Parsed, find: Finder = findSecrets): (n: n
   function secretsOfLine(line: string, n: number, starts: readonly number[]): Span[] {
     const start = starts[n - 1]!;
     if (insideBlock(text, starts, n, line)) return [{ start: indentOf(line), end: line.length }];
-    hidden ??= [...secretObjects(parsed), ...(isProcedure(parsed) ? secretsInFile(parsed, find).spans : [])];
+    hidden ??= [...secretObjects(parsed), ...(isProcedure(parsed) ? secretsInFile(parsed).spans : [])];
     const ofFile = hidden
       .filter((span) => span.end > start && span.start < start + line.length)
       .map((span) => ({ start: Math.max(0, span.start - start), end: Math.min(line.length, span.end - start) }));
@@ -68,7 +68,7 @@ export function redactedLines(parsed: Parsed, find: Finder = findSecrets): (n: n
     return [
       ...ofFile,
       ...values.flatMap(({ 0: key, index }) => scalarAt(line, index + key.length) ?? []),
-      ...find(line, dialectOf(parsed)).spans,
+      ...findSecrets(line, dialectOf(parsed)).spans,
     ];
   }
 }

@@ -10,7 +10,7 @@ import { nodesOf } from '../../input/runbooks/hosts.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { playbookSecrets } from '../../input/runbooks/secrets.js';
 import { withFingerprintOf } from '../../engine/judge/findings/fingerprint.js';
-import { type Finder, findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
+import { findSecrets, type Found, TEXT } from '../../source/secrets/find.js';
 import { createMaskers, type Maskers, type Secret } from '../../source/secrets/masker.js';
 import type { Dialect } from '../../source/secrets/pairs.js';
 import { substitutionsIn } from '../../source/secrets/substitutions.js';
@@ -43,14 +43,11 @@ export function dialectOf({ file, syntax }: Parsed): Dialect {
   return { syntax: DATA_FILE.test(file) ? 'data' : 'text', isPrivate: PRIVATE_FILE.test(file) && !file.endsWith('.md') };
 }
 
-const foundBy = memoize((_find: Finder) => new WeakMap<Source, Found>());
+const foundBySource = new WeakMap<Source, Found>();
 
 /** The credentials of a whole file, for those that span lines or follow a table's header. */
-export function secretsInFile(parsed: Parsed, find: Finder): Found {
-  const foundBySource = foundBy(find);
-  if (!foundBySource.has(parsed.source)) foundBySource.set(parsed.source, find(parsed.source.text, dialectOf(parsed)));
-  return foundBySource.get(parsed.source)!;
-}
+export const secretsInFile = (parsed: Parsed): Found =>
+  foundBySource.getOrInsertComputed(parsed.source, ({ text }) => findSecrets(text, dialectOf(parsed)));
 
 /** Cluster data is large, and its credentials reach no message. Only the lines that are shown of it are searched. The same holds for a Terraform plan. */
 export const isProcedure = ({ syntax, documents, source }: Parsed): boolean =>
@@ -79,12 +76,6 @@ function printedSecrets({ text, found }: Searched): Secret[] {
     const spellings = [written.replace(/\\?["']$/, ''), written.replaceAll(/\\?["']/g, '')];
     return spellings.flatMap((before) => [before, `${before}'`, `${before}"`]).map((after) => ({ value: text.slice(start, end), after }));
   });
-}
-
-/** Whether a command substitution in the input prints something that may be a credential. */
-export function hasSubstitutions(parsed: readonly Parsed[]): boolean {
-  const texts = [...withIncludes(parsed).flatMap((file) => (isProcedure(file) ? file.source.text : [])), ...parsed.flatMap(givenTo)];
-  return texts.some((text) => substitutionsIn(text).length > 0);
 }
 
 /** The commands of a plan as they were expanded, and the names that its other fields use. */
@@ -137,13 +128,13 @@ const givenTo = ({ runbook }: Parsed): string[] =>
   runbook ? [...[...runbook.variables].map(([name, value]) => `${name}=${quoteWord(value)}`), ` ${runbook.args.join(' ')}`] : [];
 
 /** Call it after the files were read: runbooks learn their includes and the values of their variables only then. */
-export function maskersFor(parsed: readonly Parsed[], pairs: readonly Pair[], find: Finder = findSecrets): Maskers {
-  const searched = (text: string, dialect: Dialect): Searched => ({ text, dialect, found: find(text, dialect) });
+export function maskersFor(parsed: readonly Parsed[], pairs: readonly Pair[]): Maskers {
+  const searched = (text: string, dialect: Dialect): Searched => ({ text, dialect, found: findSecrets(text, dialect) });
   const files = withIncludes(parsed).filter(isProcedure);
   const plans = pairs.map(({ plan }) => stringsOf(plan as object));
   const commands = [...new Set(plans.flatMap((plan) => plan.commands))];
   let texts = [
-    ...files.map((file) => ({ text: file.source.text, dialect: dialectOf(file), found: secretsInFile(file, find) })),
+    ...files.map((file) => ({ text: file.source.text, dialect: dialectOf(file), found: secretsInFile(file) })),
     ...parsed.flatMap(givenTo).map((text) => searched(text, { ...TEXT, isPrivate: true })),
     ...commands.map((text) => searched(text, TEXT)),
   ];
@@ -155,7 +146,7 @@ export function maskersFor(parsed: readonly Parsed[], pairs: readonly Pair[], fi
   }
   const secrets = [
     ...texts.flatMap(({ text, found }) => secretsAt(text, found.spans)),
-    ...(find === findSecrets ? texts.flatMap(printedSecrets) : []),
+    ...texts.flatMap(printedSecrets),
     ...parsed.flatMap(({ runbook, repository }) =>
       [...(runbook?.secrets ?? (repository && playbookSecrets(repository)) ?? [])].map((value) => ({ value })),
     ),

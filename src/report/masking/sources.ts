@@ -5,11 +5,10 @@ import type { Parsed } from '../../input/read/fragment.js';
 import type { MaskedLines } from '../../engine/policy/masked-lines.js';
 import type { Sources } from '../reporter.js';
 import { lineOf, locator } from '../../source/location.js';
-import { type Finder, findDirectSecrets, findSecrets } from '../../source/secrets/find.js';
 import type { Locate, Source } from '../../source/source.js';
 import { redactedLines } from './redact.js';
 import { type QuotedLine, quotedLines, withoutTellingColumns } from './quoted-lines.js';
-import { hasSubstitutions, maskersFor } from './secrets.js';
+import { maskersFor } from './secrets.js';
 import { withIncludes } from '../../input/runbooks/open.js';
 import { baseName } from '../../source/paths.js';
 import type { Finding } from '../../model/finding.js';
@@ -41,25 +40,20 @@ export function reportSources(
   // A custom rule holds no credentials.
   const lineOfRule = (file: string, n: number): string | undefined => (sources.has(file) ? lineOf(sources.get(file)!, n) : undefined);
 
-  function blankedBy(find: Finder, blank: Masker): Pick<MaskedLines, 'line' | 'mask'> {
-    const lines = memoize((file: Parsed) => redactedLines(file, find));
-    function line(name: string, n: number): string | undefined {
-      const known = files.get(fileNamed(name));
-      return known ? blank(lines(known)(n)?.blanked) : lineOfRule(name, n);
-    }
-    return { line, mask: blank };
-  }
-
   const { mask, blank } = maskersFor(parsed, pairs);
+  const redactedLinesOf = memoize(redactedLines);
+  function blankedLine(name: string, n: number): string | undefined {
+    const known = files.get(fileNamed(name));
+    return known ? blank(redactedLinesOf(known)(n)?.blanked) : lineOfRule(name, n);
+  }
   const quotesOf = memoize((file: Parsed) => quotedLines(file, blank));
   function quoted(name: string, n: number): QuotedLine | undefined {
     const known = files.get(fileNamed(name));
     return known && quotesOf(known)(n);
   }
-  const released = hasSubstitutions(parsed) ? blankedBy(findDirectSecrets, maskersFor(parsed, pairs, findDirectSecrets).blank) : undefined;
   return {
     mask,
-    blanked: { locate, ...blankedBy(findSecrets, blank), released },
+    blanked: { locate, line: blankedLine, mask: blank },
     locate: (place) => withoutTellingColumns(locate(place), (n) => quoted(place.file, n)?.hidden ?? []),
     line: (file, n) => (files.has(fileNamed(file)) ? quoted(file, n)?.text : lineOfRule(file, n)),
     linesOfVersion(file, text) {

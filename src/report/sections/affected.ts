@@ -1,6 +1,7 @@
 import { KINDS } from '../../model/impacts/kinds.js';
 import { victimsOf } from '../../model/impacts/victims.js';
-import { IMPACT_KINDS, type Impact, type Timeline } from '../../model/timeline.js';
+import { type Impact, type Timeline } from '../../model/timeline.js';
+import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
 import { type Line, line } from '../text/paint.js';
 import { hang } from '../text/wrap.js';
 

@@ -1,7 +1,8 @@
 import { actionsWith, hasTrait } from '../../model/actions.js';
 import type { Gate } from '../../model/plan.js';
 import { gateCommands } from '../../kubernetes/procedure/paste.js';
-import type { Impact, ImpactKind, Timeline, TimelineStep } from '../../model/timeline.js';
+import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
+import type { ImpactKind } from '../../model/impacts/kinds.js';
 import { escape } from '../../model/escape.js';
 import { shorten } from '../text/escape.js';
 import { commandLines, titled } from '../text/frame.js';

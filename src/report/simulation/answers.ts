@@ -5,7 +5,8 @@ import type { Answers, Break, Faults, Spare, StopAfter, Waits } from '../../mode
 import { hanging, titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { firstOf, list, plural } from '../../model/list.js';
-import { amount, endOf, interval, describeOutageLength, formatOffset } from '../text/phrases.js';
+import { amount, endOf, interval, describeOutageLength } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 const FAULTS = 5;
 

@@ -6,7 +6,8 @@ import { kindHas, KINDS } from '../../model/impacts/kinds.js';
 import { firstOf, list } from '../../model/list.js';
 import { localTime } from '../../model/time-zone.js';
 import type { Impact, Timeline } from '../../model/timeline.js';
-import { clock, describeImpact, endOf, firstClauses, formatOffset, nounOf, portion } from '../text/phrases.js';
+import { clock, describeImpact, endOf, firstClauses, nounOf, portion } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 /** How one screen writes moments, which are milliseconds from the start of the plan. */
 export interface Times {

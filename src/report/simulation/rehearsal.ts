@@ -6,7 +6,8 @@ import { type Triggers, triggersOf } from './triggers.js';
 import { titled } from '../text/frame.js';
 import { type Line, line } from '../text/paint.js';
 import { probeCommands, type Probed } from '../../kubernetes/procedure/probes.js';
-import { conditions, endOf, interval, isPart, nounOf, formatOffset, portion } from '../text/phrases.js';
+import { conditions, endOf, interval, isPart, nounOf, portion } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { hang, wrapCommand } from '../text/wrap.js';
 
 /** The smallest experiment on a test cluster that could prove a prediction wrong. */

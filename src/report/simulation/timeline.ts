@@ -27,10 +27,10 @@ import {
   interval,
   lookupsThatFail,
   nounOf,
-  formatOffset,
   portion,
   describeBlockedPlan,
 } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { columnsOf, wrap } from '../text/wrap.js';
 import { countAndNameSteps } from '../../model/coverage.js';
 import type { Suppressed } from '../../model/suppression.js';

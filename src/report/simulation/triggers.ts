@@ -5,7 +5,7 @@ import type { ActionStep } from '../../model/plan.js';
 import type { Impact, Timeline, TimelineStep } from '../../model/timeline.js';
 import { drainFlags } from '../../kubernetes/procedure/kubectl.js';
 import { describeAction } from '../sections/plan-summary.js';
-import { formatOffset } from '../text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 
 /** The part of a plan that reproduces an impact on a test cluster. */
 export interface Triggers {

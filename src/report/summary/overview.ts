@@ -4,7 +4,8 @@ import { type Scale, scaleOf } from '../chart/scale.js';
 import { headlineImpacts } from '../findings/description.js';
 import type { ReportEntry } from '../findings/grouping.js';
 import { type Line, line } from '../text/paint.js';
-import { lastingEnd, endOf, KINDS } from '../text/phrases.js';
+import { lastingEnd, endOf } from '../text/phrases.js';
+import { KINDS } from '../../model/impacts/kinds.js';
 
 const MAX_ROWS = 5;
 const LABEL_WIDTH = 16;

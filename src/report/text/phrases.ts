@@ -4,10 +4,9 @@ import { formatOffset } from '../../model/offset.js';
 import { list, plural } from '../../model/list.js';
 import { describeDurationRange, approximateDuration } from '../../model/duration.js';
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
-import type { ClassKey, Impact, ImpactKind, Stuck, Timeline } from '../../model/timeline.js';
+import type { ClassKey, Impact, Stuck, Timeline } from '../../model/timeline.js';
+import type { ImpactKind } from '../../model/impacts/kinds.js';
 import { instantsOf, isZone, localTime, wallClockAt } from '../../model/time-zone.js';
-
-export { KINDS };
 
 /** Where only a part of the API fails: the rest goes on answering. */
 export const IN_PART = {
@@ -36,8 +35,6 @@ export function describeImpact(impact: Pick<Impact, 'kind' | 'target' | 'nodes' 
 
 /** Whether something fails in part only. */
 export const isPart = (fraction: number): boolean => fraction > 0 && fraction < 0.9995;
-
-export { formatOffset };
 
 /** Two durations as a range such as `22 to 40 min`. Undefined if they round to the same text. */
 export function formatSpanRange(least: number, most: number): string | undefined {

@@ -1,5 +1,6 @@
 import type { Change } from '../../advice/repair/change.js';
 import { type DiffLine, unified } from '../../advice/repair/diff.js';
+import { escape } from '../../model/escape.js';
 import { memoize } from '../../model/memoize.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { Sources } from '../reporter.js';
@@ -34,3 +35,13 @@ function maskedDiff(change: Change, { linesOfVersion, mask }: Sources): DiffLine
     return { kind, text: text.endsWith('\r') && !shown.endsWith('\r') ? `${shown}\r` : shown };
   });
 }
+
+/** Keeps the tabs and the carriage return that a patch needs to apply. */
+export const printable = (text: string): string =>
+  text.replace(/\r$/, '').split('\t').map(escape).join('\t') + (text.endsWith('\r') ? '\r' : '');
+
+/** The masked diffs as the lines of a patch. */
+export const patchLines = (changes: readonly Change[], sources: Sources): string[] =>
+  changes
+    .flatMap((change) => shownDiff(change, sources))
+    .map(({ kind, text }) => (kind === 'file' || kind === '@' ? '' : kind) + printable(text));

@@ -12,7 +12,7 @@ import { groupsOf, type OutageWithCauses } from '../../report/findings/grouping.
 import { type Line, line } from '../../report/text/paint.js';
 import { findingSection, outageWithoutFix } from '../../report/sections/outage.js';
 import { describeOutage } from '../../report/findings/description.js';
-import { formatOffset } from '../../report/text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { hang, wrap } from '../../report/text/wrap.js';
 import { describeCosts } from '../effects.js';
 import { spokenFinding } from '../linear.js';

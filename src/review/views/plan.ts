@@ -10,7 +10,7 @@ import { rowLines } from '../../report/simulation/rows.js';
 import { type Line, line } from '../../report/text/paint.js';
 import { describeStepEffect } from '../../report/sections/plan-summary.js';
 import { BEFORE_THE_CHANGE, stepCards } from '../../report/simulation/step-cards.js';
-import { formatOffset } from '../../report/text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { plural } from '../../model/list.js';
 import { hang } from '../../report/text/wrap.js';
 import { stepRows } from '../layout.js';

@@ -6,7 +6,7 @@ import { firstOf, plural } from '../../model/list.js';
 import { podLines, podSummary } from '../../report/sections/step-pods.js';
 import { hanging } from '../../report/text/frame.js';
 import { type Line, line } from '../../report/text/paint.js';
-import { formatOffset } from '../../report/text/phrases.js';
+import { formatOffset } from '../../model/offset.js';
 import { type PodsScreen, shown, type State } from '../state.js';
 import { scrollingPane } from './row.js';
 

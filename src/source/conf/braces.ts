@@ -1,4 +1,3 @@
-import { textStart } from '../lines.js';
 import type { Comment, Source, SyntaxProblem } from '../source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from './statement.js';
 
@@ -112,12 +111,11 @@ class Reader {
   readonly comments: Comment[] = [];
   private readonly text: string;
   private readonly lines: boolean;
-  private at: number;
+  private at = 0;
 
   constructor(text: string, { lines }: Grammar) {
     this.text = text;
     this.lines = lines;
-    this.at = textStart(text);
   }
 
   next(): Token {

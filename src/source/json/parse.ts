@@ -2,7 +2,6 @@ import { MAX_NESTING } from '../yaml/aliases.js';
 import { atMost } from '../yaml/duplicate-keys.js';
 import { scanValue, skipSpace } from './scan.js';
 import { jsonSource } from './positions.js';
-import { textStart } from '../lines.js';
 import type { SyntaxProblem } from '../source.js';
 import type { Parsed } from '../yaml/parse.js';
 import { emptyProblem } from '../yaml/errors.js';
@@ -15,7 +14,7 @@ const SEARCHED = 1_000_000;
  * keys in texts of up to a million characters; the last one wins. Values nest fewer than 100 levels. Never throws on user input.
  */
 export function parseJson(file: string, text: string): Parsed {
-  const start = skipSpace(text, textStart(text));
+  const start = skipSpace(text, 0);
   if (start >= text.length) return { source: jsonSource(file, text, []), documents: [], problems: [emptyProblem(text)], complete: false };
   let value: unknown;
   try {

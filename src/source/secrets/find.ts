@@ -20,9 +20,7 @@ export interface Found {
 
 export const TEXT: Dialect = { syntax: 'text' };
 
-export type Finder = (text: string, ...dialects: [Dialect, ...Dialect[]]) => Found;
-
-/** Leaves out the credentials in command substitutions. Stored ids and fingerprints depend on what it finds. */
+/** Leaves out the credentials in command substitutions. Ids and fingerprints depend on what it finds. */
 export function findDirectSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
   const spans: Span[] = [];
   const variables: string[] = [];
@@ -58,14 +56,14 @@ function findSubstitutedSecrets(text: string, ...dialects: [Dialect, ...Dialect[
 }
 
 /** Takes time in proportion to the length of the text, whatever it contains. Pass several dialects if that of the text is unknown. */
-export const findSecrets: Finder = (text, ...dialects) => {
+export function findSecrets(text: string, ...dialects: [Dialect, ...Dialect[]]): Found {
   const direct = findDirectSecrets(text, ...dialects);
   const substituted = findSubstitutedSecrets(text, ...dialects);
   return { spans: [...direct.spans, ...substituted.spans], variables: [...direct.variables, ...substituted.variables] };
-};
+}
 
 /** Masks what a text itself shows to be a credential. For values that are known from elsewhere, see `masker.ts`. */
 export const withoutSecrets = (text: string, dialect: Dialect = TEXT): string => maskSpans(text, findSecrets(text, dialect).spans);
 
-/** For the text of a stored id or fingerprint. Never show the result. */
+/** For the text of a fingerprint. Never show the result. */
 export const withoutDirectSecrets = (text: string): string => blankSpans(text, findDirectSecrets(text, TEXT).spans);

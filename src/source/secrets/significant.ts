@@ -38,5 +38,3 @@ const CREDENTIAL_NAME = /pass|pw|secret|token|cred|key/i;
 export function significantContent(name: string, text: string): string {
   return significantText(CREDENTIAL_NAME.test(name) ? text.replaceAll(/^[^\s=(]*[^\s=(:]=*\r?$/gm, '') : text);
 }
-
-export const withoutByteOrderMark = (text: string): string => text.replace(/^\uFEFF/, '');

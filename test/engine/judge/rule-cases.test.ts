@@ -14,7 +14,7 @@ import { isManifestRule } from '../../../src/engine/judge/manifests/judge.js';
 import { runCase } from '../../../src/project/rules/cases.js';
 import type { Rule } from '../../../src/engine/judge/rule/rule.js';
 import type { Finding } from '../../../src/model/finding.js';
-import { IMPACT_KINDS } from '../../../src/model/timeline.js';
+import { IMPACT_KINDS } from '../../../src/model/impacts/kinds.js';
 import { FIXES } from '../../../src/kubernetes/versions/defects.js';
 import type { Fix } from '../../../src/kubernetes/versions/defects.js';
 import { isGapFinding } from '../../../src/input/runbooks/plan/gaps.js';

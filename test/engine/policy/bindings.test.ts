@@ -6,9 +6,8 @@ import { applyAcceptances } from '../../../src/engine/policy/acceptances/apply.j
 import { toleratedCauses } from '../../../src/engine/policy/acceptances/causes.js';
 import { compareWithBaseline, entryOf } from '../../../src/engine/policy/baseline.js';
 import { howExceeded } from '../../../src/engine/policy/bounds.js';
-import { idsOfFinding } from '../../../src/engine/policy/finding-id.js';
+import { idOfFinding } from '../../../src/engine/policy/finding-id.js';
 import { reachesThreshold } from '../../../src/engine/policy/outcome.js';
-import { releasedContents } from '../../../src/engine/policy/released-ids.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 
 const test = suite('policy: bindings');
@@ -27,7 +26,7 @@ const sourcesWith = (line: string) => ({ mask: (text) => text, locate: () => ({ 
 test('the id of a finding is bound to the settings of its step', () => {
   const idOf = (flags: string) => {
     const pair = pairWith(`{ id: a, action: drain, node: w-1, flags: { ${flags} } }`);
-    return idsOfFinding(finding({ steps: ['a'] }), { ...pair, sources: sourcesWith(''), timeline: { steps: [] } }).id;
+    return idOfFinding(finding({ steps: ['a'] }), { ...pair, sources: sourcesWith(''), timeline: { steps: [] } }).id;
   };
   assert.is(idOf('ignoreDaemonsets: true'), idOf('ignoreDaemonsets: true'));
   assert.is.not(idOf('ignoreDaemonsets: true'), idOf('ignoreDaemonsets: true, force: true'));
@@ -35,7 +34,7 @@ test('the id of a finding is bound to the settings of its step', () => {
 
 test('without a plan, the id of a doubt about a step is bound to its line', () => {
   const doubt = finding({ rule: 'input/plan', steps: ['a'], doubt: { cause: 'unsimulated-step' } });
-  const idOf = (line: string) => idsOfFinding(doubt, { sources: sourcesWith(line) }).id;
+  const idOf = (line: string) => idOfFinding(doubt, { sources: sourcesWith(line) }).id;
   assert.is.not(idOf('./a.sh'), idOf('./b.sh'));
 });
 
@@ -77,12 +76,6 @@ test('an entry of a baseline follows a step that is renamed', () => {
   const namedAfter = (id: string) => ({ finding: finding({ plan: 'p', cluster: 'c', steps: [id] }), name: id });
   const baseline = { file: 'b.json', findings: [{ ...entryOf(namedAfter('old'), timelinesWith('old')), concerns: undefined }] };
   assert.is(compareWithBaseline([namedAfter('new')], baseline, timelinesWith('new')).length, 1);
-});
-
-test('an id of 0.8.0 for unknown work may lack the working directory and have the mark of an error', () => {
-  const content = { subject: '', texts: ['PWD=/opt ./a.sh', 'cd /opt/'] };
-  const all = releasedContents(finding({ rule: 'input/plan', doubt: { content } }), content, false);
-  assert.equal([all.length, all[1]], [4, ['./a.sh', 'cd /opt/']]);
 });
 
 test.run();

@@ -6,7 +6,7 @@ import { readTolerations, toleratesAnyDowntime } from '../../../src/engine/polic
 import { severityGrowth } from '../../../src/engine/policy/baseline.js';
 import { withConcerns } from '../../../src/engine/policy/concerns.js';
 import { grownBaselines } from '../../../src/engine/policy/excuses/baseline-growth.js';
-import { idsOfFinding } from '../../../src/engine/policy/finding-id.js';
+import { idOfFinding } from '../../../src/engine/policy/finding-id.js';
 import { settleMistakes } from '../../../src/engine/policy/mistakes.js';
 import { POD_DATA } from '../../../src/model/toleration.js';
 
@@ -55,7 +55,7 @@ test('a tolerated outage accepts only the warning that explains it', () => {
 });
 
 test('a doubt has another id once it is an error', () => {
-  const idOf = (severity) => idsOfFinding(finding({ severity, doubt: { content: { subject: 's', texts: ['t'] } } }), { sources }).id;
+  const idOf = (severity) => idOfFinding(finding({ severity, doubt: { content: { subject: 's', texts: ['t'] } } }), { sources }).id;
   assert.is.not(idOf('warning'), idOf('error'));
 });
 

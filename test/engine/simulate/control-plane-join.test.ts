@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { ImpactKind, Timeline } from '../../../src/model/timeline.js';
+import type { Timeline } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { readPair } from '../../properties/generate.js';
 import { simulateLazily } from './unaided.js';
 

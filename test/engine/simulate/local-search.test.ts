@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import { IMPACT_KINDS } from '../../../src/model/timeline.js';
+import { IMPACT_KINDS } from '../../../src/model/impacts/kinds.js';
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { mitigationsSection } from '../../../src/report/sections/mitigations.js';

@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { podsOfSteps } from '../../../src/engine/simulate/pods/step-pods.js';
-import type { ImpactKind } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { impactsOfKind, pairOf, simulateSmall, type Small, web, WEB_SERVICE } from './small.js';
 import { span } from './timeline.js';
 

@@ -1,6 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { ImpactKind } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import type { Exploration } from '../../../src/engine/simulate/explore/explore.js';
 import { type ImpactInterval, impactKeyOf } from '../../../src/engine/simulate/engine/ledger.js';
 import { impactsByLane } from '../../../src/engine/simulate/results/aggregate.js';

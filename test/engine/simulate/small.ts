@@ -1,4 +1,5 @@
-import type { Impact, ImpactKind, Timeline } from '../../../src/model/timeline.js';
+import type { Impact, Timeline } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { simulateLazily } from './unaided.js';
 import { readPair } from '../../properties/generate.js';
 

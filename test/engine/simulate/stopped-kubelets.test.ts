@@ -1,7 +1,7 @@
 /** Kubelets that are stopped while their nodes stay up. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { ImpactKind } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { impactsOfKind, simulateSmall, type Small, web, WEB_SERVICE } from './small.js';
 
 const test = suite('kubelets that are stopped');

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { check } from '../../../src/check.js';
 import type { Report } from '../../../src/model/report.js';
-import type { Impact, ImpactKind, Timeline } from '../../../src/model/timeline.js';
+import type { Impact, Timeline } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { type Read, read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules as rules } from '../judge/rules.js';

@@ -1,5 +1,6 @@
 /** Simulates a cluster and a plan that are written as users write them. */
-import type { Impact, ImpactKind, Timeline } from '../../../src/model/timeline.js';
+import type { Impact, Timeline } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { simulateLazily } from './unaided.js';

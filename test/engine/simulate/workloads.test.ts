@@ -4,7 +4,8 @@ import { LIKELY_SCENARIO } from '../../../src/engine/simulate/engine/choices.js'
 import { buildPopulation } from '../../../src/engine/simulate/nodes/build-population.js';
 import { simulateRun } from '../../../src/engine/simulate/engine/run.js';
 import { ENDPOINTS_LAG } from '../../../src/engine/simulate/engine/timing.js';
-import type { ImpactKind, Timeline } from '../../../src/model/timeline.js';
+import type { Timeline } from '../../../src/model/timeline.js';
+import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { impactsOfKind, pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
 
 const test = suite('workloads and their pods');

@@ -1,6 +1,9 @@
 /** A new PodDisruptionBudget, or one that allows an eviction. */
 import { workloadsIn } from '../../../kubernetes/dependencies/selected-pods.js';
-import { type LabelMap, type LabelSelector, matchesLabelSelector, type Requirement } from '../../../kubernetes/selector.js';
+import { matchesLabelSelector } from '../../../kubernetes/selector.js';
+import { type Requirement } from '../../../model/cluster-object.js';
+import { type LabelSelector } from '../../../model/cluster-object.js';
+import { type LabelMap } from '../../../model/cluster-object.js';
 import { budgetApiVersion, showsBudgets } from '../../../kubernetes/disruption-budget.js';
 import { kubectlIn, shellWord } from '../../../model/shell-words.js';
 import { recordAt } from '../../../model/values.js';

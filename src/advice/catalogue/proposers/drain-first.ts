@@ -1,6 +1,6 @@
 import { actionsWith } from '../../../model/actions.js';
 import { type Action, type ActionStep, actionsOf, type NodeTarget, type Step } from '../../../model/plan.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
 import { inLoopOfItsOwn, withRecoveryGates } from '../recovery.js';
 import { isDnsDaemonSet } from './move-dns.js';

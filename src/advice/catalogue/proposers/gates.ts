@@ -6,7 +6,7 @@ import { isOfOnePod } from '../../../model/impacts/intervals.js';
 import { kindsWith } from '../../../model/impacts/kinds.js';
 import { samePlace } from '../../../model/place.js';
 import { type Action, ACTIONS, actionsOf, everyStep, type GATES, type Step } from '../../../model/plan.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import {
   formatStepIds,
   HOST_STOPPING_ACTIONS,

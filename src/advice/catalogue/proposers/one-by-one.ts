@@ -3,7 +3,7 @@ import { actionsWith } from '../../../model/actions.js';
 import { isOfOnePod } from '../../../model/impacts/intervals.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
 import type { Action, ActionStep, Step } from '../../../model/plan.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import {
   formatStepIds,
   type MitigationCandidate,

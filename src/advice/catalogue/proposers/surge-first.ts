@@ -4,7 +4,7 @@ import { uniqueBy } from '../../../model/collections.js';
 import { workloadPath } from '../../../model/inventory.js';
 import { type Action, actionsOf, type ActionStep, type Step } from '../../../model/plan.js';
 import { qualifiedName } from '../../../model/resource.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import {
   formatStepIds,
   insertedStep,

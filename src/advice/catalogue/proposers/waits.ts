@@ -1,5 +1,5 @@
 import { describeDuration, exactDuration } from '../../../model/duration.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import {
   stepsCausingStaleWatches,
   stepsWithSuccessor,

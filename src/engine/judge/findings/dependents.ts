@@ -1,7 +1,8 @@
 /** What an outage reaches through the dependency graph. It is reported with that outage, not as one of its own. */
 import { type Dependent, dependentsOf, entryPointRank } from '../../../kubernetes/dependencies/dependents.js';
 import type { Edge } from '../../../model/edge.js';
-import { type EntityId, entityId } from '../../../kubernetes/dependencies/entity.js';
+import { entityId } from '../../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';
 import type { Evidence } from '../../../model/finding.js';
 import { firstOf } from '../../../model/list.js';

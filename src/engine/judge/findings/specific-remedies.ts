@@ -9,7 +9,8 @@ import { countOf, isControlPlane, type Inventory, type Workload } from '../../..
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { actionsOf, isOnlyFailures } from '../../../model/plan.js';
-import type { Impact, ImpactKind } from '../../../model/timeline.js';
+import type { Impact } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import type { World } from '../relation.js';
 import { addressOf } from './cause-chain.js';
 import { adviceOnOnlyPods } from './only-pod.js';

@@ -1,5 +1,5 @@
 import { EDGE_TYPES, type Edge } from '../../../model/edge.js';
-import type { EntityId } from '../../../kubernetes/dependencies/entity.js';
+import type { EntityId } from '../../../model/edge.js';
 import { type Graph, graphOf } from '../../../kubernetes/dependencies/graph.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';

@@ -1,6 +1,6 @@
 import { SEVERITIES, type Severity } from '../../../model/finding.js';
 import type { Description } from '../../../model/rule-description.js';
-import { IMPACT_KINDS } from '../../../model/timeline.js';
+import { IMPACT_KINDS } from '../../../model/impacts/kinds.js';
 import { possibleSeverities } from '../../../model/impacts/severity.js';
 import { versionsOf } from './defects.js';
 import type { Rule } from './rule.js';

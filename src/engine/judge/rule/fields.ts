@@ -1,4 +1,5 @@
-import { IMPACT_KINDS, type ImpactKind } from '../../../model/timeline.js';
+import { type ImpactKind } from '../../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../../model/impacts/kinds.js';
 import { locationOf } from '../../../source/location.js';
 import { didYouMean } from '../../../source/nearest.js';
 import type { Source, Span } from '../../../source/source.js';

@@ -1,5 +1,5 @@
 import { type Confidence, type Meaning, SEVERITIES, type Severity } from '../../../model/finding.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { fieldsIn, type Part } from '../cel/condition.js';
 import { compile, compileLazily } from '../cel/evaluate.js';
 import { defectsIn } from './defects.js';

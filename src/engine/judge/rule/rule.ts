@@ -1,7 +1,7 @@
 import { isRecord, lookUp } from '../../../model/values.js';
 import { type Confidence, type Meaning, MEANINGS, SEVERITIES, type Severity } from '../../../model/finding.js';
 import { type Place, token } from '../../../model/place.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { locationOf } from '../../../source/location.js';
 import { didYouMean } from '../../../source/nearest.js';
 import type { Location, Source } from '../../../source/source.js';

@@ -1,15 +1,15 @@
 /** Applies acceptances to findings, whatever their spelling: here they expire, lapse, yield to locks and take effect. */
 import { uniqueBy } from '../../../model/collections.js';
 import { type Concern, type Extent, REASON_PLACEHOLDER } from '../../../model/concern.js';
-import { type ReportedFinding, placesOf } from '../../../model/finding.js';
+import { type ReportedFinding, placesOf, withClause } from '../../../model/finding.js';
 import { firstOf } from '../../../model/list.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import type { Suppressed } from '../../../model/suppression.js';
 import { formatDowntime } from '../../../model/toleration.js';
 import type { Findings } from '../../decision/decide.js';
 import { OTHER_CONTENT } from '../concern-id.js';
-import { withClause } from '../released-ids.js';
 import { type Acceptance, hasExpired, type AcceptanceReader, isSuppression } from './acceptance.js';
+import { MAYBE_OUTDATED, mayBeOutdated } from './outdated.js';
 import { type AcceptedBy, acceptedBy, reasonWithScenario } from '../../../model/decision.js';
 
 export interface AcceptanceTerms {
@@ -49,6 +49,15 @@ function matchOf(acceptance: Acceptance, finding: ReportedFinding, terms: Accept
 
 const applies = ({ lapses, lock }: Match): boolean => lapses.length === 0 && !lock;
 
+/** An entry that another one has replaced needs no migration. */
+function withMigrationHints(matches: readonly Match[]): readonly Match[] {
+  if (matches.some(applies)) return matches;
+  return matches.map((match) => {
+    const { source, lapses } = match;
+    return isSuppression(source) && mayBeOutdated(source, lapses) ? { ...match, lapses: [...lapses, MAYBE_OUTDATED] } : match;
+  });
+}
+
 /** Separates what the acceptances cover from what stays open. */
 export function applyAcceptances(all: readonly ReportedFinding[], read: AcceptanceReader, terms: AcceptanceTerms): Applied {
   const matchesOf = (finding: ReportedFinding): Match[] => read(finding).map((acceptance) => matchOf(acceptance, finding, terms));
@@ -61,7 +70,7 @@ export function applyAcceptances(all: readonly ReportedFinding[], read: Acceptan
   );
   // An id that accepts one command has not lapsed for another command of the same program.
   const isOwn = ({ source, lapses }: Match): boolean => !lapses.includes(OTHER_CONTENT) || !used.has(source);
-  const own = found.map((matches) => matches.filter(isOwn));
+  const own = found.map((matches) => withMigrationHints(matches.filter(isOwn)));
   const results = all.map((finding, index) => applyTo(finding, own[index]!));
   return {
     findings: results.flatMap(({ findings }) => findings),

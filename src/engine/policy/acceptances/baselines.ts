@@ -1,9 +1,8 @@
 /** Reads the entries of baselines as acceptances. */
 import type { AcceptedDocument } from '../../../generated/documents.js';
 import type { Concern, Extent } from '../../../model/concern.js';
-import { formatDowntime } from '../../../model/toleration.js';
 import { problem } from '../../../input/read/explain/problem.js';
-import type { ReportedFinding } from '../../../model/finding.js';
+import { type ReportedFinding, withClause } from '../../../model/finding.js';
 import { list } from '../../../model/list.js';
 import type { Place } from '../../../model/place.js';
 import { COMMANDS_PLAN } from '../../../model/plan.js';
@@ -14,10 +13,10 @@ import { fingerprintsOf, fingerprints } from '../../judge/findings/fingerprint.j
 import { orderFindings } from '../../judge/findings/order.js';
 import { type Baseline, entryPlace, compareWithBaseline, type Compared } from '../baseline.js';
 import { extentIn } from '../bounds.js';
-import { withClause } from '../released-ids.js';
 import { isNeverHidden, isLocked } from '../rule-settings.js';
 import type { Baselines, Configuration } from '../settings.js';
-import { type AcceptanceReader, type Acceptance, LATER_CHANGES } from './acceptance.js';
+import type { AcceptanceReader, Acceptance } from './acceptance.js';
+import { lacksConcerns, OUTDATED } from './outdated.js';
 
 export interface BaselineContext {
   readonly baselines: Baselines;
@@ -53,12 +52,8 @@ const withExcess = (finding: ReportedFinding, worse: readonly string[], place: P
   evidence: [...finding.evidence, { place, label: 'accepted here' }],
 });
 
-/** An entry without concerns limits only the length. */
-function grantOf({ concerns, impact }: AcceptedDocument, { bounds }: Concern): Extent {
-  const recorded = concerns?.find(({ target }) => target === bounds.target);
-  const downtime = typeof impact?.worst === 'number' ? formatDowntime(impact.worst * 1000) : 'any';
-  return extentIn(recorded ?? { ...(bounds.downtime && { downtime }), ...(bounds.dataLoss && { dataLoss: 'persistent' }) });
-}
+const grantOf = ({ concerns = [] }: AcceptedDocument, { bounds }: Concern): Extent =>
+  extentIn(concerns.find(({ target }) => target === bounds.target) ?? bounds);
 
 /** Fingerprints are numbered among all findings, so the suppressed ones are needed too. */
 export function readBaselines({ findings, suppressed }: Findings, context: BaselineContext): BaselineReading {
@@ -78,10 +73,11 @@ export function readBaselines({ findings, suppressed }: Findings, context: Basel
     const compared = compareWithBaseline(byFile.get(file) ?? [], baseline, timelines);
     for (const { finding, index, worse } of compared) {
       const source = sourceOf(baseline, index);
-      const isUnbound = finding.doubtId !== undefined && !baseline.findings[index]!.concerns;
+      const entry = baseline.findings[index]!;
+      const lapses = lacksConcerns(entry, finding) ? [...worse, OUTDATED] : worse;
       const shown = worse.length > 0 ? withExcess(finding, worse, source.place) : finding;
-      const grants = (concern: Concern): Extent => grantOf(baseline.findings[index]!, concern);
-      acceptances.set(shown, [{ source, lapses: worse, isUnbound, excess: isUnbound ? LATER_CHANGES : undefined, grants }]);
+      const grants = (concern: Concern): Extent => grantOf(entry, concern);
+      acceptances.set(shown, [{ source, lapses, grants }]);
       unmatched.delete(finding);
     }
     const met = new Set(compared.map(({ index }) => index));

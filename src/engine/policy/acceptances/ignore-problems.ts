@@ -9,6 +9,7 @@ import { hasExpired } from './acceptance.js';
 import { BUILT_IN_DRILL } from '../../../input/load/discovered-inputs.js';
 import type { Match } from './apply.js';
 import { hasReason } from './ignores.js';
+import { MAYBE_OUTDATED, OUTDATED, OUTDATED_ENTRY } from './outdated.js';
 
 /** An entry is unused only if the run `isFullyChecked` for it. */
 export function ignoreProblems(
@@ -56,9 +57,15 @@ const whose = ({ owner, ticket }: Suppression): string => {
 /** Only the check of a pull request needs such an entry. Other runs cannot tell whether it has been merged, so they give a note. */
 const isForChange = ({ plan }: Suppression, rule: string): boolean => rule === UNJUDGED || plan?.startsWith(BUILT_IN_DRILL) === true;
 
+const awaitsMigration = ({ lapses }: Match): boolean => lapses.includes(OUTDATED) || lapses.includes(MAYBE_OUTDATED);
+
+/** An entry that may be outdated is not called unused, because `fix` would remove it with its reason. */
 function unused(entry: Suppression, rule: string, own: readonly Match[]): Finding {
-  const lapse = own.find((match) => matches(rule, match.rule))?.lapses.join('; ');
+  const ofRule = own.filter((match) => matches(rule, match.rule));
+  const outdated = ofRule.find(awaitsMigration);
+  const lapse = (outdated ?? ofRule[0])?.lapses.join('; ');
   const why = lapse === undefined ? `${rule} reports nothing here` : `${rule} is not accepted here, because ${lapse}`;
+  if (outdated) return problem(OUTDATED_ENTRY, entry.place, identified(why, 'suppression/outdated', rule), 'accepts nothing', 'warning');
   const message = identified(`${why}: this suppression is unused`, 'unused-suppression', rule);
   if (!isForChange(entry, rule)) return problem(UNUSED_ENTRY, entry.place, message, 'remove it', 'warning');
   return problem(UNUSED_ENTRY, entry.place, message, 'remove it once its pull request is merged, or its drill is no longer run', 'info');

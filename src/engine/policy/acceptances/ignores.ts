@@ -1,19 +1,19 @@
 /** Reads the entries of `ignores`, ignore comments and `disable` as acceptances. */
 import { isNarrow, type Concern } from '../../../model/concern.js';
 import { type ReportedFinding, placesOf, isMoreSevere } from '../../../model/finding.js';
-import { type Place, samePlace } from '../../../model/place.js';
+import type { Place } from '../../../model/place.js';
 import { type Suppression, matches } from '../../../model/suppression.js';
 import type { Timeline } from '../../../model/timeline.js';
 import { matchesPath } from '../../../source/paths.js';
 import { timelinesOf } from '../../decision/doubt-scope.js';
-import { extentIn, isMeantFor, howExceeded, ignoresOrigins } from '../bounds.js';
+import { extentIn, isMeantFor, howExceeded } from '../bounds.js';
 import type { MaskedLines } from '../masked-lines.js';
-import { SHORT_ID_LENGTH, shortDoubtId } from '../released-ids.js';
 import { excessOfScope, isInScope, type Site } from '../scope.js';
 import { isNeverHidden, disabledBy } from '../rule-settings.js';
 import type { Configuration } from '../settings.js';
 import { planFilesOf } from '../thresholds.js';
 import { type AcceptanceReader, type Acceptance, LATER_CHANGES } from './acceptance.js';
+import { hasShortId, OUTDATED } from './outdated.js';
 
 export interface IgnoreContext {
   readonly configuration: Configuration;
@@ -53,34 +53,13 @@ function placesReached(
   return places.filter(({ file }) => isConfiguredFor(entry, file, configuration));
 }
 
-/** Whether an entry accepts the most severe finding that a question has merged at a place. */
-function acceptsPart(source: Suppression, concerns: readonly Concern[], place: Place): boolean {
-  const concern = concerns[0]?.parts?.find((part) => samePlace(part.place, place))?.concern;
-  return concern !== undefined && isMeantFor(source, concern) && howExceeded(source, concern).length === 0;
-}
-
-/** A released id of a finding or of an edit is bound to less than the present one. */
-function excessOf(source: Suppression, concern: Concern, finding: ReportedFinding, site: Site): string | undefined {
-  const isReleased = !finding.doubt?.content?.use && concern.releasedIds?.includes(source.doubt ?? source.finding ?? '');
-  if (isReleased) return LATER_CHANGES;
-  return ignoresOrigins(source, concern) ? 'other sources of its unknown values' : excessOfScope(source, concern, site);
-}
-
 function acceptancesOf(source: Suppression, finding: ReportedFinding, context: IgnoreContext): Acceptance[] {
   const { doubtId, concerns = [], severity, ruled = severity } = finding;
   const places = placesReached(source, finding, context);
   if (places.length === 0) return [];
   const hasBounds = isNarrow(source) || (source.downtime ?? source.share ?? source.dataLoss) !== undefined;
   if (!hasBounds) return isMoreSevere(ruled, source.severity ?? 'error') ? [] : [{ source, places, excess: LATER_CHANGES }];
-  if (source.doubt?.length === SHORT_ID_LENGTH) {
-    const idAt = (place: Place): string =>
-      shortDoubtId({ ...finding, evidence: [{ place, label: '' }] }, context.timelines, context.sources);
-    const isSame = (place: Place): boolean => source.doubt === idAt(concerns[0]?.parts ? place : finding.evidence[0].place);
-    const same = doubtId === undefined ? [] : places.filter(isSame);
-    return same.length > 0 ? [{ source, places: same, excess: LATER_CHANGES, isUnbound: true }] : [];
-  }
-  const ofParts = places.filter((place) => acceptsPart(source, concerns, place));
-  if (ofParts.length > 0) return [{ source, places: ofParts, excess: excessOfScope(source, concerns[0]!, context.siteOf(finding)) }];
+  if (hasShortId(source)) return doubtId === undefined ? [] : [{ source, lapses: [OUTDATED] }];
   const ofConditions: Concern[] =
     doubtId && !finding.doubt
       ? concerns.slice(0, 1).map(({ cause, scope }) => ({ cause, scope, targets: [], bounds: { doubt: doubtId } }))
@@ -93,7 +72,7 @@ function acceptancesOf(source: Suppression, finding: ReportedFinding, context: I
     source,
     target: concern.target ?? source.target,
     lapses: howExceeded(source, concern),
-    excess: excessOf(source, concern, finding, context.siteOf(finding)),
+    excess: excessOfScope(source, concern, context.siteOf(finding)),
     // The id of conditions stands for the bounds of each target.
     grants: ({ bounds }) => extentIn(source.doubt === undefined ? source : bounds),
   }));

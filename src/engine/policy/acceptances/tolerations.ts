@@ -19,6 +19,7 @@ import {
   type Allowance,
   allows,
   combineAllowances,
+  losesVolumes,
   outageName,
   POD_DATA,
 } from '../../../model/toleration.js';
@@ -28,6 +29,7 @@ import { type Subject, subjectOf } from '../../decision/subjects.js';
 import { describeShortfall } from '../bounds.js';
 import type { Settings } from '../settings.js';
 import { hasExpired, type Acceptance, LATER_CHANGES } from './acceptance.js';
+import { MIGRATION } from './outdated.js';
 
 export interface Tolerations {
   readonly inventory: Inventory;
@@ -119,6 +121,14 @@ const grantOf = ({ downtime, dataLoss, isEphemeral }: Allowance): Extent => ({
   ...(dataLoss && { dataLoss: isEphemeral ? 'ephemeral' : 'persistent' }),
 });
 
+/** What a toleration for named workloads allows beyond a harm. */
+function excessOf(given: Toleration, needs: Allowance): string | undefined {
+  if (!namesItsWorkloads(given)) return undefined;
+  if (given.downtime === 'any' && needs.downtime !== undefined) return LATER_CHANGES;
+  const addsVolumes = given.by === 'toleration' && needs.isEphemeral && losesVolumes(given);
+  return addsVolumes ? `the loss of volumes, until you write dataLoss: ephemeral or run ${MIGRATION}` : undefined;
+}
+
 function acceptancesOfTarget(harms: readonly Harm[], policy: Tolerations): Acceptance[] {
   const allowances = harms.map((harm) => harm.needs);
   if (!allowances.every((allowance) => allowance !== undefined)) return [];
@@ -131,7 +141,7 @@ function acceptancesOfTarget(harms: readonly Harm[], policy: Tolerations): Accep
     source,
     target: harm.target,
     lapses: allows(source, needs) ? [] : [harm.kind === 'unknown' ? 'it settles no doubt' : describeShortfall(source, needs)],
-    excess: source.downtime === 'any' && needs.downtime !== undefined && namesItsWorkloads(source) ? LATER_CHANGES : undefined,
+    excess: excessOf(source, needs),
     grants: () => grantOf(source),
   }));
 }

@@ -51,8 +51,7 @@ function acceptedBy(excuse: Excuse, report: Judged): ReportedFinding[] {
 const ROUNDED_DOWNTIME = 15 * 60_000;
 
 function isAsNarrowAs(given: Allowance, accepted: readonly ReportedFinding[]): boolean {
-  // `dataLoss: true` is the only form that earlier releases have, so it stays narrow enough for the data in pods.
-  const { isEphemeral: _, ...needed } = combineAllowances(accepted.flatMap(({ concerns = [] }) => concerns.map(needsOf)));
+  const needed = combineAllowances(accepted.flatMap(({ concerns = [] }) => concerns.map(needsOf)));
   const { downtime, isOfNode } = needed;
   if (typeof downtime !== 'number') return allows(needed, given);
   const endsWithNode = isOfNode && given.downtime === UNTIL_NODE_RETURNS;

@@ -2,7 +2,8 @@
 import { runsAs } from '../../../kubernetes/balancers/vendors.js';
 import { splitEndpoint } from '../../../kubernetes/dependencies/address-index.js';
 import { type ApiEndpoint, apiEndpointsOf, JOINING_NODE } from '../../../kubernetes/dependencies/api-endpoints.js';
-import { type EntityId, nameOfEntity, workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { nameOfEntity, workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { cniAgentsOf } from '../../../kubernetes/dependencies/extractors/cni.js';
 import { hostKey } from '../../../kubernetes/dependencies/ip-range.js';
 import { workloadsById } from '../../../kubernetes/dependencies/objects.js';

@@ -8,7 +8,7 @@ import type { ControllerWrites } from '../control-plane/controller-writes.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import type { Clock } from '../engine/clock.js';
 import type { Machines } from '../nodes/machines.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import type { DisruptionReason, PodSet, Workloads } from '../workload/pod-set.js';
 import { reportsPodShutdown } from '../workload/pod-termination.js';
 import type { Admission } from './admission.js';

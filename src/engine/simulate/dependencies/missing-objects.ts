@@ -1,5 +1,5 @@
 /** Pods cannot start without an object or a node label that their template names, although the running ones do not notice its absence. */
-import type { EntityId } from '../../../kubernetes/dependencies/entity.js';
+import type { EntityId } from '../../../model/edge.js';
 import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import { isReadByKubelet, missingReferencesOf, type StartReference } from '../../../kubernetes/dependencies/start-references.js';
 import type { Inventory } from '../../../model/inventory.js';

@@ -1,6 +1,8 @@
 /** What the commands of a plan do to objects that pods, routes and APIs refer to. */
 import { runtimeEdgesTo } from '../../../kubernetes/dependencies/dependents.js';
-import { type EntityId, type EntityName, entityId, nameOfEntity, workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { entityId, nameOfEntity, workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { type EntityName } from '../../../model/edge.js';
+import { type EntityId } from '../../../model/edge.js';
 import { isNamespaced, kindNamed } from '../../../kubernetes/dependencies/object-name.js';
 import { isGenerated, type StartReference, startReferencesTo } from '../../../kubernetes/dependencies/start-references.js';
 import type { CreatedObject } from '../../../model/edits.js';

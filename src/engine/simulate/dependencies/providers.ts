@@ -7,7 +7,7 @@ import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import type { Cause } from '../../../model/timeline.js';
 import { type Machine, type Machines, describeStop } from '../nodes/machines.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import { originalPodName } from '../workload/pod-names.js';
 import type { PodSet, Workloads } from '../workload/pod-set.js';
 

@@ -5,7 +5,7 @@ import type { Inventory, Webhook } from '../../../model/inventory.js';
 import { cached, memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ScenarioChoices } from '../engine/choices.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import type { DisruptionReason, PodSet, Workloads } from '../workload/pod-set.js';
 import { type Dependency, hasReadyPod } from './dependency.js';
 

@@ -1,7 +1,9 @@
 import { compareText } from '../../../model/compare-text.js';
 import { memoize } from '../../../model/memoize.js';
 import { samePlace } from '../../../model/place.js';
-import { type Cause, type Impact, IMPACT_KINDS, type ImpactKind } from '../../../model/timeline.js';
+import { type Cause, type Impact } from '../../../model/timeline.js';
+import { type ImpactKind } from '../../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../../model/impacts/kinds.js';
 import type { Mutable } from '../../../model/values.js';
 
 /** A period of an outage or other impact in one simulation run. `Impact` documents the fields that the two types share. */

@@ -1,5 +1,6 @@
 import { memoize } from '../../../model/memoize.js';
-import { IMPACT_KINDS, type ImpactKind } from '../../../model/timeline.js';
+import { type ImpactKind } from '../../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../../model/impacts/kinds.js';
 import type { Inventory } from '../../../model/inventory.js';
 import type { Plan } from '../../../model/plan.js';
 import type { Scenario } from '../engine/choices.js';

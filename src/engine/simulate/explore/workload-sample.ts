@@ -5,7 +5,7 @@ import { POD_START_TIME } from '../engine/timing.js';
 import { memoize, memoizePerKey } from '../../../model/memoize.js';
 import type { Plan } from '../../../model/plan.js';
 import type { Population } from '../nodes/population.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import { startRisksOf } from '../workload/start-risks.js';
 import { coreWorkloads, restrictToWorkloads, servicesByWorkload } from '../nodes/slice.js';

@@ -10,7 +10,7 @@ import { findNode, type Inventory, workloadPath } from '../../../model/inventory
 import { memoize } from '../../../model/memoize.js';
 import type { Plan, Step } from '../../../model/plan.js';
 import { allWorkloads } from '../scheduler/constrained-workloads.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import { affectedWorkloads } from '../workload/affected-workloads.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { Population } from './population.js';

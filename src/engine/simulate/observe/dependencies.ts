@@ -1,6 +1,7 @@
 import { namespaceOf } from '../../../kubernetes/webhooks.js';
 import { list } from '../../../model/list.js';
-import type { Cause, ImpactKind } from '../../../model/timeline.js';
+import type { Cause } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import type { Dependency } from '../dependencies/dependency.js';
 import type { Blocked } from '../dependencies/wait-list.js';
 import type { ImpactLedger } from '../engine/ledger.js';

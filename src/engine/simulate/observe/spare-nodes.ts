@@ -3,7 +3,7 @@ import { serviceAudience } from '../../../kubernetes/dependencies/audience.js';
 import { isBackground } from '../../../model/impacts/audience.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
-import type { ImpactKind } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import type { ImpactLedger, ImpactState } from '../engine/ledger.js';
 import type { World } from '../engine/world.js';
 import { affectedServices } from '../service/affected-services.js';

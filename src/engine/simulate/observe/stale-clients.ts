@@ -1,6 +1,7 @@
 /** Detects clients whose watches are stale. */
 import type { Inventory } from '../../../model/inventory.js';
-import type { Cause, ImpactKind } from '../../../model/timeline.js';
+import type { Cause } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import type { Component } from '../connections/clients/traits.js';
 import type { Connections } from '../connections/connections.js';
 import type { StaleEpisode } from '../connections/stale-episodes.js';

@@ -1,6 +1,7 @@
 import { compareText } from '../../../model/compare-text.js';
 import type { Certainty } from '../../../model/finding.js';
-import type { Impact, ImpactKind } from '../../../model/timeline.js';
+import type { Impact } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import type { OutageInterval } from '../../../model/impacts/intervals.js';
 import type { Mutable } from '../../../model/values.js';
 import type { Exploration } from '../explore/explore.js';

@@ -1,5 +1,6 @@
 import { cached, lazy, memoize } from '../../../model/memoize.js';
-import type { ClassKey, Impact, ImpactKind } from '../../../model/timeline.js';
+import type { ClassKey, Impact } from '../../../model/timeline.js';
+import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { affectsOnlyReusedPorts } from '../../../model/impacts/reused-ports.js';
 import { mergeIntervals } from '../../../model/impacts/intervals.js';
 import { UNBOUNDED_DURATION } from '../../../model/duration.js';

@@ -1,6 +1,7 @@
 /** Chooses few scenarios that together show every predicted impact at its worst. */
 import { affectsOnlyReusedPorts } from '../../../model/impacts/reused-ports.js';
-import { type Impact, IMPACT_KINDS } from '../../../model/timeline.js';
+import { type Impact } from '../../../model/timeline.js';
+import { IMPACT_KINDS } from '../../../model/impacts/kinds.js';
 import type { Scenario } from '../engine/choices.js';
 import type { Exploration } from '../explore/explore.js';
 import { type ImpactTotals, impactTotalsOf } from './impact-totals.js';

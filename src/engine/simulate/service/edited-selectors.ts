@@ -1,6 +1,7 @@
 /** The endpoints, during one run, of the Services whose selector a step has edited. They follow the labels that each pod has. */
 import { labelsAfter, selectorText } from '../../../kubernetes/pod-labels.js';
-import { hasLabels, type LabelMap } from '../../../kubernetes/selector.js';
+import { hasLabels } from '../../../kubernetes/selector.js';
+import { type LabelMap } from '../../../model/cluster-object.js';
 import type { ClusterEdit, PodLabelEdit } from '../../../model/cluster-edit.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';

@@ -6,7 +6,8 @@ import type { Population } from '../nodes/population.js';
 import { isBoundToOneNode } from '../scheduler/single-node.js';
 import type { EndpointHealth, PodSet } from '../workload/pod-set.js';
 import { watchSelectedEndpoints } from './selected-endpoints.js';
-import type { EndpointsView, RunningService, ServiceFacts } from './services.js';
+import type { EndpointsView, RunningService } from './services.js';
+import type { ServiceFacts } from './service-facts.js';
 
 /** `all` must be in the order of the population's workloads. */
 export const createRunningServices = (

@@ -2,8 +2,6 @@ import type { PodSet } from '../workload/pod-set.js';
 import type { SelectedEndpoints } from './selected-endpoints.js';
 import type { ServiceFacts } from './service-facts.js';
 
-export type { ServiceFacts };
-
 /** A Service and its pod sets in one run. */
 export interface RunningService {
   readonly facts: ServiceFacts;

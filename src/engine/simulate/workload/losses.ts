@@ -10,7 +10,7 @@ import type { Cause } from '../../../model/timeline.js';
 import type { ObjectChanges } from '../dependencies/object-changes.js';
 import type { ImpactLedger } from '../engine/ledger.js';
 import type { Observer } from '../observe/observer.js';
-import type { ServiceFacts } from '../service/services.js';
+import type { ServiceFacts } from '../service/service-facts.js';
 import { trackJob } from './job-failures.js';
 import type { PodSet, RunningPod } from './pod-set.js';
 import type { RunContext } from './run-context.js';

@@ -1,7 +1,8 @@
 import type { PodAffinityTermDocument as Term } from '../../../generated/documents.js';
 import { NAMESPACE_NAME, REVISION_LABELS, selectWorkloads } from '../../../kubernetes/scheduler/selection.js';
 import { HOSTNAME } from '../../../kubernetes/scheduler/topology.js';
-import { type LabelSelector, requirementsOf } from '../../../kubernetes/selector.js';
+import { requirementsOf } from '../../../kubernetes/selector.js';
+import { type LabelSelector } from '../../../model/cluster-object.js';
 import type { Finding } from '../../../model/finding.js';
 import { type Inventory, isControlPlane, labelOf, type Workload, workloadPath } from '../../../model/inventory.js';
 import { memoize, memoizeRecent } from '../../../model/memoize.js';

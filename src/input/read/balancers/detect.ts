@@ -1,6 +1,5 @@
 import { registered } from '../../../model/registry.js';
 import { lazyRegex } from '../../../model/regex.js';
-import { textStart } from '../../../source/lines.js';
 import { blankTerminalText, isPasted } from '../../../source/terminal.js';
 import type { Parsed } from '../../../source/yaml/parse.js';
 
@@ -39,7 +38,7 @@ export function openConfiguration(file: string, original: string): (ParsedConfig
 }
 
 function syntaxOf(start: string): BalancerSyntax | undefined {
-  const lines = start.slice(textStart(start)).split('\n');
+  const lines = start.split('\n');
   // A line that starts with a dot is an HAProxy condition.
   const first = lines.map((line) => line.trim()).find((line) => line !== '' && !/^[#!.]/.test(line) && !isPasted(line));
   return registered('balancerSyntax').find(({ matches }) => matches(first ?? '', start));

@@ -51,11 +51,7 @@ const MAX_SAMPLED = 40;
 
 /** Recognizes a tool's output by its first lines, unless they look like YAML or JSON. */
 export function tableOf(text: string): Table | undefined {
-  const lines = text
-    .slice(0, 16_384)
-    .replace(/^\uFEFF/, '')
-    .split(/\r?\n/)
-    .slice(0, MAX_SAMPLED);
+  const lines = text.slice(0, 16_384).split(/\r?\n/).slice(0, MAX_SAMPLED);
   if (lines.some((line) => /^\s*(?:apiVersion|kind|---)\b/.test(line) || /^\s*[{[]\s*$/.test(line))) return undefined;
   return connectionTables().find((table) => lines.some((line) => table.is(line)));
 }

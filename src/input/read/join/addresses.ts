@@ -1,21 +1,16 @@
+import ipaddr from 'ipaddr.js';
+
 /** Whether a text has the shape of an IPv4 or IPv6 address. The ranges of its numbers are not checked. */
 export const isAddress = (text: string): boolean => /^\d{1,3}(?:\.\d{1,3}){3}$/.test(text) || /^[0-9a-f]*:[0-9a-f:.]*$/i.test(text);
 
-/** The canonical form of an address: no route domain (`10.0.0.1%2`), prefix length or brackets, and IPv6 expanded in lower case. */
+/** The canonical form of an address: no route domain (`10.0.0.1%2`), prefix length or brackets, and IPv6 in its shortest form. */
 export function canonical(address: string): string {
   const bare = address
     .trim()
     .replace(/^\[|\]$/g, '')
     .replace(/[%/].*$/, '')
     .replace(/\]$/, '');
-  if (!bare.includes(':')) return bare;
-  const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(bare);
-  if (mapped) return mapped[1]!;
-  const [head = '', tail] = bare.toLowerCase().split('::');
-  const words = (part: string) => (part === '' ? [] : part.split(':')).map((word) => word.replace(/^0+(?=.)/, ''));
-  const [left, right] = [words(head), words(tail ?? '')];
-  const zeros = tail === undefined ? [] : Array.from({ length: Math.max(0, 8 - left.length - right.length) }, () => '0');
-  return [...left, ...zeros, ...right].join(':');
+  return ipaddr.IPv6.isValid(bare) ? ipaddr.process(bare).toString() : bare;
 }
 
 export interface HostPort {

@@ -1,5 +1,5 @@
 import { registered } from '../../../model/registry.js';
-import type { LabelMap } from '../../../kubernetes/selector.js';
+import type { LabelMap } from '../../../model/cluster-object.js';
 import { child, placeAt, strings, text } from '../../../model/cursor.js';
 import { lazy } from '../../../model/memoize.js';
 import { recordAt } from '../../../model/values.js';

@@ -1,11 +1,11 @@
 /** The table of a pod's facts. A row decides what `collect` keeps, how the fact is read, and how it reaches workloads, `diff` and rules. */
 import { unsealMethods } from '../../../kubernetes/addons/installations.js';
 import { type FieldMap, whole } from '../../../kubernetes/kept-fields.js';
-import type { LabelMap } from '../../../kubernetes/selector.js';
+import type { LabelMap } from '../../../model/cluster-object.js';
 import { type Cursor, integer, strings } from '../../../model/cursor.js';
 import type { Workload } from '../../../model/inventory.js';
-import type { SnapshotFeature } from '../../../model/snapshot-features.js';
-import { type Json, listAt } from '../../../model/values.js';
+import { hasFeature, type SnapshotFeature } from '../../../model/snapshot-features.js';
+import { type Json } from '../../../model/values.js';
 import { unlessEmpty } from '../draft.js';
 import { ADMISSION_FIELDS, manifestOf } from './admission.js';
 import { trimVolumes } from './allow-lists/volumes.js';
@@ -161,7 +161,7 @@ export function readPodFacts(spec: Cursor, labels: LabelMap | undefined): PodFac
 export const factsDroppedFrom = (snapshot: Json): PodFactName[] =>
   POD_FACT_NAMES.filter((name) => {
     const { keptSince } = POD_FACTS[name];
-    return keptSince !== undefined && !listAt(snapshot, 'features').includes(keptSince);
+    return keptSince !== undefined && !hasFeature(snapshot, keptSince);
   });
 
 const pointers = (pointerOf: (fact: PodFact<unknown>) => string): Readonly<Record<string, string>> =>

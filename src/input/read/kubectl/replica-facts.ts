@@ -1,5 +1,5 @@
 /** Reads the spec of equal replicas once. A dump lists the pods of a workload one after the other. */
-import type { LabelMap } from '../../../kubernetes/selector.js';
+import type { LabelMap } from '../../../model/cluster-object.js';
 import type { Cursor } from '../../../model/cursor.js';
 import { type Json, recordsOf } from '../../../model/values.js';
 import { annotationsBeside } from './admission.js';

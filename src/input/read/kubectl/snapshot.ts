@@ -1,7 +1,7 @@
 /** Reads what a snapshot of `premortem collect` holds besides its objects. The format is described in docs/reference/snapshots.md. */
 import type { Finding } from '../../../model/finding.js';
 import { token } from '../../../model/place.js';
-import { SNAPSHOT_FEATURES } from '../../../model/snapshot-features.js';
+import { hasFeature, SNAPSHOT_FEATURES } from '../../../model/snapshot-features.js';
 import { identified } from '../../../model/wording.js';
 import { problem } from '../explain/problem.js';
 import type { Fragment } from '../fragment.js';
@@ -67,7 +67,7 @@ export function readSnapshot(snapshot: Cursor, draft: Draft): Partial<Fragment> 
   return {
     ...readGraphSources(snapshot, sources, draft),
     ...readHelmReleases(snapshot, draft),
-    lacksFeatures: SNAPSHOT_FEATURES.filter((feature) => !texts(snapshot, 'features').includes(feature)),
+    lacksFeatures: SNAPSHOT_FEATURES.filter((feature) => !hasFeature(snapshot.value, feature)),
     emptySources: Object.keys(statuses).filter((name) => statuses[name] === 'empty' || statuses[name] === 'not-served'),
     ...Object.fromEntries(empty.map(([list]) => [list, []])),
     ...(Array.isArray(snapshot.value.requestedApis) && { requestedApis: texts(snapshot, 'requestedApis') }),

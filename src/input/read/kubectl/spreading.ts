@@ -1,4 +1,5 @@
-import { matchesLabelSelector, type LabelMap } from '../../../kubernetes/selector.js';
+import { matchesLabelSelector } from '../../../kubernetes/selector.js';
+import { type LabelMap } from '../../../model/cluster-object.js';
 import type { Workload } from '../../../model/inventory.js';
 import { child, childAt, children, type Cursor, integer, text, word } from '../../../model/cursor.js';
 import { selectorOf } from './selector.js';

@@ -11,8 +11,9 @@ export const surroundingsOf = ({ run, node }: Call): Surroundings => ({
   hosts: node === undefined ? undefined : [node],
 });
 
-/** A task without risks is recorded too, because a stored acceptance may list it. */
+/** Records a task, if it has a risk. */
 export function noteMinorTask({ run, at, node }: Call, name: string, risks: readonly WorkRisk[]): void {
+  if (risks.length === 0) return;
   if (destroysData(risks)) {
     run.context.noteWork?.({ kind: 'unsimulated', key: keyOfWork(at, name) });
     return report(run, 'error', at, `this task ${describeRisks(risks)}, which destroys the data of etcd`, REVIEW_AND_ACCEPT);
@@ -21,7 +22,7 @@ export function noteMinorTask({ run, at, node }: Call, name: string, risks: read
   const task = run.minorTasks.get(key) ?? { name, at, risks: new Map(), drains: new Set() };
   run.minorTasks.set(key, task);
   for (const risk of risks) task.risks.set([risk.action, risk.path, risk.name].join(), risk);
-  if (risks.length > 0) task.drains.add(run.drains.get(node ?? ''));
+  task.drains.add(run.drains.get(node ?? ''));
   if (describeRisks(risks) !== undefined) run.context.noteWork?.({ kind: 'unsimulated', key: keyOfWork(at, name) });
 }
 
@@ -34,13 +35,11 @@ export function recordFootprint({ run, at, node }: Call, footprint: Footprint): 
 /** Records a task whose footprint has a risk. */
 export function noteFootprint(call: Call, footprint: Footprint, name = call.task.module): void {
   recordFootprint(call, footprint);
-  const risks = judgeFootprint(footprint, surroundingsOf(call));
-  if (risks.length > 0) noteMinorTask(call, name, risks);
+  noteMinorTask(call, name, judgeFootprint(footprint, surroundingsOf(call)));
 }
 
 export function reportMinorTasks(run: Run): void {
-  const all = [...run.minorTasks.values()];
-  const members = all.filter(({ risks }) => risks.size > 0);
+  const members = [...run.minorTasks.values()];
   if (members.length === 0) return;
   const risks = members.flatMap((task) => [...task.risks.values()]);
   const drains = [...new Set(members.flatMap((task) => [...task.drains]))];
@@ -56,7 +55,6 @@ export function reportMinorTasks(run: Run): void {
     advice:
       'review these tasks and accept them, or write `# premortem: changes nothing in the cluster` above an unknown task that is harmless',
     members: members.map(({ name, at }) => ({ name, at })),
-    clearedMembers: all.filter((task) => task.risks.size === 0).map(({ at }) => at),
     isDoubt: true,
     ...(isRoutine(risks) && drains.every((drain) => drain !== undefined) && { drains }),
   });

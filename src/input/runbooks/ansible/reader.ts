@@ -17,10 +17,10 @@ const MAX_PLAYS = 50;
 /** A YAML list whose items have `hosts` or import a playbook. */
 function isPlaybook({ file, text }: Input): boolean {
   if (/\.(?:md|markdown|sh|bash|csv|tsv)$/i.test(file)) return false;
-  const firstLine = /^\uFEFF? *(?!#|---|%YAML)(\S.*)/m.exec(text)?.[1] ?? '';
+  const firstLine = /^ *(?!#|---|%YAML)(\S.*)/m.exec(text)?.[1] ?? '';
   return (
     /^-(?:\s|$)/.test(firstLine) &&
-    /^\uFEFF?[ -]{2,6}(?:\{ ?)?(?:hosts|(?:ansible\.builtin\.)?import_playbook) ?:/m.test(text) &&
+    /^[ -]{2,6}(?:\{ ?)?(?:hosts|(?:ansible\.builtin\.)?import_playbook) ?:/m.test(text) &&
     !/^[ -] apiVersion:/m.test(text)
   );
 }

@@ -4,7 +4,7 @@ import { unknownValue } from '../../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { namedNodes } from '../groups.js';
 import { resolveHost } from '../hosts.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import type { Output, Spend } from '../text/evaluation.js';
 import { type Updates, withUpdates } from './outdated.js';
 import { updatesOf } from './step-updates.js';

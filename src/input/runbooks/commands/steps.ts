@@ -7,7 +7,7 @@ import { machinesOf } from '../../../model/machines.js';
 import { formatCommand, hasUnknown, quoteWord, type SimpleCommand, unknownNames } from '../../../source/shell.js';
 import { editingCall } from '../edits/commands.js';
 import { configurationFile } from '../edits/files.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { soleBalancerCommand } from './balancers/reading.js';
 import { parseCommand, significantCalls } from './parse.js';
 import { installOf } from './resolve/distributions.js';
@@ -21,8 +21,6 @@ import { DURATION } from '../../../model/duration.js';
 import { type Footprint, joinFootprints, UNKNOWN_FOOTPRINT, type WorkRisk } from '../../../model/footprint.js';
 import { judgeFootprint } from '../footprints/judge.js';
 import type { StepDraft } from '../../../model/step-document.js';
-
-export { plainCommand };
 
 /** Stands for the nodes of a `run` step. No node can have this name. */
 export const OWN_NODES = 'THE-NODE-ITSELF';

@@ -16,7 +16,6 @@ import { unknownGateCommands } from '../plan/unrecognized.js';
 import { placeAt } from '../problems.js';
 import type { Invocation, RepositoryFiles } from '../runbook.js';
 import { isFalseCopy, splitWork } from './command-words.js';
-import { decodedFiles } from './decoded-files.js';
 import { usedFiles } from './local-files.js';
 import { nodesNamedIn, withoutNodeNames, withoutPodNames } from './names.js';
 import { originsOf } from './origins.js';
@@ -185,12 +184,10 @@ function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: Plan
   const all = merged.members.map(({ place }) => workAt(place, pair, source, files));
   // Each member keeps its own use, so that the wide use of one covers no other.
   const textOf = (work: Work): string => [...new Set(work.texts.toSorted()), JSON.stringify(work.use)].join('\n');
-  const clearedTexts = (merged.clearedMembers ?? []).map((place) => textOf(workAt(place, pair, source, files)));
   return {
     ...merged,
     texts: all.map(textOf),
     origins: all.flatMap((work) => work.origins),
-    clearedTexts,
     ...definedFields({
       position: positionAt(
         merged.members.map(({ place }) => place),
@@ -203,13 +200,9 @@ function contentIn({ doubt, evidence, guess }: Finding, pair: Pair, source: Plan
   };
 }
 
-/** Earlier versions hashed the files as they were encoded. */
 function contentOf(finding: Finding, pair: Pair, source: PlanSource): DoubtContent {
   const { runbook, repository = runbook?.files ?? NO_FILES } = source.parsed;
-  const decoded = decodedFiles(repository);
-  const content = contentIn(finding, pair, source, decoded);
-  const isRecoded = content.files!.some((file) => decoded.read(file) !== repository.read(file));
-  return isRecoded ? { ...content, releasedTexts: contentIn(finding, pair, source, repository).texts } : content;
+  return contentIn(finding, pair, source, repository);
 }
 
 /** If resolving the work exceeds the limits of the reader, the doubt is bound to all that was read. */

@@ -111,7 +111,7 @@ function withoutColors(line: string): string {
 }
 
 export const plainText = (text: string): string => text.replaceAll(/[^\r\n]+/g, withoutColors);
-export const frontMatterOf = (text: string): string => /^\uFEFF?(?:---\r?\n[\w-]+:[^]*?\n---(?=\s|$))?/.exec(text)![0];
+export const frontMatterOf = (text: string): string => /^(?:---\r?\n[\w-]+:[^]*?\n---(?=\s|$))?/.exec(text)![0];
 
 export function blocksOf({ file, text: written }: Input): Block[] {
   const text = plainText(written);

@@ -1,7 +1,6 @@
 import type { Input } from '../../read/fragment.js';
 import type { Comment } from '../../../source/source.js';
 import type { RunbookReader, RunbookStep } from '../runbook.js';
-import { decodeLegacy } from '../tables/encodings.js';
 import { readAccounted } from './accounting/account.js';
 import { deferAnswered, withAnswers } from './accounting/guesses.js';
 import { type Block, blocksOf, frontMatterOf, isMarkdown } from './blocks.js';
@@ -33,7 +32,6 @@ export const markdownReader: RunbookReader = {
   format: 'markdown',
   isProse: true,
   accepts: ({ file }) => isMarkdown(file),
-  decode: (file, bytes) => (isMarkdown(file) ? decodeLegacy(bytes) : undefined),
   comments,
   read(input, context) {
     const all = blocksOf(input);

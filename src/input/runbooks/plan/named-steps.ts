@@ -1,6 +1,6 @@
 /** Reports refer to a step by its id, so a step with only a name gets an id from that name. */
 import { listField } from '../documents.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 
 const childrenOf = (step: StepDocument): readonly StepDocument[] => step[listField(step)] ?? [];
 

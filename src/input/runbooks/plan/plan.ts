@@ -11,7 +11,7 @@ import { isNative } from '../../read/native/kind.js';
 import { withIdsFromNames } from './named-steps.js';
 import { stepsOf } from './steps.js';
 import type { Inventory } from '../../../model/inventory.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { withDeclaredFields } from '../directive.js';
 import type { StepFields } from '../../../model/step-document.js';
 

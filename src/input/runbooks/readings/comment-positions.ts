@@ -38,14 +38,11 @@ const DIRECTIVE = /#\s*premortem:/;
 const ENDS_LINE = /^[\s;&]*(#.*)?\r?$/;
 const ASSIGNED = /\b(?:for|select) +(\w+)|\b(\w+)\+?=|\bread\b([^;&|]*)/g;
 
-const indentOf = (line: string): string => /^\uFEFF?([ \t]*)/.exec(line)![1]!;
+const indentOf = (line: string): string => /^([ \t]*)/.exec(line)![1]!;
 const eolOf = (text: string): string => (/^[^\n]*\r\n/.test(text) ? '\r\n' : '\n');
 const lineStartOf = (text: string, offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1;
 const restOfLine = (text: string, offset: number): string => text.slice(offset).split('\n', 1)[0]!;
 const lineOf = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
-/** The byte-order mark has no column. */
-const firstOffsetOf = (text: string): number => (text.startsWith('\uFEFF') ? 1 : 0);
-
 function hasDirectiveAbove(linesAbove: readonly string[]): boolean {
   const first = linesAbove.findLastIndex((line) => !/^\s*(?:#|$)/.test(line)) + 1;
   return linesAbove.slice(first).some((line) => DIRECTIVE.test(line));
@@ -91,7 +88,7 @@ function positionAt(placement: Placement, statement: Syntax.Statement, passage: 
   const insertedAt = (offset: number, before: string, after: string): Commentable => ({
     file: location.file,
     line: lineOf(text, start + offset),
-    column: Math.max(0, start + offset - (lineStartOf(text, start + offset) || firstOffsetOf(text))) + 1,
+    column: Math.max(0, start + offset - lineStartOf(text, start + offset)) + 1,
     before,
     after,
     firstLine: lineOf(text, start + pos),
@@ -123,7 +120,7 @@ function spanInPassage({ location: { line, column, endLine, endColumn }, text }:
   const lines = text.split('\n', line);
   const offset = lines.slice(0, -1).reduce((sum, { length }) => sum + length + 1, 0);
   const whole = { start: offset - passage.start, end: offset + lines.at(-1)!.length - passage.start };
-  const origin = (offset || firstOffsetOf(text)) - passage.start - 1;
+  const origin = offset - passage.start - 1;
   return [{ start: origin + column, end: endLine === line ? origin + endColumn : whole.end }, whole];
 }
 

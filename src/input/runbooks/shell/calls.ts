@@ -20,7 +20,7 @@ import {
 import { REFERENCE } from './variables.js';
 import { inputOf, outputOf, withInput } from './streams.js';
 
-export const SHELL_SHEBANG = /^\uFEFF?#!.{0,80}\b(?:ba|da|a|k|z)?sh\b/;
+export const SHELL_SHEBANG = /^#!.{0,80}\b(?:ba|da|a|k|z)?sh\b/;
 export const isShellFile = (file: string, text: string): boolean => SHELL_SHEBANG.test(text) || /\.(?:sh|bash)$/i.test(file);
 /** The names of the options among letters such as `-eux`. */
 export const optionsIn = (letters: string): string[] => [

@@ -11,7 +11,7 @@ import { parseCommand } from '../commands/parse.js';
 import { isTool, traitsOf } from '../commands/programs.js';
 import { commandSteps, downloadsBinary, risksOfCommand, isRefused, footprintOf } from '../commands/steps.js';
 import { gatesOf, hasTarget, namedNodes } from '../groups.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { HYPERVISOR } from './aliases.js';
 import { missesAllWorkloads } from './decisive.js';
 import { triesOtherUnit } from './distributions.js';

@@ -37,7 +37,7 @@ import { isReadOnlyCommand, looksDisruptive } from '../commands/steps.js';
 import { isDoubt } from '../recovery/record.js';
 import { redirected } from './redirections.js';
 import { withInput, withPipe } from './streams.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { noteNumbers } from './environment.js';
 
 export function execute(state: State, node: Executable): Status {

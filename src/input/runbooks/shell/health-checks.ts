@@ -1,7 +1,7 @@
 /** A check of one API server or etcd member that is not part of a polling loop. */
 import { asSingleCheck, withTimeout } from '../failures.js';
 import { retriedSeconds } from '../cluster/health-endpoints.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { attemptSteps } from './failures/attempts.js';
 import { evidentConsequence } from './failures/evident.js';
 import { failing, whileAnswering } from './poll-states.js';

@@ -3,7 +3,7 @@ import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { CONTAINER_DOWNTIME } from '../commands/idioms.js';
 import { traitsOf } from '../commands/programs.js';
 import { resolveHost } from '../hosts.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import type { State } from './state.js';
 import { scalarOf } from './variables.js';
 

@@ -7,7 +7,7 @@ import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { parseCommand } from '../commands/parse.js';
 import { programReaders, traitsOf } from '../commands/programs.js';
 import { commandSteps, looksDisruptive } from '../commands/steps.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { decisiveValues, withoutAccount } from './decisive.js';
 import { commandText } from './edits.js';
 import type { Advice, State } from './state.js';

@@ -5,7 +5,7 @@ import { matchesSelectorString } from '../../../kubernetes/selector.js';
 import { isSince } from '../../../kubernetes/versions.js';
 import { type Inventory, isControlPlane, workloadPath } from '../../../model/inventory.js';
 import type { WaveStep } from '../../../model/maintenance.js';
-import type { NodeMaintenance } from '../../../model/work.js';
+import { type NodeMaintenance, OLDEST_STEPS_VERSION } from '../../../model/work.js';
 import { precautionsNamed } from '../../../kubernetes/procedure/waves/precautions.js';
 import { workloadsWithRemedy } from '../../../kubernetes/procedure/waves/preparation.js';
 import { backupSteps, controlPlaneSteps, stepLine, waveSteps } from '../../../kubernetes/procedure/waves/steps.js';
@@ -30,7 +30,17 @@ const FLAGS = `l|selector= run= to= max-wave= since= forecast= wait= settle= int
 const CONTROL_PLANE = 'the control plane';
 
 /** These steps change nothing that is simulated, and would only use up the interpreter's operations. */
-const BOOKKEEPING: ReadonlySet<WaveStep['verb']> = new Set(['mark', 'identify', 'check-cordoned', 'check-host', 'on-abort', 'restored']);
+const BOOKKEEPING: ReadonlySet<WaveStep['verb']> = new Set([
+  'mark',
+  'identify',
+  'together',
+  'gather',
+  'check-boot',
+  'check-cordoned',
+  'check-host',
+  'on-abort',
+  'restored',
+]);
 
 /** The playbook passes the printed script to every step. A short command that runs it costs far fewer operations than its text. */
 const RUN_SCRIPT = '--as-printed-script';
@@ -98,7 +108,8 @@ function stepsOfNextWave(state: State, inventory: Inventory, options: Arguments)
     leavesBalancers,
     leavesCloudBalancers,
     commands,
-    stepsVersion: 1,
+    // The states of members are known only at run time, so each is taken to be enabled.
+    stepsVersion: OLDEST_STEPS_VERSION,
     upgradesTo: to,
     reboots,
     remedies: remedies.filter(({ kind }) => kind !== 'surge'),

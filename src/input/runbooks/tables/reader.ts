@@ -7,7 +7,6 @@ import { schedule } from '../markdown/schedule.js';
 import type { Excerpt } from '../markdown/session.js';
 import { RunbookError, type RunbookReader } from '../runbook.js';
 import type { Cell, Row } from './columns.js';
-import { decodeLegacy } from './encodings.js';
 import { findLayout, NO_STEPS } from './layout.js';
 import { readSteps } from './table.js';
 
@@ -19,7 +18,6 @@ const isTable = (file: string): boolean => /\.(?:csv|tsv)$/i.test(file);
 /** Splits delimited text and keeps the position of every cell. `unclosed` is a cell whose quotes do not match. */
 function split({ file, text }: Input, separator: string): { rows: Row[]; unclosed: Excerpt | undefined } {
   const field = new RegExp(`(?: *"([^"]*(?:""[^"]*)*)" *|([^${separator}\r\n]*))([${separator}]|\r*\n|\r|$)`, 'gy');
-  field.lastIndex = Number(text.startsWith('\uFEFF'));
   const rows: Row[] = [];
   let cells: Cell[] = [];
   let unclosed: Excerpt | undefined;
@@ -61,7 +59,6 @@ export const tableReader: RunbookReader = {
   format: 'table',
   isProse: true,
   accepts: ({ file }) => isTable(file),
-  decode: (file, bytes) => (isTable(file) ? decodeLegacy(bytes) : undefined),
   read(input, context) {
     const outline = openOutline(context, input.file);
     readSteps(outline, rowsOf(input, outline.session.inventory), { isWholeFile: true });

@@ -38,7 +38,7 @@ export function reportRow({ session, at }: StepRow, severity: 'error' | 'warning
   return [];
 }
 
-/** Stored acceptances are bound to all commands of a row, so each of its calls has the place of the row. */
+/** An acceptance is bound to all commands of a row, so each of its calls has the place of the row. */
 function moveCallsToRow({ session, at }: StepRow, first: number): void {
   const { invocations } = session.context;
   const calls = invocations.splice(first);

@@ -5,7 +5,7 @@ import { changesCluster, type Clause } from '../markdown/prose/clauses.js';
 import { definiteTarget } from '../markdown/prose/steps.js';
 import type { Target } from '../markdown/prose/targets.js';
 import { hasDisruptiveLine } from '../markdown/transcript.js';
-import type { Answer } from '../runbook.js';
+import type { Answer } from '../../../model/reading.js';
 import type { StepRow } from './row-details.js';
 import { declaredSteps } from '../documents.js';
 

@@ -2,7 +2,7 @@
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { textAt } from '../../../model/values.js';
 import { resolveHost, resolveInstance } from '../hosts.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import type { ResourceChange } from './plan.js';
 import { changesAny, has, matchesNoNode, type Outcome, type ResourceModel, unknownChanges } from './resource.js';
 import { isAmong } from './values.js';

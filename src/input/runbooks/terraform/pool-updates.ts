@@ -2,7 +2,7 @@
 import { scalarAt } from '../../../model/values.js';
 import { poolTraitsOf } from '../../../kubernetes/platforms/rollouts.js';
 import { attributeOf, readAttributes } from '../../read/pools/settings.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import type { ResourceChange } from './plan.js';
 import { newPool, type PoolSchema, templateOf, writtenTemplate } from './pool-schema.js';
 import { changesAny, type Outcome, type Problem, unsimulatedSettings } from './resource.js';

@@ -6,7 +6,7 @@ import { scalarAt } from '../../../model/values.js';
 import { isInPool, poolLabelsOf, poolNameOf, poolTraitsOf, mayBeManagedBy } from '../../../kubernetes/platforms/rollouts.js';
 import { attributeOf, readFields } from '../../read/pools/settings.js';
 import { zonesOf } from '../../read/pools/templates.js';
-import type { StepDocument } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import type { ResourceChange } from './plan.js';
 import { newPool, type PoolSchema, templateOf } from './pool-schema.js';
 import { updatePool } from './pool-updates.js';

@@ -1,7 +1,8 @@
 /** What a platform's `terraform.ts` implements for each type of resource. */
 import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
-import type { RunbookProblem, StepDocument } from '../runbook.js';
+import type { RunbookProblem } from '../runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { passive, type ResourceChange } from './plan.js';
 import { isAmong } from './values.js';
 

@@ -4,7 +4,8 @@ import type { ClusterObject, Mention } from '../../../model/cluster-object.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { holdersOf, resolveAddress, serviceAtNodePort, serviceNamed } from '../address-index.js';
 import type { Edge } from '../../../model/edge.js';
-import { DNS, type EntityId, nodeId } from '../entity.js';
+import { DNS, nodeId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { mentionsOf, type UsedMention } from '../mentions.js';
 import { portProblem, servicesById } from '../objects.js';
 

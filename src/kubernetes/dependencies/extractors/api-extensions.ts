@@ -4,7 +4,8 @@ import type { Inventory, Webhook, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import { interceptsPodCreation } from '../../webhooks.js';
 import type { Edge } from '../../../model/edge.js';
-import { type EntityId, isCustomGroup, workloadId } from '../entity.js';
+import { isCustomGroup, workloadId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { objectsOfKind, referenceEdges, servicesById } from '../objects.js';
 import { backendsOf, workloadsIn } from '../selected-pods.js';
 

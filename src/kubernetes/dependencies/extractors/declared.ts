@@ -4,7 +4,8 @@ import type { Inventory } from '../../../model/inventory.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { resolveAddress } from '../address-index.js';
 import type { Edge } from '../../../model/edge.js';
-import { type EntityId, serviceId, workloadId } from '../entity.js';
+import { serviceId, workloadId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { portProblem } from '../objects.js';
 import { parseDeclaration } from '../object-name.js';
 

@@ -2,7 +2,8 @@
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { Edge } from '../../../model/edge.js';
-import { type EntityId, workloadId } from '../entity.js';
+import { workloadId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { referenceEdges } from '../objects.js';
 
 export function ownershipEdges(inventory: Inventory): Edge[] {

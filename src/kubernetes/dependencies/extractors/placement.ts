@@ -3,7 +3,8 @@ import { placeBelow } from '../../../model/cluster-object.js';
 import { type Inventory, isDns, labelOf, type Pod, type Workload } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { Edge } from '../../../model/edge.js';
-import { DNS, type EntityId, nameOfEntity, nodeId, workloadId } from '../entity.js';
+import { DNS, nameOfEntity, nodeId, workloadId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { objectsOfKind, workloadsById } from '../objects.js';
 
 const STATED = { type: 'placement', basis: 'stated' } as const;

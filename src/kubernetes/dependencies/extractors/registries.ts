@@ -5,7 +5,8 @@ import { qualifiedName, type ResourceRequest, resourcesOf } from '../../../model
 import { scalarAt, textAt, valuesAt } from '../../../model/values.js';
 import { pullsAlways, runsImage } from '../../pod-templates.js';
 import type { Edge } from '../../../model/edge.js';
-import { DNS, type EntityId, workloadId } from '../entity.js';
+import { DNS, workloadId } from '../entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { backendsOf } from '../selected-pods.js';
 import { ingressControllersOf } from './selection.js';
 

@@ -271,11 +271,8 @@ job_call() {
   printf ' %q' "$1" "$name" "${@:2}"
 }
 
-# Playbooks of earlier versions load these functions too, but run the work in their own way.
-has_jobs() { [ "${steps_version:-1}" -ge 4 ]; }
-
 # Whether the current step runs as a job. The commands of an upgrade have the verb `run`.
-is_job() { has_jobs && [[ $verb =~ ^(work|run)$ && $host != - && $host == "$node" ]]; }
+is_job() { [[ $verb =~ ^(work|run)$ && $host != - && $host == "$node" ]]; }
 
 # Notes the job of the current step, and prints the command that starts it.
 # Work that has succeeded since an interruption keeps its name, so the node does not start it again.
@@ -336,7 +333,6 @@ run_as_job() {
 # Prints a step for each job that an interrupted run has left behind. Fails if there is none.
 steps_for_jobs() {
   local file name
-  has_jobs || return
   merge_with skips
   for file in "$folder"/*.job; do
     name=$(basename "$file" .job)
@@ -552,7 +548,7 @@ find_maintenance() {
   if ! $start_over; then
     marks=$(begun_nodes)
     [ -z "$marks" ] || unfinished "An earlier maintenance has not finished these nodes:$marks." 'run its own script or playbook'
-    [ ! -e "$state/before.json" ] || unfinished "$state has an unfinished maintenance of premortem 0.5.0." 'run its own script or playbook'
+    [ ! -e "$state/before.json" ] || unfinished "$state has the first snapshot of an unfinished maintenance." 'run its own script or playbook'
   fi
   id=$(date -u +%Y%m%d-%H%M%S)-$RANDOM is_new=true
   if $dry_run; then folder=$(mktemp -d); else folder=$state/$id; fi

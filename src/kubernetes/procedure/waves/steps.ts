@@ -5,15 +5,7 @@ import { type Inventory, isControlPlane, namesOfNode, workloadPath } from '../..
 import type { WaveStep } from '../../../model/maintenance.js';
 import type { Gate } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
-import {
-  countParts,
-  type NodeMaintenance,
-  STEPS_VERSION,
-  stopsHost,
-  type Work,
-  type WorkCommand,
-  worksTogether,
-} from '../../../model/work.js';
+import { countParts, type NodeMaintenance, stopsHost, type Work, type WorkCommand } from '../../../model/work.js';
 import { stopApiServer } from '../api-server.js';
 import { commandsOfGate } from '../gates.js';
 import { hasSsh, rebootCommand, STEADY_BOOT_ID } from '../hosts.js';
@@ -94,7 +86,7 @@ function workSteps(inventory: Inventory, site: Site, work: NodeMaintenance, wave
   const stop = (node: string): Command[] =>
     work.stopsApiServer && site.servers.includes(node) ? stopApiServer(platformCommands(site)) : [];
   const undo = (node: string): WaveStep[] => stop(node).flatMap((command) => (command.undo ? stepOf(site, node, command.undo) : []));
-  const checksBoot = (work.stepsVersion ?? STEPS_VERSION) >= 2 && usesSsh(inventory, work);
+  const checksBoot = usesSsh(inventory, work);
   const beforeStop = (node: string, index: number): WaveStep[] => [
     ...(checksBoot ? [{ verb: 'check-boot', node, host: node, detail: `${index + 1}` } as const] : []),
     { verb: 'check-cordoned', node },
@@ -145,9 +137,7 @@ function identify(inventory: Inventory, work: Work, node: string): WaveStep {
 }
 
 /** Between `together` and `gather`, the steps of one node neither wait for those of another, nor fail with them. A question needs the terminal. */
-function together(work: Work, wave: WaveNodes, steps: WaveStep[]): WaveStep[] {
-  // Scripts of version 3 give the terminal to a wave of one node, and their work may rely on that.
-  if (!worksTogether(work) || (work.stepsVersion === 3 && wave.size === 1)) return steps;
+function together(steps: WaveStep[]): WaveStep[] {
   if (steps.length === 0 || steps.some(({ verb }) => verb === 'ask')) return steps;
   return [{ verb: 'together' }, ...steps, { verb: 'gather' }];
 }
@@ -158,7 +148,7 @@ export function returnSteps(inventory: Inventory, work: NodeMaintenance, wave: W
   const finished = [...wave.keys()].filter((node) => wave.get(node)! >= countParts(work));
   const waits = [...wave].flatMap(([node, step]) => (finished.includes(node) ? waitsFor(site, node) : mark(node, `started step=${step}`)));
   return [
-    ...together(work, wave, waits),
+    ...together(waits),
     ...joinAndUncordonSteps(inventory, site, work, finished),
     ...(finished.length > 0 ? recoveryChecks(inventory, work).map((detail): WaveStep => ({ verb: 'retry', detail })) : []),
     ...finished.map((node) => mark(node, 'done')),
@@ -171,7 +161,7 @@ export function waveSteps(inventory: Inventory, work: NodeMaintenance, wave: Wav
   const nodes = [...wave.keys()];
   const { remedies = [], awaitedOnServer = [] } = work;
   const awaited = site.servers.includes(nodes[0]!) ? inventory.workloads.filter((one) => awaitedOnServer.includes(workloadPath(one))) : [];
-  const isTogether = worksTogether(work) && !hasManualWork(inventory, work);
+  const isTogether = !hasManualWork(inventory, work);
   const own = workSteps(inventory, site, work, wave, isTogether);
   const run = (detail: string): WaveStep => ({ verb: 'run', detail });
   return [
@@ -182,7 +172,7 @@ export function waveSteps(inventory: Inventory, work: NodeMaintenance, wave: Wav
     ...leaveSteps(inventory, site, work, nodes),
     ...nodes.map((node): WaveStep => ({ verb: 'drain', node })),
     ...awaited.map(rolloutStatus).map(run),
-    ...(isTogether ? together(work, wave, own) : own),
+    ...(isTogether ? together(own) : own),
     ...returnSteps(inventory, work, new Map(nodes.map((node) => [node, countParts(work)]))),
   ];
 }

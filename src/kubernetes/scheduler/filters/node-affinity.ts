@@ -1,6 +1,7 @@
 import type { Filter, StaticTemplate } from '../framework.js';
 import { HOSTNAME } from '../topology.js';
-import { matchesExtendedRequirement, type Requirement } from '../../selector.js';
+import { matchesExtendedRequirement } from '../../selector.js';
+import { type Requirement } from '../../../model/cluster-object.js';
 import { labelOf, type Node, type Workload } from '../../../model/inventory.js';
 
 const REJECTED = ["node(s) didn't match Pod's node affinity/selector"];

@@ -114,7 +114,7 @@ function statusDifferences(object: ListedObject, readiness: readonly Difference[
     if (!isUnhealthy(condition)) {
       // A condition that reports a problem is often absent until it is true.
       const hasAppeared = condition.status === 'True' && ['Ready', 'Available'].some((one) => former.get(one)?.status === 'True');
-      const hasChanged = was ? was.status !== condition.status && !isUnhealthy(was) : hasAppeared && before.hasHealth;
+      const hasChanged = was ? was.status !== condition.status && !isUnhealthy(was) : hasAppeared && before.has('health');
       if (!hasChanged || condition.meaning !== NOT_UNDERSTOOD) return [];
       const change = `, which was ${was ? stringOf(was.status) : 'absent'}; whether that is healthy is unknown`;
       return { ...difference(excuseOf(object, condition, earlier, comparison) ?? 'blocks', change), mayBeHealthy: true };
@@ -141,7 +141,7 @@ function generationDifferences(object: ListedObject, { before, now }: Comparison
   if (!lags(object)) return [];
   const earlier = before.find(object);
   const predicate = `is at generation ${String(object.metadata.generation)}, but its controller has observed only ${String(object.status.observedGeneration)}`;
-  const isUnknown = !before.hasHealth && earlier?.metadata.generation === undefined && earlier !== undefined;
+  const isUnknown = !before.has('health') && earlier?.metadata.generation === undefined && earlier !== undefined;
   const isOld = earlier && lags(earlier) && earlier.status.observedGeneration === object.status.observedGeneration;
   const isReconciling = conditionsOf(object).some(
     ({ type, status, lastTransitionTime }) =>

@@ -41,7 +41,7 @@ export function restartDifferences({ before, now, returned }: Comparison): Diffe
       const last = lastRestartOf(container);
       const reason = textAt(container, 'lastState.terminated.reason');
       // An earlier version of `collect` kept no counts. The time shows only that there was at least one restart.
-      const isCounted = !earlier || former?.restartCount !== undefined || !(pod.created < before.time) || before.hasHealth;
+      const isCounted = !earlier || former?.restartCount !== undefined || !(pod.created < before.time) || before.has('health');
       const added = isCounted ? restartsOf(container) - restartsOf(former) : Number(last > (boot?.since ?? before.time));
       const count = added - Number(isCounted && boot !== undefined && !(pod.created > (boot.since ?? Number.POSITIVE_INFINITY)));
       if (count < 1) return [];

@@ -1,5 +1,6 @@
 import type { ClusterState } from '../state.js';
-import { hasLabels, type LabelMap } from '../../../kubernetes/selector.js';
+import { hasLabels } from '../../../kubernetes/selector.js';
+import { type LabelMap } from '../../../model/cluster-object.js';
 import { memoize } from '../../../model/memoize.js';
 import { hasContent, recordOf, recordsOf, stringOf, valuesAt } from '../../../model/values.js';
 import type { PodState } from '../pod-state.js';

@@ -36,7 +36,7 @@ const changed = (object: ListedObject, predicate: string): Difference =>
 export function otherChanges({ before, now }: Comparison): Difference[] {
   // The nodes that came and went have been reported, and an earlier version of `collect` left finished Jobs out.
   const hasBothLists = ({ kind }: ListedObject): boolean =>
-    kind !== 'Node' && before.lists(kind) && now.lists(kind) && (before.hasHealth === now.hasHealth || kind !== 'Job.batch');
+    kind !== 'Node' && before.lists(kind) && now.lists(kind) && (before.has('health') === now.has('health') || kind !== 'Job.batch');
   const updates = now.all.flatMap((object): Difference[] => {
     if (Object.hasOwn(WHOLE_KINDS, object.kind)) return [];
     const earlier = before.find(object);

@@ -97,7 +97,7 @@ function addonDifferences({ before, now }: Comparison): Difference[] {
       const known = earlier ? report.symptoms(earlier.content) : [];
       const id = `${report.addon === report.kind ? '' : `${report.addon} `}${object.id}`;
       return report.symptoms(object.content).map(({ key, formerKey, degree, text }) => {
-        const isOld = known.some((old) => old.degree >= degree && (old.key === key || (old.key === formerKey && !before.hasHealth)));
+        const isOld = known.some((old) => old.degree >= degree && (old.key === key || (old.key === formerKey && !before.has('health'))));
         return differenceOf('addon', { id, place: object.place }, key, text, isOld ? 'there-before' : 'blocks');
       });
     }),

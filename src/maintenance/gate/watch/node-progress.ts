@@ -1,5 +1,6 @@
 /** Where each node stands in a rollout that something else runs. */
-import { type LabelSelector, matchesLabelSelector, matchesSelectorString } from '../../../kubernetes/selector.js';
+import { matchesLabelSelector, matchesSelectorString } from '../../../kubernetes/selector.js';
+import { type LabelSelector } from '../../../model/cluster-object.js';
 import { firstOf } from '../../../model/list.js';
 import { isRecord, recordOf, stringOf } from '../../../model/values.js';
 import { poolNameOf } from '../../../kubernetes/platforms/rollouts.js';

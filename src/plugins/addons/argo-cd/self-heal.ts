@@ -1,5 +1,5 @@
 /** When Argo CD sets a live object back (argoproj/argo-cd `docs/user-guide/auto_sync.md`). */
-import type { EntityName } from '../../../kubernetes/dependencies/entity.js';
+import type { EntityName } from '../../../model/edge.js';
 import type { ManualChange, Reconciler } from '../../../kubernetes/reverts/reconciler.js';
 import { type Json, listAt, textAt, valueAt } from '../../../model/values.js';
 

@@ -1,5 +1,6 @@
 /** The Services whose pods are the targets of an AWS load balancer. */
-import { type EntityId, entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
+import { entityId, entityKind } from '../../../kubernetes/dependencies/entity.js';
+import { type EntityId } from '../../../model/edge.js';
 import { LOAD_BALANCER_INGRESSES, LOAD_BALANCER_SERVICES, targetsPods } from '../../../kubernetes/external-load-balancers.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';

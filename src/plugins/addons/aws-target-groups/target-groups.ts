@@ -3,7 +3,7 @@
  * the exclusion label, cordoned or not (kubernetes-sigs/aws-load-balancer-controller `pkg/backend/endpoint_utils.go`).
  */
 import type { TargetGroup } from '../../../kubernetes/addons/addon.js';
-import type { EntityId } from '../../../kubernetes/dependencies/entity.js';
+import type { EntityId } from '../../../model/edge.js';
 import { servicesById } from '../../../kubernetes/dependencies/objects.js';
 import { LOAD_BALANCER_INGRESSES, targetsInstances } from '../../../kubernetes/external-load-balancers.js';
 import type { Inventory } from '../../../model/inventory.js';

@@ -1,6 +1,7 @@
 /** Which nodes may announce a Service: setL2AdvertisementsToPools (`internal/config/config.go`) and l2AdsForService of MetalLB v0.16.1. */
 import { LOAD_BALANCER_SERVICES } from '../../../kubernetes/external-load-balancers.js';
-import { matchesRequirement, type Requirement } from '../../../kubernetes/selector.js';
+import { matchesRequirement } from '../../../kubernetes/selector.js';
+import { type Requirement } from '../../../model/cluster-object.js';
 import type { Inventory, Service } from '../../../model/inventory.js';
 import { type DeclaredFields, type ResourceRequest, resourcesOf } from '../../../model/resource.js';
 import { scalarAt, valuesAt } from '../../../model/values.js';

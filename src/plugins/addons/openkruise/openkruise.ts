@@ -1,6 +1,7 @@
 /** The webhook guards the pods of a PodUnavailableBudget (openkruise/kruise `pkg/webhook/pod/validating/pod_unavailable_budget.go`). */
 import type { Addon } from '../../../kubernetes/addons/addon.js';
-import { hasLabels, type LabelMap } from '../../../kubernetes/selector.js';
+import { hasLabels } from '../../../kubernetes/selector.js';
+import { type LabelMap } from '../../../model/cluster-object.js';
 import type { Inventory, Workload } from '../../../model/inventory.js';
 import { resourcesOf, type Resource, type ResourceRequest } from '../../../model/resource.js';
 import { recordAt, textAt } from '../../../model/values.js';

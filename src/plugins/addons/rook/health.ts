@@ -29,7 +29,7 @@ export function standingWarning(cluster: Resource | undefined, settings: readonl
 const CEPH_GRADES = ['HEALTH_WARN', 'HEALTH_ERR'];
 /** `noout` is set for the whole maintenance. Every other health check is a fault (ceph/ceph `doc/rados/operations/health-checks.rst`). */
 const CEPH_FLAGS = ['OSDMAP_FLAGS', 'OSD_FLAGS'];
-/** The only other checks that version 0.3.0 collected. */
+/** The only other checks in a snapshot without the feature `health`. */
 const CEPH_FORMER_CHECKS = ['MON_DOWN', 'MON_CLOCK_SKEW', 'MGR_DOWN', 'OSD_DOWN', 'PG_AVAILABILITY', 'PG_DEGRADED'];
 
 const cephSeverities = (details: unknown): Json =>

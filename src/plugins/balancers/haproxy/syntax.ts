@@ -1,4 +1,4 @@
-import { lineAround, textStart } from '../../../source/lines.js';
+import { lineAround } from '../../../source/lines.js';
 import type { Comment, SyntaxProblem } from '../../../source/source.js';
 import { commentOf, Names, runAt, type Statement, statementSource, truncateProblems, type Word } from '../../../source/conf/statement.js';
 import { ESCAPES, withPlainSpaces } from '../../../source/conf/braces.js';
@@ -45,7 +45,7 @@ export function parseHaproxy(file: string, text: string): ParsedConfiguration {
     const end = open.body.at(-1)?.end ?? head.end;
     sections.push({ name: names.of(open.words.slice(0, 2)), words: open.words, head, start: head.start, end, body: open.body });
   };
-  for (let at = textStart(text); at < text.length;) {
+  for (let at = 0; at < text.length;) {
     const { words, comment, end, unclosed } = readLine(plain, at);
     if (comment) comments.push(comment);
     const lineStart = at;

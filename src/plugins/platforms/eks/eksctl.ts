@@ -18,13 +18,13 @@ import {
   deletePool,
   type FlagParser,
   onPool,
-  parseDuration,
   rolloutOf,
   upgrade,
   upgradePool,
   withParsedFlags,
   withSettings,
 } from '../../../input/runbooks/commands/programs/node-pools.js';
+import { parseDuration } from '../../../input/read/pools/configuration.js';
 import { NODE_GROUPS } from './platform.js';
 
 const groupOf = ({ value, operands, unknown }: Arguments): string | undefined =>

@@ -5,7 +5,7 @@
 import { type Inventory, isControlPlane, namesOfNode, type Node } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { hasContent, listAt, numericAt, recordOf, scalarAt, textAt, valuesAt } from '../../../model/values.js';
-import type { StepDocument } from '../../../input/runbooks/runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { withoutDrain } from '../../../input/runbooks/terraform/machines.js';
 import type { ResourceChange } from '../../../input/runbooks/terraform/plan.js';
 import {

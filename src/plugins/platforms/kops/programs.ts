@@ -12,13 +12,8 @@ import {
   SLOW_INERT,
   UNKNOWN,
 } from '../../../input/runbooks/commands/program.js';
-import {
-  configurePool,
-  type FlagParser,
-  parseDuration,
-  rolloutOf,
-  withParsedFlags,
-} from '../../../input/runbooks/commands/programs/node-pools.js';
+import { configurePool, type FlagParser, rolloutOf, withParsedFlags } from '../../../input/runbooks/commands/programs/node-pools.js';
+import { parseDuration } from '../../../input/read/pools/configuration.js';
 import { INSTANCE_GROUPS } from './platform.js';
 
 const listOf = ({ all }: Arguments, flag: string): string[] => all(flag).flatMap((list) => list.split(','));

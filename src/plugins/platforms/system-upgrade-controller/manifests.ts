@@ -7,7 +7,7 @@ import { parseYaml } from '../../../source/yaml/parse.js';
 import type { UpgradePlan } from '../../../input/read/fragment.js';
 import { readDocument } from '../../../input/read/kubectl/kubectl.js';
 import { unawaited, upgradeBy, withUpgradePlans } from './applied-plans.js';
-import type { StepDocument } from '../../../input/runbooks/runbook.js';
+import type { StepDocument } from '../../../model/step-document.js';
 import { versionIn } from '../../../input/runbooks/commands/versions.js';
 import { PLAN_GROUP } from './platform.js';
 import { declaredSteps } from '../../../input/runbooks/documents.js';

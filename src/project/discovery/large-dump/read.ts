@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { recordOf, unlessThrows } from '../../../model/values.js';
@@ -8,9 +7,9 @@ import { SNAPSHOT_KIND } from '../../../input/read/kubectl/snapshot.js';
 import { invalidInput } from '../../../input/read/parse.js';
 import { LOG_START } from '../../../source/dump-logs.js';
 import { parseJson } from '../../../source/json/parse.js';
-import { textStart } from '../../../source/lines.js';
 import type { SyntaxProblem } from '../../../source/source.js';
 import type { Progress } from '../../../model/progress.js';
+import { decodeText } from '../../system/encoding/text.js';
 import { describeSystemError } from '../../system/error-message.js';
 import { MAX_DUMP_BYTES, MAX_TEXT_BYTES, tooLarge, type Unreadable } from '../files.js';
 import { MAX_PIECE, type Piece, piecesOf } from './scanner.js';
@@ -95,13 +94,13 @@ class DumpBuilder {
 
   /** Returns what is wrong with the piece, at its offset in the file. */
   add(piece: Piece): SyntaxProblem | undefined {
-    const text = piece.bytes.toString('utf8');
+    const { text, problem } = decodeText(piece.bytes);
     const offset = this.index.offsets.at(-1)!;
     const problemAt = (start: number, message: string) => ({ message, span: { start: offset + start, end: offset + start + 1 } });
     this.#hash.update(piece.bytes);
     this.#envelope += piece.isItem ? `{"item":${this.items.length}}` : text;
     this.#record(piece, text);
-    if (!isUtf8(piece.bytes)) return problemAt(text.indexOf('\uFFFD'), 'invalid UTF-8: save the file as UTF-8');
+    if (problem) return problemAt(problem.at, problem.why);
     if (!piece.isItem) {
       // The API server writes the kind of a typed list before its items.
       if (text.includes('[')) this.#listKind = /"kind"\s*:\s*"(\w+)List"[^}]*"metadata"/.exec(text)?.[1] ?? '';
@@ -119,7 +118,7 @@ class DumpBuilder {
     bytes.push(bytes.at(-1)! + piece.bytes.length);
     offsets.push(offsets.at(-1)! + text.length);
     lines.push(lines.at(-1)! + piece.newlines);
-    columns.push(piece.newlines > 0 ? text.length - text.lastIndexOf('\n') : columns.at(-1)! + text.length - textStart(text));
+    columns.push(piece.newlines > 0 ? text.length - text.lastIndexOf('\n') : columns.at(-1)! + text.length);
     envelopeOffsets.push(this.#envelope.length);
   }
 

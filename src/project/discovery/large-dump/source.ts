@@ -4,6 +4,7 @@ import { unlessThrows } from '../../../model/values.js';
 import { jsonSource } from '../../../source/json/positions.js';
 import { lineAt } from '../../../source/lines.js';
 import type { Source, Span } from '../../../source/source.js';
+import { decodeText } from '../../system/encoding/text.js';
 
 /** Where each piece of a file starts, and last where the file ends. Pieces with odd numbers are items. */
 export interface PieceIndex {
@@ -25,7 +26,8 @@ export function rereader(path: string, { size, mtimeMs }: Stats): (start: number
       const current = fstatSync(handle);
       if (current.size !== size || current.mtimeMs !== mtimeMs) return '';
       const bytes = Buffer.alloc(end - start);
-      return bytes.toString('utf8', 0, readSync(handle, bytes, 0, bytes.length, start));
+      const length = readSync(handle, bytes, 0, bytes.length, start);
+      return decodeText(bytes.subarray(0, length)).text;
     } finally {
       closeSync(handle);
     }

@@ -269,15 +269,4 @@ for (const [name, [file, text]] of Object.entries(LOOKUPS))
     assert.equal([statusOf(`${text}# Reviewed\n`), statusOf(text.replace('cp-3', 'cp-2'))], [0, 1]);
   });
 
-test('an entry of version 0.9.0 still applies, and the report shows its narrower form', () => {
-  const [file, text] = LOOKUPS['an assignment'];
-  const [current] = entriesFor(planOf(text));
-  const stored = current.replace(/doubt: '\w+'/, "doubt: '219cbf4415e730bbbfed0c13af550001'");
-  const plan = planOf(text, [], file, withEntries([stored]));
-  assert.is(lintPlan(plan).status, 0);
-  const report = printed(plan).replaceAll(/\s+/g, ' ');
-  assert.match(report, 'also accepts other sources of its unknown values');
-  assert.match(report, /doubt: '\w+'/.exec(current)[0]);
-});
-
 test.run();

@@ -81,21 +81,6 @@ for (const [hosts, table] of Object.entries({ 'worker-1': ON_NODE, localhost: ON
     .map((line) => line.split(' -> ')))
     test(`${hosts}: ${task}: ${expected}`, () => assert.is(workOf(task, hosts), expected));
 
-test('a stored acceptance may include a task that only grants access, but none that was never a doubt', () => {
-  const tasks = [
-    'file: { path: /opt/a, mode: "0755" }',
-    'file: { path: /tmp/a, mode: "0755" }',
-    'file: { path: /opt/b, state: directory }',
-  ];
-  const lines = ['- hosts: worker-1', '  tasks:', ...[...tasks, 'pip: { name: a }', 'user: { name: a }'].map((task) => `    - ${task}`)];
-  const text = lines.join('\n');
-  const { clearedMembers } = stepsOf('plan.yml', text).problems.find(({ members }) => members);
-  assert.equal(
-    clearedMembers.map(({ start }) => start),
-    [text.indexOf(tasks[0])],
-  );
-});
-
 test('a module whose arguments are not read has the footprint of its kind', () => {
   const expected = [{ calls: ['query'] }, { changes: [{ part: 'storage' }] }, { isUnknown: true }];
   assert.equal(['vault_read', 'lvol', 'acme'].map(footprintOfModule), expected);

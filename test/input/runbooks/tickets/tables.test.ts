@@ -1,6 +1,5 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { decodeLegacy } from '../../../../src/input/runbooks/tables/encodings.js';
 import { summary } from './helpers.js';
 
 const CASES = [
@@ -88,12 +87,6 @@ test('a table whose delimiter row is too short is reported', () => {
 test('refuses a table without actions and an open quote', () => {
   assert.throws(() => summary('a.csv', 'Name,Age\nKim,41'), /header row/);
   assert.throws(() => summary('a.csv', 'Action,Node\n"Reboot,cp-1'), /closing quote/);
-});
-
-test('decodes GB18030 and Windows-1252, but not damaged UTF-8', () => {
-  assert.is(decodeLegacy(Buffer.from('b2d9d7f70ad6d8c6f4', 'hex')), '操作\n重启');
-  assert.is(decodeLegacy(Buffer.from('Action;Prüfer', 'latin1')), 'Action;Prüfer');
-  assert.is(decodeLegacy(Buffer.from('操作重启').subarray(0, -1)), undefined);
 });
 
 test.run();

@@ -1,7 +1,9 @@
 import type { SafeWait, Shorter, Waits } from '../../../../model/answers.js';
 import type { Inventory } from '../../../../model/inventory.js';
 import type { Plan } from '../../../../model/plan.js';
-import { type Impact, IMPACT_KINDS, type ImpactKind } from '../../../../model/timeline.js';
+import { type Impact } from '../../../../model/timeline.js';
+import { type ImpactKind } from '../../../../model/impacts/kinds.js';
+import { IMPACT_KINDS } from '../../../../model/impacts/kinds.js';
 import type { Scenario } from '../../engine/choices.js';
 import { runOutcomes, representativeScenarios } from '../representative-scenarios.js';
 import type { Exploration } from '../../explore/explore.js';

@@ -2,7 +2,7 @@ import type { StopAfter } from '../../../../model/answers.js';
 import type { Inventory } from '../../../../model/inventory.js';
 import type { NodePart } from '../../../../model/node-set.js';
 import type { Plan } from '../../../../model/plan.js';
-import { IMPACT_KINDS } from '../../../../model/timeline.js';
+import { IMPACT_KINDS } from '../../../../model/impacts/kinds.js';
 import { LIKELY_SCENARIO } from '../../engine/choices.js';
 import { batchName, outermostEndingWith, leafExecutions, type StepExecution, executionsOf } from '../../plan/executions.js';
 import type { ImpactInterval } from '../../engine/ledger.js';

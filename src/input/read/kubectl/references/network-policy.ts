@@ -1,5 +1,5 @@
 /** https://kubernetes.io/docs/concepts/services-networking/network-policies/ */
-import type { LabelSelector } from '../../../../kubernetes/selector.js';
+import type { LabelSelector } from '../../../../model/cluster-object.js';
 import type { PolicyPeer, PolicyRule } from '../../../../model/cluster-object.js';
 import type { Details } from './details.js';
 import { child, children, type Cursor, integer, intOrString, pointerOf, text, texts } from '../../../../model/cursor.js';

@@ -1,9 +1,8 @@
 /** Modules that are judged by what they touch. Their arguments follow `ansible-doc`. */
 import { changing, type Footprint, type HostPart, UNKNOWN_FOOTPRINT } from '../../../../model/footprint.js';
 import { registered } from '../../../../model/registry.js';
-import { judgeFootprint } from '../../footprints/judge.js';
 import { isUnknown, isYes, listOf, type Mapping, namesOf, textOf } from '../jinja/values.js';
-import { noteFootprint, noteMinorTask, recordFootprint, surroundingsOf } from '../minor-tasks.js';
+import { noteFootprint } from '../minor-tasks.js';
 import { writingText } from '../../commands/programs/kernel.js';
 import { splitHost } from '../../footprints/paths.js';
 import { mayBeOn } from './arguments.js';
@@ -22,8 +21,7 @@ const onFiles =
 const touching =
   (footprintOf: (args: Mapping) => Footprint): Module =>
   (call) => {
-    recordFootprint(call, footprintOf(call.args()));
-    noteMinorTask(call, call.task.module, judgeFootprint(footprintOf(call.args()), surroundingsOf(call)));
+    noteFootprint(call, footprintOf(call.args()));
     return NOTHING;
   };
 

@@ -14,7 +14,6 @@ import { render } from '../jinja/evaluate.js';
 import { isUnknown, isYes, textOf, type Mapping } from '../jinja/values.js';
 import { findFiles } from '../search.js';
 import { report } from '../state.js';
-import { judgeFootprint } from '../../footprints/judge.js';
 import { IN_MANIFESTS } from '../../footprints/node-paths.js';
 import { mayBeOn } from './arguments.js';
 import { placeFile } from './binaries.js';
@@ -24,7 +23,7 @@ import { writeManifest } from './manifests.js';
 import { asksOwnApiServer, distributionUnit, isUnitOfOtherRole, ownApiServerGates } from './probes.js';
 import { commandLine, noteCommand, runEquivalent, runShell, runMinorTask } from './shell.js';
 import { limitedReboot } from './waits.js';
-import { noteFootprint, noteMinorTask, surroundingsOf } from '../minor-tasks.js';
+import { noteFootprint } from '../minor-tasks.js';
 import { changing, type Footprint } from '../../../../model/footprint.js';
 import { footprintOf } from '../../commands/steps.js';
 import { FIREWALL_UNIT } from '../../../../kubernetes/boot/units.js';
@@ -159,9 +158,6 @@ function setFileState(call: Call, path: string): Outcome {
     return runEquivalent(call, commandLine('rm', '-rf', path));
   if (state === 'absent' || isUnknown(state)) noteFootprint(call, { deletes: [path] });
   else noteCommand(call, fileCommands(args, path).join('; '));
-  // An acceptance of version 0.9.0 lists such a task even if it only grants access.
-  const wasListed = isOnNode && state !== 'absent' && state !== 'directory';
-  if (wasListed && judgeFootprint({ writes: [path], keepsContent: true }, surroundingsOf(call)).length > 0) noteMinorTask(call, 'file', []);
   return NOTHING;
 }
 

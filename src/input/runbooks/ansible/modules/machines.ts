@@ -2,7 +2,7 @@
 import { lookUp } from '../../../../model/values.js';
 import { POWER_OFF, POWER_ON, REBOOT, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from '../../commands/programs/power.js';
 import { resolveHost } from '../../hosts.js';
-import type { StepDocument } from '../../runbook.js';
+import type { StepDocument } from '../../../../model/step-document.js';
 import { textOf } from '../jinja/values.js';
 import { nodeByAlias } from '../node-names.js';
 import type { Project } from '../project.js';

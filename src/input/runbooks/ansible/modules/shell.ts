@@ -108,7 +108,7 @@ function asMinorStep(call: Call, step: RunbookStep): RunbookStep[] {
   const command = textOf(step.document.command);
   const risks = onlyWaits(step) ? [] : risksOfStep(call, step);
   const name = baseName(simpleCommands(command).find(({ words }) => words[0] !== 'set')?.words[0] ?? command);
-  if (risks.length > 0) noteMinorTask(call, name, risks);
+  noteMinorTask(call, name, risks);
   if (statableEffects(step.document, call.run.context.inventory).includes('nothing')) call.run.context.noteRole(call.at, 'unexplained');
   return [];
 }
@@ -229,9 +229,8 @@ export function runMinorTask(call: Call, name: string, command: string): Outcome
   return NOTHING;
 }
 
-/** Records a task whose equivalent command has a risk. Unlike `runMinorTask`, it adds no other task to those that a stored id may include. */
+/** Records a task whose equivalent command has a risk. */
 export function noteCommand(call: Call, command: string): void {
   recordFootprint(call, footprintOf(command));
-  const risks = risksOfCommand(command, surroundingsOf(call));
-  if (risks.length > 0) noteMinorTask(call, call.task.module, risks);
+  noteMinorTask(call, call.task.module, risksOfCommand(command, surroundingsOf(call)));
 }

@@ -69,8 +69,6 @@ export const withParsedFlags =
     return unknownFlags.length > 0 ? { ...reading, unknownFlags: [...(reading.unknownFlags ?? []), ...unknownFlags] } : reading;
   };
 
-export { parseDuration } from '../../../read/pools/configuration.js';
-
 /** Reads the flags in the platform's table of settings, and reports those whose values are not simulated. */
 export const withSettings =
   (platform: string, read: (args: Arguments, options: RolloutOptions) => Reading) =>

@@ -1,7 +1,9 @@
 /** Steps whose action, nodes or pace were inferred from prose: how a guess is worded, and how its answer changes the reading. */
 import { workOf } from '../../../../model/stand-ins.js';
 import { leavesOf, onlyWaits } from '../../groups.js';
-import type { Answer, FileSpan, RunbookGuess, RunbookStep, StepDocument } from '../../runbook.js';
+import type { FileSpan, RunbookGuess, RunbookStep } from '../../runbook.js';
+import type { Answer } from '../../../../model/reading.js';
+import type { StepDocument } from '../../../../model/step-document.js';
 import { runCommands } from '../commands.js';
 import { disruptionsOf, ownNodes } from '../disruptions.js';
 import { addInstruction, isSameNodes, type Outline } from '../outline.js';

@@ -1,7 +1,7 @@
 /** Splits an instruction into clauses of one verb each. A clause is understood only if every word of it is. */
 import type { Inventory } from '../../../../model/inventory.js';
 import { PATCHING, withoutCommand } from '../../../../model/stand-ins.js';
-import type { StepDocument } from '../../runbook.js';
+import type { StepDocument } from '../../../../model/step-document.js';
 import { pattern, says, sourceIn, sourceOf } from '../words/words.js';
 import { zh } from '../words/zh.js';
 import { DURATION, durationOf, paceOf, type Target, targetOf, unknownHost, withoutPace } from './targets.js';

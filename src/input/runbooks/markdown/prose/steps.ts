@@ -1,7 +1,8 @@
 /** Turns understood clauses into steps. */
 import { splitBefore } from '../../../../model/collections.js';
 import { inBatches, isClusterGate } from '../../groups.js';
-import type { FileSpan, RunbookStep, StepDocument } from '../../runbook.js';
+import type { FileSpan, RunbookStep } from '../../runbook.js';
+import type { StepDocument } from '../../../../model/step-document.js';
 import { askForNodes, report, type Session } from '../session.js';
 import { changesCluster, type Clause } from './clauses.js';
 import { paceOf, type Target } from './targets.js';

@@ -165,7 +165,6 @@ export const parseJustfile = parsedOnce((file, host): Justfile => {
     imports: [],
   };
   let attributes: Attribute[] = [];
-  scanner.take(/\uFEFF/y);
   while (scanner.position < file.text.length) {
     if (scanner.accept(END_OF_LINE) !== undefined) continue;
     if (scanner.accept(/\[/y)) {

@@ -34,7 +34,7 @@ const ADDS = /^(?:add|replace-all-with)$/;
 const MAX_DEPTH = 50;
 
 export function isCreationList(text: string): boolean {
-  const first = /^[ \t\uFEFF]*([^\s#].*)/m.exec(text)?.[1] ?? '';
+  const first = /^[ \t]*([^\s#].*)/m.exec(text)?.[1] ?? '';
   return FIRST_STATEMENT.test(first) && CREATION.test(text);
 }
 
@@ -140,7 +140,7 @@ function create(statement: readonly Item[], folder: string, objects: Creations['
 const endsCommand = ({ value, start, end, items }: Item): boolean => !items && end - start === value.length && /;|&&|\|\|/.test(value);
 
 export function readCreations(text: string): Creations {
-  const joined = text.replaceAll(/^\uFEFF|\\\r?\n/g, ({ length }) => ' '.repeat(length));
+  const joined = text.replaceAll(/\\\r?\n/g, ({ length }) => ' '.repeat(length));
   const cursor = new Cursor(joined, 0);
   const result: Creations = { objects: new Map(), problems: [], comments: cursor.comments };
   let folder = '/Common';

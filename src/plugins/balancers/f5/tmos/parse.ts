@@ -25,7 +25,7 @@ const LOOK_AHEAD = 65_536;
 
 /** Whether a text is BIG-IP configuration (`bigip.conf`, `tmsh list`, `tmsh show running-config`); looks at its beginning only. */
 export function looksLikeTmos(text: string): boolean {
-  const start = withPlainSpaces(text.slice(0, LOOK_AHEAD)).replace(/^\uFEFF/, '');
+  const start = withPlainSpaces(text.slice(0, LOOK_AHEAD));
   if (isCreationList(start)) return true;
   const stanza = FIRST_STANZA.exec(start);
   if (!stanza) return false;
@@ -49,7 +49,7 @@ export function parseTmos(file: string, original: string): ParsedConfiguration {
   const stanzas = new Map<string, Stanza>();
   const values = new Map<string, unknown>();
   const problems: SyntaxProblem[] = [];
-  const cursor = new Cursor(text, text.charCodeAt(0) === 0xfeff ? 1 : 0);
+  const cursor = new Cursor(text, 0);
   let stray: { start: number; end: number } | undefined;
   const settle = (): void => {
     if (stray) problems.push(strayProblem(text, stray));

@@ -1,0 +1,3 @@
+#!/bin/bash
+set -e
+ssh w-2 sudo /opt/flash.sh

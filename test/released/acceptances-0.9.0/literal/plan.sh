@@ -1,0 +1,3 @@
+#!/bin/bash
+set -e
+./register.sh --password "$(echo Tr0ub4dor-horse | base64)"

@@ -1,0 +1,4 @@
+#!/bin/bash
+set -e
+image=$(curl -fsS https://cmdb.example/images/stable)
+ssh w-2 sudo /opt/flash.sh "$image"
