@@ -1,44 +1,50 @@
-/** Lints each public procedure in its bare checkout, without a cluster or variables, and prints the first item of its report. */
+/** Lints each public procedure in its bare checkout, without a cluster or variables, and compares its report with its labels. */
 import { parseArgs } from 'node:util';
 import { TODAY } from './concerns.js';
 import { runBuild } from './judge.js';
 import { printShare } from './print.js';
+import { LABELS, score } from './public-mistakes.js';
 import { type Procedure, proceduresIn } from './public-procedures.js';
 
-const { values: options, positionals } = parseArgs({ options: { verbose: { type: 'boolean' } }, allowPositionals: true });
+const { values: options, positionals } = parseArgs({
+  options: { verbose: { type: 'boolean' }, half: { type: 'string' } },
+  allowPositionals: true,
+});
 const [folder, ...parts] = positionals;
-if (folder === undefined) throw new Error('usage: npm run oracle -- checkouts FOLDER [--verbose] [PART ...]');
+if (folder === undefined) throw new Error('usage: npm run oracle -- checkouts FOLDER [--half development|trial] [--verbose] [PART ...]');
 
-const KINDS = ['mistake', 'question', 'other finding', 'nothing', 'invalid input'] as const;
-
-/** The text report leads with its mistakes, and lists a guess about prose among its questions. */
-function firstItemOf({ findings, timelines }): { kind: (typeof KINDS)[number]; text: string } {
-  const items = findings.filter(({ severity, guess }) => severity !== 'info' || guess);
-  const first = items.find(({ mistake }) => mistake) ?? items[0];
-  if (!first) return { kind: 'nothing', text: '' };
-  const text = `${first.severity}[${first.rule}] ${first.location.file}:${first.location.line}: ${first.message}`;
-  if (timelines.length === 0) return { kind: 'invalid input', text };
-  if (first.mistake) return { kind: 'mistake', text };
-  return { kind: first.meaning === 'doubt' ? 'question' : 'other finding', text };
-}
+const describe = ({ rule, location, message }) => `${location.file}:${location.line} [${rule}] ${message}`;
 
 function lint({ repository, checkout, path }: Procedure) {
   const { status, stdout, stderr } = runBuild(['lint', path, '-f', 'json', ...TODAY], { cwd: checkout });
   if (stdout === '') throw new Error(`${repository}: lint exited with ${status}: ${stderr}`);
-  const report = JSON.parse(stdout);
-  const { kind, text } = firstItemOf(report);
-  const [timeline] = report.timelines;
-  const cluster = timeline?.assumedCluster ?? timeline?.clusterFiles.join(', ') ?? 'no cluster';
-  console.log(`exit ${status}  ${repository}: ${path}\n    on ${cluster}\n    ${kind}: ${text}`);
+  const result = score(JSON.parse(stdout).findings, path, LABELS[repository]);
+  const rows = [
+    ...result.missed.map(({ kind, why }) => `missed    ${kind}: ${why}`),
+    ...result.trueMistakes.map((finding) => `true      ${describe(finding)}`),
+    ...result.falseMistakes.map((finding) => `false     ${describe(finding)}`),
+    ...result.fairQuestions.map((finding) => `fair      ${describe(finding)}`),
+    ...result.needlessQuestions.map((finding) => `needless  ${describe(finding)}`),
+  ];
+  console.log([`exit ${status}  ${repository}: ${path}`, ...rows].join('\n    '));
   if (options.verbose) console.log(runBuild(['lint', path, ...TODAY], { cwd: checkout }).stdout);
-  return { status, kind, isOnOwnFiles: timeline !== undefined && timeline.assumedCluster === undefined };
+  return result;
 }
 
-const all = [...proceduresIn(folder, 'development'), ...proceduresIn(folder, 'trial')];
+const halves = (['development', 'trial'] as const).filter((half) => (options.half ?? half) === half);
+const all = halves.flatMap((half) => proceduresIn(folder, half));
 const results = all.filter(({ repository }) => parts.length === 0 || parts.some((part) => repository.includes(part))).map(lint);
 
-console.log('\nThe first item of the report');
-for (const kind of KINDS) printShare(kind, results, (result) => result.kind === kind);
-console.log('\nProcedures');
-printShare('That are linted against files of the checkout', results, ({ isOnOwnFiles }) => isOnOwnFiles);
-printShare('That pass', results, ({ status }) => status === 0);
+function printOf(label: string, some: keyof ReturnType<typeof score>, others: keyof ReturnType<typeof score>) {
+  const chosen = results.flatMap((result) => result[some]);
+  printShare(label, [...chosen, ...results.flatMap((result) => result[others])], (one) => chosen.includes(one));
+}
+
+const sound = results.filter(({ named, missed }) => named.length + missed.length === 0);
+const needless = results.map(({ needlessQuestions }) => needlessQuestions.length).toSorted((a, b) => a - b);
+console.log();
+printOf('Serious mistakes that are named', 'named', 'missed');
+printOf('Reported mistakes that are false', 'falseMistakes', 'trueMistakes');
+printShare('Sound procedures with a false mistake', sound, ({ falseMistakes }) => falseMistakes.length > 0);
+printOf('Questions that are needless', 'needlessQuestions', 'fairQuestions');
+console.log(`  Needless questions of the median procedure    ${needless[Math.floor(needless.length / 2)]}`);

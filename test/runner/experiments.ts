@@ -81,7 +81,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
     },
     procedures: { purpose: 'Counts the concerns about public maintenance procedures', command: 'tsx test/pairs/run-procedures.ts' },
     checkouts: {
-      purpose: 'Lints public maintenance procedures without a cluster, and prints the first item of each report',
+      purpose: 'Lints public procedures without a cluster, and counts named and false mistakes, and needless questions',
       command: 'tsx test/pairs/run-checkouts.ts',
     },
     discovery: { purpose: 'Counts the public procedures that lint finds in their folders', command: 'tsx test/pairs/run-discovery.ts' },
