@@ -32,7 +32,7 @@ function statusOf(base: Files, edits: Files) {
 }
 
 const tolerate = (fields: string) => `tolerate: [{ ${fields}, reason: agreed }]\n`;
-const NARROW = tolerate('workloads: [shop/cache], downtime: 5m, dataLoss: true, until: 2027-01-31');
+const NARROW = tolerate('workloads: [shop/cache], downtime: 5m, dataLoss: ephemeral, until: 2027-01-31');
 const PRINTED = () =>
   pasted({ 'premortem.yaml': '' }, run({ ...CLUSTER, 'plan.yaml': PLAN }, 'lint', '--verbose').stdout)['premortem.yaml'];
 const DECLARED = `workloads: [{ namespace: shop, name: cache, losesData: false }]\nignores: [{ rule: outage/service-unreachable, target: shop/cache, downtime: 2m, reason: agreed }]\n`;

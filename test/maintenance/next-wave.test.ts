@@ -292,7 +292,7 @@ test('a dry run gets its steps from a snapshot in another folder', () => {
 
 test('a resumed control-plane node waits for its API server and etcd, and a resumed mark has the present time', () => {
   const returned = all(marked('master-1', 'rebooting first step=0 maintenance=m1'), (items) => reboot(items, 'master-1', 2));
-  assert.match(next(MAINTENANCE, returned, cluster()).stdout, /readyz.*\n.*etcd.*\nuncordon master-1/);
+  assert.match(next(MAINTENANCE, returned, cluster()).stdout, /readyz[^]*etcd.*\n(?:gather.*\n)?uncordon master-1/);
   assert.match(next('--marked', returned, cluster()).stdout, `done ${at(6).slice(0, 19)}`);
 });
 

@@ -48,7 +48,7 @@ const ALL = ['0.7.0', '0.8.0', '0.9.0'].flatMap((version) =>
 );
 
 const withoutIds = (text: string) =>
-  text.replaceAll(/(?:doubt|finding)(?:: |=)'?\w+'?|,? *command: (?:\[.*\]|'.*?'|".*?")\n?|dataLoss: \w+/g, '');
+  text.replaceAll(/(?:doubt|finding)(?:: |=)['"]?\w+['"]?|,? *command: (?:\[.*\]|'.*?'|".*?"|[^,}\n]*[^,}\s])\n?|dataLoss: \w+/g, '');
 
 for (const name of ['master-reboot', ...ALL].filter((one) => one !== '0.8.0/edit'))
   test(`${name} is accepted ${OUTDATED.includes(name) ? 'only after' : 'before and after'} the migration`, () => {
@@ -81,20 +81,22 @@ test('an id of 16 digits accepts nothing under any threshold, and fix keeps its 
 });
 
 test('fix keeps an entry that may be outdated, and removes it once another one has replaced it', () => {
-  const { lint, fix, read, edit } = project('0.9.0/lookup');
+  const { cwd, lint, run, read, edit } = project('0.9.0/lookup');
+  cpSync(join(STORED, 'cluster.yaml'), join(cwd, 'cluster.yaml'));
+  const fix = () => run('fix', '.', 'plan.sh', '--write');
   const stored = read();
-  fix('--write');
+  fix();
   assert.is(read(), stored);
   const [current] = /^ +- \{ rule: input\/plan.*\n/m.exec(lint('--verbose').stdout);
   edit('premortem.yaml', 'ignores:\n', `ignores:\n${current.replace('REASON', 'again')}`);
-  fix('--write');
+  fix();
   assert.equal(read().match(/reason: .*/g), ['reason: "again" }']);
 });
 
 test('the migration shows what each entry will accept, and a diff', () => {
   const { stdout } = project('0.7.0/doubts').migrate();
   assert.match(stdout, /^premortem.yaml:4 will accept:\n {2}plan.sh:4: .*unrecognized command/m);
-  assert.match(stdout, /^- {4}doubt: '3abc2fb17d5e050a'\n\+ {4}doubt: '?\w{32}/m);
+  assert.match(stdout, /^- {4}doubt: '3abc2fb17d5e050a'\n\+ {4}doubt: ['"]?\w{32}/m);
   assert.match(stdout, /^\+ {4}command: .ssh <node> sudo \/opt\/flash.sh.$/m);
 });
 
@@ -146,7 +148,7 @@ test('an old id that stood for two findings becomes two entries with its reason'
   const twin = JSON.stringify(json.suppressed[0]).replaceAll(/"doubt":"(\w{6})\w{4}/g, '"doubt":"$1abcd');
   writeFileSync(join(cwd, 'report.json'), JSON.stringify({ ...json, suppressed: [...json.suppressed, JSON.parse(twin)] }));
   assert.is(run('fix', '--migrate', 'report.json', '--write').status, 0);
-  assert.is(new Set(read().match(/doubt: '?\w{32}/g)).size, 2);
+  assert.is(new Set(read().match(/doubt: ['"]?\w{32}/g)).size, 2);
   assert.is(read().match(/reason: the tool only stages the firmware\n {4}owner: sre/g).length, 2);
 });
 

@@ -1,4 +1,5 @@
 /** `fix --migrate`: the edits that bring the acceptances of earlier releases up to date. */
+import { existsSync } from 'node:fs';
 import type { Change } from '../../advice/repair/change.js';
 import { applyEdits } from '../../advice/repair/edit.js';
 import type { Configuration } from '../../engine/policy/settings.js';
@@ -52,6 +53,9 @@ export function planMigration(reportFile: string, config: Configuration): Migrat
       ...migrateTolerations(parsed, losses),
     ];
   });
-  const sources = reportSources(files, new Map(files.map(({ file, source }) => [file, source])), [], []);
+  // An old entry may quote a credential, which only its plan shows to be one.
+  const plans = [...new Set(accepted.map(({ at }) => at.file))].filter((file) => !byFile.has(file) && existsSync(file));
+  const searched = [...files, ...plans.map((file) => open(file, config))];
+  const sources = reportSources(searched, new Map(files.map(({ file, source }) => [file, source])), [], []);
   return { rewrites: sources.mask(rewrites), changes: files.flatMap((parsed) => changeOf(parsed, rewrites)), sources };
 }

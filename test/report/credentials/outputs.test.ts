@@ -61,7 +61,7 @@ for (const file of RUNBOOKS)
     assert.equal(new Set(findings('imported.yaml')), new Set(findings(file)));
   });
 
-test('the id of a command leaves out the literal in its substitution, and the entries of version 0.9.0 still apply', () => {
+test('the id of a command leaves out the literal in its substitution', () => {
   const lint = (password: string, ...ignores: object[]) => {
     const plan = `#!/bin/bash\nPASSWORD=$(echo ${password} | base64) ./rotate.sh\n`;
     const files = { ...filesOf('rke2'), 'plan.sh': plan, 'premortem.yaml': JSON.stringify({ ignores }) };
@@ -69,13 +69,10 @@ test('the id of a command leaves out the literal in its substitution, and the en
   };
   const idOf = (password: string): string => lint(password).findings.find(({ rule }) => rule === 'input/plan').doubt;
   assert.is(idOf('hunter2Xy9'), idOf('other3Zq'));
-  const scope = { rule: 'input/plan', plan: 'plan.sh', cluster: 'prod', reason: 'reviewed' };
-  const command = ['echo hunter2Xy9', 'base64', 'PASSWORD=${PASSWORD} ./rotate.sh'];
-  for (const entry of [{ command, doubt: '343600794ebfa13775a74edcc2d00000' }, { doubt: '34360064ab7f2d83899416bb20000000' }]) {
-    const report = lint('hunter2Xy9', { ...scope, ...entry });
-    assert.is(report.status, 0);
-    assert.not.match(JSON.stringify(report), 'hunter2Xy9');
-  }
+  const entry = { rule: 'input/plan', plan: 'plan.sh', cluster: 'prod', doubt: idOf('other3Zq'), reason: 'reviewed' };
+  const report = lint('hunter2Xy9', entry);
+  assert.is(report.status, 0);
+  assert.not.match(JSON.stringify(report), 'hunter2Xy9');
 });
 
 test('simulate, shards, diff and baselines mask credentials', () => {

@@ -28,7 +28,7 @@ export function ignoreProblems(
       ({ rule }) => rule,
     );
     const unmatched = entry.rules.filter((pattern) => !own.some(({ rule, isRelevant }) => isRelevant && matches(pattern, rule)));
-    const idle = isFullyChecked(entry) ? unmatched : [];
+    const idle = isFullyChecked(entry) || own.some(({ lapses }) => lapses.includes(OUTDATED)) ? unmatched : [];
     return [
       ...(flaw ? [flaw] : refused.map(({ rule, lock }) => locked(entry, rule, lock!))),
       ...idle.map((rule) => unused(entry, rule, own)),
