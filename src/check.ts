@@ -105,6 +105,7 @@ const mayCount = (rule: Rule): boolean => reportsHarms(rule) || (rule.severity !
 
 /** The second step: simulates one plan on one cluster, applies the rules to the result, and verifies the advice. */
 export function* judgePair({ plan: written, inventory }: Pair, rules: readonly Rule[], options: Options = {}): SimulationTask<JudgedPair> {
+  if (inventory.assumed) return yield* judgeProcedure({ plan: written, inventory }, rules, options);
   const followed = yield* judgeWithoutGuesses({ plan: options.adapt?.(written, inventory) ?? written, inventory }, rules, options);
   const { podLocations: _podLocations, watched: _watched, exploration, ...plain } = followed;
   const pair = { plan: plain.plan, inventory };
@@ -118,6 +119,14 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
   const hasAdvice = options.rechecks !== false && result.timeline.counterfactuals.some(({ helps }) => helps);
   const timeline = hasAdvice ? yield* verifyAdvice(pair, result, rules, options) : result.timeline;
   return { ...withMoreFindings(result, hidden), timeline, ...(diagnosis && { diagnosis }) };
+}
+
+/** Without a cluster, the mistakes come from the text. One run shows the harms that any cluster has. */
+function* judgeProcedure(pair: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
+  const followed = yield* simulateAndJudge(pair, rules, { ...options, scenarios: [], pods: false, answers: false });
+  const { diagnosis } = yield* diagnosePair(pair, followed, rules, options);
+  const { plan, timeline, judged } = followed;
+  return { plan, timeline, judged, ...(diagnosis && { diagnosis }) };
 }
 
 /**

@@ -7,6 +7,8 @@ export interface AssumedCluster {
   readonly inventedVersion: string | undefined;
   /** An option or a setting asks for it, so a plan without an error has a verdict. */
   readonly isRequested: boolean;
+  /** In a report: the lines that were not understood, and that are no questions. */
+  readonly unreadLines?: number;
 }
 
 /** The name of the cluster, the namespace of its applications, and the start of every other name that no input has. */

@@ -44,6 +44,9 @@ const FLAGS = {
   },
 } as const;
 
+/** The first minor version of kubectl without that flag (https://github.com/freelensapp/freelens/issues/31). */
+export const DELETE_LOCAL_DATA_REMOVED_IN = 31;
+
 export type DrainFlagName = keyof typeof FLAGS;
 
 export const DRAIN_FLAGS: Readonly<Record<DrainFlagName, DrainFlag>> = FLAGS;

@@ -16,9 +16,10 @@ export function settleTimeOf(words: readonly string[]): number | undefined {
 export const EARLY_POLLS = {
   silent: 'polling loop that ends without an answer',
   failing: 'polling loop that ends on a failure',
+  notReady: 'polling loop that ends on a node that is not ready',
 } as const;
 
-export const isEarlyPoll = (command: string): boolean => command === EARLY_POLLS.silent || command === EARLY_POLLS.failing;
+export const isEarlyPoll = (command: string): boolean => Object.values<string>(EARLY_POLLS).includes(command);
 
 const POLLS_API =
   /^(?:until|while +!) +(?:ssh \S+ )?(?:sudo )?(?:(?:kubectl|oc) |curl (?=.*:6443\/(?:ready|health|live)z)(?:.* )?-(?:\w*f|-fail))/;

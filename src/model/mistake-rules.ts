@@ -1,4 +1,4 @@
-/** The rules that name a line to change. `advice/mistakes/` proposes each finding, and the simulation of its repair confirms it. */
+/** The rules that name a line to change. `advice/mistakes/` finds them. */
 import type { Description } from './rule-description.js';
 
 export const NO_DRAIN = 'plan/no-drain';
@@ -9,6 +9,13 @@ export const WRONG_WAIT = 'plan/wrong-wait';
 export const TOO_MANY = 'plan/too-many-at-once';
 export const WRONG_ORDER = 'plan/wrong-order';
 export const NOT_UNDONE = 'plan/not-undone';
+export const INVALID_COMMAND = 'plan/invalid-command';
+
+/** These have rule files too, which judge the simulated steps. */
+export const FAILURE_IGNORED = 'drain/failure-ignored';
+export const IGNORES_BUDGETS = 'drain/ignores-budgets';
+export const GRACE_CUT_SHORT = 'drain/grace-cut-short';
+export const UNCORDONED_EARLY = 'plan/uncordoned-too-early';
 
 const rule = (id: string, what: string, why: string, fix: string): Description => ({
   id,
@@ -70,5 +77,11 @@ export const MISTAKE_RULES: readonly Description[] = [
     'A cordon, a disabled member or a stopped service is not undone, or too late',
     'The host is still out of service when the next one is maintained, so the cluster loses more with each host.',
     'Undo the step when the work on its host is done.',
+  ),
+  rule(
+    INVALID_COMMAND,
+    'A command cannot work as it is written',
+    'The program refuses the call, or does something else than it seems to. The plan stops half done, or goes on without that step.',
+    'Correct the command as the finding says.',
   ),
 ];

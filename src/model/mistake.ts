@@ -21,10 +21,12 @@ export interface Mistake {
   readonly isVerified: boolean;
   /** What else the repair causes, as sentences. */
   readonly caveats: readonly string[];
-  /** It has no consequence on this cluster. */
-  readonly isAdvice?: true;
   /** The doubted line may be the missing step. */
   readonly isQuestion?: true;
+  /** The question is whether the doubted line reboots its node. The consequences are the mistakes that the plan has if it does. */
+  readonly isAboutReboot?: true;
+  /** The key of a question. The mistake counts once that is accepted without an answer. */
+  readonly question?: string;
   /** The text of the `premortem:` comment which says that it is. */
   readonly answer?: string;
   /** The finding only stands for its consequences. It gives no verdict, and reaches no threshold. */
@@ -32,12 +34,19 @@ export interface Mistake {
   /** `place` in words, such as `line 6`. This and `edits` are added to the final report. */
   readonly position?: string;
   readonly edits?: readonly ShownEdit[];
-  /** On an assumed cluster, its consequences are no findings. They are these clauses, the worst first. */
-  readonly consequences?: readonly { readonly text: string; readonly severity: Severity }[];
+  /** Set if no finding is its consequence. Its rule then says what it causes. */
+  readonly consequences?: readonly Consequence[];
 }
 
-/** The edit of one option of a command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. `limit` is a deadline, in milliseconds. */
+export interface Consequence {
+  /** A clause. */
+  readonly text: string;
+  readonly severity: Severity;
+}
+
+/** The edit of one command. `hasValue`: its value may be the next word. `after` is the subcommand that a new option follows. `limit` is a deadline, in milliseconds. */
 export type OptionEdit =
+  | { readonly move: 'before' | 'after'; readonly other: Place }
   | { readonly remove: string; readonly hasValue?: true }
   | { readonly add: string; readonly after: string }
   | { readonly limit: number; readonly raisedTo: number };
@@ -88,3 +97,14 @@ export const openAttributions = ({ attributions = [], tolerated = [] }: Reported
 /** Whether an open harm of `finding` goes or shrinks with the repair of `cause`. */
 export const isConsequence = (finding: ReportedFinding, cause: ReportedFinding): boolean =>
   finding !== cause && isOfSamePair(finding, cause) && openAttributions(finding).some((one) => one.cause === cause.mistake?.key);
+
+/** Mistakes come before questions, and the worst first. */
+export const compareMistakes = (a: ReportedFinding, b: ReportedFinding): number =>
+  Number(a.mistake!.isQuestion ?? false) - Number(b.mistake!.isQuestion ?? false) ||
+  Number(b.severity === 'error') - Number(a.severity === 'error') ||
+  Number(a.meaning === 'advice') - Number(b.meaning === 'advice') ||
+  a.mistake!.rank - b.mistake!.rank;
+
+/** Whether a finding names a line to change. A question only may. */
+export const isMistake = ({ mistake, severity }: ReportedFinding): boolean =>
+  mistake !== undefined && !mistake.isQuestion && severity !== 'info';

@@ -1,6 +1,7 @@
 /** Steps that run only after a failure, such as a rollback. They never protect the plan, and are simulated apart from it. */
 import type { Finding } from './finding.js';
 import { leavesHost, type WorkRisk } from './footprint.js';
+import type { Outline } from './outline.js';
 import { type Place, samePlace } from './place.js';
 import type { Step } from './plan.js';
 import { identityText } from './wording.js';
@@ -11,6 +12,8 @@ export interface FailureCondition {
   readonly place: Place;
   /** It selects another branch of the plan, and is no failure. */
   readonly isBranch?: boolean;
+  /** The operator selects that branch, so it is only checked for mistakes. */
+  readonly isOptional?: boolean;
 }
 
 export interface Recovery {
@@ -23,6 +26,8 @@ export interface Recovery {
   readonly contained: readonly string[];
   /** For another branch: it exits before its last steps. */
   readonly endsEarly?: boolean;
+  /** For an optional branch: its own loops and plays. */
+  readonly outline?: Outline | undefined;
   /** Is reported if the recovery does more harm than the plan. */
   readonly doubt: Finding;
 }

@@ -39,7 +39,11 @@ export interface AcceptedRisk extends Extents {
 export const VERDICT_CODES = Object.keys(HEADLINES) as readonly VerdictCode[];
 
 /** The clauses that speak for each verdict, the most important first. Untrusted text may stand in them. */
-export type Grounds = Readonly<Partial<Record<VerdictCode, readonly string[]>>> & { readonly accepted?: readonly AcceptedRisk[] };
+export type Grounds = Readonly<Partial<Record<VerdictCode, readonly string[]>>> & {
+  readonly accepted?: readonly AcceptedRisk[];
+  /** The clause of a milder verdict that names the worst mistake, if no harm is worse. */
+  readonly mistake?: string;
+};
 
 export interface Verdict {
   /** The worst code that has grounds, or `no-verdict` if an input is invalid. */

@@ -38,7 +38,11 @@ export function score(findings, path: string, { serious = [], minor = [], fair =
   const mistakes = shown.filter(({ mistake }) => mistake && !mistake.question);
   const questions = shown.filter((finding) => !mistakes.includes(finding));
   const names = (finding, label: Label) => isAt(finding, label, path) && isOfKind(finding, label);
-  const isNamed = (label: Label) => mistakes.some((finding) => names(finding, label));
+  const namerOf = (label: Label) => mistakes.find((finding) => names(finding, label))?.rule;
+  // Faults of no kind differ from each other, so one rule names only the first of them.
+  const isRepeat = (label: Label) =>
+    label.kind === 'other' && serious.find((one) => one.kind === 'other' && namerOf(one) === namerOf(label)) !== label;
+  const isNamed = (label: Label) => namerOf(label) !== undefined && !isRepeat(label);
   const isFair = (finding) => fair.some((label) => isAt(finding, label, path));
   return {
     named: serious.filter(isNamed),

@@ -5,7 +5,7 @@ import { findNode, isControlPlane } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { ACTIONS, type ActionStep, actionsOf, type Gate, type Step } from '../../model/plan.js';
 import { IMPACT_KINDS } from '../../model/impacts/kinds.js';
-import { type MitigationContext, stepsCausing } from './mitigation.js';
+import { insertedStep, type MitigationContext, stepsCausing } from './mitigation.js';
 
 export const DISRUPTIVE = actionsWith('stopsHost', 'restartsProcess', 'evictsPods', 'targetsWorkload', 'targetsEtcd');
 export const RETURNING = actionsWith('hostReturns', 'restartsProcess');
@@ -73,3 +73,12 @@ export function withRecoveryGates(context: MitigationContext, step: ActionStep):
 /** Adds a gate. After a command that returns at once, it could pass before the host goes down, so the recovery is awaited first. */
 export const withGate = (context: MitigationContext, step: Step, gate: Gate): Step =>
   step.gates.includes(gate) ? step : withGates(step.kind === 'action' && step.async ? withRecoveryGates(context, step) : step, [gate]);
+
+export const startsRollout = ({ async, workload, replicas }: ActionStep): boolean =>
+  async === true && workload !== undefined && replicas !== 0;
+
+/** kubectl returns before the new pods are Ready, and the old pods satisfy `kubectl wait`. Only `kubectl rollout status` waits. */
+export const awaitingRollout = (step: ActionStep): Step[] => [
+  step,
+  insertedStep(step, { id: `await-${step.id}`, action: 'gate', gates: ['pods-ready'], pods: [step.workload!] }),
+];

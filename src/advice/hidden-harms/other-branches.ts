@@ -54,7 +54,7 @@ export function* findingsOfOtherBranches(
 ): SimulationTask<Finding[]> {
   const { recoveries = [], ...planned } = omit(plan, ['course', 'endsEarly', 'outline', 'commands', 'typed']);
   const found: Finding[] = [];
-  for (const { condition, steps, endsEarly = false } of recoveries.filter((one) => one.condition.isBranch)) {
+  for (const { condition, steps, endsEarly = false } of recoveries.filter((one) => one.condition.isBranch && !one.condition.isOptional)) {
     const branch = yield* lint({ plan: { ...planned, steps, ...(endsEarly && { endsEarly }) }, inventory });
     const known = [...written.findings, ...found];
     found.push(...addedFindings(branch, known, written.timeline, endsEarly).map((finding) => withCondition(finding, condition)));

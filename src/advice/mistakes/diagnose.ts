@@ -2,16 +2,20 @@
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { Finding } from '../../model/finding.js';
 import { type Attribution, STANDING } from '../../model/mistake.js';
-import { WRONG_WAIT } from '../../model/mistake-rules.js';
 import { samePlace } from '../../model/place.js';
 import { isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import type { Linted } from '../mitigations/rechecked.js';
 import { type Confirmation, confirm } from './confirm.js';
-import { type Diagnosed, diagnosed, type Subject, unconfirmed } from './diagnosed.js';
+import { type Diagnosed, diagnosed, standingAlone, type Subject, unconfirmed } from './diagnosed.js';
 import { counterparts, type Effect, effectsOf, exceedsThatOf } from './harms.js';
 import { carefulDrain, hasOwner, isStanding } from './standing-risks.js';
-import { keyOf, type Situation, type Suspect } from './suspect.js';
-import { situationOf, suspectsOf, type Unexplained, unreadWaitsOf } from './suspects.js';
+import { suspectsInBranches } from './branches.js';
+import { evidenceOf, type Situation, type Unexplained } from './evidence/situation.js';
+import { rebootQuestions } from './possible-reboots.js';
+import { procedureOf } from './procedure/turns.js';
+import { keyOf, type Suspect } from './suspect.js';
+import { standsAlone, suspectsOf, unreadWaitsOf } from './suspects.js';
+import { uniqueBy } from '../../model/collections.js';
 
 /** Plain data: a thread may send it to another. */
 export interface Diagnosis {
@@ -50,8 +54,11 @@ function causesOf(effects: readonly Effect[], { confirmed, repaired }: Confirmat
   const suspects = confirmed.map(({ suspect }) => suspect);
   const isOpenError = (left: Effect): boolean => !isStanding(left, subject.careful) && left.finding.severity === 'error';
   const causes = confirmed.map((one): Cause => {
-    const found = diagnosed(one, subject, suspects);
+    const plain = diagnosed(one, subject, suspects);
     const gained = effects.filter((effect) => one.gains.has(effect.topic) && exceedsThatOf(effect, repaired));
+    // Advice, such as that about the end of the plan, fails no run.
+    const isHarmless = gained.every(({ finding }) => finding.meaning === 'advice' && finding.severity !== 'error');
+    const found = isHarmless && one.suspect.reach === 'any' ? standingAlone(plain, one.suspect, subject) : plain;
     const attributionOf = (effect: Effect): Attribution => ({
       target: effect.target,
       cause: found.mistake.key,
@@ -70,10 +77,6 @@ function maskedWaits(situation: Situation, causes: readonly Cause[]): Suspect[] 
   return unreadWaitsOf(situation).filter((suspect) => !isAsked(suspect));
 }
 
-/** A wait that passes at once is wrong even if an unread line makes up for it. */
-const needsNoConsequence = ({ finding, isEvident, unread, rule }: Suspect): boolean =>
-  finding !== undefined || (isEvident === true && (!unread || rule === WRONG_WAIT));
-
 function attributedOf(effects: readonly Effect[], causes: readonly Cause[], { careful }: Subject): Diagnosis['attributed'] {
   const attributionsOf = (effect: Effect): Attribution[] =>
     isStanding(effect, careful)
@@ -84,26 +87,44 @@ function attributedOf(effects: readonly Effect[], causes: readonly Cause[], { ca
   return all.filter(({ attributions }) => attributions.length > 0);
 }
 
-export function* diagnose(pair: Pair, written: Linted, lint: Linters): SimulationTask<Diagnosis> {
-  const { plan } = pair;
-  const effects = effectsOf(written);
-  // Someone who asks about one command wants its harms explained.
-  const drain = effects.some(hasOwner) && !isExcerpt(plan) ? carefulDrain(pair, written.timeline) : undefined;
-  const subject: Subject = { ...pair, written, careful: drain && (yield* lint.other(drain)) };
-  const open = effects.filter((effect) => !isStanding(effect, subject.careful));
-
-  const situation = isEditable(plan) ? situationOf(pair, unexplainedOf(open, written), written.timeline) : undefined;
-  const suspects = situation ? suspectsOf(situation) : [];
+function* simulatedCauses(
+  situation: Situation,
+  suspects: readonly Suspect[],
+  open: readonly Effect[],
+  subject: Subject,
+  lint: Linters,
+): SimulationTask<Cause[]> {
+  const { plan } = situation;
   const simulated = suspects.filter(({ isSimulated }) => isSimulated !== false).slice(0, MAX_SUSPECTS);
   const mayConfirm = open.length > 0 && simulated.length > 0;
   const confirmed = mayConfirm ? causesOf(open, yield* confirm(plan, open, simulated, lint.variation), subject) : [];
-  const masked = situation ? maskedWaits(situation, confirmed) : [];
+  const masked = maskedWaits(situation, confirmed);
   const questions = masked.length > 0 ? causesOf(open, yield* confirm(plan, open, masked, lint.variation), subject) : [];
-  const causes = [...confirmed, ...questions];
+  return [...confirmed, ...questions];
+}
 
-  const keys = new Set(causes.map(({ found }) => found.mistake.key));
-  const evident = suspects.filter((suspect) => needsNoConsequence(suspect) && !keys.has(keyOf(suspect)));
-  const mistakes = [...causes.map(({ found }) => found), ...evident.map((suspect) => unconfirmed(suspect, subject))];
+/** On an assumed cluster, nothing is simulated again. */
+export function* diagnose(pair: Pair, written: Linted, lint: Linters): SimulationTask<Diagnosis> {
+  const { plan, inventory } = pair;
+  const effects = effectsOf(written);
+  // Someone who asks about one command wants its harms explained.
+  const hasOwners = effects.some(hasOwner) && !isExcerpt(plan) && !inventory.assumed;
+  const drain = hasOwners ? carefulDrain(pair, written.timeline) : undefined;
+  const subject: Subject = { ...pair, written, careful: drain && (yield* lint.other(drain)) };
+  if (!isEditable(plan)) return { mistakes: [], attributed: attributedOf(effects, [], subject) };
+
+  const open = effects.filter((effect) => !isStanding(effect, subject.careful));
+  const situation = { ...procedureOf(pair), ...evidenceOf(pair, unexplainedOf(open, written), written.timeline) };
+  const suspects = suspectsOf(situation);
+  const causes = inventory.assumed ? [] : yield* simulatedCauses(situation, suspects, open, subject, lint);
+  const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
+  const inText = [...suspects.filter((suspect) => standsAlone(suspect, situation)), ...suspectsInBranches(pair)];
+  const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));
+  const mistakes = [
+    ...causes.map(({ found }) => found),
+    ...others.map((suspect) => unconfirmed(suspect, subject)),
+    ...rebootQuestions(situation, suspects),
+  ];
   return {
     mistakes: mistakes.map((one, rank) => ({ ...one, mistake: { ...one.mistake, rank } })),
     attributed: attributedOf(effects, causes, subject),
@@ -113,7 +134,9 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
 /** Whether a report explains a finding of a diagnosed plan by itself, and so needs a mitigation for it. */
 export function needsOwnFix(finding: Finding, written: Linted, { mistakes, attributed }: Diagnosis): boolean {
   const isError = finding.severity === 'error';
-  const hasMistake = mistakes.some(({ mistake, findings }) => !mistake.isAdvice && findings.every(({ meaning }) => meaning !== 'advice'));
+  const hasMistake = mistakes.some(
+    ({ mistake, findings }) => !mistake.consequences && findings.every(({ meaning }) => meaning !== 'advice'),
+  );
   if (finding.impacts === undefined || finding.severity === 'info' || (hasMistake && !isError)) return false;
   const own = attributed.find((one) => one.finding === finding)?.attributions ?? [];
   const isExplained = ({ target }: Effect): boolean =>

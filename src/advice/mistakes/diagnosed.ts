@@ -6,7 +6,6 @@ import { firstOf } from '../../model/list.js';
 import type { Repair } from '../../model/mistake.js';
 import { describeUnconfirmed } from '../../model/declaration.js';
 import { qualifiedName } from '../../model/resource.js';
-import { WRONG_WAIT } from '../../model/mistake-rules.js';
 import { type Place, samePlace } from '../../model/place.js';
 import { actionsOf, type Pair, type Plan } from '../../model/plan.js';
 import { definedFields } from '../../model/values.js';
@@ -27,8 +26,6 @@ export interface Diagnosed extends Repair {
   readonly findings: readonly Finding[];
   /** The line that may make up for it. */
   readonly unread: Place | undefined;
-  /** It has no consequence on this cluster, and counts all the same. */
-  readonly isHarmByItself?: boolean;
 }
 
 /** A plan as written, its lint, and that of a careful drain of its nodes. */
@@ -109,7 +106,7 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
   const repairing = (some: readonly Suspect[]): Plan =>
     mayDelete ? withRepairs(plan, some) : withoutNewDeletions(plan, withRepairs(plan, some));
   const answer = unread && (suspect.answer ?? answerFor(subject, suspect));
-  const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, place);
+  const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, finding!.evidence[0].place);
   return {
     rule,
     message,
@@ -133,13 +130,15 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
   };
 }
 
-/** A mistake that the text or a rule file shows, and that the simulation has not confirmed. A wait that cannot wait is wrong on any cluster. */
+/** A mistake that counts although no simulated harm is its consequence. */
+export function standingAlone(found: Diagnosed, { consequence, finding }: Suspect, { inventory }: Subject): Diagnosed {
+  if (!consequence || (finding && !inventory.assumed)) return found;
+  // Only a simulation that shows the harm makes it an error on a real cluster.
+  const severity = inventory.assumed ? consequence.severity : 'warning';
+  return { ...found, mistake: { ...found.mistake, consequences: [{ ...consequence, severity }] } };
+}
+
 export function unconfirmed(suspect: Suspect, subject: Subject): Diagnosed {
-  const { mistake, ...rest } = diagnosed({ suspect: { ...suspect, unread: undefined }, gains: new Set(), added: [] }, subject);
-  const isAdvice = !suspect.finding && suspect.rule !== WRONG_WAIT;
-  return {
-    ...rest,
-    isHarmByItself: !suspect.finding && !isAdvice,
-    mistake: { ...mistake, isVerified: false, ...(isAdvice && { isAdvice }) },
-  };
+  const found = diagnosed({ suspect, gains: new Set(), added: [] }, subject);
+  return standingAlone({ ...found, mistake: { ...found.mistake, isVerified: false } }, suspect, subject);
 }

@@ -1,6 +1,6 @@
 /** Adds a diagnosis to the findings of a report. */
 import { overlaps } from '../../input/read/explain/problem.js';
-import type { Finding } from '../../model/finding.js';
+import { type Finding, worstSeverity } from '../../model/finding.js';
 import type { Attribution, Mistake } from '../../model/mistake.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { identityText } from '../../model/wording.js';
@@ -12,10 +12,11 @@ type About = Required<Pick<Finding, 'plan' | 'cluster'>>;
 const keyOf = (finding: Finding): string => `${finding.rule} ${placeKey(finding.evidence[0].place)} ${identityText(finding)}`;
 
 /** If it stands for its consequences, it is a note until the policy has settled those. */
-function findingOf({ rule, message, step, mistake, isHarmByItself }: Diagnosed, about: About): Finding {
+function findingOf({ rule, message, step, mistake }: Diagnosed, about: About): Finding {
+  const { consequences } = mistake;
   return {
     rule,
-    severity: isHarmByItself ? 'warning' : 'info',
+    severity: worstSeverity(consequences ?? []),
     meaning: 'harm',
     confidence: 'high',
     ...about,
@@ -25,7 +26,7 @@ function findingOf({ rule, message, step, mistake, isHarmByItself }: Diagnosed, 
     steps: [step],
     references: [],
     remediation: mistake.repair,
-    mistake: isHarmByItself ? mistake : { ...mistake, isDerived: true },
+    mistake: consequences ? mistake : { ...mistake, isDerived: true },
   };
 }
 
@@ -65,11 +66,17 @@ export function withDiagnosis(findings: readonly Finding[], { mistakes, attribut
       ({ rule, evidence }) => rule === 'input/plan' && evidence.some(({ place }) => overlaps(place, unread)),
     );
     const asked = atLine.find(({ doubt }) => doubt) ?? atLine[0];
+    // A prompt or a poll that is no doubt is taken at its word, unless an outage depends on it.
+    if (mistake.consequences && !asked?.doubt && worstSeverity(mistake.consequences) !== 'error') continue;
     const earlier = asked && (asked.mistake ?? marks.get(keyOf(asked)));
     const question: Mistake = { ...mistake, isQuestion: true };
     if (earlier) renamed.set(mistake.key, earlier.key);
     else if (asked) marks.set(keyOf(asked), question);
     else added.push(questionFinding(unread, { ...question, isDerived: true }, about));
+    if (mistake.consequences && !mistake.isAboutReboot)
+      added.push(
+        findingOf({ ...one, mistake: { ...mistake, key: mistake.key.replace(/\?$/, ''), question: (earlier ?? question).key } }, about),
+      );
   }
   const withCause = (one: Attribution): Attribution => ({ ...one, cause: renamed.get(one.cause) ?? one.cause });
   const causes = new Map(attributed.map(({ finding, attributions }) => [keyOf(finding), attributions.map(withCause)]));

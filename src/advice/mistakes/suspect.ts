@@ -1,24 +1,11 @@
-/** What a rule about the plan proposes, and the simulation has yet to confirm. */
-import type { EarlyEnd } from '../../model/deadline.js';
+/** A line that may be a mistake, with its repair. */
 import type { Finding } from '../../model/finding.js';
-import type { OptionEdit } from '../../model/mistake.js';
+import type { Consequence, OptionEdit } from '../../model/mistake.js';
 import type { Loop } from '../../model/outline.js';
-import { type Place, placeKey, samePlace } from '../../model/place.js';
+import { type Place, placeKey, placeOf, samePlace } from '../../model/place.js';
 import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
-import type { Impact } from '../../model/timeline.js';
 import { rewriteSteps } from '../catalogue/mitigation.js';
-import type { Turn } from './turns.js';
-
-/** What a rule sees. The plan has the repairs of the earlier rules, and the results are those of the plan as written. */
-export interface Situation extends Pair {
-  readonly turns: readonly Turn[];
-  /** The warnings and errors, and their impacts, without the standing risks. */
-  readonly findings: readonly Finding[];
-  readonly impacts: readonly Impact[];
-  readonly earlyEnds: readonly EarlyEnd[];
-  /** Those of the findings that name a step's line, or have it among their causes. */
-  readonly findingsAt: (step: Step) => readonly Finding[];
-}
+import type { Turn } from './procedure/turns.js';
 
 /** Replaces the step with an id. */
 export type StepEdit = readonly [id: string, replace: (step: ActionStep) => readonly Step[]];
@@ -29,11 +16,29 @@ export interface PlanEdit {
   readonly restructure?: (steps: readonly Step[]) => readonly Step[];
 }
 
-export interface Suspect extends PlanEdit {
+/**
+ * The clusters on which a line is a mistake. `any`: it defeats the purpose of the procedure. `typical`: only a simulation that reaches it can
+ * clear it. `some`: it counts only if a simulation shows a harm.
+ */
+export const REACHES = ['any', 'typical', 'some'] as const;
+export type Reach = (typeof REACHES)[number];
+
+export interface Stakes {
+  readonly reach: Reach;
+  /** What it causes, if no simulation says so. */
+  readonly consequence?: Consequence;
+}
+
+export const errorOf = (reach: Reach, text: string): Stakes => ({ reach, consequence: { text, severity: 'error' } });
+export const warningOf = (reach: Reach, text: string): Stakes => ({ reach, consequence: { text, severity: 'warning' } });
+
+export interface Suspect extends PlanEdit, Stakes {
   readonly rule: string;
   readonly place: Place;
   /** The step that the finding is about. */
   readonly step: Step;
+  /** The work that lacks a stage. */
+  readonly work?: ActionStep;
   readonly message: string;
   /** As in `Mistake`. */
   readonly fault: string;
@@ -48,15 +53,11 @@ export interface Suspect extends PlanEdit {
   readonly unread?: Place | undefined;
   /** A careful plan may look the same, so a harm that is only possible does not confirm it. */
   readonly needsLikelyHarm?: boolean;
-  /** It is wrong on any cluster, so it is advice even if it has no consequence on this one. */
-  readonly isEvident?: boolean;
   /** False if the text alone shows it, and its repair changes no step. */
   readonly isSimulated?: false;
   /** The edit of a command that repairs a runbook, where the steps do not show it. */
   readonly option?: OptionEdit;
 }
-
-export type MistakeRule = (situation: Situation) => readonly Suspect[];
 
 export const keyOf = ({ rule, place }: Pick<Suspect, 'rule' | 'place'>): string =>
   `${rule} ${placeKey(place).replace(/(#\d+-\d+)\/.*/, '$1')}`;
@@ -72,14 +73,15 @@ export function withRepairs(plan: Plan, repairs: readonly PlanEdit[]): Plan {
   return steps === plan.steps ? plan : { ...plan, steps };
 }
 
+export const compareReach = (a: Stakes, b: Stakes): number => REACHES.indexOf(a.reach) - REACHES.indexOf(b.reach);
+
 /** A line in a loop is suspected once for each iteration. */
 export function oneForEachLine(suspects: readonly Suspect[]): Suspect[] {
   return [...Map.groupBy(suspects, keyOf).values()].map((same) => {
     const restructures = [...new Set(same.flatMap(({ restructure }) => restructure ?? []))];
     return {
-      ...same[0]!,
+      ...same.toSorted(compareReach)[0]!,
       unread: same.every(({ unread }) => unread) ? same[0]!.unread : undefined,
-      isEvident: same.some(({ isEvident }) => isEvident),
       edits: same.flatMap(({ edits = [] }) => edits),
       restructure: (steps) => restructures.reduce((changed, restructure) => restructure(changed), steps),
     };
@@ -89,4 +91,10 @@ export function oneForEachLine(suspects: readonly Suspect[]): Suspect[] {
 /** The outermost loop or play of a runbook in which a step acts on a node. */
 export function loopAround({ outline }: Plan, { step, nodes }: Pick<Turn, 'step' | 'nodes'>): Loop | undefined {
   return outline?.loops.findLast((loop) => loop.steps.some((place) => samePlace(place, step.at)) && loop.nodes.includes(nodes[0] ?? ''));
+}
+
+/** The list, selector or `hosts` that gives a turn its nodes. */
+export function placeOfHosts({ plan }: Pair, turn: Turn): Place {
+  const each = turn.step.nodes ? undefined : turn.groups.findLast(({ kind }) => kind === 'each');
+  return loopAround(plan, turn)?.place ?? placeOf(each ?? turn.step, 'nodes');
 }

@@ -1,73 +1,38 @@
-/** Applies the rules about the plan. */
-import { append } from '../../model/collections.js';
-import type { Finding } from '../../model/finding.js';
-import { placeKey, samePlace } from '../../model/place.js';
-import { actionsOf, everyStep, type Pair } from '../../model/plan.js';
-import type { Impact, Timeline } from '../../model/timeline.js';
-import { faultyCommands } from './kinds/commands.js';
-import { refusedDrains, unsafeDrains } from './kinds/drain-options.js';
-import { shortDeadlines, shortDrainTimeouts, unretriedCalls } from './kinds/early-ends.js';
-import { noDrain } from './kinds/no-drain.js';
-import { notUndone } from './kinds/not-undone.js';
-import { earlyUncordons, kubeletsBeforeServers, serversAmongWorkers } from './kinds/order.js';
-import { evictedPodWaits, rolloutWaits, storageWaits } from './kinds/pod-waits.js';
-import { tooManyAtOnce } from './kinds/too-many.js';
-import { unreadWaits } from './kinds/unread-waits.js';
-import { nodeWaits } from './kinds/waits.js';
-import { type MistakeRule, oneForEachLine, type Situation, type Suspect, withRepairs } from './suspect.js';
-import { turnsOf } from './turns.js';
-import { unreadWait } from './unread-lines.js';
+/** Finds the suspects of a plan: by the table of stages, and by what its simulation shows. */
+import { everyStep, type Pair } from '../../model/plan.js';
+import { NO_WAIT, WRONG_WAIT } from '../../model/mistake-rules.js';
+import { samePlace } from '../../model/place.js';
+import { isBlamed, withFinding } from './evidence/blame.js';
+import { faultyCommands } from './evidence/commands.js';
+import { shortDeadlines, shortDrainTimeouts, unretriedCalls } from './evidence/early-ends.js';
+import { evictedPodWaits, rolloutWaits, storageWaits } from './evidence/pod-waits.js';
+import { refusedDrains } from './evidence/refused-drains.js';
+import type { EvidenceRule, Situation } from './evidence/situation.js';
+import { unreadStarts } from './evidence/unread-starts.js';
+import { unreadWaits } from './evidence/unread-waits.js';
+import { STAGES } from './procedure/stages.js';
+import { type Procedure, procedureOf } from './procedure/turns.js';
+import { unreadWait } from './procedure/unread-lines.js';
+import { oneForEachLine, type Suspect, withRepairs } from './suspect.js';
 
-/** Each rule sees the plan with the repairs of those before it. If either of two repairs removes a harm, the earlier one is reported. */
-const RULES: readonly MistakeRule[] = [
+/** What ends a plan early comes first, because its repair lets the other steps run. */
+const RULES: readonly EvidenceRule[] = [
   refusedDrains,
   shortDrainTimeouts,
-  unsafeDrains,
   shortDeadlines,
   unretriedCalls,
-  serversAmongWorkers,
-  kubeletsBeforeServers,
-  tooManyAtOnce,
-  earlyUncordons,
-  noDrain,
-  notUndone,
-  nodeWaits,
+  ...STAGES,
   rolloutWaits,
   storageWaits,
   evictedPodWaits,
   faultyCommands,
+  unreadStarts,
   unreadWaits,
 ];
 
-/** A finding with those of its impacts that are no standing risks. */
-export interface Unexplained {
-  readonly finding: Finding;
-  readonly impacts: readonly Impact[];
-}
-
-/** A line in a loop is several steps, and a finding may name only some of them. */
-function findingsByLine({ plan }: Pair, all: readonly Unexplained[]): Situation['findingsAt'] {
-  const lineOf = new Map(actionsOf(plan.steps).map(({ id, at }) => [id, placeKey(at)]));
-  const byLine = new Map<string, Finding[]>();
-  for (const { finding, impacts } of all) {
-    const fields = impacts.flatMap(({ cause }) => cause.map(({ place }) => placeKey(place)));
-    const caused = [...new Set(fields)].flatMap((field) => [field, field.slice(0, field.lastIndexOf('/'))]);
-    const named = (finding.steps ?? []).flatMap((id) => lineOf.get(id.replace(/(?:#\d+)+$/, '')) ?? []);
-    for (const line of new Set([...named, ...caused])) append(byLine, line, finding);
-  }
-  return ({ at }) => byLine.get(placeKey(at)) ?? [];
-}
-
-/** The situation of the plan as it is written. */
-export function situationOf(pair: Pair, unexplained: readonly Unexplained[], { earlyEnds = [] }: Timeline): Situation {
-  return {
-    ...pair,
-    turns: turnsOf(pair),
-    earlyEnds,
-    findings: unexplained.map(({ finding }) => finding),
-    impacts: unexplained.flatMap(({ impacts }) => impacts),
-    findingsAt: findingsByLine(pair, unexplained),
-  };
+/** Whether a suspect is a mistake even if no simulation confirms it. */
+export function standsAlone({ reach, work, step, finding }: Suspect, { inventory, isReached }: Situation): boolean {
+  return finding !== undefined || reach === 'any' || (reach === 'typical' && (inventory.assumed !== undefined || !isReached(work ?? step)));
 }
 
 /** The missing waits for which an unread wait may make up, with no other line repaired. */
@@ -78,16 +43,32 @@ export function unreadWaitsOf(written: Situation): Suspect[] {
   return [storageWaits, evictedPodWaits].flatMap((rule) => oneForEachLine(rule(written))).filter(isAtWait);
 }
 
-export function suspectsOf(initial: Situation): Suspect[] {
+const isAboutWait = ({ rule }: Suspect): boolean => rule === NO_WAIT || rule === WRONG_WAIT;
+
+/** Gives each rule the plan with the repairs of those before it. `select` leaves out the suspects that do not count. The waits are reported last. */
+function inSequence<P extends Procedure>(
+  initial: P,
+  rules: readonly ((procedure: P) => readonly Suspect[])[],
+  select: (suspects: readonly Suspect[]) => Suspect[],
+): Suspect[] {
   const written = new Set(everyStep(initial.plan.steps).map(({ id }) => id));
   const suspects: Suspect[] = [];
-  let situation = initial;
-  for (const rule of RULES) {
-    const own = oneForEachLine(rule(situation).filter(({ step }) => written.has(step.id)));
+  let procedure = initial;
+  for (const rule of rules) {
+    const own = select(rule(procedure).filter(({ step }) => written.has(step.id)));
     if (own.length === 0) continue;
     suspects.push(...own);
-    const repaired = { ...situation, plan: withRepairs(situation.plan, own) };
-    situation = { ...repaired, turns: turnsOf(repaired) };
+    procedure = { ...procedure, ...procedureOf({ ...procedure, plan: withRepairs(procedure.plan, own) }) };
   }
-  return suspects;
+  return suspects.toSorted((a, b) => Number(isAboutWait(a)) - Number(isAboutWait(b)));
 }
+
+export function suspectsOf(situation: Situation): Suspect[] {
+  const isOpen = (suspect: Suspect): boolean =>
+    standsAlone(suspect, situation) || (!situation.inventory.assumed && isBlamed(suspect, situation));
+  return inSequence(situation, RULES, (found) => oneForEachLine(found.map((suspect) => withFinding(suspect, situation))).filter(isOpen));
+}
+
+/** The mistakes that a plan has on a typical cluster. Nothing is simulated. */
+export const suspectsInText = (pair: Pair): Suspect[] =>
+  inSequence(procedureOf(pair), STAGES, (found) => oneForEachLine(found).filter(({ reach }) => reach !== 'some'));

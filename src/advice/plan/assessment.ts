@@ -2,8 +2,8 @@
 import { isAboutStep } from '../../model/coverage.js';
 import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
-import { type Finding, isCountedSeparately, SEVERITY_RANK } from '../../model/finding.js';
-import { isDerived, STANDING } from '../../model/mistake.js';
+import { type Finding, isCountedSeparately } from '../../model/finding.js';
+import { compareMistakes, isDerived, isMistake, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import { type Impact, type Timeline, kindAndTarget } from '../../model/timeline.js';
 import { compareAmounts, compareByTopic, compareHarms, type Extent, type HarmChanges } from '../compare.js';
@@ -75,9 +75,6 @@ const isAlwaysFixed = ({ rule, conditions, mistake, attributions }: Finding): bo
   mistake !== undefined ||
   attributions?.some(({ cause }) => cause !== STANDING) === true;
 
-const compareMistakes = (a: Finding, b: Finding): number =>
-  SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] || a.mistake!.rank - b.mistake!.rank;
-
 /** `report` covers one plan. `fails` says whether a finding reaches the threshold of `lint`. */
 export function assess({ findings, suppressed, timelines }: Report, fails: (finding: Finding) => boolean): Assessment {
   const isRelevant = ({ rule, plan }: Finding): boolean =>
@@ -94,7 +91,7 @@ export function assess({ findings, suppressed, timelines }: Report, fails: (find
     problems,
     headlines: problems.filter((one) => isCountedSeparately(one, findings)),
     doubts: relevant.filter((one) => isAboutStep(one) && !isProblem(one)),
-    mistakes: findings.filter(({ mistake, severity }) => mistake && !mistake.isQuestion && severity !== 'info').sort(compareMistakes),
+    mistakes: findings.filter(isMistake).sort(compareMistakes),
     timelines,
     losses: timelines.map((timeline) => decide({ findings, suppressed }, timeline).harms.filter(({ result }) => result === 'data loss')),
     errors: problemsOf(problems.filter(isError), timelines),

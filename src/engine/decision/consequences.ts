@@ -1,6 +1,6 @@
 /** The harms that belong to a mistake, to a question or to the owner of a workload, as clauses. */
 import { type ReportedFinding, SEVERITY_RANK, type Severity } from '../../model/finding.js';
-import { isConsequence, type Mistake, openAttributions } from '../../model/mistake.js';
+import { compareMistakes, isConsequence, type Mistake, openAttributions } from '../../model/mistake.js';
 import type { Timeline } from '../../model/timeline.js';
 import { topicOf } from './decide.js';
 import { ALWAYS, harmsOf, identityOfFinding } from './harms.js';
@@ -66,7 +66,7 @@ export const questionOf = (mistake: Mistake, subject = subjectOf(mistake)): stri
 
 function leadOf(cause: ReportedFinding, worst: string | undefined): string {
   const mistake = cause.mistake!;
-  if (mistake.isQuestion) return `${questionOf(mistake)}${worst ? ` If not, ${worst}` : ''}`;
+  if (mistake.isQuestion) return `${questionOf(mistake)}${worst ? ` ${mistake.isAboutReboot ? 'If so' : 'If not'}, ${worst}` : ''}`;
   return `${subjectOf(mistake)} ${mistake.fault}${worst ? `, so ${worst}` : ''}`;
 }
 
@@ -78,8 +78,8 @@ const isSameHarm = ({ harm, finding }: Reason, consequence: Consequence): boolea
 
 /** For each verdict, lets the worst reason that the first mistake or question is behind name that cause. */
 export function withCauses(reasons: readonly Reason[], findings: readonly ReportedFinding[], timeline: Timeline): readonly Reason[] {
-  const causes = findings.filter(({ mistake }) => mistake).sort((a, b) => a.mistake!.rank - b.mistake!.rank);
-  const leads = new Map<Reason['code'], { readonly reason: Reason; readonly lead: string }>();
+  const causes = findings.filter(({ mistake }) => mistake).sort(compareMistakes);
+  const leads = new Map<Reason['code'], { readonly reason: Reason } & Required<Pick<Reason, 'lead'>>>();
   for (const cause of causes) {
     const consequences = consequencesOf(cause, findings, timeline).filter(({ isPartial }) => !isPartial);
     const ofHarms =

@@ -2,7 +2,7 @@
 import type { Harm } from '../../model/decision.js';
 import { type Finding, ALREADY_BROKEN } from '../../model/finding.js';
 import { isWidelyFelt } from '../../model/impacts/audience.js';
-import type { VerdictCode, Grounds } from '../../model/verdict.js';
+import { type Grounds, VERDICT_CODES, type VerdictCode } from '../../model/verdict.js';
 import { audienceRankOf, lengthOf } from './decide.js';
 
 export interface Reason {
@@ -80,8 +80,19 @@ function clausesOf(sorted: readonly Reason[]): string[] {
   return [first.lead, ...sorted.filter((reason) => reason !== first).map(({ text }) => text)];
 }
 
+/** The lead of the worst mistake, if only doubts and errors of the input give a worse verdict. */
+function hiddenMistake(byCode: ReadonlyMap<VerdictCode, readonly Reason[]>): string | undefined {
+  const sorted = VERDICT_CODES.flatMap((code) => byCode.get(code) ?? []);
+  const first = sorted.find(({ lead, code }) => lead !== undefined && code !== 'incomplete');
+  const worse = sorted.filter(({ code }) => first && VERDICT_CODES.indexOf(code) < VERDICT_CODES.indexOf(first.code));
+  return worse.length > 0 && worse.every(({ code, tier }) => code === 'incomplete' || (code === 'do-not-start' && tier === 'input'))
+    ? first!.lead
+    : undefined;
+}
+
 /** The clauses for each verdict, with the worst concern first. */
 export function groundsOf(reasons: readonly Reason[]): Grounds {
   const byCode = Map.groupBy(reasons.toSorted(compareReasons), ({ code }) => code);
-  return Object.fromEntries([...byCode].map(([code, own]) => [code, clausesOf(own)]));
+  const mistake = hiddenMistake(byCode);
+  return { ...Object.fromEntries([...byCode].map(([code, own]) => [code, clausesOf(own)])), ...(mistake && { mistake }) };
 }

@@ -37,9 +37,10 @@ export function conclude(...all: readonly Grounds[]): Verdict {
   const clausesOf = (code: VerdictCode): string[] => [...new Set(all.flatMap((grounds) => grounds[code] ?? []))];
   const codes = VERDICT_CODES.filter((code) => clausesOf(code).length > 0);
   const clauses = Object.fromEntries(codes.map((code) => [code, clausesOf(code)]));
+  const mistake = all.find((grounds) => grounds[codes[0]!])?.mistake;
   const risks = all.flatMap((grounds) => grounds.accepted ?? []);
   const accepted = uniqueBy(risks, ({ topic }) => topic);
-  return { code: codes[0] ?? CLEAN, grounds: { ...clauses, ...(accepted.length > 0 && { accepted }) } };
+  return { code: codes[0] ?? CLEAN, grounds: { ...clauses, ...(accepted.length > 0 && { accepted }), ...(mistake && { mistake }) } };
 }
 
 /** A run with invalid input has no verdict whatever it found, because that input could have caused, removed or accepted a harm. */
@@ -64,7 +65,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
     ...conditional.flatMap(conditionsOf),
     ...reasonsOf('review-first', harmful, timeline),
     ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
-    ...missingCluster(timeline),
+    ...missingCluster(timeline, own.findings),
   ];
   return { open: withCauses(open, own.findings, timeline), accepted: acceptedRisks(own, [timeline]) };
 }
@@ -134,11 +135,10 @@ function invalidInput(findings: readonly ReportedFinding[], { invalid, invalidFi
   return invalid && files.length === 0 ? [reasonAboutInput('no-verdict', 'the input is invalid')] : files;
 }
 
-/** It is no finding, so that nothing can accept it. */
-function missingCluster({ assumed }: Timeline): Reason[] {
-  if (!assumed) return [];
-  if (assumed.isRequested) return [reasonAboutInput('incomplete', 'the plan was checked only for mistakes, on an assumed cluster')];
-  return [reasonAboutInput('no-verdict', 'no cluster was given, so the plan was checked only for mistakes')];
+/** It is no finding, so that nothing can accept it. A mistake or a question gives its own verdict. */
+function missingCluster({ assumed }: Timeline, findings: readonly ReportedFinding[]): Reason[] {
+  if (!assumed || findings.some((finding) => verdictCodeOf(finding, []) !== CLEAN)) return [];
+  return [reasonAboutInput(assumed.isRequested ? 'incomplete' : 'no-verdict', 'no mistake was found')];
 }
 
 /** A rule that is disabled or not selected gives no reason, so its impacts are not accepted. */

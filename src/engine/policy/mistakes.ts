@@ -16,9 +16,9 @@ function restsOnlyOn(finding: ReportedFinding, questions: readonly ReportedFindi
 function asked(question: ReportedFinding, harms: readonly ReportedFinding[]): ReportedFinding {
   const { isRaised: _isRaised, mistake, ...own } = question;
   const { isDerived: _isDerived, ...counted } = mistake!;
-  const all = [question, ...harms];
+  const all = [question, ...harms, ...(mistake!.consequences ?? [])];
   const errors = all.filter(({ severity }) => severity === 'error');
-  const isRaised = errors.length > 0 && errors.every((error) => error.isRaised);
+  const isRaised = errors.length > 0 && errors.every((error) => 'isRaised' in error);
   return { ...own, severity: worstSeverity(all), doubt: question.doubt ?? {}, mistake: counted, ...(isRaised && { isRaised }) };
 }
 
@@ -26,10 +26,9 @@ function settled(cause: ReportedFinding, open: readonly ReportedFinding[]): Repo
   const { mistake, ...plain } = cause;
   const consequences = open.filter((finding) => isConsequence(finding, cause));
   const harms = consequences.filter((finding) => finding.severity === 'error' || meaningOf(finding) !== 'advice');
-  if (mistake!.isQuestion && harms.length > 0) return [asked(cause, harms)];
+  if (mistake!.isQuestion && (harms.length > 0 || mistake!.consequences)) return [asked(cause, harms)];
   if (mistake!.isQuestion) return isDerived(cause) ? [] : [plain];
   if (!isDerived(cause)) return [cause];
-  if (mistake!.isAdvice) return [{ ...cause, severity: 'warning', meaning: 'advice' }];
   if (consequences.length === 0) return [];
   return [{ ...cause, severity: worstSeverity(consequences), meaning: harms.length > 0 ? 'harm' : 'advice' }];
 }
@@ -38,7 +37,9 @@ function settled(cause: ReportedFinding, open: readonly ReportedFinding[]): Repo
 export function settleMistakes(findings: readonly ReportedFinding[]): readonly ReportedFinding[] {
   if (!findings.some(({ mistake }) => mistake)) return findings;
   const open = findings.filter(({ severity, attributions }) => severity !== 'info' && attributions);
-  const all = findings.flatMap((finding) => (finding.mistake ? settled(finding, open) : finding));
+  const isAsked = ({ mistake }: ReportedFinding): boolean =>
+    mistake?.question !== undefined && findings.some((other) => other.mistake?.key === mistake.question);
+  const all = findings.filter((finding) => !isAsked(finding)).flatMap((finding) => (finding.mistake ? settled(finding, open) : finding));
   const questions = all.filter(({ mistake }) => mistake?.isQuestion);
   return all.map((finding) => {
     if (finding.severity === 'info' || !restsOnlyOn(finding, questions)) return finding;

@@ -99,9 +99,9 @@ export function prepareRecoveries(
     const resolved = resolve({ ...one.plan, name: plan.name }, source);
     const variant = { plan: resolved.plan, inventory };
     if (condition.isBranch) {
-      const { steps, endsEarly = false } = resolved.expanded;
-      recoveries.push({ condition, steps, stepIds, contained: [], doubt: one.doubt, endsEarly });
-      for (const finding of [...one.findings, ...resolved.findings])
+      const { steps, endsEarly = false, outline } = resolved.expanded;
+      recoveries.push({ condition, steps, stepIds, contained: [], doubt: one.doubt, endsEarly, outline });
+      for (const finding of condition.isOptional ? [] : [...one.findings, ...resolved.findings])
         if (isNewInBranch(finding, [...planned, ...findings])) findings.push(withCondition(asOfBranch(finding, stepIds, plan), condition));
       continue;
     }

@@ -38,9 +38,16 @@ export const pendingPlan = ({ file, factsOnly }: Parsed): Reading => ({
   invalid: false,
 });
 
+/** A single command that is not reached is left out on purpose. The end of the whole runbook is not. */
+const mayHideMistake = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook }: RunbookProblem): boolean =>
+  severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true);
+
+const withMayHide = (finding: Finding): Finding => ({ ...finding, doubt: { ...finding.doubt, mayHideMistake: true } });
+
 /** Tasks that are no steps are judged as work that directly follows the drains of their nodes. */
 function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
-  const finding = { ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) };
+  const plain = { ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) };
+  const finding = mayHideMistake(problem) ? withMayHide(plain) : plain;
   if (!plan || !problem.drains?.length) return finding;
   const places = problem.drains.map(placeAt);
   const drains = actionsOf(plan.steps).filter(({ action, at }) => action === 'drain' && places.some((place) => samePlace(place, at)));
@@ -63,7 +70,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       reading,
       invocations,
       otherInvocations,
-      recoveries: recoveriesOf(problems, parsed, inventory),
+      recoveries: recoveriesOf([...problems, ...interpreted.options], parsed, inventory),
       ...(plan && {
         plan: {
           ...plan,

@@ -18,6 +18,7 @@ import { leavesOf } from './groups.js';
 import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
+import { optionalBranches } from './options.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -43,6 +44,8 @@ export interface Interpreted {
   readonly otherInvocations: readonly Invocation[];
   readonly loops: readonly RunbookLoop[];
   readonly defaults: readonly string[];
+  /** Each carries the steps that an option enables. */
+  readonly options: readonly RunbookProblem[];
 }
 
 /** The limit for a reading that only looks for more missing variables. */
@@ -127,10 +130,15 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     if (leaves.length > LIMITS.steps)
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);
     checkDepth(steps);
+    const options = optionalBranches(runbook.isTrial ? [] : context.problems, runbook.variables, (variables) => {
+      const other = createContext({ ...given, variables });
+      const found = unlessRefused(() => reader.read({ file, text }, { ...other, spend }));
+      return found && { steps: found, invocations: other.invocations, loops: other.loops };
+    });
     const isComplete = context.problems.length === 0 && leaves.some(isOwnPurpose);
     if (leaves.every(changesNothing) && !isComplete && !context.problems.some(({ severity }) => severity === 'error')) {
       const files = new Map([file, ...included.keys()].map((path) => [path, sourceOf(path).text]));
-      context.report(idleProblem(at, unjudgedTexts(files, leaves, runbook), runbook, context));
+      context.report({ ...idleProblem(at, unjudgedTexts(files, leaves, runbook), runbook, context), hidesNoNodeWork: options.length > 0 });
     }
     const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
       const trial = createContext({ ...runbook, inventory, variables, answerTo }, TRIAL_OPERATIONS);
@@ -155,6 +163,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       invocations: context.invocations,
       otherInvocations: context.otherInvocations,
       loops: context.loops,
+      options,
       defaults: [...context.defaults].map(showUnknown),
     };
   } catch (error) {

@@ -61,8 +61,9 @@ function inTextOrder(place: Place, steps: readonly Place[]): OmittedLine {
   return { kind: 'unread', place, after: above.toSorted((a, b) => startOf(a) - startOf(b)).at(-1) };
 }
 
+/** A doubt at the very start of a file is about the whole runbook, and no line of it. */
 const isUnread = ({ doubt, guess, guessesHosts, severity, evidence }: Finding): boolean =>
-  doubt !== undefined && severity !== 'info' && !guess && !guessesHosts && !doubt.hostWork && offsetsOf(evidence[0].place) !== undefined;
+  doubt !== undefined && severity !== 'info' && !guess && !guessesHosts && !doubt.hostWork && Boolean(offsetsOf(evidence[0].place)?.start);
 
 /** `findings` are those of the runbook's reader. */
 export function outlineOf(

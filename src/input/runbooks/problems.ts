@@ -1,8 +1,9 @@
 import type { Finding } from '../../model/finding.js';
-import type { Place } from '../../model/place.js';
+import { INVALID_COMMAND } from '../../model/mistake-rules.js';
+import { type Place, placeKey } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import { showUnknown } from '../../source/shell.js';
-import { offsets, unusedInput } from '../read/explain/problem.js';
+import { offsets, problem as findingAt, unusedInput } from '../read/explain/problem.js';
 import { guessFinding } from './readings/guesses.js';
 import type { FileSpan, RunbookProblem } from './runbook.js';
 
@@ -28,7 +29,29 @@ export function asksOf({ severity, missingVariables = [], lacksInventory }: Omit
   return severity === 'info' || asks.length === 0 ? {} : { asks };
 }
 
+/** A mistake that a reader sees in a single command. */
+function invalidCommand(message: string, repair: string, place: Place): Finding {
+  const consequences = [{ text: 'the command fails, or does only a part of its work', severity: 'warning' }] as const;
+  const fault = 'cannot work as it is written';
+  return {
+    ...findingAt(INVALID_COMMAND, place, identified(showUnknown(message), INVALID_COMMAND), '', 'warning'),
+    meaning: 'harm',
+    remediation: repair,
+    mistake: {
+      key: `${INVALID_COMMAND} ${placeKey(place)}`,
+      rank: Number.MAX_SAFE_INTEGER,
+      place,
+      fault,
+      repair,
+      isVerified: false,
+      caveats: [],
+      consequences,
+    },
+  };
+}
+
 export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place): Finding {
+  if (problem.repair !== undefined) return invalidCommand(problem.message, problem.repair, place);
   const message = identified(showUnknown(problem.message), 'runbook-problem', problem.severity);
   const unused = unusedInput('input/plan', place, message, showUnknown(problem.advice), accountOfProblem(problem));
   const finding: Finding = problem.guessesHosts ? { ...unused, guessesHosts: true } : unused;

@@ -78,10 +78,11 @@ export interface RecoverySteps {
   /** What was not understood in it. */
   readonly problems: readonly RunbookProblem[];
   readonly invocations: readonly Invocation[];
+  readonly loops?: readonly RunbookLoop[];
   /** The runbook goes on afterwards, so the same can happen on every node. */
   readonly continues?: boolean;
   /** It is no recovery, but the whole runbook as it runs with other branches. `endsEarly`: it then exits with a failure. */
-  readonly variant?: { readonly endsEarly: boolean };
+  readonly variant?: { readonly endsEarly: boolean; readonly isOptional?: true };
   /** Equal for recoveries that do the same while the same nodes are drained. */
   readonly key: string;
 }
@@ -109,6 +110,12 @@ export interface RunbookProblem {
   readonly endsRunbook?: boolean;
   /** It only says that the runbook does not get to some of its commands. */
   readonly isAboutReach?: boolean;
+  /** What it leaves out is prose, or work that takes no node down. */
+  readonly hidesNoNodeWork?: boolean;
+  /** The command cannot work as it is written. This is the repair, as an imperative. */
+  readonly repair?: string;
+  /** The task is skipped unless the operator sets `missingVariables`. */
+  readonly isOptional?: boolean;
   /** The tasks for which it stands, if it merges several. */
   readonly members?: readonly { readonly name: string; readonly at: FileSpan }[];
   /** The `--var` options that would resolve it, each as `NAME=VALUE`. */

@@ -5,9 +5,9 @@ import { meaningOf } from '../../engine/decision/meaning.js';
 import { outranks, reasonOfHarm } from '../../engine/decision/reasons.js';
 import { offsetsOf } from '../../input/read/explain/problem.js';
 import { uniqueBy } from '../../model/collections.js';
-import { type ReportedFinding, SEVERITY_RANK, worstSeverity } from '../../model/finding.js';
+import { type ReportedFinding, worstSeverity } from '../../model/finding.js';
 import { memoize, memoizePerKey } from '../../model/memoize.js';
-import { isConsequence, openAttributions, STANDING } from '../../model/mistake.js';
+import { compareMistakes, isConsequence, openAttributions, STANDING } from '../../model/mistake.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { entriesOf, isClusterHazard } from './category.js';
@@ -67,11 +67,7 @@ function causeOf(same: readonly ReportedFinding[], own: readonly ReportedFinding
 /** Whether a mistake breaks nothing by itself. */
 export const isAdvice = ({ finding, consequences }: BareCause): boolean => consequences.length === 0 && meaningOf(finding) === 'advice';
 
-const compareCauses = (a: BareCause, b: BareCause): number =>
-  Number(a.finding.mistake!.isQuestion ?? false) - Number(b.finding.mistake!.isQuestion ?? false) ||
-  SEVERITY_RANK[b.finding.severity] - SEVERITY_RANK[a.finding.severity] ||
-  Number(isAdvice(a)) - Number(isAdvice(b)) ||
-  a.finding.mistake!.rank - b.finding.mistake!.rank;
+const compareCauses = (a: BareCause, b: BareCause): number => compareMistakes(a.finding, b.finding);
 
 function causesAmong(marked: readonly ReportedFinding[], own: readonly ReportedFinding[], timeline: Timeline): BareCause[] {
   const kindOf = ({ rule, mistake }: ReportedFinding): string =>
@@ -89,10 +85,10 @@ function isExplainedBy(finding: ReportedFinding, causes: readonly string[], time
   return harms.every(({ target }) => settled.includes(target));
 }
 
-/** Only a mistake that is an error by itself precedes another error, and only if that is not much worse and not left by its repair. */
+/** Only a worse harm that remains after the repair comes before a mistake. */
 function precedes({ consequences: [worst] }: BareCause, { finding }: ReportEntry, timeline: Timeline): boolean {
-  if (finding.severity !== 'error' || finding.doubt || finding.isRaised) return true;
-  if (isInputError(finding) || worst?.severity !== 'error' || worst.isPartial) return false;
+  if (finding.severity !== 'error' || finding.doubt || finding.isRaised || isInputError(finding)) return true;
+  if (worst?.severity !== 'error' || worst.isPartial) return false;
   if (openAttributions(finding).some(({ isPartial }) => isPartial)) return false;
   return !harmsOf(finding, 'error', timeline, ALWAYS).some((harm) => outranks(reasonOfHarm('do-not-start', harm), worst));
 }

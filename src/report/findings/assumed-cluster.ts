@@ -1,19 +1,20 @@
 /** Limits the report of a plan on an assumed cluster to what holds on any cluster: its mistakes, and the questions about it. */
-import { type Consequence, consequencesOf } from '../../engine/decision/consequences.js';
 import { timelinesOf } from '../../engine/decision/doubt-scope.js';
 import { orderFindings } from '../../engine/judge/findings/order.js';
 import { withFindings } from '../../engine/policy/apply-policy.js';
 import { overlaps } from '../../input/read/explain/problem.js';
-import { namesInventedObject } from '../../model/assumed-cluster.js';
-import { type ReportedFinding, worstSeverity } from '../../model/finding.js';
-import { DRAIN_TIMEOUT, NO_DRAIN } from '../../model/mistake-rules.js';
+import { uniqueBy } from '../../model/collections.js';
+import { ASSUMED, namesInventedObject } from '../../model/assumed-cluster.js';
+import { type ReportedFinding } from '../../model/finding.js';
+import { NO_DRAIN } from '../../model/mistake-rules.js';
 import type { Mistake } from '../../model/mistake.js';
-import { placeOf } from '../../model/place.js';
+import { meaningOf } from '../../engine/decision/meaning.js';
+import { placeKey, placeOf } from '../../model/place.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { omit } from '../../model/values.js';
 import { identityText } from '../../model/wording.js';
-import { generalConsequences, withoutFigures, withoutInventedNames } from './general-wording.js';
+import { withoutFigures, withoutInventedNames } from './general-wording.js';
 
 /** The results of the simulation that describe the cluster, and not the plan. */
 const withoutResults = ({ defaults, ...timeline }: Timeline): Timeline => ({
@@ -32,25 +33,23 @@ const withoutResults = ({ defaults, ...timeline }: Timeline): Timeline => ({
 });
 
 /** Lines that name an invented object are not safe to paste. */
-function generalMistake(written: Mistake, consequences: readonly Consequence[], timeline: Timeline): Mistake {
-  const { edits = [], fault, repair, ...mistake } = omit(written, ['isDerived']);
-  return {
-    ...mistake,
-    fault: withoutInventedNames(fault),
-    repair: withoutInventedNames(repair),
-    caveats: [],
-    edits: namesInventedObject(JSON.stringify(edits)) ? [] : edits,
-    consequences: generalConsequences(consequences, timeline),
-  };
-}
+const generalMistake = ({ edits = [], fault, repair, ...mistake }: Mistake): Mistake => ({
+  ...mistake,
+  fault: withoutInventedNames(fault),
+  repair: withoutInventedNames(repair),
+  caveats: [],
+  edits: namesInventedObject(JSON.stringify(edits)) ? [] : edits,
+  ...(mistake.consequences && { consequences: mistake.consequences.map((one) => ({ ...one, text: withoutInventedNames(one.text) })) }),
+});
 
 function generalFinding(finding: ReportedFinding, timeline: Timeline): ReportedFinding {
   const { clusterFiles = [] } = timeline;
   const [first, ...others] = finding.evidence.map((one) => ({ ...one, label: withoutInventedNames(one.label) }));
-  const { remediation } = finding;
+  const { remediation, mistake } = finding;
   return {
     ...omit(finding, ['attributions', 'impacts', 'leadImpacts', 'harms', 'targets', 'concerns', 'fix', 'causeOf']),
-    message: withoutInventedNames(finding.mistake ? withoutFigures(finding.message, timeline) : finding.message),
+    message: withoutInventedNames(finding.rule.startsWith('input/') ? finding.message : withoutFigures(finding.message, timeline)),
+    ...(mistake && { mistake: generalMistake(mistake) }),
     identity: identityText(finding),
     evidence: [first!, ...others.filter(({ place }) => !clusterFiles.includes(place.file))],
     ...(remediation !== undefined && { remediation: withoutInventedNames(remediation) }),
@@ -59,10 +58,10 @@ function generalFinding(finding: ReportedFinding, timeline: Timeline): ReportedF
 }
 
 /** The real cluster may well have what the step names. */
-const asQuestion = ({ evidence: [{ place }], ...finding }: ReportedFinding, severity: ReportedFinding['severity']): ReportedFinding => ({
+const asUnknownSubject = ({ evidence: [{ place }], ...finding }: ReportedFinding): ReportedFinding => ({
   ...finding,
   rule: 'input/plan',
-  severity,
+  severity: 'warning',
   meaning: 'doubt',
   message: 'this step is not simulated, because the assumed cluster does not have what it acts on',
   evidence: [{ place, label: '' }],
@@ -70,58 +69,69 @@ const asQuestion = ({ evidence: [{ place }], ...finding }: ReportedFinding, seve
   doubt: {},
 });
 
-const isQuestion = ({ rule, doubt, guess }: ReportedFinding): boolean =>
-  guess !== undefined || (rule === 'input/plan' && doubt !== undefined);
-
-/** The rules about upgrades judge what changes between two versions. */
-const restsOnInventedVersion = ({ finding }: Consequence, { assumed }: Timeline): boolean =>
-  assumed?.inventedVersion !== undefined && finding.rule.startsWith('upgrade/');
-
-/** A mistake carries its consequences, and counts in their place. It goes if all of them rest on the invented version. */
-function generalCause(cause: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding[] {
-  const mistake = cause.mistake!;
-  const predicted = consequencesOf(cause, all, timeline);
-  const consequences = predicted.filter((consequence) => !restsOnInventedVersion(consequence, timeline));
-  const isLowered = mistake.isDerived && consequences.length < predicted.length;
-  if (isLowered && consequences.length === 0) return [];
-  const located: ReportedFinding = mistake.isQuestion ? cause : { ...cause, evidence: [{ place: mistake.place, label: '' }] };
-  const own = mistake.isQuestion ? worstSeverity([cause, ...consequences]) : cause.severity;
-  const severity = isLowered ? worstSeverity(consequences) : own;
-  return [{ ...generalFinding(located, timeline), severity, mistake: generalMistake(mistake, consequences, timeline) }];
-}
-
 /** The drain of a name that the assumed cluster lacks may be that of a host which it knows by another name. */
 function isUnknownDrain({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
   if (rule !== 'input/reference') return false;
   return steps.some(({ step }) => step.action === 'drain' && overlaps(placeOf(step, 'nodes'), place));
 }
 
-/** The question about such a drain takes the place of the missing drains, and their severity. */
-function questionAbout(reference: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding {
-  const isOfMissingDrain = ({ rule, plan, severity }: ReportedFinding): boolean =>
-    rule === NO_DRAIN && plan === reference.plan && severity === 'error';
-  const isError = isUnknownDrain(reference, timeline) && all.some(isOfMissingDrain);
-  return generalFinding(asQuestion(reference, isError ? 'error' : 'warning'), timeline);
+const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>
+  guess !== undefined || (rule === 'input/plan' && doubt !== undefined) || (rule === 'input/reference' && severity !== 'info');
+
+/** A line that was not understood is a question only if it can make or clear a mistake. */
+function isAsked(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): boolean {
+  if (finding.severity === 'info') return false;
+  return finding.doubt?.mayHideMistake ?? (isUnknownDrain(finding, timeline) && all.some(({ rule }) => rule === NO_DRAIN));
 }
 
-/** No input says how long the pods take to terminate. */
-const withDefaultGrace = (finding: ReportedFinding): ReportedFinding => ({
-  ...finding,
-  severity: 'warning',
-  message: `this drain ${finding.mistake!.fault}, which is less than the default termination grace period of a pod`,
-  mistake: { ...finding.mistake!, consequences: [{ text: 'the drain can fail, and leave its node cordoned', severity: 'warning' }] },
+const asNote = (finding: ReportedFinding): ReportedFinding => ({
+  ...omit(finding, ['doubt', 'doubtId', 'guess', 'isRaised', 'isQuestion', 'guessesHosts', 'mistake']),
+  severity: 'info',
 });
+
+/** These judge the versions and the state of the cluster, which are invented. */
+const NEEDS_CLUSTER = /^(?:input|plan|drain|kubelet|upgrade|version)\//;
+
+/** Whether the text of the plan is all that a harm rests on. The assumed cluster has nothing fragile, so DNS fails only if a step stops it. */
+function harmsAnyCluster(finding: ReportedFinding, { clusterFiles = [], steps }: Timeline): boolean {
+  const { rule, severity, evidence, message, doubt } = finding;
+  if (severity === 'info' || doubt || meaningOf(finding) !== 'harm' || NEEDS_CLUSTER.test(rule)) return false;
+  const causes = steps.filter(({ id }) => finding.steps?.includes(id));
+  if (rule === 'outage/dns-resolution') return severity === 'error' && causes.length > 0 && causes.every(({ nodes }) => nodes.length === 0);
+  const citesCluster = evidence.some(({ place }) => clusterFiles.includes(place.file));
+  return !citesCluster && !finding.impacts && !finding.harms && !namesInventedObject(message);
+}
+
+const restsOnGuess = ({ steps = [], evidence }: ReportedFinding, all: readonly ReportedFinding[]): boolean =>
+  all.some(
+    (other) =>
+      other.guess &&
+      !other.guess.setAside &&
+      (overlaps(other.evidence[0].place, evidence[0].place) || other.steps?.some((id) => steps.includes(id))),
+  );
+
+function asWarning({ mistake, ...finding }: ReportedFinding): ReportedFinding {
+  const consequences = mistake?.consequences?.map(({ text }) => ({ text, severity: 'warning' as const }));
+  return { ...finding, severity: 'warning', ...(mistake && { mistake: { ...mistake, ...(consequences && { consequences }) } }) };
+}
 
 /** What the report of an assumed cluster makes of one finding. */
 function limited(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding[] {
   const { mistake, rule, severity, evidence } = finding;
   if (rule === NO_DRAIN && all.some((other) => isUnknownDrain(other, timeline))) return [];
-  if (rule === DRAIN_TIMEOUT && severity !== 'info') return generalCause(finding, all, timeline).map(withDefaultGrace);
-  if (mistake && severity !== 'info') return generalCause(finding, all, timeline);
-  if (timeline.clusterFiles?.includes(evidence[0].place.file)) return [];
-  if (rule === 'input/reference' && severity !== 'info') return [questionAbout(finding, all, timeline)];
-  return isQuestion(finding) || rule === 'input/plan' ? [generalFinding(omit(finding, ['mistake']), timeline)] : [];
+  if (mistake?.isQuestion && severity !== 'info') return [generalFinding(finding, timeline)];
+  const located: ReportedFinding = mistake ? { ...finding, evidence: [{ place: mistake.place, label: '' }] } : finding;
+  const isRepeated = all.some((other) => other.mistake && other.rule === rule);
+  if (mistake ? severity !== 'info' : harmsAnyCluster(finding, timeline) && !isRepeated)
+    return [generalFinding(restsOnGuess(located, all) ? asWarning(located) : located, timeline)];
+  if (timeline.clusterFiles?.includes(evidence[0].place.file) || !(isUnread(finding) || rule === 'input/plan')) return [];
+  const general = generalFinding(rule === 'input/reference' ? asUnknownSubject(finding) : finding, timeline);
+  return [isAsked(finding, all, timeline) ? general : asNote(general)];
 }
+
+/** Without their invented names, the findings of a line in a loop are the same. */
+const textOf = (finding: ReportedFinding): unknown =>
+  finding.cluster === ASSUMED ? `${finding.plan} ${finding.rule} ${placeKey(finding.evidence[0].place)} ${finding.message}` : finding;
 
 export function withoutAssumedResults(report: Report): Report {
   const { findings, suppressed, timelines } = report;
@@ -135,18 +145,18 @@ export function withoutAssumedResults(report: Report): Report {
     const timeline = assumedTimelineOf(finding);
     return timeline ? limited(finding, findings, timeline) : [omit(finding, ['causeOf'])];
   };
-  // A harm counts again if its question is only accepted, and here nothing but the question can report it.
-  const isUnanswered = (finding: ReportedFinding): boolean => {
-    const timeline = finding.mistake?.isQuestion && assumedTimelineOf(finding);
-    return timeline !== undefined && consequencesOf(finding, findings, timeline).length > 0;
-  };
-  const reopened = suppressed.filter(({ finding }) => isUnanswered(finding));
-  const accepted = suppressed.filter((one) => !reopened.includes(one));
-  const general = timelines.map((timeline) => (timeline.assumed ? withoutResults(timeline) : timeline));
-  const open = [...findings, ...reopened.map(({ finding }) => finding)].flatMap(limit);
+  function generalTimeline(timeline: Timeline): Timeline {
+    if (!timeline.assumed) return timeline;
+    const unread = findings.filter(
+      (one) => assumedTimelineOf(one) === timeline && isUnread(one) && !one.mistake && !isAsked(one, findings, timeline),
+    );
+    const unreadLines = new Set(unread.map(({ evidence }) => placeKey(evidence[0].place))).size;
+    return { ...withoutResults(timeline), assumed: { ...timeline.assumed, unreadLines } };
+  }
+  const general = timelines.map(generalTimeline);
   const result = withFindings(report, {
-    findings: orderFindings(open, general),
-    suppressed: accepted.flatMap((one) => limit(one.finding).map((finding) => ({ ...one, finding }))),
+    findings: orderFindings(uniqueBy(findings.flatMap(limit), textOf), general),
+    suppressed: suppressed.flatMap((one) => limit(one.finding).map((finding) => ({ ...one, finding }))),
   });
   const rules = timelines.every(({ assumed }) => assumed) ? { decided: 0, unknown: 0 } : report.summary.rules;
   return { ...result, timelines: general, summary: { ...result.summary, rules } };

@@ -71,9 +71,12 @@ function editsOf(repair: Repair, pair: Simulated, checked: Checked, files: reado
   return instructions.map(({ text, lines }) => ({ instruction: text, lines: lines.map((one) => withoutSecrets(one)) }));
 }
 
-function repairOf({ mistake, plan, cluster }: Finding, { simulated }: Checked): { pair: Simulated; repair: Repair } | undefined {
-  const pair = simulated.find((one) => one.plan.name === (plan ?? one.plan.name) && one.inventory.name === (cluster ?? one.inventory.name));
-  const repair = mistake && pair?.repairs.find((one) => one.mistake.key === mistake.key);
+const pairOf = ({ plan, cluster }: Finding, { simulated }: Checked): Simulated | undefined =>
+  simulated.find((one) => one.plan.name === (plan ?? one.plan.name) && one.inventory.name === (cluster ?? one.inventory.name));
+
+function repairOf(finding: Finding, checked: Checked): { pair: Simulated; repair: Repair } | undefined {
+  const pair = pairOf(finding, checked);
+  const repair = pair?.repairs.find(({ mistake }) => mistake.key.replace(/\?$/, '') === finding.mistake?.key);
   return pair && repair && { pair, repair };
 }
 
@@ -92,12 +95,12 @@ function positionOf({ place }: Mistake, { plan }: Simulated, sources: Sources): 
 export function withRepairLines(findings: readonly Finding[], checked: Checked, files: readonly Parsed[], sources: Sources): Finding[] {
   return findings.map((finding) => {
     const { mistake, evidence } = finding;
-    const found = mistake && repairOf(finding, checked);
-    if (!mistake || !found) return finding;
-    const { pair, repair } = found;
+    const pair = mistake && pairOf(finding, checked);
+    if (!mistake || !pair) return finding;
     if (mistake.isQuestion)
       return { ...finding, mistake: { ...mistake, position: positionOf({ ...mistake, place: evidence[0].place }, pair, sources) } };
-    const edits = editsOf(repair, pair, checked, files, sources);
+    const repair = repairOf(finding, checked)?.repair;
+    const edits = repair ? editsOf(repair, pair, checked, files, sources) : [];
     return { ...finding, mistake: { ...mistake, position: positionOf(mistake, pair, sources), edits } };
   });
 }

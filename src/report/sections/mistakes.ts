@@ -31,7 +31,8 @@ const sentence = (text: string): string => text.trim().replaceAll(/\s+/g, ' ').r
 /** A question about a missing value has its own answer. */
 function answerOf({ remediation = '', mistake }: Finding): string {
   if (remediation.includes('--var')) return remediation;
-  const { answer, repair } = mistake!;
+  const { answer, repair, isAboutReboot } = mistake!;
+  if (isAboutReboot) return 'say what the line does in a `# premortem:` comment above it, such as `{ action: reboot }`';
   const comment = answer === undefined ? 'describe that step in a `# premortem:` comment' : `write \`# premortem: ${answer}\``;
   return `if it does, ${comment} above the line. Otherwise, ${repair}`;
 }
@@ -47,7 +48,13 @@ export function describeCause(cause: Cause, most = Number.POSITIVE_INFINITY): Ca
   );
   if (mistake.isQuestion) {
     const advice = [sentence(`Not understood: ${finding.message}`), sentence(`Fix: ${answerOf(finding)}`)];
-    return { title: questionOf(mistake, 'this line'), lead: 'If it does not:', consequences: listed, advice, lines: [] };
+    return {
+      title: questionOf(mistake, 'this line'),
+      lead: mistake.isAboutReboot ? 'If it does:' : 'If it does not:',
+      consequences: listed,
+      advice,
+      lines: [],
+    };
   }
   const repeats = cause.repeats.flatMap((one) => one.mistake!.position ?? []);
   const again = repeats.length > 0 ? [`Do the same at ${firstOf(repeats, MAX_REPEATS)}`] : [];

@@ -1,6 +1,7 @@
 /** Prints the verdict of `engine/decision`, with the counts and the scope of what was checked. */
 import { clearingCondition } from '../../engine/decision/conditions.js';
 import { verdictOfPlan, verdictOfReport, verdictWithoutPlan } from '../../engine/decision/verdict.js';
+import type { AssumedCluster } from '../../model/assumed-cluster.js';
 import { countAndNameSteps } from '../../model/coverage.js';
 import type { Finding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
@@ -48,7 +49,7 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   const decided = report.timelines.length === 1 ? verdictOfReport(report) : verdictOfPlan(report, timeline);
   const steps = stepCountText(countAndNameSteps([timeline], report.suppressed));
   if (timeline.assumed)
-    return headlineOf(decided, [`${counts.join(', ')}; ${steps}`, ...(report.timelines.length === 1 ? snapshotAdvice(report) : [])]);
+    return headlineOf(decided, [scopeWithoutCluster(timeline.assumed), ...(report.timelines.length === 1 ? snapshotAdvice(report) : [])]);
   if (decided.code === 'no-impact-predicted') {
     const hasAdvice = [...findings, ...arrange(report, group).causes.map(({ finding }) => finding)].some(
       ({ severity }) => severity === 'warning',
@@ -59,6 +60,11 @@ export function verdictOf(group: Group, report: Report, grouped: readonly Findin
   const condition = decided.code === 'do-not-start' ? clearingCondition(findings, timeline) : undefined;
   const exception = condition === undefined ? [] : [`No error is predicted if ${condition}`];
   return headlineOf(decided, [...exception, `${counts.join(', ')}; ${steps} (${scenarioCount(timeline)})`]);
+}
+
+function scopeWithoutCluster({ unreadLines = 0 }: AssumedCluster): string {
+  const unread = `. ${plural(unreadLines, 'further line')} ${unreadLines === 1 ? 'was' : 'were'} not understood (--verbose)`;
+  return `No cluster was given, so only the procedure was checked${unreadLines > 0 ? unread : ''}`;
 }
 
 /** The last sentence of a report with an assumed cluster. */

@@ -78,7 +78,7 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
   const details = [
     ...(hasCause ? [] : startTimeLines(context)),
     ...drainFlagLines(context),
-    ...noteLines(infos, context, hasCause || chart.long.length > 0),
+    ...(timeline?.assumed ? [] : noteLines(infos, context, hasCause || chart.long.length > 0)),
   ];
   const notes = [...decisiveAssumptions(context), ...(minimum.hasNotes ? details : [])];
   const { sections, grouped, whole } = layOutFindings(problems, leadsOf(problems, report, timeline), context, {

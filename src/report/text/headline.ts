@@ -59,7 +59,7 @@ function countsOf(risks: readonly AcceptedRisk[]): (readonly [RiskKind, number])
 
 /** The clauses of a clean verdict begin with the counts of its accepted risks. */
 function clausesFor(code: VerdictCode, { grounds }: Verdict): readonly string[] {
-  const clauses = grounds[code] ?? [];
+  const clauses = (grounds[code] ?? []).filter((clause) => clause !== grounds.mistake);
   if (code !== CLEAN || !grounds.accepted) return clauses;
   const counts = countsOf(grounds.accepted).map(([kind, count]) => `${count} ${RISK_NOUNS[kind][count === 1 ? 0 : 1]}`);
   return [list(counts), ...clauses];
@@ -79,11 +79,14 @@ export function headlineOf(verdict: Verdict, details: readonly string[] = []): H
   const { code, grounds } = verdict;
   const reason = reasonFor(code, verdict);
   const further = Object.entries(FURTHER_GROUNDS[code] ?? {}) as [VerdictCode, string][];
-  const others = further.filter(([other]) => grounds[other]).map(([other, start]) => `${start} ${reasonFor(other, verdict)}`);
+  const others = further
+    .filter(([other]) => clausesFor(other, verdict).length > 0)
+    .map(([other, start]) => `${start} ${reasonFor(other, verdict)}`);
   const sentences = [...others, ...details].map(asSentence);
   const grade = GRADES[code];
   if (code === 'start-only-if') return { words: `${HEADLINES[code]} ${reason}`, grade, more: '.', details: sentences };
-  const [first, ...rest] = reason === '' ? sentences : [asSentence(reason), ...sentences];
+  const reasons = grounds.mistake === undefined ? [reason] : [grounds.mistake, `Also, ${reason}`];
+  const [first, ...rest] = reason === '' ? sentences : [...reasons.map(asSentence), ...sentences];
   const words = code === CLEAN && grounds.accepted ? ONLY_ACCEPTED : HEADLINES[code];
   return { words, grade, more: first === undefined ? '.' : `: ${first}`, details: rest };
 }
@@ -99,5 +102,9 @@ export function verdictJson(verdict: Verdict): Record<string, unknown> {
   const { code, grounds } = verdict;
   // JSON counts the work of a Job under the kind of toleration that accepts it.
   const risks = grounds.accepted?.map((risk): AcceptedRisk => (risk.kind === 'lost-work' ? { ...risk, kind: 'data-loss' } : risk));
-  return { code, reasons: clausesFor(code, verdict), accepted: risks && Object.fromEntries(countsOf(risks)) };
+  return {
+    code,
+    reasons: [grounds.mistake ?? [], clausesFor(code, verdict)].flat(),
+    accepted: risks && Object.fromEntries(countsOf(risks)),
+  };
 }

@@ -17,7 +17,7 @@ function limitEdits({ file, text }: Source, { start, end }: Span, limit: number,
 }
 
 /** No edits unless the text has the option, the subcommand or the limit exactly once. */
-export function optionEdits(source: Source, span: Span, edit: OptionEdit): Edit[] {
+export function optionEdits(source: Source, span: Span, edit: Exclude<OptionEdit, { move: string }>): Edit[] {
   if ('limit' in edit) return limitEdits(source, span, edit.limit, edit.raisedTo);
   const { file, text } = source;
   const { start, end } = span;

@@ -5,6 +5,10 @@
 import { parseShell, type Syntax, visitShell } from '../../../source/shell.js';
 import type { Span } from '../../../source/source.js';
 
+/** The statements of a script that wait, and those that may stand between them. */
+export const WAIT = /\b(?:while|until|for)\s[^]*\bsleep\s|\bkubectl\s.*\bwait\s/;
+export const FILLER = /^(?:(?:sleep|echo|printf|log)\s|(?:local\s+)?\w+=)/;
+
 /** The end of the last wait among the parts that follow a step. Only `filler` may lie between, and a part that `acts` ends the search. */
 export function endOfWaits(
   text: string,

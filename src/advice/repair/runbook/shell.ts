@@ -11,7 +11,7 @@ import { type Edit, lineEnd, lineStart } from '../edit.js';
 import { SSH_VALUE_OPTION } from './access/logins.js';
 import type { InsertionPlace } from './insertions.js';
 import type { Need } from './needs.js';
-import { endOfWaits, followingStatements } from './own-waits.js';
+import { endOfWaits, FILLER, followingStatements, WAIT } from './own-waits.js';
 import { exitOnFailure } from './shell-failure.js';
 import { scriptInsertion } from './shell-insertion.js';
 import { layoutOf } from './shell-layout.js';
@@ -140,9 +140,6 @@ export function shellEdits(need: Need, source: Source): Edit[] {
   const { end } = source.locate(need.step.at.pointer);
   return need.kind === 'flags' ? [{ file: source.file, start: end, end, text: ` ${drainFlags(need.flags).join(' ')}` }] : [];
 }
-
-const WAIT = /\b(?:while|until|for)\s[^]*\bsleep\s|\bkubectl\s.*\bwait\s/;
-const FILLER = /^(?:(?:sleep|echo|printf|log)\s|(?:local\s+)?\w+=)/;
 
 /** kubectl needs a node's name, so the variable of a script that may hold its address is of no use. */
 const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inventory): boolean =>

@@ -18,6 +18,7 @@ import { applyEdits, type Edit } from '../edit.js';
 import { withAccess } from './access/access.js';
 import { isUnclear } from './access/calls.js';
 import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isRebootModule, taskInsertion, taskOf } from './ansible.js';
+import { scriptMove } from './moves.js';
 import { optionEdits } from './options.js';
 import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
 import { drainedRanges, type Need, needsOf } from './needs.js';
@@ -83,6 +84,10 @@ function changesOf(edits: readonly Edit[], sources: ReadonlyMap<string, Source>)
 }
 
 function optionEditsAt(place: Place, option: OptionEdit, source: Source, format: string): Edit[] {
+  if ('move' in option) {
+    const isInScript = format === 'shell' && option.other.file === place.file;
+    return isInScript ? scriptMove(source, source.locate(place.pointer), option.move, source.locate(option.other.pointer)) : [];
+  }
   const span = format === 'ansible' ? taskOf({ at: place }, source) : source.locate(place.pointer);
   return span ? optionEdits(source, span, option) : [];
 }

@@ -42,7 +42,10 @@ function needsEmptyNode(execution: TimelineStep, inventory: Inventory): boolean 
 }
 
 /** Without a timeout, no budget can fail a drain. A control-plane node takes no workloads unless the input shows some there. */
-function hasNothingToFailOn({ step, nodes, nodeCount }: TimelineStep, inventory: Inventory): boolean {
+export function hasNothingToFailOn(
+  { step, nodes, nodeCount }: Pick<TimelineStep, 'step' | 'nodes' | 'nodeCount'>,
+  inventory: Inventory,
+): boolean {
   const isServer = (name: string): boolean => [findNode(inventory, name)].some((node) => node && isControlPlane(node));
   if (step.flags?.['timeout'] !== undefined || nodes.length < nodeCount || !nodes.every(isServer)) return false;
   if (inventory.nodes.every(isControlPlane)) return false;

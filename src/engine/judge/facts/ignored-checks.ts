@@ -2,7 +2,7 @@
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
 import { hasTrait } from '../../../model/actions.js';
 import { findNode, type Inventory, isControlPlane, isEtcdMachine } from '../../../model/inventory.js';
-import { type NodePart, NodeSet } from '../../../model/node-set.js';
+import { NodeSet } from '../../../model/node-set.js';
 import { type ActionStep, actionsOf, everyStep, type Gate, type Pair, type Plan } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { partsOf } from './targets.js';
@@ -10,16 +10,16 @@ import { partsOf } from './targets.js';
 export const isHealthCheck = (gate: Gate): boolean => gate === 'etcd-healthy' || gate === 'apiserver-ready';
 
 /** The service of a distribution, such as k3s, contains both etcd and the API server. */
-function interruptsMember({ action, component, fault, operation }: ActionStep): boolean {
+export function interruptsMember({ action, component, fault, operation }: ActionStep): boolean {
   if (fault || operation === 'start') return false;
   if (hasTrait(action, 'stopsHost')) return true;
   const isOfMember = component === 'etcd' || component === 'kube-apiserver' || distributionOn(component) !== undefined;
   return hasTrait(action, 'restartsProcess') && isOfMember;
 }
 
-function isMember(inventory: Inventory, { entry }: NodePart): boolean {
-  const node = findNode(inventory, entry);
-  return node ? isControlPlane(node) : isEtcdMachine(inventory, entry);
+export function isMemberHost(inventory: Inventory, name: string): boolean {
+  const node = findNode(inventory, name);
+  return node ? isControlPlane(node) : isEtcdMachine(inventory, name);
 }
 
 /** The gates of a group are not in the timeline, and they always hold the plan. */
@@ -39,7 +39,7 @@ export function stopsDespiteChecks({ plan, inventory }: Pair, executions: readon
   let ignored: string[] = [];
   for (const execution of executions) {
     const { step } = execution;
-    const members = interruptsMember(step) ? partsOf(execution, inventory).filter((part) => isMember(inventory, part)) : [];
+    const members = interruptsMember(step) ? partsOf(execution, inventory).filter(({ entry }) => isMemberHost(inventory, entry)) : [];
     if (members.length > 0) {
       if (unproven && !unproven.hasAll(members)) for (const id of ignored) stops.set(id, stops.get(id) ?? step);
       unproven = new NodeSet(members);

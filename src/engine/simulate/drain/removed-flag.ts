@@ -1,12 +1,10 @@
 import { parseVersion } from '../../../kubernetes/versions.js';
 import type { Inventory } from '../../../model/inventory.js';
+import { DELETE_LOCAL_DATA_REMOVED_IN as REMOVED_IN } from '../../../model/drain-flags.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { World } from '../engine/world.js';
 import type { DrainRefusal } from './types.js';
-
-/** The first minor version of kubectl without --delete-local-data (https://github.com/freelensapp/freelens/issues/31). */
-const REMOVED_IN = 31;
 
 /** kubectl exits on an unknown flag before it cordons the node. Undefined if it knows all flags of the step. */
 export function removedFlagRefusal(world: World, step: ActionStep): DrainRefusal[] | undefined {

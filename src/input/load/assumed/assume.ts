@@ -8,13 +8,14 @@ import type { Parsed } from '../../read/fragment.js';
 import { parseInput } from '../../read/parse.js';
 import type { Runbook } from '../../runbooks/open.js';
 import type { HostRole } from '../../runbooks/runbook.js';
+import { aliasesIn } from './aliases.js';
 import { inventoryDocument } from './document.js';
 import { type Affixes, affixesIn, hostsIn } from './hosts.js';
 import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
 import { platformIn, vendorIn } from './products.js';
 import { readOnDraft, type Trial, type Upgrade } from './trial.js';
 import { nodeVariables, type Variables } from './variables.js';
-import { currentVersions, versionsBefore } from './versions.js';
+import { currentVersions, versionsBefore, versionsWithOldFlags } from './versions.js';
 
 /** The least for a highly available cluster (https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/). */
 const TYPICAL_SIZE = 3;
@@ -32,6 +33,8 @@ interface Clues {
   readonly workers: number;
   readonly upgrades: readonly Upgrade[];
   readonly workloads: readonly NamedWorkload[];
+  /** A drain has a flag that kubectl has since removed. */
+  readonly hasOldFlags?: boolean;
   /** The text around a placeholder in the name of a node, as in `<worker>.lab.example`. */
   readonly affixes?: Affixes | undefined;
 }
@@ -74,7 +77,8 @@ function outlineOf(found: Clues): Outline {
   const isOnServer = (name: string): boolean => servers.some((server) => server.name === name);
   const upgradesControlPlane = upgrades.some(({ hosts }) => hosts.length === 0 || hosts.some(isOnServer));
   const targets = upgrades.flatMap(({ to }) => to ?? []);
-  const versions = targets.length > 0 ? versionsBefore(targets, upgradesControlPlane) : currentVersions();
+  const versions =
+    targets.length > 0 ? versionsBefore(targets, upgradesControlPlane) : found.hasOldFlags ? versionsWithOldFlags() : currentVersions();
   const hosts = [...servers, ...withInventedHosts('worker', found.workers, found), ...others];
   return { platform, versions, vendor: vendorIn(text), hosts, workloads };
 }
@@ -105,6 +109,7 @@ function withTrial(found: Clues, trial: Trial): Clues {
     listedIn,
     affixes: found.affixes ?? affixesIn(trial),
     upgrades: trial.upgrades,
+    hasOldFlags: actionsOf(trial.steps).some(({ flags }) => flags?.['deleteLocalData']),
     workloads: uniqueBy([...found.workloads, ...workloadsIn(trial)], ({ namespace, name }) => `${namespace}/${name}`),
   };
 }
@@ -196,7 +201,7 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   const outline = outlineOf(found);
   return {
     inventory: inventoryFor(parsed, outline),
-    variables: filled,
+    variables: new Map([...aliasesIn(last.trial, outline.hosts), ...filled]),
     description: descriptionOf(outline, found, filled),
     inventedVersion: inventedVersionOf(outline, found),
     trial: last.trial,

@@ -37,12 +37,13 @@ const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gat
 
 /**
  * Whether the runbook joins a host that was no node before. It may prepare the host first, but one that it drains is rebuilt.
- * An installer on an unknown host also reads as a join, but only a real one is told where to join.
+ * An installer on an unknown host also reads as a join, but only a real one is told where to join. Beside an upgrade, it is one too.
  */
-function joins(use: HostUse): boolean {
+function joins(use: HostUse, { upgrades }: Trial): boolean {
   const join = use.steps.findIndex(({ action }) => action === 'add');
   const wasNode = ({ action }: ActionStep): boolean => hasTrait(action, 'targetsNodeObject');
-  return join >= 0 && !use.steps.slice(0, join).some(wasNode) && /join|token|_URL=/i.test(wordsOf(use));
+  const isInstalledAgain = upgrades.length > 0 && !/\bjoin\b/.test(use.commands.map((text) => text.split(' ', 2).join(' ')).join());
+  return join >= 0 && !isInstalledAgain && !use.steps.slice(0, join).some(wasNode) && /join|token|_URL=/i.test(wordsOf(use));
 }
 
 /** The same for a join command that may be an unknown value. */
@@ -97,10 +98,11 @@ const hostOf = ({ name, address }: ListedHost, role: HostRole): Host => ({
 });
 
 /** The hosts of an Ansible inventory whose groups or tasks show a role. */
-function listedHosts({ listed = [], uses, text }: Trial, fallback: HostRole | undefined): Host[] {
+function listedHosts(trial: Trial, fallback: HostRole | undefined): Host[] {
+  const { listed = [], uses, text } = trial;
   return listed.flatMap((host) => {
     const use = uses.find(({ name }) => name === host.name);
-    if (use && joins(use)) return [];
+    if (use && joins(use, trial)) return [];
     const role = host.role ?? (use && (roleOf(use, text) ?? (isStopped(use) ? fallback : undefined)));
     return role ? hostOf(host, role) : [];
   });
@@ -108,7 +110,7 @@ function listedHosts({ listed = [], uses, text }: Trial, fallback: HostRole | un
 
 function namedHosts(trial: Trial, fallback: HostRole | undefined): Host[] {
   const isWritten = ({ name }: HostUse): boolean => !isPattern(name) && !namesInventedObject(name);
-  const unknown = trial.uses.filter((use) => !use.isKnown && isWritten(use) && !joins(use)).slice(0, MAX_HOSTS);
+  const unknown = trial.uses.filter((use) => !use.isKnown && isWritten(use) && !joins(use, trial)).slice(0, MAX_HOSTS);
   return unknown.flatMap((use) => {
     const role = roleOf(use, trial.text) ?? (isStopped(use) ? fallback : undefined);
     if (!role || isOtherSpelling(use, unknown)) return [];

@@ -1,4 +1,6 @@
 /** A script that is given its node at run time is linted for one node of the assumed cluster. */
+import type { Finding } from '../../../model/finding.js';
+import { escapeRegex } from '../../../model/regex.js';
 import { roleInHostName } from '../../runbooks/host-roles.js';
 import { isNodeList, isNodeName, variableName } from '../../runbooks/markdown/placeholder-names.js';
 import type { HostRole } from '../../runbooks/runbook.js';
@@ -20,13 +22,19 @@ const mayNameNode = (name: string): boolean => /^(?:\d|target)$/i.test(name) || 
 
 /** The host on which a script runs is its node only if it is given no other. */
 function candidatesIn({ findings, isProse }: Trial): string[] {
-  const asked = findings.flatMap(({ asks = [] }) => asks.filter((ask) => ask.includes('=')).map((ask) => ask.split('=')[0]!));
-  const names = [...new Set(asked)].filter((name) => !name.startsWith('groups.') && mayNameNode(name));
+  const namesIn = ({ asks = [] }: Finding): string[] => asks.filter((ask) => ask.includes('=')).map((ask) => ask.split('=')[0]!);
+  // Whatever it is called, a value without which no node is drained or stopped may be that node.
+  const decisive = findings.filter(({ doubt }) => doubt?.mayHideMistake).flatMap(namesIn);
+  const asked = [...findings.flatMap(namesIn).filter(mayNameNode), ...decisive];
+  const names = [...new Set(asked)].filter((name) => !name.startsWith('groups.'));
   // The sections of a document are for several hosts, so only its placeholder for the current node is filled in.
   if (isProse) return names.filter((name) => name === 'NODE');
   const others = names.filter((name) => name !== OWN_HOST);
   return (others.length > 0 ? others : names).slice(0, MAX_VARIABLES);
 }
+
+const isLoopedOver = (name: string, { text }: Trial): boolean =>
+  new RegExp(String.raw`\bfor \w+ in "?\$\{?${escapeRegex(name)}\b`).test(text);
 
 const useOf = (node: string, { uses }: Trial): HostUse | undefined => uses.find(({ name }) => name === node);
 const countSteps = (use: HostUse | undefined): number => use?.steps.filter(({ action }) => action !== 'run').length ?? 0;
@@ -38,7 +46,7 @@ export function nodeVariables(trial: Trial, hosts: readonly Host[], readWith: (v
   const servers = namesOf('control-plane').length > 0 ? namesOf('control-plane') : workers;
   const nodesFor = (name: string, isOfServer: boolean): string[] => {
     const role = roleInHostName(name) ?? (isOfServer ? 'control-plane' : 'worker');
-    return (role === 'control-plane' ? servers : workers).slice(0, isList(name) ? undefined : 1);
+    return (role === 'control-plane' ? servers : workers).slice(0, isList(name) || isLoopedOver(name, trial) ? undefined : 1);
   };
   const confirmed = candidatesIn(trial).flatMap((name) => {
     const nodes = nodesFor(name, false);

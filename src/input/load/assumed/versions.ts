@@ -2,6 +2,7 @@
 import { compareVersions, parseVersion, type Version } from '../../../kubernetes/versions.js';
 import { newestPatch, releasesOf } from '../../../kubernetes/versions/releases.js';
 import { BUILT_IN_TABLES } from '../../../kubernetes/versions/tables.js';
+import { DELETE_LOCAL_DATA_REMOVED_IN } from '../../../model/drain-flags.js';
 import type { Outline } from './outline.js';
 
 /** The newest release whose notes the version tables cover. */
@@ -23,3 +24,6 @@ export function versionsBefore(targets: readonly string[], upgradesControlPlane:
   const workers = previousMinor(first);
   return { controlPlane: upgradesControlPlane ? workers : `${first.major}.${first.minor}.${first.patch}`, workers };
 }
+
+/** The newest version whose kubectl, within its skew of one minor version, certainly has --delete-local-data. */
+export const versionsWithOldFlags = (): Outline['versions'] => versionsBefore([`1.${DELETE_LOCAL_DATA_REMOVED_IN - 1}.0`], true);

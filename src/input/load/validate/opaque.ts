@@ -156,7 +156,8 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   if (where && isContainable(risks, where))
     return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: { hostWork: [step.id] }, remediation });
   const missed = where && !leavesHost(risks) ? blindSpotOf(risks, where) : '';
-  return unusedInput('input/plan', place, wording(reason + missed), label, { severity, doubt: {}, remediation });
+  const doubt = callsOf(step).some(({ effect }) => effect.kind === 'power') ? { mayHideMistake: true as const } : {};
+  return unusedInput('input/plan', place, wording(reason + missed), label, { severity, doubt, remediation });
 }
 
 /** Only routine work is judged by the loss of its host. No wait for a host notices a broken static Pod or a misconfigured proxy. */

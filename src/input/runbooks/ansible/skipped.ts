@@ -3,6 +3,7 @@ import { memoizePerKey } from '../../../model/memoize.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { distributionNames, fromPlatforms } from '../../../kubernetes/platforms/names.js';
 import type { FileSpan, RepositoryFiles } from '../runbook.js';
+import type { Advice } from '../shell/state.js';
 import { joinPath } from './documents.js';
 import { loopKeyOf, matchesTags } from './iterations.js';
 import { listOf, namesOf, textOf } from './jinja/values.js';
@@ -112,6 +113,8 @@ export function noteTaskRun({ skippedTasks }: Run, task: Task): void {
   if (entry) entry.hasRun = true;
 }
 
+const asOption = (advice: Advice): Advice => (typeof advice === 'string' ? advice : { ...advice, isOptional: true });
+
 /** `isIdle`: no disruptive step is left. */
 export function reportSkipped(run: Run, isIdle: boolean): void {
   const skipped = [...run.skippedTasks.values()].filter(({ hasRun }) => !hasRun);
@@ -122,7 +125,8 @@ export function reportSkipped(run: Run, isIdle: boolean): void {
       const advice = run.isInScript
         ? asking(settings, (options) => `if it will run, pass ${options && `${options} `}--tags ${selected} to ansible-playbook`)
         : asking([...settings, `TAGS=${selected}`], (options) => `if it will run, pass ${options}`);
-      report(run, isIdle || !UNDOES.test(tag) ? 'warning' : 'info', at, `this task is skipped unless the tag ${tag} is selected`, advice);
+      const message = `this task is skipped unless the tag ${tag} is selected`;
+      report(run, isIdle || !UNDOES.test(tag) ? 'warning' : 'info', at, message, UNDOES.test(tag) ? advice : asOption(advice));
     } else if (isInDoubt && !isIdle) {
       const advice = asking(settings, (options) => `if it will run, pass ${options && `${options}, or `}the inventory with -- -i FILE`);
       const message = 'this task is skipped on every host, but the missing Ansible inventory may enable it';
@@ -132,7 +136,7 @@ export function reportSkipped(run: Run, isIdle: boolean): void {
         settings,
         (options) => `if it will run, pass ${options || 'its variables with --var or its tags with --var TAGS'}`,
       );
-      if (isAlwaysReported || isIdle) report(run, isIdle ? 'warning' : 'info', at, 'this task is skipped on every host', advice);
+      if (isAlwaysReported || isIdle) report(run, isIdle ? 'warning' : 'info', at, 'this task is skipped on every host', asOption(advice));
     }
   }
 }

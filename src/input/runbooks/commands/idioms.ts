@@ -10,7 +10,7 @@ const BRIEF_DOWNTIME = { least: '5s', likely: '15s', most: '30s' };
 /** The same for a container that the kubelet has to replace. Measured with `npm run lab -- restarts`. */
 export const CONTAINER_DOWNTIME = { least: '5s', likely: '15s', most: '40s' };
 /** After SIGTERM, nothing kills an API server that waits for its watches to end. Measured with `npm run lab -- restarts`. */
-const SIGNAL_DOWNTIME = { least: '5s', likely: '80s', most: '100s' };
+export const SIGNAL_DOWNTIME = { least: '5s', likely: '80s', most: '100s' };
 const BEFORE_REBOOT = /^(?:needs-restarting|sleep|sync|test|\[)$/;
 
 /** The step that a call performs on its host; empty if there is none. */

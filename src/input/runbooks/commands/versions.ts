@@ -50,6 +50,7 @@ export function withUnpinnedKubelet(reading: Reading, args: readonly string[]): 
   if (isPinned || !installs) return reading;
   const { operands } = parseArguments(args, 'x|exclude= *');
   const kubelet = operands.find((name) => matchesGlob('kubelet', name) || /^kubelet[=-]/.test(name));
-  // A full upgrade may be written as `upgrade '*'`, and the shell reports a variable that it does not know.
-  return kubelet === undefined || kubelet === '*' || hasUnknown(kubelet) ? reading : { ...reading, unknownVersion: '' };
+  // A full upgrade may be written as `upgrade '*'`.
+  if (kubelet === undefined || kubelet === '*' || hasUnknown(kubelet.slice(0, 1))) return reading;
+  return { ...reading, unknownVersion: hasUnknown(kubelet) ? kubelet : '' };
 }

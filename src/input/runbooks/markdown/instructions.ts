@@ -193,7 +193,7 @@ function addSteps(outline: Outline, sentence: Sentence, clauses: readonly Clause
     clause.target?.kind !== 'named' &&
     changesCluster(clause) &&
     (around.delegates || isAnnouncement(session, clause, around.code));
-  const own = clauses.filter((clause) => !isPreview(clause) && !isAnnouncement(session, clause, details));
+  const own = clauses.filter((clause) => !isPreview(clause) && !isAnnouncement(session, clause, details, around.kind === 'heading'));
   if (around.kind !== 'title' && !around.isSummary) readUpgradeInWords(outline, sentence, hasDisruptiveLine(details) ? own : clauses);
   const isRemark = mentionsCommandName(sentence, clauses);
   if (isRemark) setAside(session, sentence.at, 'background', { isSentence: true });

@@ -7,10 +7,16 @@ import { COMMAND, type Sentence } from './sentences.js';
 import type { Session } from './session.js';
 import { pattern, says } from './words/words.js';
 
-/** Whether the clause only announces what some commands or nested steps do. */
-export function isAnnouncement({ inventory }: Session, { text, verb, target, documents }: Clause, details: string): boolean {
+/** Whether the clause only announces what some commands or nested steps do. A heading does, if a command below it has its verb. */
+export function isAnnouncement(
+  { inventory }: Session,
+  { text, verb, target, documents }: Clause,
+  details: string,
+  isHeading = false,
+): boolean {
   if (!verb) return false;
   const hasCommand = verb.command.test(details.toLowerCase()) || details.includes('premortem:');
+  if (isHeading && hasCommand) return true;
   if (!hasCommand && (verb.action === 'check' || !verb.words.test(details))) return false;
   // The restart of a service does not stand for that of its machine. Without any object, the commands say what is restarted.
   const rebootsMachine = /reboot|shutdown|init 6|power|premortem:/i.test(details) || (says(details, 'restart') && !namesSoftware(details));

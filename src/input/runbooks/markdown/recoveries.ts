@@ -1,4 +1,5 @@
 /** Reads the sections on rollback and troubleshooting, and the sentences and comments that handle a failure, as recoveries. */
+import { actionsWith } from '../../../model/actions.js';
 import { leavesOf, namedNodes } from '../groups.js';
 import { afterSteps, recoveryNotes } from '../recovery/record.js';
 import type { FileSpan, RunbookProblem, RunbookStep } from '../runbook.js';
@@ -19,13 +20,19 @@ export interface FailurePassage {
   readonly isSection: boolean;
 }
 
+const HAVE_NO_NODES: ReadonlySet<unknown> = actionsWith('clusterScoped', 'targetsPods');
+
+/** Whether a step in a loop acts on the loop's node. */
+const takesNode = (document: RunbookStep['document']): boolean =>
+  namedNodes(document).length === 0 && (document.action === 'gate' || !HAVE_NO_NODES.has(document.action));
+
 /** The steps one after another, each with its own nodes. */
 function* unrolled(steps: readonly RunbookStep[], node?: string): Generator<RunbookStep> {
   for (const step of steps) {
     const { document } = step;
     if (document.each) for (const own of ownNodes(step)) yield* unrolled(step.steps!, own);
     else if (step.steps) yield* unrolled(step.steps, node);
-    else yield node === undefined || namedNodes(document).length > 0 ? step : { ...step, document: { ...document, nodes: [node] } };
+    else yield node === undefined || !takesNode(document) ? step : { ...step, document: { ...document, nodes: [node] } };
   }
 }
 

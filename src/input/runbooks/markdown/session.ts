@@ -124,7 +124,7 @@ export function askForNodes({ context }: Session, at: FileSpan, action: string, 
 }
 
 export const report = ({ context }: Session, at: FileSpan, severity: Severity, message: string, advice = DESCRIBE): void =>
-  context.report({ at, severity, message, advice });
+  context.report({ at, severity, message, advice, hidesNoNodeWork: true });
 
 /** A later label for the same text replaces an earlier one, unless that is certain or reports an error. */
 export function setAside({ labels }: Session, at: FileSpan, reason: Reason, details: Omit<Label, 'at' | 'reason'> = {}): void {

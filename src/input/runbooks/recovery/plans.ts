@@ -10,6 +10,7 @@ import type { PlanSource } from '../content/work-content.js';
 import { withIds } from '../documents.js';
 import { leavesOf } from '../groups.js';
 import { planName } from '../open.js';
+import { outlineOf } from '../outline.js';
 import { asksOf, placeAt, problemFinding } from '../problems.js';
 import { drainedAfter } from './record.js';
 import type { RecoverySteps, RunbookProblem, RunbookStep } from '../runbook.js';
@@ -53,9 +54,18 @@ export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, i
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
     const found = recovery.problems.map((problem) => ({ ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) }));
     return {
-      condition: { text: recovery.condition, place: placeAt(recovery.at), isBranch: recovery.variant !== undefined },
+      condition: {
+        text: recovery.condition,
+        place: placeAt(recovery.at),
+        isBranch: recovery.variant !== undefined,
+        isOptional: recovery.variant?.isOptional === true,
+      },
       continues: recovery.continues === true,
-      plan: (plan && { ...plan, ...(recovery.variant?.endsEarly && { endsEarly: true }) }) ?? {
+      plan: (plan && {
+        ...plan,
+        ...(recovery.loops && { outline: outlineOf(plan, [], recovery) }),
+        ...(recovery.variant?.endsEarly && { endsEarly: true }),
+      }) ?? {
         kind: 'ChangePlan',
         name: about.plan,
         at: { file: parsed.file, pointer: '/0' },

@@ -19,7 +19,7 @@ import { commandText } from './edits.js';
 import { idiomStep } from './idioms.js';
 import { noteCluster, noteConnection } from './kubeconfig-contexts.js';
 import { deletesOwnPods } from './own-pods.js';
-import { isSevere, missingInput } from './missing-inputs.js';
+import { isSevere, missingInput, takesNodeDown } from './missing-inputs.js';
 import { displayPath } from './script.js';
 import { observe } from './observations.js';
 import { print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -186,7 +186,9 @@ export function runProgram(state: State, called: SimpleCommand): Status {
   if (missing) {
     state.actions++;
     forgetFactsOf(state, documents);
-    report(state, isSevere(command, documents) ? 'error' : 'warning', `${missing[0]} and is not simulated`, missing[1]);
+    const [reason, advice] = missing;
+    const details = { ...(typeof advice === 'string' ? { advice } : advice), hidesNoNodeWork: !takesNodeDown(state, command, documents) };
+    report(state, isSevere(command, documents) ? 'error' : 'warning', `${reason} and is not simulated`, details);
     return 0;
   }
   if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {

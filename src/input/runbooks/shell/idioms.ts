@@ -1,20 +1,24 @@
 /** Commands whose effect follows from their input. */
 import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
-import { CONTAINER_DOWNTIME } from '../commands/idioms.js';
+import { CONTAINER_DOWNTIME, SIGNAL_DOWNTIME } from '../commands/idioms.js';
 import { traitsOf } from '../commands/programs.js';
 import { resolveHost } from '../hosts.js';
 import type { StepDocument } from '../../../model/step-document.js';
 import type { State } from './state.js';
 import { scalarOf } from './variables.js';
 
-/** The kubelet restarts a static Pod whose container is stopped, as in `crictl ps --name etcd -q | xargs crictl stop`. */
+const LISTS_STATIC_POD =
+  /^\S*(?:crictl (?:ps|pods) .*name[ =]|(?:pidof|pgrep) (?:-[fx] )?)(etcd|kube-(?:apiserver|scheduler|controller-manager))\b/;
+/** The signal 0 only tests whether a process exists. */
+const STOPS_LISTED = /^\S*(?:crictl (?:stopp?|rmp?)|kill(?! -0)) /;
+
+/** The kubelet restarts a static Pod whose container or process is stopped, as in `crictl ps --name etcd -q | xargs crictl stop`. */
 function stoppedStaticPod({ hosts, producer = '', commandText }: State, { words }: SimpleCommand): StepDocument | undefined {
   const listing = /\$\((?:sudo )?([^()]*)\)/.exec(commandText)?.[1] ?? producer;
-  const component = /^\S*crictl (?:ps|pods) .*name[ =](etcd|kube-(?:apiserver|scheduler|controller-manager))\b/.exec(listing)?.[1];
-  const stops = /^\S*crictl (?:stopp?|rmp?) /.test(words.join(' ')) && words.some(hasUnknown);
-  return component && stops && hosts && !hosts.some(hasUnknown)
-    ? { action: 'restart', component, nodes: hosts, duration: CONTAINER_DOWNTIME, async: true }
-    : undefined;
+  const component = LISTS_STATIC_POD.exec(listing)?.[1];
+  if (!component || !STOPS_LISTED.test(words.join(' ')) || !words.some(hasUnknown) || !hosts || hosts.some(hasUnknown)) return undefined;
+  const duration = words[0] === 'kill' && component === 'kube-apiserver' ? SIGNAL_DOWNTIME : CONTAINER_DOWNTIME;
+  return { action: 'restart', component, nodes: hosts, duration, async: true };
 }
 
 /** A privileged Pod or Job that is bound to one node and whose command is a reboot or a shutdown. */

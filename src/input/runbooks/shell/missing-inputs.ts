@@ -1,4 +1,5 @@
 /** Finds out why a command cannot be simulated as it stands. */
+import { actionsWith } from '../../../model/actions.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { nodeApiClients, nodeUpgradeCommands } from '../../../kubernetes/platforms/names.js';
 import { baseName } from '../../../source/paths.js';
@@ -57,9 +58,7 @@ export function missingInput(
   const inputs = [...(state.hosts ?? []), ...command.words].join(' ').replaceAll(`${unknownValue('HOME')}/`, '~/');
   const isAffected = (document: StepDocument): boolean =>
     document.action === 'run'
-      ? isDisruptive({ document }) ||
-        /\bkubelet[=-]v?\uFDD0/.test(inputs) ||
-        /\b(?:un)?cordon\b|^(?:\S+ )*systemctl (?:restart|stop) \W/.test(inputs)
+      ? isDisruptive({ document }) || /\b(?:un)?cordon\b|^(?:\S+ )*systemctl (?:restart|stop) \W/.test(inputs)
       : showUnknown(JSON.stringify({ ...document, command: undefined })).includes('${');
   const isRecognized = documents.length === 1 && documents[0]!.action === 'run' && !isUnrecognized(documents[0]!);
   const needed = isRecognized && hasUnknown(inputs) ? [...(state.hosts ?? []), decisiveValues(command)].join(' ') : withoutAccount(inputs);
@@ -92,3 +91,16 @@ export function missingInput(
 /** Whether leaving a command out could hide an outage. */
 export const isSevere = (command: SimpleCommand, documents: readonly StepDocument[]): boolean =>
   executesDisruptiveInput(command) || REBOOTS_HOST.test(command.input ?? '') || documents.some((document) => isDisruptive({ document }));
+
+const NODE_WORK: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'cordons');
+
+/** Whether a command that is left out may drain or stop a node, or restart a part of one. */
+export function takesNodeDown(state: State, command: SimpleCommand, documents: readonly StepDocument[]): boolean {
+  const text = command.words.join(' ');
+  const onHost = commandSteps(command, { hosts: SOME_HOST, inventory: state.session.context.inventory });
+  return (
+    [...documents, ...onHost].some(({ action }) => NODE_WORK.has(action)) ||
+    namesNodePattern().test(text) ||
+    REBOOTS_HOST.test(command.input ?? '')
+  );
+}

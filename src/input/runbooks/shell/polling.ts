@@ -177,19 +177,17 @@ export function analyzePoll(
     const waitsWhile = stateThatCounts(state, iterate, lastConditionOf(gates, text)!, text);
     return { steps: [...gates, ...rest], final: healthy.final, waitsWhile };
   }
-  const partial = partialWait(state, iterate, observations, text, at);
-  if (!partial && /\bReady\b/.test(text) && observations.some(failing('node-ready')) && !observations.some(failing('pods-ready')))
-    report(
-      state,
-      'warning',
-      'this loop also ends while a node is NotReady, so it does not wait for it',
-      'check one node, and match the whole word, as in grep -w Ready',
-      at,
-    );
+  const partial = partialWait(state, iterate, observations, text, at) ?? notReadyWait(observations, text, at);
   const work = rest.filter((step) => isRiskyWork(state, step));
   if (state.actions > 0 && pollsApi(text) && !text.includes('|'))
     return { steps: [...work, opaqueGate(state, text, at)], final: healthy.final, waitsWhile: failing('api') };
-  return partial && { steps: [partial, ...rest], final: healthy.final, ...(partial.document.nodes && { waitsWhile: () => false }) };
+  return (
+    partial && {
+      steps: [partial, ...rest],
+      final: healthy.final,
+      ...(partial.document.gate === 'host-down' && { waitsWhile: () => false }),
+    }
+  );
 }
 
 /** The state in which a loop with these gates goes on for longest. Undefined if it waits for nothing that is simulated. */
@@ -232,6 +230,13 @@ function partialWait(state: State, iterate: Iteration, seen: readonly Observatio
     return { at, document: { action: 'gate', gate: { command }, continueAfter: '0s' } };
   }
   return undefined;
+}
+
+/** The gate for a loop that is meant to wait for Ready, as `grep Ready` is, and that no state of its nodes holds. */
+function notReadyWait(seen: readonly Observation[], text: string, at: FileSpan): RunbookStep | undefined {
+  const nodes = [...new Set(seen.filter(failing('node-ready')).flatMap(({ node }) => node ?? []))];
+  if (nodes.length === 0 || !/\bReady\b/.test(text) || seen.some(failing('pods-ready'))) return undefined;
+  return { at, document: { action: 'gate', gate: { command: EARLY_POLLS.notReady }, nodes, continueAfter: '0s' } };
 }
 
 /** After a wait that cannot be evaluated, the following lines must not conclude that it has given up. */

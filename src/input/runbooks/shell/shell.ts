@@ -51,6 +51,8 @@ export interface ShellFragment {
 
   /** Whether an attempt of a polled fragment is the last. By default, whether it succeeds. */
   readonly until?: (attempt: Omit<ShellResult, 'steps'>) => boolean | undefined;
+  /** The text of that condition. */
+  readonly condition?: string;
   /** The files that are known to be on its host, by path. */
   readonly files?: ReadonlyMap<string, string> | undefined;
   /** It runs in a new process, and sees only the changes that earlier fragments made to the cluster. */
@@ -196,14 +198,14 @@ function scriptOf({ text, at, locate }: ShellFragment): Script {
   return loadScript(text, (span) => ({ ...toFile(span), file: at.file }));
 }
 
-function runPolled(state: State, until: ShellFragment['until'] = ({ status }) => succeeded(status)): ShellResult {
+function runPolled(state: State, { until = ({ status }) => succeeded(status), condition = '' }: ShellFragment): ShellResult {
   const { script, at } = state;
   let attempted = state;
   const attempt = (trial: State): boolean | undefined => {
     attempted = trial;
     return until({ status: runScript(trial, script), stdout: trial.stdout });
   };
-  const poll = analyzePoll(state, attempt, script.text, at);
+  const poll = analyzePoll(state, attempt, `${script.text}\n${condition}`, at);
   keepAnswers(state, poll?.final ?? attempted, poll?.steps ?? []);
   for (const problem of state.problems) state.session.context.report(problem);
   if (!poll) return runWithFailures(state);
@@ -241,7 +243,7 @@ export function openShell(context: RunbookContext, options: ShellOptions = {}): 
         state.session.sites.clear();
         state.session.harmlessRecoveries.clear();
         previous = state;
-        const result = polled ? runPolled(state, fragment.until) : runWithFailures(state, consequences);
+        const result = polled ? runPolled(state, fragment) : runWithFailures(state, consequences);
         reportDefaults(state, context);
         return result;
       };

@@ -250,7 +250,20 @@ export const succeeded = (status: Status): boolean | undefined => (status === un
 
 /** Advice that asks for variables lists them. */
 export type Advice =
-  string | Pick<RunbookProblem, 'advice' | 'missingVariables' | 'isDoubt' | 'drains' | 'members' | 'branch' | 'condition' | 'maySkipDrain'>;
+  | string
+  | Pick<
+      RunbookProblem,
+      | 'advice'
+      | 'missingVariables'
+      | 'isOptional'
+      | 'hidesNoNodeWork'
+      | 'isDoubt'
+      | 'drains'
+      | 'members'
+      | 'branch'
+      | 'condition'
+      | 'maySkipDrain'
+    >;
 
 export function report(state: State, severity: Severity, message: string, advice: Advice, at = state.at): void {
   state.problems.push({ at, severity, message: showUnknown(message), ...(typeof advice === 'string' ? { advice } : advice) });

@@ -196,6 +196,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     hosts: node === undefined || (hasUnknown(node) && onlyCallsApi(text)) ? undefined : [node],
     variables: readsEnvironmentPattern().test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
+    condition: textOf(task.fields['until'] ?? ''),
     ...(('until' in task.fields || 'failed_when' in task.fields || task.module === 'uri') && {
       until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
     }),

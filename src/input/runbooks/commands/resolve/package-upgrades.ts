@@ -17,6 +17,7 @@ interface Upgrade {
   applies?: true;
   /** Set if the setup tool runs. */
   options?: InstallerOptions;
+  /** Empty for a version that is unknown. */
   installedKubelet?: string | undefined;
   startedKubelet?: string;
 }
@@ -32,8 +33,8 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
       if (effect.applies) upgrade.applies = true;
       upgrade.applied = effect.version ?? upgrade.applied;
     } else if (effect.kind === 'install-packages' && !effect.system && isRoutine(risksOf([call])))
-      upgrade.installedKubelet = effect.kubelet ?? upgrade.installedKubelet;
-    else if (component === 'kubelet' && operation === undefined && upgrade.installedKubelet)
+      upgrade.installedKubelet = effect.kubelet ?? (call.unknownVersion === undefined ? upgrade.installedKubelet : '');
+    else if (component === 'kubelet' && operation === undefined && upgrade.installedKubelet !== undefined)
       upgrade.startedKubelet = upgrade.installedKubelet;
     else if (effect.kind !== 'inert' || !(traitsOf(call.program).managesPackages || call.subcommand === 'daemon-reload')) return undefined;
   }
@@ -43,7 +44,7 @@ function readUpgrade({ calls, flow }: CommandEffects): Upgrade | undefined {
 /** The upgrade of the control plane or a kubelet that a command performs. Undefined if it does neither, or also something else. */
 export function upgradeOf(effects: CommandEffects): Upgrade | undefined {
   const upgrade = readUpgrade(effects);
-  return upgrade?.options || upgrade?.startedKubelet ? upgrade : undefined;
+  return upgrade?.options || upgrade?.startedKubelet !== undefined ? upgrade : undefined;
 }
 
 /** Only `kubeadm upgrade apply` is simulated without nodes. */
@@ -57,7 +58,7 @@ function asUpgrade(step: ActionStep, component: string, to: string | undefined):
   const at = { ...step.at, fields: { ...step.at.fields, to: 'command' } };
   return simulatedAs(
     { ...step, at, ...(installerOptions && { installer: registered('defaultPlatform').name, installerOptions }) },
-    { action: 'upgrade', component, ...(to !== undefined && { to }) },
+    { action: 'upgrade', component, ...(to && { to }) },
   );
 }
 
@@ -96,7 +97,8 @@ export function withKubeletPackages(plan: Plan): Plan {
   const upgraded = rewriteActions(plan, (step, batch) => {
     const keys = targetKeys(step.nodes ?? batch);
     const { installedKubelet, startedKubelet } = readUpgrade(inferredEffects(step)) ?? {};
-    if (installedKubelet && !startedKubelet) for (const key of keys) pending.set(key, { step, to: installedKubelet });
+    if (installedKubelet !== undefined && startedKubelet === undefined)
+      for (const key of keys) pending.set(key, { step, to: installedKubelet });
     const installed = pending.get(keys[0]!);
     if (!installed || step.action !== 'restart' || step.component !== 'kubelet' || step.operation !== undefined) return undefined;
     if (keys.some((key) => pending.get(key)?.to !== installed.to)) return undefined;
@@ -105,7 +107,7 @@ export function withKubeletPackages(plan: Plan): Plan {
       pending.delete(key);
     }
     const at = { ...step.at, fields: { ...step.at.fields, to: placeOf(installed.step, 'command') } };
-    return [{ ...step, at, action: 'upgrade', to: installed.to, onlyRestarts: true }];
+    return [{ ...step, at, action: 'upgrade', ...(installed.to && { to: installed.to }), onlyRestarts: true }];
   });
   return rewriteActions(upgraded, (step) => (used.has(step) && !isSimulatedUpgrade(step, true) ? [{ ...step, affects: {} }] : undefined));
 }

@@ -2,13 +2,14 @@
 import { describeDuration, exactDuration } from '../../../model/duration.js';
 import { NO_WAIT } from '../../../model/mistake-rules.js';
 import { insertedStep } from '../../catalogue/mitigation.js';
-import type { MistakeRule, Suspect } from '../suspect.js';
-import { unreadWait } from '../unread-lines.js';
+import { type Suspect } from '../suspect.js';
+import type { EvidenceRule } from './situation.js';
+import { unreadWait } from '../procedure/unread-lines.js';
 
 /** In milliseconds. It covers the longest reboot that is assumed. */
 const LONG_WAIT = 15 * 60_000;
 
-export const unreadWaits: MistakeRule = (situation) =>
+export const unreadWaits: EvidenceRule = (situation) =>
   situation.turns.slice(0, situation.impacts.length === 0 ? 0 : -1).flatMap((turn): Suspect[] => {
     const unread = unreadWait(situation, [turn]);
     if (!unread) return [];
@@ -21,6 +22,7 @@ export const unreadWaits: MistakeRule = (situation) =>
         step,
         place: unread,
         unread,
+        reach: 'some',
         message: 'the plan may go on here before the last step has taken effect',
         fault: 'may not wait long enough',
         repair: `wait until the last step has taken effect, or for ${time}`,

@@ -10,14 +10,16 @@ import type { Cause } from '../../../model/timeline.js';
 import { omit } from '../../../model/values.js';
 import { identityText } from '../../../model/wording.js';
 import { sufficientDrainTimeout, withDrainFlags } from '../../catalogue/proposers/failed-drain.js';
-import type { MistakeRule, Situation, Suspect } from '../suspect.js';
+import { type Suspect, warningOf } from '../suspect.js';
+import type { EvidenceRule, Situation } from './situation.js';
 
 /** A new deadline is a multiple of this, in milliseconds. */
 const ROUNDING = 5 * 60_000;
 
 const isLongTermination = ({ code }: Cause): boolean => code === 'long-termination';
 
-const asSuspected = (finding: Finding): Pick<Suspect, 'rule' | 'message' | 'finding' | 'place'> => ({
+const asSuspected = (finding: Finding): Pick<Suspect, 'rule' | 'message' | 'finding' | 'place' | 'reach'> => ({
+  reach: 'any',
   rule: finding.rule,
   message: finding.message,
   finding,
@@ -47,7 +49,7 @@ function raisedDeadline({ plan }: Situation, finding: Finding, { deadline, await
   return steps.map((step) => ({ ...asSuspected(finding), ...words, step, option, edits: [[step.id, raise]] }));
 }
 
-export const shortDeadlines: MistakeRule = (situation) =>
+export const shortDeadlines: EvidenceRule = (situation) =>
   situation.findings.flatMap((finding) => {
     const isOfFinding = ({ place, expired }: EarlyEnd): boolean => expired !== undefined && samePlace(place, finding.evidence[0].place);
     const expired = finding.rule === 'plan/deadline-too-short' && situation.earlyEnds.find(isOfFinding)?.expired;
@@ -55,7 +57,7 @@ export const shortDeadlines: MistakeRule = (situation) =>
   });
 
 /** A drain whose timeout is shorter than the grace period of a pod. The simulation reports that as a failed drain. */
-export const shortDrainTimeouts: MistakeRule = ({ plan, inventory, impacts }) => {
+export const shortDrainTimeouts: EvidenceRule = ({ plan, inventory, impacts }) => {
   const causes = impacts.flatMap(({ kind, cause }) => (kind === 'drain-failed' && cause.some(isLongTermination) ? [cause] : []));
   return actionsOf(plan.steps).flatMap((step): Suspect[] => {
     const place = placeOf(step, 'flags/timeout');
@@ -73,6 +75,7 @@ export const shortDrainTimeouts: MistakeRule = ({ plan, inventory, impacts }) =>
         fault,
         repair: `wait for up to ${describeDuration(raisedTo)}`,
         option: { limit, raisedTo },
+        ...warningOf('typical', 'the drain can fail, and leave its node cordoned'),
         edits: [[step.id, (own) => [withDrainFlags(own, { timeout: formatDuration(raisedTo) })]]],
       },
     ];
@@ -82,7 +85,7 @@ export const shortDrainTimeouts: MistakeRule = ({ plan, inventory, impacts }) =>
 const isRefusedByServer = (finding: Finding): boolean =>
   finding.rule === 'plan/call-fails' && [SERVER_DOWN, SERVER_STARTING].some((code) => identityText(finding).includes(code));
 
-export const unretriedCalls: MistakeRule = ({ plan, findings }) =>
+export const unretriedCalls: EvidenceRule = ({ plan, findings }) =>
   findings.filter(isRefusedByServer).flatMap((finding) =>
     actionsOf(plan.steps)
       .filter((step) => step.onFailure !== undefined && samePlace(placeOf(step, 'action'), finding.evidence[0].place))

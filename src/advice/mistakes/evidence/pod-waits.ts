@@ -4,15 +4,14 @@ import { hasTrait } from '../../../model/actions.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
 import { WRONG_WAIT } from '../../../model/mistake-rules.js';
 import { samePlace } from '../../../model/place.js';
-import type { ActionStep, Gate } from '../../../model/plan.js';
-import { insertedStep } from '../../catalogue/mitigation.js';
-import { withGates } from '../../catalogue/recovery.js';
-import type { MistakeRule, Situation, Suspect } from '../suspect.js';
-import { areConcurrent, disrupts, isOnOtherNodes, stretchFrom, type Turn, type Wait } from '../turns.js';
-import { unreadWait } from '../unread-lines.js';
-import { missingWait } from './waits.js';
+import type { Gate } from '../../../model/plan.js';
+import { awaitingRollout, startsRollout, withGates } from '../../catalogue/recovery.js';
+import { type Suspect, warningOf } from '../suspect.js';
+import type { EvidenceRule, Situation } from './situation.js';
+import { disrupts, isOnOtherNodes, onlyWaits, stretchFrom, takesOthers, type Turn, type Wait } from '../procedure/turns.js';
+import { unreadWait } from '../procedure/unread-lines.js';
+import { missingWait } from '../procedure/waits.js';
 
-const isWaiting = ({ step }: Turn): boolean => hasTrait(step.action, 'onlyWaits');
 const podWaitsIn = (stretch: readonly Turn[]): Wait[] => stretch.flatMap(({ waits }) => waits).filter(({ gate }) => gate === 'pods-ready');
 
 const endsEarly = ({ step }: Wait): boolean => step.kind === 'action' && step.until !== undefined;
@@ -22,26 +21,21 @@ const watchedBy = ({ step }: Wait): readonly string[] | undefined =>
 const lacksPods = ({ impacts }: Situation): boolean => impacts.some(({ kind }) => kindHas(kind, 'needsReadyPods'));
 
 /** The work on each batch of nodes that another batch follows. */
-function visitsOf({ turns }: Situation): (readonly Turn[])[] {
+function visitsOf(situation: Situation): (readonly Turn[])[] {
   const visits: (readonly Turn[])[] = [];
   const movesPods = ({ step, nodes }: Turn): boolean =>
     nodes.length > 0 && !step.pool && disrupts(step) && !hasTrait(step.action, 'restartsProcess');
-  for (let index = turns.findIndex(movesPods); index >= 0;) {
-    const first = turns[index]!;
-    const { stretch, next } = stretchFrom(
-      turns,
-      index,
-      (later) => movesPods(later) && isOnOtherNodes(later, first) && !areConcurrent(later, first),
-    );
+  for (let first = situation.turns.find(movesPods); first;) {
+    const { stretch, next } = stretchFrom(situation, first, (later, own) => movesPods(later) && takesOthers(later, own));
     if (next) visits.push(stretch);
-    index = next ? index + stretch.length : -1;
+    first = next;
   }
   return visits;
 }
 
 /** Pods may be unable to start before the last step on their node, which uncordons it. */
 const lastOnNodes = (visit: readonly Turn[]): Turn =>
-  visit.findLast((turn) => !isWaiting(turn) && turn.nodes.length > 0 && !isOnOtherNodes(turn, visit[0]!))!;
+  visit.findLast((turn) => !onlyWaits(turn) && turn.nodes.length > 0 && !isOnOtherNodes(turn, visit[0]!))!;
 
 /** The last batch needs no wait, but its line is repaired with the others. */
 function waitingAfter(situation: Situation, visit: readonly Turn[], subject: string, gates: readonly Gate[]): Suspect {
@@ -49,10 +43,10 @@ function waitingAfter(situation: Situation, visit: readonly Turn[], subject: str
   const diagnosis = missingWait(situation, visit.slice(visit.indexOf(last)), subject);
   const unread = diagnosis.unread ?? unreadWait(situation, visit);
   const repair = `wait for ${subject} before the next node`;
-  return { ...diagnosis, unread, step: last.step, repair, edits: [[last.step.id, (own) => [withGates(own, gates)]]] };
+  return { ...diagnosis, unread, reach: 'some', step: last.step, repair, edits: [[last.step.id, (own) => [withGates(own, gates)]]] };
 }
 
-export const evictedPodWaits: MistakeRule = (situation) => {
+export const evictedPodWaits: EvidenceRule = (situation) => {
   if (!lacksPods(situation)) return [];
   return visitsOf(situation).flatMap((visit): Suspect[] => {
     const waits = podWaitsIn(visit);
@@ -67,7 +61,7 @@ export const evictedPodWaits: MistakeRule = (situation) => {
   });
 };
 
-export const storageWaits: MistakeRule = (situation) => {
+export const storageWaits: EvidenceRule = (situation) => {
   const causes = situation.impacts.flatMap(({ kind, cause }) => (kind === 'data-unavailable' ? cause : []));
   const affected =
     causes.length === 0
@@ -79,24 +73,26 @@ export const storageWaits: MistakeRule = (situation) => {
   return visitsOf(situation).map((visit) => waitingAfter(situation, visit, subject, gates));
 };
 
-const startsRollout = ({ async, workload, replicas }: ActionStep): boolean => async === true && workload !== undefined && replicas !== 0;
-
-/** kubectl returns before the new pods are Ready, and the old pods satisfy `kubectl wait`. Only `kubectl rollout status` waits. */
-export const rolloutWaits: MistakeRule = (situation) => {
+export const rolloutWaits: EvidenceRule = (situation) => {
   const { turns, impacts } = situation;
   const nameOf = (workload = ''): string | undefined => workload.split('/').at(-1);
   const affected = new Set(impacts.map(({ kind, target }) => (kind === 'dns-resolution' ? 'coredns' : nameOf(target))));
-  return turns.flatMap(({ step }, index): Suspect[] => {
+  return turns.flatMap((turn): Suspect[] => {
+    const { step } = turn;
     if (!startsRollout(step) || !affected.has(nameOf(step.workload))) return [];
-    const { stretch, next } = stretchFrom(turns, index, (later) => disrupts(later.step) || hasTrait(later.step.action, 'targetsWorkload'));
+    const { stretch, next } = stretchFrom(
+      situation,
+      turn,
+      (later) => disrupts(later.step) || hasTrait(later.step.action, 'targetsWorkload'),
+    );
     const waits = podWaitsIn(stretch);
     const isOwn = (wait: Wait): boolean => watchedBy(wait)?.some((one) => nameOf(one) === nameOf(step.workload)) ?? true;
     if (!next || waits.some((wait) => isOwn(wait) && !endsEarly(wait))) return [];
-    const gate = insertedStep(step, { id: `await-${step.id}`, action: 'gate', gates: ['pods-ready'], pods: [step.workload!] });
     const common = {
       step,
       repair: 'wait for the new pods with kubectl rollout status',
-      edits: [[step.id, (own: ActionStep) => [own, gate]] as const],
+      edits: [[step.id, awaitingRollout] as const],
+      ...warningOf('typical', 'the next step begins while the application has too few pods'),
     };
     const [wrong] = waits;
     if (!wrong) return [{ ...common, ...missingWait(situation, stretch, 'the new pods') }];

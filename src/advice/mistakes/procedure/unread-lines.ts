@@ -1,41 +1,40 @@
 /** Finds a line that was not understood, and that may be the step which a plan seems to lack. */
-import { isSimulatedGate } from '../../kubernetes/addons/recovery.js';
-import { runsUnknownProgram } from '../../model/effects.js';
-import { isEarlyPoll, pollsApi } from '../../model/gate-command.js';
-import type { OmittedLine } from '../../model/outline.js';
-import { type Place, placeOf, samePlace } from '../../model/place.js';
-import type { Situation } from './suspect.js';
-import { sharesNode, type Turn } from './turns.js';
+import { isSimulatedGate } from '../../../kubernetes/addons/recovery.js';
+import { runsUnknownProgram } from '../../../model/effects.js';
+import { isEarlyPoll, pollsApi } from '../../../model/gate-command.js';
+import type { OmittedLine } from '../../../model/outline.js';
+import { type Place, placeOf, samePlace } from '../../../model/place.js';
+import { type Procedure, sharesNode, type Turn } from './turns.js';
 
 const placeOfCommand = (turn: Turn | undefined): Place | undefined => turn && placeOf(turn.step, 'command');
 
 /** The first omitted line of these kinds that directly follows one of the turns. Undefined among them stands for the start of the plan. */
 export function omittedAfter(
-  situation: Situation,
+  procedure: Procedure,
   turns: readonly (Turn | undefined)[],
   ...kinds: OmittedLine['kind'][]
 ): Place | undefined {
-  const isLastRun = (turn: Turn): boolean => sharesNode(turn, situation.turns.findLast(({ step }) => samePlace(step.at, turn.step.at))!);
+  const isLastRun = (turn: Turn): boolean => sharesNode(turn, procedure.turns.findLast(({ step }) => samePlace(step.at, turn.step.at))!);
   const follows = ({ after, isAfterLoop }: OmittedLine, turn: Turn | undefined): boolean =>
     after && turn ? samePlace(after, turn.step.at) && (!isAfterLoop || isLastRun(turn)) : !after && !turn;
-  return situation.plan.outline?.omitted.find((line) => kinds.includes(line.kind) && turns.some((turn) => follows(line, turn)))?.place;
+  return procedure.plan.outline?.omitted.find((line) => kinds.includes(line.kind) && turns.some((turn) => follows(line, turn)))?.place;
 }
 
 /** A line after the first of the turns that may do anything. */
 export const unreadStep = (
-  situation: Situation,
+  procedure: Procedure,
   turns: readonly (Turn | undefined)[],
   accepts = (_: Turn): boolean => true,
 ): Place | undefined =>
-  omittedAfter(situation, turns, 'unread') ??
+  omittedAfter(procedure, turns, 'unread') ??
   placeOfCommand(turns.slice(1).find((turn) => turn && runsUnknownProgram(turn.step) && accepts(turn)));
 
 /** A line after the first of the turns that waits for something unknown. */
-export function unreadWait(situation: Situation, turns: readonly Turn[]): Place | undefined {
+export function unreadWait(procedure: Procedure, turns: readonly Turn[]): Place | undefined {
   const polls = turns.flatMap(({ waits }) => waits);
   const unknown = polls.find(
     ({ gate }) =>
-      typeof gate === 'object' && !isSimulatedGate(situation.inventory, gate) && !pollsApi(gate.command) && !isEarlyPoll(gate.command),
+      typeof gate === 'object' && !isSimulatedGate(procedure.inventory, gate) && !pollsApi(gate.command) && !isEarlyPoll(gate.command),
   );
-  return unknown?.place ?? omittedAfter(situation, turns, 'wait');
+  return unknown?.place ?? omittedAfter(procedure, turns, 'wait');
 }

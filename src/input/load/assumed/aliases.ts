@@ -1,0 +1,30 @@
+/** A machine that is stopped between the drain and the uncordon of one name is that node. */
+import { hasTrait } from '../../../model/actions.js';
+import { callsOf } from '../../../model/effects.js';
+import { type ActionStep, actionsOf } from '../../../model/plan.js';
+import type { Host } from './outline.js';
+import type { Trial } from './trial.js';
+import type { Variables } from './variables.js';
+
+/** By their addresses, their names or the ids that their hypervisor has for them. */
+function stoppedMachines(step: ActionStep): readonly string[] {
+  if (hasTrait(step.action, 'stopsHost') || hasTrait(step.action, 'restartsProcess')) return step.nodes?.names ?? [];
+  return callsOf(step).flatMap(({ effect }) => (effect.kind === 'power' ? effect.machines : []));
+}
+
+/** The node of each such machine that is none of the hosts, as `--var` would give it. */
+export function aliasesIn({ steps }: Trial, hosts: readonly Host[]): Variables {
+  const known = new Set(hosts.flatMap(({ name, address }) => [name, address]));
+  const drained = new Set<string>();
+  const aliases = new Map<string, string>();
+  for (const step of actionsOf(steps)) {
+    const names = step.nodes?.names ?? [];
+    if (step.action === 'drain') for (const name of names) drained.add(name);
+    if (hasTrait(step.action, 'clearsCordon')) for (const name of names) drained.delete(name);
+    const [machine, ...others] = stoppedMachines(step);
+    const [node] = drained;
+    const isUnknown = machine !== undefined && others.length === 0 && !known.has(machine) && !aliases.has(machine);
+    if (isUnknown && drained.size === 1 && known.has(node)) aliases.set(machine, node!);
+  }
+  return aliases;
+}
