@@ -9,6 +9,7 @@ export const WRONG_WAIT = 'plan/wrong-wait';
 export const TOO_MANY = 'plan/too-many-at-once';
 export const WRONG_ORDER = 'plan/wrong-order';
 export const NOT_UNDONE = 'plan/not-undone';
+export const WORK_FAILURE_IGNORED = 'plan/failure-ignored';
 export const INVALID_COMMAND = 'plan/invalid-command';
 
 /** These have rule files too, which judge the simulated steps. */
@@ -77,6 +78,12 @@ export const MISTAKE_RULES: readonly Description[] = [
     'A cordon, a disabled member or a stopped service is not undone, or too late',
     'The host is still out of service when the next one is maintained, so the cluster loses more with each host.',
     'Undo the step when the work on its host is done.',
+  ),
+  rule(
+    WORK_FAILURE_IGNORED,
+    'The plan goes on after a failed upgrade of a node',
+    'The kubelet gets its new version although the setup tool has failed. It can then be newer than the API server, or lack its configuration.',
+    'Stop if the command fails: use set -e in a script, and remove ignore_errors from a task.',
   ),
   rule(
     INVALID_COMMAND,

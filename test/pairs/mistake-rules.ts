@@ -1,7 +1,7 @@
 /** The kinds of mistake, each with the rules that name it. */
 export const RULES_BY_KIND = {
   'no-drain': ['plan/no-drain'],
-  'failure-ignored': ['drain/failure-ignored'],
+  'failure-ignored': ['drain/failure-ignored', 'plan/failure-ignored'],
   'drain-flags': ['drain/refused', 'drain/ignores-budgets', 'drain/grace-cut-short'],
   'no-wait': ['plan/no-wait'],
   'wrong-wait': ['plan/wrong-wait'],

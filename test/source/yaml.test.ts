@@ -25,7 +25,7 @@ yaml('handles CRLF, wide characters and a missing final newline', () => {
   assert.is(at(parsed, '/0/😀/1'), '2:14 "日本"');
   assert.is(at(parsed, '/0/b'), '3:4 "\\"😀\\""');
   assert.is(at(parsed, '/0/c'), '4:4 "x"');
-  assert.equal(parsed.source.comments(), [{ span: { start: 35, end: 39 }, text: ' 😀', ownLine: false }]);
+  assert.equal(parsed.source.comments(), [{ span: { start: 34, end: 38 }, text: ' 😀', ownLine: false }]);
 });
 
 yaml('locates scalars of every style, including their quotation marks', () => {

@@ -1,6 +1,6 @@
 /** The last stage of every command: the verdict, and the exit status as a threshold on that verdict. */
 import { isOpaque } from '../../model/effects.js';
-import { type ReportedFinding, UNJUDGED } from '../../model/finding.js';
+import { type ReportedFinding, UNJUDGED, worstSeverity } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
 import { isDerived } from '../../model/mistake.js';
 import type { Place } from '../../model/place.js';
@@ -111,7 +111,7 @@ function describeSeverities(all: readonly ReportedFinding[], { thresholdsAt }: E
   const reachedBy = (finding: ReportedFinding): FailOn | undefined =>
     thresholdsOf(finding, thresholdsAt).find((threshold) => isAtLeast(finding.severity, threshold));
   const failing = all.filter(reachedBy);
-  const [mostSevere] = failing;
+  const mostSevere = failing.find(({ severity }) => severity === worstSeverity(failing));
   if (!mostSevere) return undefined;
   if (failing.every(({ isRaised }) => isRaised)) return `${plural(failing.length, 'unsettled doubt')} (--fail-on-doubt, failOnDoubt)`;
   const { rule, severity } = mostSevere;

@@ -45,6 +45,7 @@ export function createContext(
       | 'aliases'
       | 'trace'
       | 'listHosts'
+      | 'isTrial'
       | 'invocations'
       | 'noteWork'
       | 'environment'
@@ -65,6 +66,7 @@ export function createContext(
   let depth = 0;
   return {
     inventory: given.inventory,
+    isTrial: given.isTrial,
     files: given.files ?? NO_FILES,
     variables: given.variables ?? new Map(),
     args: given.args ?? [],

@@ -18,6 +18,10 @@ export function writesToApi({ action, command }: StepDocument): boolean {
   );
 }
 
+/** Whether a step is the setup tool's upgrade of a node. It takes an `onFailure` only if its failure is ignored. */
+export const runsSetupTool = ({ action, command }: StepDocument): boolean =>
+  action === 'run' && parseCommand(String(command)).calls.some(({ effect }) => effect.kind === 'installer-upgrade');
+
 /** Whether a step is a gate that can give up. */
 export const canTimeOut = (step: RunbookStep): boolean => step[FAILURE]?.timeout !== undefined;
 
@@ -99,6 +103,7 @@ function combined(inner: OnFailure | undefined, outer: OnFailure): OnFailure {
 }
 
 function actionDocument({ document }: RunbookStep, { kind, isRetried, sparesNodes, cleansUp }: Consequence): StepDocument {
+  if (kind !== 'continue' && runsSetupTool(document)) return document;
   // Retries carry a call through a short outage of the API. They do not get a drain past a budget.
   if (kind === 'retry' || (endsPlan(kind) && isRetried && document.action !== 'drain')) return document;
   const { repeats: _repeats, ...once } = document;

@@ -30,7 +30,7 @@ export function asksOf({ severity, missingVariables = [], lacksInventory }: Omit
 }
 
 /** A mistake that a reader sees in a single command. */
-function invalidCommand(message: string, repair: string, place: Place): Finding {
+export function invalidCommand(message: string, repair: string, place: Place): Finding {
   const consequences = [{ text: 'the command fails, or does only a part of its work', severity: 'warning' }] as const;
   const fault = 'cannot work as it is written';
   return {

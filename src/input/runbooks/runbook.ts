@@ -265,6 +265,8 @@ export interface RunbookContext {
   readonly noteWork?: ((work: CoveredWork) => void) | undefined;
   /** Set while a cluster is assumed for the runbook. Readers pass the Ansible inventories that they find. */
   readonly listHosts?: ((file: string, hosts: readonly ListedHost[]) => void) | undefined;
+  /** The reading only shows which hosts the runbook names, so what follows a failure does not matter. */
+  readonly isTrial?: true | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */
   readonly inventory: Inventory | undefined;
   readonly files: RepositoryFiles;

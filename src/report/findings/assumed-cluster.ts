@@ -3,6 +3,8 @@ import { timelinesOf } from '../../engine/decision/doubt-scope.js';
 import { orderFindings } from '../../engine/judge/findings/order.js';
 import { withFindings } from '../../engine/policy/apply-policy.js';
 import { overlaps } from '../../input/read/explain/problem.js';
+import { actionsWith } from '../../model/actions.js';
+import type { Action } from '../../model/plan.js';
 import { uniqueBy } from '../../model/collections.js';
 import { ASSUMED, namesInventedObject } from '../../model/assumed-cluster.js';
 import { type ReportedFinding } from '../../model/finding.js';
@@ -69,11 +71,13 @@ const asUnknownSubject = ({ evidence: [{ place }], ...finding }: ReportedFinding
   doubt: {},
 });
 
-/** The drain of a name that the assumed cluster lacks may be that of a host which it knows by another name. */
-function isUnknownDrain({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
-  if (rule !== 'input/reference') return false;
-  return steps.some(({ step }) => step.action === 'drain' && overlaps(placeOf(step, 'nodes'), place));
+/** A name that the assumed cluster lacks may be that of a host which it knows by another name. */
+function isUnknownHost({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline, actions: ReadonlySet<Action>): boolean {
+  return rule === 'input/reference' && steps.some(({ step }) => actions.has(step.action) && overlaps(placeOf(step, 'nodes'), place));
 }
+
+const DRAINS = new Set<Action>(['drain']);
+const STOPS = new Set([...DRAINS, ...actionsWith('stopsHost')]);
 
 const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>
   guess !== undefined || (rule === 'input/plan' && doubt !== undefined) || (rule === 'input/reference' && severity !== 'info');
@@ -81,7 +85,8 @@ const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>
 /** A line that was not understood is a question only if it can make or clear a mistake. */
 function isAsked(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): boolean {
   if (finding.severity === 'info') return false;
-  return finding.doubt?.mayHideMistake ?? (isUnknownDrain(finding, timeline) && all.some(({ rule }) => rule === NO_DRAIN));
+  // One answer about a host shows how to name the others.
+  return finding.doubt?.mayHideMistake ?? finding === all.find((other) => isUnknownHost(other, timeline, STOPS));
 }
 
 const asNote = (finding: ReportedFinding): ReportedFinding => ({
@@ -91,6 +96,7 @@ const asNote = (finding: ReportedFinding): ReportedFinding => ({
 
 /** These judge the versions and the state of the cluster, which are invented. */
 const NEEDS_CLUSTER = /^(?:input|plan|drain|kubelet|upgrade|version)\//;
+const VERSION = /\bv\d+\.\d+/;
 
 /** Whether the text of the plan is all that a harm rests on. The assumed cluster has nothing fragile, so DNS fails only if a step stops it. */
 function harmsAnyCluster(finding: ReportedFinding, { clusterFiles = [], steps }: Timeline): boolean {
@@ -99,7 +105,7 @@ function harmsAnyCluster(finding: ReportedFinding, { clusterFiles = [], steps }:
   const causes = steps.filter(({ id }) => finding.steps?.includes(id));
   if (rule === 'outage/dns-resolution') return severity === 'error' && causes.length > 0 && causes.every(({ nodes }) => nodes.length === 0);
   const citesCluster = evidence.some(({ place }) => clusterFiles.includes(place.file));
-  return !citesCluster && !finding.impacts && !finding.harms && !namesInventedObject(message);
+  return !citesCluster && !finding.impacts && !finding.harms && !namesInventedObject(message) && !VERSION.test(message);
 }
 
 const restsOnGuess = ({ steps = [], evidence }: ReportedFinding, all: readonly ReportedFinding[]): boolean =>
@@ -118,7 +124,7 @@ function asWarning({ mistake, ...finding }: ReportedFinding): ReportedFinding {
 /** What the report of an assumed cluster makes of one finding. */
 function limited(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): ReportedFinding[] {
   const { mistake, rule, severity, evidence } = finding;
-  if (rule === NO_DRAIN && all.some((other) => isUnknownDrain(other, timeline))) return [];
+  if (rule === NO_DRAIN && all.some((other) => isUnknownHost(other, timeline, DRAINS))) return [];
   if (mistake?.isQuestion && severity !== 'info') return [generalFinding(finding, timeline)];
   const located: ReportedFinding = mistake ? { ...finding, evidence: [{ place: mistake.place, label: '' }] } : finding;
   const isRepeated = all.some((other) => other.mistake && other.rule === rule);

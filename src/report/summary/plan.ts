@@ -78,7 +78,8 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
   const details = [
     ...(hasCause ? [] : startTimeLines(context)),
     ...drainFlagLines(context),
-    ...(timeline?.assumed ? [] : noteLines(infos, context, hasCause || chart.long.length > 0)),
+    // Without a cluster, the verdict counts the lines that were not understood.
+    ...noteLines(timeline?.assumed ? infos.filter(({ plan }) => plan === undefined) : infos, context, hasCause || chart.long.length > 0),
   ];
   const notes = [...decisiveAssumptions(context), ...(minimum.hasNotes ? details : [])];
   const { sections, grouped, whole } = layOutFindings(problems, leadsOf(problems, report, timeline), context, {

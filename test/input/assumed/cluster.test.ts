@@ -2,7 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { onFiles } from '../../maintenance/shop.js';
-import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, READY, REBOOT, UNCORDON } from './helpers.js';
+import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, oneLine, READY, REBOOT, UNCORDON } from './helpers.js';
 
 const test = suite('the assumed cluster');
 
@@ -19,7 +19,7 @@ test('it has three control-plane nodes and three workers by default', () => {
 test('the names in a runbook give its hosts and their roles', () => {
   const result = lint({ 'plan.sh': loop('k8s-master-a k8s-master-b', REBOOT, READY) });
   assert.match(result.cluster, '3 control-plane nodes and 3 workers (hosts from the plan)');
-  assert.ok(result.open[0].mistake.harms.includes('etcd may have no quorum'));
+  assert.match(result.open[0].mistake.harms.join(), 'two control-plane nodes can be down together');
   assert.match(lint({ 'plan.sh': loop('w1 w2 w3 w4 w5', DRAIN, UNCORDON) }).cluster, '5 workers');
 });
 
@@ -32,7 +32,7 @@ const PLAYBOOK = {
 test('an Ansible inventory gives them by its groups', () => {
   const { cluster, items, status } = lint(PLAYBOOK);
   assert.is(cluster, 'a typical cluster of 3 control-plane nodes and 2 workers (hosts from hosts.ini)');
-  assert.equal([status, items], [1, ['plan/no-wait:3', 'plan/too-many-at-once:1']]);
+  assert.equal([status, items], [1, ['plan/too-many-at-once:1', 'plan/no-wait:3']]);
 });
 
 test('a host of another group is no node, so its reboot needs no drain', () => {
@@ -74,32 +74,36 @@ test('the nodes have the prefix and the domain that stand around a placeholder',
   }
 });
 
-test('it has the workloads that the runbook names, but no made-up component of the cluster', () => {
+test('it has the workloads that the runbook names, and a component that it lacks is only counted', () => {
   const restarts = ['deploy/web', '-n db sts/pg', '-n logs ds/agent'].map((name) => `kubectl rollout restart ${name}`);
   assert.equal(lint(script(...restarts)).items, []);
-  assert.equal(lint(script('kubectl -n kube-system rollout restart ds/cilium')).items, ['input/plan:2']);
+  const files = script('kubectl -n kube-system rollout restart ds/cilium');
+  assert.equal(lint(files).items, []);
+  assert.match(oneLine(files), '1 further line was not understood');
+});
+
+test('a machine that is stopped between the drain and the uncordon of a name is that node', () => {
+  for (const stop of ['ssh 10.0.0.21 sudo reboot', 'ssh pve qm reboot 104']) {
+    const result = lint(script('kubectl drain worker-1 --ignore-daemonsets || true', stop, 'kubectl uncordon worker-1'));
+    assert.equal([nodesOf(result), result.items[0]], [['worker-1'], 'drain/failure-ignored:2'], stop);
+  }
 });
 
 test('a machine that may be a drained node under another name does not lack its drain', () => {
-  const byAddress = script('kubectl drain worker-1 --ignore-daemonsets', 'ssh 10.0.0.21 sudo reboot', 'kubectl uncordon worker-1');
   const playbook = {
     'plan.yml':
       '- hosts: masters\n  tasks:\n    - command: kubectl drain node1 --ignore-daemonsets\n- hosts: workers\n  tasks:\n    - reboot:\n',
     'ansible.cfg': PLAYBOOK['ansible.cfg'],
     'hosts.ini': '[masters]\n10.0.0.1\n[workers]\n10.0.0.2\n',
   };
-  for (const files of [byAddress, playbook]) {
-    const { items, status } = lint(files);
-    assert.is(status, 1);
-    assert.not.match(items.join(), 'no-drain');
-    assert.match(items.join(), 'input/plan');
-  }
-  assert.is(lint(playbook, '--assume-cluster').status, 1, 'the question has the severity of the missing drain');
+  const { items, status } = lint(playbook, '--assume-cluster');
+  assert.equal([status, items], [1, ['input/plan:3']]);
 });
 
 test('the upgrade of a worker needs that of the control plane before it, unless the runbook leaves the control plane alone', () => {
   const worker = [
     'kubectl drain worker-1 --ignore-daemonsets',
+    'ssh worker-1 sudo kubeadm upgrade node',
     'ssh worker-1 sudo apt-get install -y kubelet=1.33.2-1.1',
     'ssh worker-1 sudo systemctl restart kubelet',
     'kubectl uncordon worker-1',
@@ -107,7 +111,8 @@ test('the upgrade of a worker needs that of the control plane before it, unless 
   const server = 'ssh cp-1 sudo kubeadm upgrade apply -y v1.33.2';
   assert.equal(lint(script(...worker)).items, []);
   assert.equal(lint(script(server, ...worker)).items, []);
-  assert.equal(lint(script(...worker, server)).items, ['plan/wrong-order:4']);
+  assert.equal(lint(script(...worker, server)).items, ['plan/wrong-order:5']);
+  assert.equal(lint(script(server, ...worker.toSpliced(1, 1))).items, ['plan/wrong-order:4']);
 });
 
 test('a list in a variable gives its role to addresses', () => {
@@ -129,7 +134,7 @@ test('an Ansible inventory may have balancers, external etcd, and other names fo
     on('etcd')
       .open.flatMap(({ mistake }) => mistake?.harms ?? [])
       .join(),
-    /etcd .*quorum/,
+    'the API server is unavailable',
   );
   assert.match(
     on('haproxy')

@@ -14,7 +14,7 @@ const PLANS = {
   'drain/refused:4': onWorkers('kubectl drain "$node"', UNCORDON),
   'plan/deadline-too-short:7': onWorkers(DRAIN, REBOOT, NOT_READY, SHORT_WAIT, UNCORDON),
   'drain/timeout-too-short:4': onWorkers(DRAIN.replace('10m', '10s'), UNCORDON),
-  'input/plan:2': { 'plan.sh': 'kubectl drain "$1" --ignore-daemonsets\nssh "$1" sudo rm -rf /var/lib/kubelet\nkubectl uncordon "$1"\n' },
+  'input/plan:4': onWorkers('ssh "$node" sudo /opt/patch.sh'),
 };
 
 for (const [item, files] of Object.entries(PLANS))
@@ -33,7 +33,7 @@ test('one line states the assumption, and the last one gives the command for a s
 
 test('the consequences are general, and have no duration', () => {
   const [{ mistake }] = lint({ 'plan.sh': loop('worker-1 worker-2', REBOOT) }).open;
-  assert.ok(mistake.harms.includes('both replicas of an application can be down together'));
+  assert.match(mistake.harms.join(), 'regardless of their PodDisruptionBudgets');
   assert.not.match(mistake.harms.join(), /\d/);
 });
 
@@ -53,22 +53,22 @@ test('a stop that leaves nodes cordoned does not count the remaining ones', () =
   const { items, open } = lint({ 'plan.sh': plan });
   assert.equal(items, ['plan/deadline-too-short:7']);
   assert.match(open[0].message, 'leave w-1, w-2 and w-3 cordoned');
-  assert.match(open[0].mistake.harms.join(), /^a stop here can leave the cluster degraded[^:]*$/);
+  assert.match(open[0].mistake.harms.join(), /^the plan can stop half done$/);
 });
 
 test('an unread wait is a question, which its answer settles and an ignore does not', () => {
   const wait = './wait-for-node.sh "$node"';
   const plan = (line: string) => ({ 'plan.sh': loop('cp-1 cp-2 cp-3', DRAIN, REBOOT, line, UNCORDON) });
-  assert.match(oneLine(plan(wait)), /does this line wait until .* If it does not: - The API server may be unavailable/);
+  assert.match(oneLine(plan(wait)), /does this line wait until .* If it does not: - Two control-plane nodes can be down together/);
   assert.equal([lint(plan(wait)).status, lint(plan(wait), '--assume-cluster').status], [1, 1]);
   assert.equal(lint(plan(`${wait} # premortem: waits for the reboot and etcd`)).items, []);
   assert.is(lint({ ...plan(wait), 'premortem.yaml': 'ignores: [{ rule: input/plan, reason: known }]\n' }, '--assume-cluster').status, 1);
 });
 
 test('the command that answers a question has no assumed value or file', () => {
-  const files = { 'plan.sh': 'kubectl cordon "$NODE" worker-1\nterraform apply -var "count=$COUNT"\n' };
+  const files = { 'plan.sh': 'kubectl cordon "$NODE" worker-1\nssh worker-1 sudo systemctl restart "$UNIT"\n' };
   assert.not.match(oneLine(files), 'does not have what it acts on');
-  assert.match(oneLine(files), /run: premortem lint (?:--no-mitigations )?plan\.sh --var COUNT=VALUE (?!--var)/);
+  assert.match(oneLine(files), /run: premortem lint (?:--no-mitigations )?plan\.sh --var UNIT=VALUE (?!--var)/);
 });
 
 test('annotations and SARIF point at the line of the mistake', () => {

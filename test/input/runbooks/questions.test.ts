@@ -19,7 +19,8 @@ test('asks once for a value, with the command line of the run', () => {
 });
 
 test('asks once for a version that several commands need', () => {
-  const text = 'set -e\nssh cp-1 kubeadm upgrade apply -y v$TO\nssh cp-1 apt-get install -y kubelet=$TO-1.1\n';
+  const text =
+    'set -e\nssh cp-1 kubeadm upgrade apply -y v$TO\nssh cp-1 apt-get install -y kubelet=$TO-1.1\nssh cp-1 systemctl restart kubelet\n';
   assert.equal(
     questionsIn('up.sh', text).map(({ remediation }) => remediation),
     ['fill in the values and run: premortem lint up.sh cluster.yaml --var TO=VALUE'],

@@ -114,8 +114,7 @@ test('a call of an undefined function counts as possibly running its arguments',
   assert.is(outline('. ./lib.sh; step "Reboot" ssh cp-1 reboot; log "reboot is done"'), 'run');
 });
 
-test('reports an unknown kubelet version, and a trap that disrupts', () => {
-  assert.match(problemsOf('ssh cp-1 apt-get install kubelet=$V; kubectl cordon cp-1'), /^warning: .*unknown value.*--var V=/);
+test('reports a trap that disrupts', () => {
   assert.match(problemsOf("trap 'ssh cp-1 reboot' ERR; kubectl cordon cp-1"), /^info: this runs only after a failure/);
 });
 

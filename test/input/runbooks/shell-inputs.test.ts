@@ -92,7 +92,7 @@ test("asks for a per-node value as an expression of the loop's node", () => {
   const script = 'for n in cp-1 cp-2; do a=$(grep $n /etc/hosts); ssh $a reboot; done';
   assert.match(problemsOf(script), "pass --var 'a=${n}', or");
   assert.is(outline(script, { variables: { a: '${n}' } }), 'each cp-1,cp-2 by 1 (reboot&)');
-  assert.match(problemsOf('n=cp-1; v=$(ask $n); ssh $n apt-get install kubelet=$v'), '--var v=VALUE');
+  assert.match(problemsOf('n=cp-1; v=$(ask $n); ssh $n systemctl restart $v'), '--var v=VALUE');
   assert.match(problemsOf('for i in $(ask); do ip=$(ask $i); ssh $ip reboot; done'), '--var i=NODE,NODE');
   assert.match(problemsOf('n=cp-1; master_ip=$(ask $n); ssh $master_ip reboot'), /^error/);
   assert.match(problemsOf('NODE="<name>"; kubectl drain $NODE'), '--var NODE=VALUE');

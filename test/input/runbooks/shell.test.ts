@@ -171,11 +171,13 @@ test('local variables of a polling function do not leak into its caller when its
 
 test('a check that does not block the script is no gate', () => {
   const loose = 'until kubectl get node cp-1 | grep -q Ready; do sleep 5; done';
-  afterReboot([loose, `s=True; while [ $s != True ]; do s=$(${STATUS}); done`, 'etcdctl endpoint health --cluster'], 'reboot& cp-1');
+  afterReboot([`s=True; while [ $s != True ]; do s=$(${STATUS}); done`, 'etcdctl endpoint health --cluster'], 'reboot& cp-1');
   assert.equal(stepsOf('run.sh', 'ssh cp-1 reboot; until curl -k https://cp-1:6443/readyz || true; do sleep 1; done').steps.slice(1), [
     { action: 'gate', gate: { command: 'polling loop that ends without an answer' }, continueAfter: '0s' },
   ]);
-  assert.match(problemsOf(loose), 'warning: this loop also ends while a node is NotReady');
+  assert.equal(stepsOf('run.sh', loose).steps, [
+    { action: 'gate', gate: { command: 'polling loop that ends on a node that is not ready' }, node: 'cp-1', continueAfter: '0s' },
+  ]);
   afterReboot(['set -e; etcdctl endpoint health --cluster'], 'reboot& cp-1 [etcd-healthy]');
   const timeoutOf = (script) => stepsOf('run.sh', script).steps[0].continueAfter;
   const bounded = 'for i in 1 2 3; do ssh cp-1 true && break; sleep 5; done';

@@ -46,7 +46,7 @@ test('a loop runs for each item of its list', () => {
 
 test('a drain under an unknown condition does not protect', () => {
   const drain = 'kubectl drain w-1 --ignore-daemonsets --timeout=5m';
-  const files = { 'plan.sh.j2': `set -e\n{% if careful %}\n${drain}\n{% endif %}\nssh w-1 sudo reboot\n` };
+  const files = { 'plan.sh.j2': `set -e\n{% if careful %}\n${drain}\n{% endif %}\nssh w-1 sudo poweroff\nkubectl delete node w-1\n` };
   const statusWith = (...args: string[]) => lint(files, '--no-mitigations', '--fail-on', 'review-first', ...args).status;
   assert.equal([statusWith(), statusWith('--var', 'careful=false'), statusWith('--var', 'careful=true')], [1, 1, 0]);
 });

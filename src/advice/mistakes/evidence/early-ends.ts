@@ -19,7 +19,7 @@ const ROUNDING = 5 * 60_000;
 const isLongTermination = ({ code }: Cause): boolean => code === 'long-termination';
 
 const asSuspected = (finding: Finding): Pick<Suspect, 'rule' | 'message' | 'finding' | 'place' | 'reach'> => ({
-  reach: 'any',
+  ...warningOf('any', 'the plan can stop half done'),
   rule: finding.rule,
   message: finding.message,
   finding,

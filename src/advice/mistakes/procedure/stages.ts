@@ -10,7 +10,7 @@ import { REBOOT } from './stages/reboot.js';
 import { STORE_HEALTH } from './stages/store-members.js';
 import { STAY_CORDONED, UNDO } from './stages/undo.js';
 import type { Procedure } from './turns.js';
-import { ALL_SERVERS, APPLY_ON_SERVER, INSTALLER_FIRST, SERVERS_FIRST } from './upgrade-order.js';
+import { ALL_SERVERS, APPLY_ON_SERVER, INSTALLER_FAILURE, INSTALLER_FIRST, SERVERS_FIRST } from './upgrade-order.js';
 
 /** Each row sees the plan with the repairs of those before it. If either of two repairs removes a harm, the earlier one is reported. */
 export const STAGES: readonly ((procedure: Procedure) => Suspect[])[] = [
@@ -29,4 +29,5 @@ export const STAGES: readonly ((procedure: Procedure) => Suspect[])[] = [
   check(NODE_HEALTH),
   check(STORE_HEALTH),
   check(INSTALLER_FIRST),
+  check(INSTALLER_FAILURE),
 ];

@@ -8,7 +8,7 @@ import { callsOf } from '../../../model/effects.js';
 import { findNode } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
-import { WRONG_ORDER } from '../../../model/mistake-rules.js';
+import { WORK_FAILURE_IGNORED, WRONG_ORDER } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import { registered } from '../../../model/registry.js';
@@ -224,4 +224,22 @@ export const INSTALLER_FIRST: Stage<Turn> = {
     inventory.assumed !== undefined && isKubeletPackage(work) && platformOf(inventory)?.setupTool !== undefined,
   attempts: ({ turnsOn, work }) => turnsOn(work.nodes[0]!).filter(runsInstaller),
   missing: installerOmitted,
+};
+
+function ignoredFailure({ work: { step } }: Visit): Fault {
+  return {
+    rule: WORK_FAILURE_IGNORED,
+    place: placeOf(step, 'command'),
+    message: 'the kubelet is upgraded even if this command fails',
+    fault: 'ignores a failed upgrade',
+    repair: 'stop if the command fails',
+    isSimulated: false,
+    ...warningOf('any', 'a node that is only half upgraded gets pods again'),
+  };
+}
+
+export const INSTALLER_FAILURE: Stage<Turn> = {
+  isNeeded: (visit) => runsInstaller(visit.work) && stretchFrom(visit, visit.work).stretch.some(isKubeletPackage),
+  attempts: ({ work }) => [work],
+  tooWeak: ({ step }, visit) => (step.onFailure === 'continue' ? ignoredFailure(visit) : undefined),
 };

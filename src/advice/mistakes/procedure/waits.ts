@@ -7,7 +7,7 @@ import { NO_WAIT, WRONG_WAIT } from '../../../model/mistake-rules.js';
 import { placeOf } from '../../../model/place.js';
 import { PAUSE } from '../../catalogue/fresh-checks.js';
 import type { Suspect } from '../suspect.js';
-import { type Procedure, type Turn, type Wait, waitsIn } from './turns.js';
+import { isOnOtherNodes, type Procedure, type Turn, type Wait, waitsIn } from './turns.js';
 import { unreadStep, unreadWait } from './unread-lines.js';
 
 export type WaitFault = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm'>;
@@ -32,7 +32,7 @@ export function whyEarly({ gate, step }: Wait): string | undefined {
 /** `subject` is what should be waited for. A pause in its place is pointed at. */
 export function missingWait(procedure: Procedure, stretch: readonly Turn[], subject: string): WaitFault {
   const waits = waitsIn(stretch);
-  const pause = waits.findLast((wait) => wait.pause);
+  const pause = waits.findLast((wait) => wait.pause && !isOnOtherNodes(wait, stretch[0]!));
   const unread = unreadWait(procedure, stretch) ?? unreadStep(procedure, stretch);
   const common = { rule: NO_WAIT, unread, needsLikelyHarm: pauseOf(waits) >= PAUSE };
   if (!pause) {

@@ -1,5 +1,6 @@
 import { compareText } from '../../../model/compare-text.js';
 import { type ReportedFinding, isCountedSeparately, SEVERITIES } from '../../../model/finding.js';
+import { compareMistakes, isMistake } from '../../../model/mistake.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import type { Report } from '../../../model/report.js';
 import type { Timeline } from '../../../model/timeline.js';
@@ -21,6 +22,7 @@ const LEADS_TO: Readonly<Record<string, readonly string[]>> = {
  */
 export function orderFindings(findings: readonly ReportedFinding[], timelines: readonly Timeline[]): ReportedFinding[] {
   const sorted = findings.map(({ sameCauseAs: _, similar: _similar, ...finding }): ReportedFinding => finding).sort(compareFindings);
+  if (sorted.some(isMistake)) sorted.sort(compareLeads);
   const outages = sorted.flatMap((finding, index) =>
     finding.rule.startsWith('outage/') ? [{ finding, index, hazards: hazardsOf(finding, timelines) }] : [],
   );
@@ -81,6 +83,16 @@ function hazardsOf({ plan, cluster, impacts }: ReportedFinding, timelines: reado
   const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
   return new Set((impacts ?? []).flatMap((index) => timeline?.impacts[index]?.cause.flatMap(({ hazard }) => hazard ?? []) ?? []));
 }
+
+/** Only an error that predicts a harm comes before a mistake, and only before one that is no error itself. */
+function leadOf(finding: ReportedFinding): number {
+  const { severity, doubt, rule, isRaised } = finding;
+  if (isMistake(finding)) return severity === 'error' ? 0 : 2;
+  return severity === 'error' && !doubt && !isRaised && !rule.startsWith('input/') ? 1 : 3;
+}
+
+const compareLeads = (a: ReportedFinding, b: ReportedFinding): number =>
+  leadOf(a) - leadOf(b) || (isMistake(a) ? compareMistakes(a, b) : 0);
 
 /** Orders by severity, rule, location and text. The order is total, so it does not depend on the order of the input. */
 export function compareFindings(a: ReportedFinding, b: ReportedFinding): number {

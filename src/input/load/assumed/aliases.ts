@@ -7,8 +7,10 @@ import type { Trial } from './trial.js';
 import type { Variables } from './variables.js';
 
 /** By their addresses, their names or the ids that their hypervisor has for them. */
-function stoppedMachines(step: ActionStep): readonly string[] {
-  if (hasTrait(step.action, 'stopsHost') || hasTrait(step.action, 'restartsProcess')) return step.nodes?.names ?? [];
+function stoppedMachines(step: ActionStep, later: readonly ActionStep[]): readonly string[] {
+  // On a machine that is not known, an installer reads as a join.
+  const isInstalledAgain = step.action === 'add' && later.some(({ action }) => action === 'uncordon');
+  if (isInstalledAgain || hasTrait(step.action, 'stopsHost') || hasTrait(step.action, 'restartsProcess')) return step.nodes?.names ?? [];
   return callsOf(step).flatMap(({ effect }) => (effect.kind === 'power' ? effect.machines : []));
 }
 
@@ -17,14 +19,15 @@ export function aliasesIn({ steps }: Trial, hosts: readonly Host[]): Variables {
   const known = new Set(hosts.flatMap(({ name, address }) => [name, address]));
   const drained = new Set<string>();
   const aliases = new Map<string, string>();
-  for (const step of actionsOf(steps)) {
+  const actions = actionsOf(steps);
+  for (const [index, step] of actions.entries()) {
     const names = step.nodes?.names ?? [];
     if (step.action === 'drain') for (const name of names) drained.add(name);
     if (hasTrait(step.action, 'clearsCordon')) for (const name of names) drained.delete(name);
-    const [machine, ...others] = stoppedMachines(step);
+    const [machine, ...others] = drained.size === 1 ? stoppedMachines(step, actions.slice(index)) : [];
     const [node] = drained;
     const isUnknown = machine !== undefined && others.length === 0 && !known.has(machine) && !aliases.has(machine);
-    if (isUnknown && drained.size === 1 && known.has(node)) aliases.set(machine, node!);
+    if (isUnknown && known.has(node)) aliases.set(machine, node!);
   }
   return aliases;
 }

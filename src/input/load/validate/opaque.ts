@@ -9,7 +9,7 @@ import { problem, unusedInput } from '../../read/explain/problem.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
 import { hasDisruptiveGate, type UnrecognizedStep, unknownGateCommands, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
-import { accountOfProblem, asksOf } from '../../runbooks/problems.js';
+import { invalidCommand, accountOfProblem, asksOf } from '../../runbooks/problems.js';
 import { declarationAdvice } from './declaration-advice.js';
 import { destroysData, isRoutine, leavesHost, threatensNode, type WorkRisk } from '../../../model/footprint.js';
 import { removedNeed } from './removed-needs.js';
@@ -73,6 +73,7 @@ const caveatProblems = (step: Step): Kinded[] =>
     const { key, severity, message, advice, incomplete } = caveat;
     const wording = identified(`${step.id}: ${message}`, 'step-caveat', step.id, key);
     const place = placeOf(step, 'command');
+    if (caveat.isMistake) return { finding: invalidCommand(message, advice, place), kind: key };
     const finding =
       severity === 'error' && !incomplete
         ? { ...problem('input/plan', place, wording, advice), ...asksOf(caveat) }

@@ -80,6 +80,7 @@ export function introducedBy(blocks: readonly Block[], index: number): Block[] {
   const { kind, level, items, text } = blocks[index]!;
   const belongs = (next: Block): boolean => {
     if (kind === 'heading') return next.kind !== 'heading' || next.level > level;
+    if (isBoldLine(blocks[index]!)) return next.kind !== 'heading' && !isBoldLine(next);
     if (next.items.length > items.length) return items.length > 0 ? next.items.includes(items.at(-1)!) : /[:：*]$/.test(text.trim());
     const isDetail =
       ['code', 'table', 'comment'].includes(next.kind) ||
@@ -88,6 +89,10 @@ export function introducedBy(blocks: readonly Block[], index: number): Block[] {
   };
   return upTo(blocks.slice(index + 1, index + LOOKAHEAD), (next) => !belongs(next));
 }
+
+/** People use it as a heading. */
+const isBoldLine = ({ kind, items, text }: Block): boolean =>
+  kind === 'paragraph' && items.length === 0 && /^\*\*[^*\n]+\*\*$/.test(text.trim());
 
 const ACTION = /\b(?:drain|reboot|restart|shutdown|poweroff|upgrade|delete|reset|stop|scale)\b/g;
 /** A disruptive command without such a word stands for its program. */

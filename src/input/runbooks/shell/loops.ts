@@ -53,13 +53,15 @@ function reportOpenEnd(state: State, { node, at }: Loop, start: number): void {
   forgetOutcome(state, text);
 }
 
+const endless = ({ at }: Loop): RunbookError => new RunbookError(at, `this loop does not end within ${LIMITS.iterations} iterations`);
+
 /** Runs a loop, and returns the position in the steps at which each iteration starts. */
 function unroll(state: State, loop: Loop): number[] {
   const starts: number[] = [];
   const isOpenEnded = loop.node.type === 'While' && loop.mayPoll;
   const { iteration } = state;
   for (let index = 0; ; index++) {
-    if (index > LIMITS.iterations) throw new RunbookError(loop.at, `this loop does not end within ${LIMITS.iterations} iterations`);
+    if (index > LIMITS.iterations) throw endless(loop);
     const before = isOpenEnded ? fork(state) : state;
     const observed = state.observations.length;
     const { guesses, failure, status } = state;
@@ -94,12 +96,15 @@ function unroll(state: State, loop: Loop): number[] {
     }
     const looks = state.observations.length !== observed || state.guesses !== before.guesses || state.changes !== before.changes;
     const isEndless = isOpenEnded && state.seconds > before.seconds && !/\bSECONDS\b|%s/.test(state.script.text);
+    // A branch that is fixed for this reading, such as an answer that is asked for again, is taken in every iteration.
+    const isFixed = state.session.chosen.size > 0 && !looks && state.seconds === before.seconds;
     const isStuck =
       isOpenEnded &&
-      (looks || isEndless) &&
+      (looks || isEndless || isFixed) &&
       state.args === before.args &&
       [...state.descriptors.keys()].every((descriptor) => inputOf(state, descriptor) === inputOf(before, descriptor)) &&
       repeats(state, starts, before.variables);
+    if (isStuck && isFixed) throw endless(loop);
     if (isStuck) state.steps.length = starts.pop()!;
     // A loop that only counts and waits for something that the script's view of the cluster never shows.
     const isIdle = loop.mayPoll && index === 2 && isSamePoll(state, starts, observed);

@@ -63,7 +63,8 @@ function readRun(name: string, { words, environment }: SimpleCommand): Reading {
 const SERVER_ON_AGENT = {
   key: 'k3s server on agent',
   severity: 'warning',
-  message: 'without K3S_URL or "agent", the k3s installer sets up a server on this worker; it is simulated as an upgrade of the agent',
+  message: 'without K3S_URL or "agent", the k3s installer sets up a server on this worker',
+  isMistake: true,
   advice: 'repeat the variables and options of the original installation, such as K3S_URL and K3S_TOKEN',
 } as const;
 

@@ -99,7 +99,7 @@ function protectedWork({ turnsOn, work }: Visit): Turn[] {
 function ignoredFailure(visit: Visit): Fault {
   const { step, nodes } = visit.work;
   const cannotFail = hasNothingToFailOn({ step, nodes, nodeCount: nodes.length }, visit.inventory);
-  const isPointless = cannotFail || protectedWork(visit).some((turn) => stopsWholeCluster(visit, turn));
+  const isPointless = protectedWork(visit).some((turn) => stopsWholeCluster(visit, turn));
   return {
     rule: FAILURE_IGNORED,
     place: placeOf(step, 'action'),
@@ -107,7 +107,9 @@ function ignoredFailure(visit: Visit): Fault {
     fault: 'ignores a failed drain',
     repair: 'stop if the drain fails',
     edits: [[step.id, (own) => [{ ...own, onFailure: 'stop' }]]],
-    ...(isPointless ? { reach: 'some' } : warningOf('any', 'no PodDisruptionBudget can hold the maintenance back')),
+    ...(isPointless
+      ? { reach: 'some' }
+      : warningOf(cannotFail ? 'typical' : 'any', 'no PodDisruptionBudget can hold the maintenance back')),
   };
 }
 

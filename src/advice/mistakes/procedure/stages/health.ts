@@ -84,7 +84,8 @@ function weakMemberCheck(wait: Wait, visit: Visit): Fault | undefined {
   }
   const isOfOldPod = step.async === true && restartsStaticPod(step) && pauseOf(waits.slice(0, waits.indexOf(wait))) === 0;
   if (!isOfOldPod) return undefined;
-  const stakes = errorOf('any', 'all API servers can restart together');
+  // A Pod whose manifest was moved away may be gone by now.
+  const stakes = errorOf(step.operation === 'start' ? 'some' : 'any', 'all API servers can restart together');
   return wrongMemberCheck(wait, visit, 'this wait passes at once, because the old static Pod still answers', stakes);
 }
 
@@ -110,13 +111,18 @@ const isImpliedStart = ({ plan, turns, work }: Visit): boolean =>
   work.step.action === 'start' &&
   turns.slice(work.index + 1, work.index + 2).some(({ step }) => overlaps(step.at, work.step.at));
 
+/** A member that is started beside others has no quorum until they run too. */
+const startsFurtherMember = (visit: Visit): boolean =>
+  untilNextMember(visit).stretch.some((turn) => isOnOtherNodes(turn, visit.work) && restartsMember(turn.step) && hasMember(visit, turn));
+
 export const MEMBER_HEALTH: Stage<Wait> = {
   isNeeded: (visit) =>
     restartsMember(visit.work.step) &&
     !isImpliedStart(visit) &&
     hasMember(visit, visit.work) &&
     isLast(visit, restartsMember) &&
-    untilNextMember(visit).next !== undefined,
+    untilNextMember(visit).next !== undefined &&
+    !startsFurtherMember(visit),
   attempts: memberChecks,
   missing: missingMemberCheck,
   tooWeak: weakMemberCheck,
@@ -157,10 +163,17 @@ function needsNodeCheck(visit: Visit): boolean {
 
 const SEES_ONLY_HOST: readonly unknown[] = ['host-up', 'host-down', 'node-not-ready', 'lb-member-drained'] satisfies Gate[];
 
+/** A wait that is not understood does not make up for a faulty one. */
+function nodeChecks(visit: Visit): Wait[] {
+  const all = waitsIn(stretchFrom(visit, visit.work).stretch).filter(({ gate }) => gate && !SEES_ONLY_HOST.includes(gate));
+  const known = all.filter((wait) => typeof wait.gate === 'string' || whyEarly(wait));
+  return known.some(({ gate }) => gate === 'node-ready') ? known : all;
+}
+
 /** The documented upgrade of a kubelet has no wait, so only a faulty one is a mistake there. */
 export const NODE_HEALTH: Stage<Wait> = {
   isNeeded: needsNodeCheck,
-  attempts: (visit) => waitsIn(stretchFrom(visit, visit.work).stretch).filter(({ gate }) => gate && !SEES_ONLY_HOST.includes(gate)),
+  attempts: nodeChecks,
   missing: (visit) =>
     withNodeCheck(
       visit,

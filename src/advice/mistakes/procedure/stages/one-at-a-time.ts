@@ -79,7 +79,7 @@ function stakesOf(visit: Visit, { nodes }: Batch, lacksSerial: boolean): Stakes 
   if (balancers.length > 1) return errorOf('any', 'the API cannot be reached until a load balancer returns');
   if (takesMembers) return errorOf('any', 'the API server is unavailable until these nodes return');
   if (takesWorkers) return errorOf('any', 'the pods of every application have no node to run on');
-  if (lacksSerial && takesPods && workers.length > 0) return errorOf('typical', 'all replicas of an application can be down together');
+  if (lacksSerial && takesPods && workers.length > 0) return errorOf('any', 'all replicas of an application can be down together');
   const isWholeRole = lacksSerial || workers.length === allWorkers;
   return isWholeRole && upgradesKubelet(step) ? warningOf('typical', 'an upgrade that fails breaks all of them') : { reach: 'some' };
 }

@@ -3,6 +3,7 @@ import { upgradesKubelet } from '../../../../engine/judge/facts/drain-protection
 import { notReadyDelay } from '../../../../engine/simulate/nodes/eviction-policy.js';
 import { isRuntime, isSameService } from '../../../../kubernetes/platforms/components.js';
 import { hasTrait } from '../../../../model/actions.js';
+import { callsOf } from '../../../../model/effects.js';
 import { NOT_UNDONE, UNCORDONED_EARLY } from '../../../../model/mistake-rules.js';
 import { placeOf } from '../../../../model/place.js';
 import { type ActionStep, isExcerpt } from '../../../../model/plan.js';
@@ -39,7 +40,7 @@ interface Hold {
 const HOLDS: readonly Hold[] = [
   {
     begins: ({ action }) => action === 'drain' || action === 'cordon',
-    ends: ({ action }) => hasTrait(action, 'clearsCordon'),
+    ends: (later) => hasTrait(later.action, 'clearsCordon') || callsOf(later).some(({ effect }) => effect.kind === 'delete-nodes'),
     undo: () => ({ action: 'uncordon' }),
     state: () => 'the node cordoned',
     repair: () => 'uncordon the node',

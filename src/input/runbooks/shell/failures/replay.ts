@@ -107,6 +107,7 @@ function replay(start: Checkpoint, event: Event, events: readonly Event[], notes
  * Returns the notes about the recoveries that the replays have met.
  */
 export function resolveFailures(start: State, { history }: State, known = new Map<string, Consequence>()): RunbookProblem[] {
+  if (start.session.context.isTrial) return [];
   const notes: RunbookProblem[] = [];
   const events = eventsFrom(history, 0);
   const isOptional = ({ site }: Event): boolean => site?.withoutReplay !== undefined;
