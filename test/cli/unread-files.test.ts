@@ -13,7 +13,13 @@ const INVENTORY = document('ClusterInventory', {
   nodes: [...MEMBERS.map((i) => ({ name: `cp-${i}`, roles: ['control-plane'], internalIP: `192.0.2.${i}` })), { name: 'w-1' }],
 });
 const PLAN = document('ChangePlan', {
-  steps: MEMBERS.map((i) => ({ action: 'restart', component: 'kube-apiserver', node: `cp-${i}`, duration: '15s', wait: '10s' })),
+  steps: MEMBERS.map((i) => ({
+    action: 'restart',
+    component: 'kube-apiserver',
+    node: `cp-${i}`,
+    duration: '15s',
+    gate: 'apiserver-ready',
+  })),
 });
 /** Restarted servers stay out of rotation for two minutes, so the plan takes the API down. */
 const HAPROXY = `listen api\n  mode tcp\n  bind :6443\n${MEMBERS.map((i) => `  server s${i} 192.0.2.${i}:6443 check inter 1s downinter 120s\n`).join('')}`;

@@ -82,11 +82,19 @@ const STOPS = new Set([...DRAINS, ...actionsWith('stopsHost')]);
 const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>
   guess !== undefined || (rule === 'input/plan' && doubt !== undefined) || (rule === 'input/reference' && severity !== 'info');
 
+/** If no step on a node was read, the first unread line stands for all that was not checked. */
+function causeOfEmptyPlan(all: readonly ReportedFinding[], { steps }: Timeline): ReportedFinding | undefined {
+  if (steps.some(({ nodes, action }) => nodes.length > 0 || action !== 'run') || all.some(({ doubt }) => doubt?.mayHideMistake))
+    return undefined;
+  return all.find((finding) => isUnread(finding) && finding.severity !== 'info' && !finding.guess);
+}
+
 /** A line that was not understood is a question only if it can make or clear a mistake. */
 function isAsked(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): boolean {
   if (finding.severity === 'info') return false;
+  if (finding.doubt?.mayHideMistake) return true;
   // One answer about a host shows how to name the others.
-  return finding.doubt?.mayHideMistake ?? finding === all.find((other) => isUnknownHost(other, timeline, STOPS));
+  return finding === (all.find((other) => isUnknownHost(other, timeline, STOPS)) ?? causeOfEmptyPlan(all, timeline));
 }
 
 const asNote = (finding: ReportedFinding): ReportedFinding => ({

@@ -66,9 +66,9 @@ test('an unread wait is a question, which its answer settles and an ignore does 
 });
 
 test('the command that answers a question has no assumed value or file', () => {
-  const files = { 'plan.sh': 'kubectl cordon "$NODE" worker-1\nssh worker-1 sudo systemctl restart "$UNIT"\n' };
+  const files = { 'plan.sh': 'kubectl cordon "$NODE" worker-1\nkubectl drain -l "$POOL" --ignore-daemonsets\n' };
   assert.not.match(oneLine(files), 'does not have what it acts on');
-  assert.match(oneLine(files), /run: premortem lint (?:--no-mitigations )?plan\.sh --var UNIT=VALUE (?!--var)/);
+  assert.match(oneLine(files), /run: premortem lint (?:--no-mitigations )?plan\.sh --var POOL=VALUE (?!--var)/);
 });
 
 test('annotations and SARIF point at the line of the mistake', () => {

@@ -42,6 +42,7 @@ for (const [step, wait, message] of [
   [restart(30), until('curl -sk https://$n:6443/readyz'), 'an answer that reports a failure'],
   [restart(2), until(READY), 'the old static Pod still answers'],
   [`${REBOOT}; ${NODE_IS_BACK}`, attempts(2), 'gives up after 10s'],
+  [`${REBOOT}; ${NODE_IS_BACK}`, attempts(60), 'gives up after 5m'],
 ])
   test(`${wait} ends too early after ${step}`, () => {
     const { status, concerns } = lint(step, wait);
@@ -53,7 +54,7 @@ for (const [step, wait, message] of [
 for (const [step, wait] of [
   [`${REBOOT}; sleep 30`, until(READY)],
   [`${REBOOT}; while ssh $n true; do sleep 2; done`, until(READY)],
-  [`${REBOOT}; ${NODE_IS_BACK}`, attempts(60)],
+  [`${REBOOT}; ${NODE_IS_BACK}`, `${attempts(60)}; ${READY}`],
   [restart(20), until(READY)],
 ])
   test(`${wait} is enough after ${step}`, () => assert.equal(lint(step, wait).concerns, []));

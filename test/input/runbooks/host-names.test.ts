@@ -37,7 +37,7 @@ test('a drain before the join, or another name, stays an error', () => {
 
 test('a reset before the join is a question, because the host may be a node under another name', () => {
   const files = script('ssh w-9 sudo kubeadm reset -f', ...JOIN);
-  assert.equal([itemsOf(files), lintAlone(files).items], [['warning input/plan:2'], ['input/plan:2']]);
+  assert.equal([itemsOf(files), lintAlone(files).items], [['warning input/plan:2'], []]);
 });
 
 test('after an unread command on a host, its name is a question', () => {

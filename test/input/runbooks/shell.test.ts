@@ -176,7 +176,7 @@ test('a check that does not block the script is no gate', () => {
     { action: 'gate', gate: { command: 'polling loop that ends without an answer' }, continueAfter: '0s' },
   ]);
   assert.equal(stepsOf('run.sh', loose).steps, [
-    { action: 'gate', gate: { command: 'polling loop that ends on a node that is not ready' }, node: 'cp-1', continueAfter: '0s' },
+    { action: 'gate', gate: { command: 'polling loop that ends on a node that is not ready' }, nodes: ['cp-1'], continueAfter: '0s' },
   ]);
   afterReboot(['set -e; etcdctl endpoint health --cluster'], 'reboot& cp-1 [etcd-healthy]');
   const timeoutOf = (script) => stepsOf('run.sh', script).steps[0].continueAfter;

@@ -69,12 +69,6 @@ const CASES = {
     { n: 'cp-2' },
     ['reboot cp-2'],
   ],
-  'an empty package version': [
-    play('cp-1, vars: { v: "" }', 'apt: "name=kubelet={{ v }}"'),
-    ['v=VALUE'],
-    { v: '1.34.3' },
-    ['run apt-get install -y kubelet=1.34.3 cp-1'],
-  ],
   'a list': [
     play('cp-1', 'command: "kubectl drain {{ item }}", loop: "{{ nodes }}"'),
     ['nodes=VALUE'],

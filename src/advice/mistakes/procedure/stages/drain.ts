@@ -14,7 +14,7 @@ import type { Fault, Stage, Visit } from '../stage.js';
 import { isOnOtherNodes, onlyWaits, type Procedure, sharesNode, stretchBefore, stretchFrom, type Turn } from '../turns.js';
 import { omittedAfter, unreadStep } from '../unread-lines.js';
 
-const stopsKubelet = ({ action, operation, component }: ActionStep): boolean =>
+export const stopsKubelet = ({ action, operation, component }: ActionStep): boolean =>
   action === 'restart' && operation === 'stop' && component === 'kubelet';
 
 export const needsDrain = (turn: Pick<Turn, 'step'>): boolean => stopsPods(turn) || stopsKubelet(turn.step) || upgradesKubelet(turn.step);

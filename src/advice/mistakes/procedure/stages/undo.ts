@@ -26,6 +26,7 @@ import {
 } from '../turns.js';
 import { unreadStep } from '../unread-lines.js';
 import { pauseOf } from '../waits.js';
+import { stopsKubelet } from './drain.js';
 import { returnsAtOnce, seesReturn } from './reboot.js';
 
 /** Something that a step takes out of service for the work on a host. */
@@ -78,7 +79,7 @@ export const leavesHeld = (steps: readonly ActionStep[]): boolean =>
 const holdOf = ({ step }: Turn): Hold | undefined => HOLDS.find(({ begins }) => begins(step));
 
 const isWork = ({ step }: Turn): boolean => !hasTrait(step.action, 'preparatory') && !hasTrait(step.action, 'targetsPoolMember');
-const retires = ({ step }: Turn): boolean => hasTrait(step.action, 'discardsHost') || step.action === 'shutdown';
+const retires = ({ step }: Turn): boolean => hasTrait(step.action, 'discardsHost') || step.action === 'shutdown' || stopsKubelet(step);
 
 /** Up to the work on other nodes, or to the same hold on them. */
 const turnOfHost = (visit: Visit): Stretch =>
