@@ -1,4 +1,5 @@
 /** Prints a runbook as the ChangePlan that was understood. */
+import { ASSUMED, namesInventedObject } from '../model/assumed-cluster.js';
 import type { Inventory } from '../model/inventory.js';
 import type { RunbookReading } from '../model/reading.js';
 import type { Parsed } from '../input/read/fragment.js';
@@ -69,8 +70,10 @@ export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Invent
     ...steps.flatMap(linesOf),
     ...(unresolved.length > 0 ? ['unresolved:', ...unresolved] : []),
   ];
+  const cluster = inventory.assumed?.description ?? `the cluster ${inventory.name}`;
   return [
-    `# ${escape(`Imported from ${parsed.file} for the cluster ${inventory.name}.`)}`,
+    `# ${escape(`Imported from ${parsed.file} for ${cluster}.`)}`,
+    ...(namesInventedObject(spec.join('\n')) ? [`# The names with "${ASSUMED}-" are invented. Import it with a snapshot to get those of your cluster.`] : []),
     ...summary,
     ...yamlLines({ apiVersion: API_VERSION, kind: 'ChangePlan', metadata: { name: planName(parsed.file) } }),
     'spec:',

@@ -21,7 +21,7 @@ import { changeInFleet, changeInOne, gitopsRuns } from './gitops.js';
 import type * as Gate from './gate.js';
 import { judging } from './judge.js';
 import type * as NextWave from './next-wave.js';
-import { largeDump, production, smallCluster } from './production.js';
+import { largeDump, measure, production, smallCluster } from './production.js';
 import type { inProcess as InProcess } from './simulate.js';
 import { longScript } from './runbook.js';
 
@@ -121,7 +121,7 @@ function runbook(): void {
   );
 }
 
-/** The example runbooks without their clusters. */
+/** The CPU time of the careless example runbooks without their clusters. `import` only reads them. */
 function withoutCluster(): void {
   const copy = join(folder, 'runbooks');
   cpSync(join(root, 'examples/runbooks'), copy, { recursive: true, filter: (file) => !/(?:cluster|premortem)\.yaml$/.test(file) });
@@ -131,8 +131,11 @@ function withoutCluster(): void {
     Markdown: ['markdown/kernel-update.md'],
   };
   for (const [name, [file, ...args]] of Object.entries(runbooks)) {
-    const ours = [cli, 'lint', '--assume-cluster', join(copy, file), ...args];
-    compare(`${name}, no cluster / the example`, ours, [cli, 'lint', 'examples/master-reboot'], 7, 2);
+    const cpuOf = (command: string) => measure(folder, [cli, command, join(copy, file), ...args]).cpu;
+    const pairs = Array.from({ length: 9 }, () => [cpuOf('lint'), cpuOf('import')]);
+    const [lint, read] = [0, 1].map((index) => median(pairs.map((pair) => pair[index])));
+    const figures = `${(lint / read).toFixed(2)}  (${lint.toFixed(2)} s / ${read.toFixed(2)} s of CPU)`;
+    console.log(`${`${name}, no cluster / import`.padEnd(34)} ${figures}  at most 2: ${lint / read <= 2 ? 'ok' : 'TOO MUCH'}`);
   }
 }
 

@@ -5,7 +5,7 @@ import { diffCommands } from './checks.js';
 import { kubesprayCommand } from './kubespray.js';
 import { largeCommands, measure } from './production.js';
 
-const LIMIT = 1.1;
+const LIMIT = 1.05;
 /** This should have become faster than in version 0.9.0, because the harms of a mistake need no fixes of their own. */
 const TARGETS = { 'lint of a missing drain': 0.6 };
 

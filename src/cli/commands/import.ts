@@ -1,6 +1,7 @@
 import '../../plugins/registry/all.js';
 import { readInputs } from '../../check.js';
 import { loadConfiguration } from '../../project/config/settings.js';
+import { withAssumedClusters } from '../../project/discovery/assumed-clusters.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { withRunbookOptions } from '../../project/discovery/runbooks.js';
 import { importedPlan } from '../../report/imported-plan.js';
@@ -15,11 +16,11 @@ import { printInputProblems } from '../input-problems.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Read } from '../../input/load/read.js';
 
-/** Prints the ChangePlan of one runbook for one cluster. */
+/** Prints the ChangePlan of one runbook for one cluster, which is assumed if none is given. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
   const config = loadConfiguration(values.config);
   const discovered = discoverInputs(paths, values.inventory, config, NO_PROGRESS);
-  const { parsed, problems, inventory } = withRunbookOptions(discovered, runbookOptions(values));
+  const { parsed, problems, inventory } = withAssumedClusters(withRunbookOptions(discovered, runbookOptions(values)), {}, config);
   const read = readInputs(parsed, { inventory });
 
   const sources = reportSources(parsed, read.sources, config.parsed(), read.pairs);

@@ -1,7 +1,8 @@
 import { actionsWith } from '../../../model/actions.js';
-import { type Action, type ActionStep, actionsOf, type NodeTarget, type Step } from '../../../model/plan.js';
+import { type Action, type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
+import { drainBefore, mayStopKubelet, uncordonAfter } from '../drains.js';
 import { inLoopOfItsOwn, withRecoveryGates } from '../recovery.js';
 import { isDnsDaemonSet } from './move-dns.js';
 import {
@@ -21,7 +22,7 @@ import { declaresStop } from '../../../model/effects.js';
 /** A drain respects PodDisruptionBudgets, and removes pods from their Services before the node stops. */
 export const drainFirst: Proposer = (situation) => {
   const stopping = (...kinds: readonly ImpactKind[]) =>
-    stepsCausing(situation, kinds, TAKES_DOWN).filter((step) => nodesOf(step) !== NO_NODES);
+    stepsCausing(situation, kinds, TAKES_DOWN).filter(stopsNodes);
   const blamed = stopping('pod-eviction', 'service-unreachable', 'workload-below-budget');
   const underDns = stopping('dns-resolution').filter((step) => hasDns(situation, step));
   const steps = actionsOf(situation.plan.steps).filter(
@@ -44,10 +45,9 @@ export const DELETES_DATA = 'deletes emptyDir data';
 /** A node whose reboot command returns at once must not be uncordoned before it is back. */
 const awaited = (context: MitigationContext, step: ActionStep): ActionStep => (step.async ? withRecoveryGates(context, step) : step);
 
-const stopsNodeComponent = (step: Step | undefined): boolean =>
-  step?.kind === 'action' && (step.affects?.components?.some((name) => name === 'kube-apiserver' || name === 'kubelet') ?? false);
+const stopsNodeComponent = (step: Step | undefined): boolean => step?.kind === 'action' && mayStopKubelet(step);
 
-/** A command that stops kube-apiserver may also stop the kubelet, after which no pod terminates, so an inserted drain goes before it. */
+/** An inserted drain goes before a step that may stop the kubelet. */
 function drainedWhileKubeletRuns(steps: readonly Step[], written: ReadonlySet<Step>): readonly Step[] {
   const sorted = steps.map((step) => (step.kind === 'action' ? step : { ...step, steps: drainedWhileKubeletRuns(step.steps, written) }));
   for (const [index, step] of sorted.entries())
@@ -77,31 +77,16 @@ export const drainPoolFirst: Proposer = (context) => {
 };
 
 const TAKES_DOWN: ReadonlySet<Action> = new Set<Action>([...HOST_STOPPING_ACTIONS, 'run']);
-const NO_NODES = 'none';
 
-/** The nodes that a step stops, or undefined for the enclosing batch. A command stops nodes if it has a `mode` and names no component. */
-function nodesOf(step: ActionStep): NodeTarget | undefined | typeof NO_NODES {
-  const { action, nodes, affects } = step;
-  if (action !== 'run') return nodes;
-  const names = !declaresStop(step) || affects?.components?.length ? undefined : affects?.nodes;
-  return names?.length ? { names } : NO_NODES;
-}
+/** A command stops nodes if it has a `mode`, and names nodes and no component. */
+const stopsNodes = (step: ActionStep): boolean =>
+  step.action !== 'run' || (declaresStop(step) && !step.affects?.components?.length && Boolean(step.affects?.nodes?.length));
 
 /** Drains before the step, batch by batch, and uncordons afterwards if the nodes return. */
 function drained(context: MitigationContext, step: ActionStep): Step[] {
   const back = step.action === 'reboot' || step.action === 'disconnect' || step.action === 'run';
-  const around = (own: ActionStep): Step[] => {
-    const target = nodesOf(own);
-    const nodes = target !== undefined && target !== NO_NODES && { nodes: target };
-    return [
-      insertedStep(step, { id: `drain-before-${step.id}`, action: 'drain', ...nodes, flags: DRAIN_FLAGS }),
-      awaited(context, own),
-      ...(back && !isUncordonedAfter(context, step)
-        ? [insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...nodes })]
-        : []),
-    ];
-  };
-  return inLoopOfItsOwn(step, around);
+  const isOpened = back && !isUncordonedAfter(context, step);
+  return inLoopOfItsOwn(step, (own) => [drainBefore(own), awaited(context, own), ...(isOpened ? [uncordonAfter(own)] : [])]);
 }
 
 /** Whether a DNS pod is still on the step's nodes. */

@@ -1,10 +1,10 @@
-import { missingFlags } from '../../../model/drain-flags.js';
 import { formatDuration } from '../../../model/duration.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import type { Impact } from '../../../model/timeline.js';
 import { dnsFacts, workloadFacts } from '../../../engine/simulate/workload/facts.js';
+import { requiredFlags, withDrainFlags } from '../drains.js';
 import { type MitigationCandidate, formatStepIds, type Proposer, rewriteSteps, type MitigationContext } from '../mitigation.js';
 
 function failing({ impacts, steps }: MitigationContext): { readonly impact: Impact; readonly step: ActionStep }[] {
@@ -16,13 +16,6 @@ function failing({ impacts, steps }: MitigationContext): { readonly impact: Impa
     );
     return step ? [{ impact, step: step.step }] : [];
   });
-}
-
-/** deleteEmptydirData replaces its former name. */
-export function withDrainFlags(drain: ActionStep, added: Readonly<Record<string, unknown>>): ActionStep {
-  const flags = { ...drain.flags, ...added };
-  if (added.deleteEmptydirData === true) delete flags.deleteLocalData;
-  return { ...drain, flags };
 }
 
 function withFlags(
@@ -45,17 +38,11 @@ function withFlags(
   };
 }
 
-/** Adds the flags that kubectl asks for to all drains, because the next one would fail in the same way. Only its owner may give up a pod without a controller. */
 export const addRequiredDrainFlags: Proposer = (situation) => {
-  const flags = missingFlags(failing(situation).map(({ impact }) => impact)).flatMap(({ field, ...flag }) =>
-    field === undefined || field === 'force' ? [] : { ...flag, field },
-  );
+  const { flags, added, lacksOne } = requiredFlags(failing(situation).map(({ impact }) => impact));
   if (flags.length === 0) return [];
-  const lacksOne = ({ action, flags: own = {} }: ActionStep): boolean =>
-    action === 'drain' && flags.some(({ field, replaces }) => (replaces === undefined ? own[field] !== true : own[replaces] === true));
-  const given = Object.fromEntries(flags.map(({ field }) => [field, true]));
   const cost = flags.map(({ drawback }) => drawback).join('; ');
-  return [withFlags(situation, actionsOf(situation.plan.steps).filter(lacksOne), list(flags.map(({ text }) => text)), given, cost)];
+  return [withFlags(situation, actionsOf(situation.plan.steps).filter(lacksOne), list(flags.map(({ text }) => text)), added, cost)];
 };
 
 /** A timeout in milliseconds that is longer than the longest grace period of the pods that may be on a node. */

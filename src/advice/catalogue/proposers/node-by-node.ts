@@ -1,7 +1,9 @@
 /** Edits that finish the work on one node before the next begins, or add nodes before others leave. */
 import { hasTrait } from '../../../model/actions.js';
 import { type ActionStep, actionsOf, type EachStep, type Step } from '../../../model/plan.js';
-import { formatStepIds, insertedStep, type MitigationCandidate, type MitigationContext, propose, type Proposer } from '../mitigation.js';
+import { uncordonAfter } from '../drains.js';
+import { formatStepIds, type MitigationCandidate, type MitigationContext, propose, type Proposer } from '../mitigation.js';
+import { workOf } from '../node-order.js';
 import { isBlamed, withGates, withRecoveryGates } from '../recovery.js';
 
 type NodeStep = ActionStep | EachStep;
@@ -45,13 +47,6 @@ function stretchesOf(situation: MitigationContext, belongs: (step: NodeStep, fir
   return stretches.filter(({ steps }) => steps.length > 1 && steps.some((step) => isBlamed(situation, step)));
 }
 
-function workOf(step: NodeStep): ActionStep[] {
-  if (step.kind === 'each')
-    return actionsOf(step.steps).map((inner, index, all) => (index === all.length - 1 ? withGates(inner, step.gates) : inner));
-  const { nodes: _, batch: __, maxUnavailable: ___, ...work } = step;
-  return [work];
-}
-
 function candidateOf(
   situation: MitigationContext,
   { start, end, steps }: Stretch,
@@ -72,10 +67,7 @@ function completed(situation: MitigationContext, steps: readonly ActionStep[], u
   const last = steps.findLast(({ action }) => hasTrait(action, 'cordons') || hasTrait(action, 'clearsCordon'));
   const staysOff = steps.findLast(({ action }) => hasTrait(action, 'stopsHost') || hasTrait(action, 'bootsHost'))?.action === 'shutdown';
   if (!uncordons || !last || staysOff || hasTrait(last.action, 'clearsCordon')) return gated;
-  return [
-    ...gated,
-    insertedStep(steps.at(-1)!, { id: `uncordon-after-${last.id}`, action: 'uncordon', ...(last.nodes && { nodes: last.nodes }) }),
-  ];
+  return [...gated, { ...uncordonAfter(last), at: steps.at(-1)!.at }];
 }
 
 /** Whether the plan uncordons nodes later, or pods have nowhere to go without them. */

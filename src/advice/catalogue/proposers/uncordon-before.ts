@@ -2,15 +2,8 @@ import { actionsWith } from '../../../model/actions.js';
 import { placeOf, samePlace } from '../../../model/place.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
 import type { Impact } from '../../../model/timeline.js';
-import {
-  stepsCausing,
-  type MitigationCandidate,
-  insertedStep,
-  formatStepIds,
-  type Proposer,
-  rewriteSteps,
-  type MitigationContext,
-} from '../mitigation.js';
+import { uncordonAfter } from '../drains.js';
+import { stepsCausing, type MitigationCandidate, formatStepIds, type Proposer, rewriteSteps, type MitigationContext } from '../mitigation.js';
 
 const CORDONS = actionsWith('cordons');
 
@@ -30,15 +23,13 @@ function withUncordon(situation: MitigationContext, impact: Impact): Pick<Mitiga
   const cordoning = stepsCausing({ ...situation, impacts: [impact] }, [impact.kind], CORDONS);
   const waits = cordoning.at(-1);
   if (!waits) return undefined;
-  const uncordon = (step: ActionStep) =>
-    insertedStep(step, { id: `uncordon-after-${step.id}`, action: 'uncordon', ...(step.nodes && { nodes: step.nodes }) });
   // A managed platform's cordon and drain have no place for a step between them.
   const left = cordoning.slice(0, -1).filter((step) => !(waits.pool && samePlace(placeOf(step), placeOf(waits))));
   if (left.length > 0)
     return {
       change: `uncordon the nodes of ${formatStepIds(left.map(({ id }) => id))} before ${waits.id}`,
       now: `uncordon the nodes of ${formatStepIds(left.map(({ id }) => id))}`,
-      plan: { ...plan, steps: rewriteSteps(plan.steps, (step) => (step === waits ? [...left.map(uncordon), step] : [step])) },
+      plan: { ...plan, steps: rewriteSteps(plan.steps, (step) => (step === waits ? [...left.map(uncordonAfter), step] : [step])) },
     };
   // Inside an `each`, the cause is the same drain in an earlier batch. A standalone drain must keep its nodes empty for the next step.
   if (waits.pool || !isInEach(plan.steps, waits)) return undefined;
@@ -47,7 +38,7 @@ function withUncordon(situation: MitigationContext, impact: Impact): Pick<Mitiga
     steps.map((step) => {
       if (step.kind === 'action') return step;
       const own = atEnd(step.steps);
-      return { ...step, steps: step.kind === 'each' && step.steps.includes(waits) ? [...own, uncordon(waits)] : own };
+      return { ...step, steps: step.kind === 'each' && step.steps.includes(waits) ? [...own, uncordonAfter(waits)] : own };
     });
   return { change: `uncordon each node of ${waits.id} before the next one`, plan: { ...plan, steps: atEnd(plan.steps) } };
 }

@@ -9,7 +9,8 @@ import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import type { Cause } from '../../../model/timeline.js';
 import { omit } from '../../../model/values.js';
 import { identityText } from '../../../model/wording.js';
-import { sufficientDrainTimeout, withDrainFlags } from '../../catalogue/proposers/failed-drain.js';
+import { withDrainFlags } from '../../catalogue/drains.js';
+import { sufficientDrainTimeout } from '../../catalogue/proposers/failed-drain.js';
 import { type Suspect, warningOf } from '../suspect.js';
 import type { EvidenceRule, Situation } from './situation.js';
 
