@@ -73,7 +73,9 @@ export function importedPlan(parsed: Parsed, runbook: Runbook, inventory: Invent
   const cluster = inventory.assumed?.description ?? `the cluster ${inventory.name}`;
   return [
     `# ${escape(`Imported from ${parsed.file} for ${cluster}.`)}`,
-    ...(namesInventedObject(spec.join('\n')) ? [`# The names with "${ASSUMED}-" are invented. Import it with a snapshot to get those of your cluster.`] : []),
+    ...(namesInventedObject(spec.join('\n'))
+      ? [`# The names with "${ASSUMED}-" are invented. Import it with a snapshot to get those of your cluster.`]
+      : []),
     ...summary,
     ...yamlLines({ apiVersion: API_VERSION, kind: 'ChangePlan', metadata: { name: planName(parsed.file) } }),
     'spec:',

@@ -73,21 +73,22 @@ function leadOf(cause: ReportedFinding, worst: string | undefined): string {
 const isReasonOf = ({ harm, finding }: Reason, cause: ReportedFinding): boolean =>
   finding === cause || (harm?.kind === 'unknown' && harm.identity === identityOfFinding(cause));
 
-const isSameHarm = ({ harm, finding }: Reason, consequence: Consequence): boolean =>
-  harm ? consequence.harm !== undefined && topicOf(consequence.harm) === topicOf(harm) : consequence.finding === finding;
+/** Equal for a reason and a consequence that are the same harm. */
+const subjectOfHarm = ({ harm, finding }: Pick<Reason, 'harm' | 'finding'>): unknown => (harm ? topicOf(harm) : finding);
 
 /** For each verdict, lets the worst reason that the first mistake or question is behind name that cause. */
 export function withCauses(reasons: readonly Reason[], findings: readonly ReportedFinding[], timeline: Timeline): readonly Reason[] {
   const causes = findings.filter(({ mistake }) => mistake).sort(compareMistakes);
   const leads = new Map<Reason['code'], { readonly reason: Reason } & Required<Pick<Reason, 'lead'>>>();
+  const bySubject = causes.length > 0 ? Map.groupBy(reasons, subjectOfHarm) : undefined;
+  const reasonsOf = (one: Consequence): Reason[] =>
+    [...new Set([subjectOfHarm(one), one.finding])].flatMap((key) => bySubject!.get(key) ?? []);
   for (const cause of causes) {
     const consequences = consequencesOf(cause, findings, timeline).filter(({ isPartial }) => !isPartial);
     const ofHarms =
       (cause.mistake!.isQuestion ?? cause.mistake!.consequences)
         ? []
-        : consequences.flatMap((one) =>
-            reasons.filter((reason) => isSameHarm(reason, one)).map((reason) => ({ reason, lead: leadOf(cause, reason.text) })),
-          );
+        : consequences.flatMap((one) => reasonsOf(one).map((reason) => ({ reason, lead: leadOf(cause, reason.text) })));
     const own = reasons
       .filter((reason) => isReasonOf(reason, cause))
       .map((reason) => ({ reason, lead: leadOf(cause, consequences[0]?.text) }));

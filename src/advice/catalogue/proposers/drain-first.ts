@@ -21,8 +21,7 @@ import { declaresStop } from '../../../model/effects.js';
 
 /** A drain respects PodDisruptionBudgets, and removes pods from their Services before the node stops. */
 export const drainFirst: Proposer = (situation) => {
-  const stopping = (...kinds: readonly ImpactKind[]) =>
-    stepsCausing(situation, kinds, TAKES_DOWN).filter(stopsNodes);
+  const stopping = (...kinds: readonly ImpactKind[]) => stepsCausing(situation, kinds, TAKES_DOWN).filter(stopsNodes);
   const blamed = stopping('pod-eviction', 'service-unreachable', 'workload-below-budget');
   const underDns = stopping('dns-resolution').filter((step) => hasDns(situation, step));
   const steps = actionsOf(situation.plan.steps).filter(

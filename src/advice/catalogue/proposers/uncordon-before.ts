@@ -3,7 +3,14 @@ import { placeOf, samePlace } from '../../../model/place.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
 import type { Impact } from '../../../model/timeline.js';
 import { uncordonAfter } from '../drains.js';
-import { stepsCausing, type MitigationCandidate, formatStepIds, type Proposer, rewriteSteps, type MitigationContext } from '../mitigation.js';
+import {
+  stepsCausing,
+  type MitigationCandidate,
+  formatStepIds,
+  type Proposer,
+  rewriteSteps,
+  type MitigationContext,
+} from '../mitigation.js';
 
 const CORDONS = actionsWith('cordons');
 

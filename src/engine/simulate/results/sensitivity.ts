@@ -1,3 +1,4 @@
+import { memoize } from '../../../model/memoize.js';
 import { kindHas } from '../../../model/impacts/kinds.js';
 import { outageSeverity, isBrief, isOnlyOne, isRestored } from '../../../model/impacts/severity.js';
 import type { Inventory } from '../../../model/inventory.js';
@@ -97,6 +98,8 @@ export function analyzeSensitivity(exploration: Exploration, total: number, lane
   return found.filter((pivot) => spread(pivot) > 0).sort((a, b) => spread(b) - spread(a));
 }
 
+const intervalsByTarget = memoize((run: Run) => Map.groupBy(run.intervals, ({ target }) => target));
+
 /** The longest such outage within one run, or null if it does not end. Runs have different timings, so their intervals are not merged. */
 function longestInOne(runs: readonly Run[], own: readonly Impact[]): number | null {
   const { kind, target, class: hit } = own[0]!;
@@ -104,9 +107,8 @@ function longestInOne(runs: readonly Run[], own: readonly Impact[]): number | nu
   const onlyPortReuse = own.every(affectsOnlyReusedPorts);
   const lengths = runs.flatMap((run) =>
     mergeIntervals(
-      run.intervals.filter(
-        (one) =>
-          one.kind === kind && one.target === target && (onlyPortReuse || !affectsOnlyReusedPorts(one)) && JSON.stringify(one.class) === id,
+      (intervalsByTarget(run).get(target) ?? []).filter(
+        (one) => one.kind === kind && (onlyPortReuse || !affectsOnlyReusedPorts(one)) && JSON.stringify(one.class) === id,
       ),
     ).map(({ from, to }) => (to === null ? null : to - from)),
   );
