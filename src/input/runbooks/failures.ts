@@ -129,8 +129,5 @@ export const withFailureFields = (steps: readonly RunbookStep[], batch = 1): Run
     const consequence = consequenceOf(step);
     if (!consequence) return step;
     const document = canTimeOut(step) ? gateDocument(step, consequence) : actionDocument(step, withinBatch(consequence, batch));
-    // A health check that neither waits nor stops the runbook only prints a state.
-    return document.gate === 'etcd-healthy' && document.continueAfter === '0s'
-      ? []
-      : { ...step, document, [FAILURE]: { ...step[FAILURE]!, isSettled: true } };
+    return { ...step, document, [FAILURE]: { ...step[FAILURE]!, isSettled: true } };
   });

@@ -64,8 +64,8 @@ export const shortDrainTimeouts: EvidenceRule = ({ plan, inventory, impacts }) =
     const place = placeOf(step, 'flags/timeout');
     const reason = causes.find((cause) => cause.some((one) => samePlace(one.place, place)))?.find(isLongTermination);
     const limit = milliseconds(String(step.flags?.['timeout'] ?? ''));
-    if (!reason || !limit || step.pool || step.unwritten) return [];
-    const raisedTo = sufficientDrainTimeout(inventory);
+    const raisedTo = reason ? sufficientDrainTimeout(inventory) : 0;
+    if (!reason || !limit || limit >= raisedTo || step.pool || step.unwritten) return [];
     const fault = `gives up after ${describeDuration(limit)}`;
     return [
       {

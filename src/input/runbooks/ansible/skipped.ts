@@ -31,7 +31,7 @@ const STOPS_WORKLOADS = /\bdrain[\s'",]|(?<![\w-])(?:reboot|shutdown|poweroff)(?
 const changesNodePattern = lazyRegex`delete node|member remove|${() => fromPlatforms(({ nodeCommand }) => nodeCommand)}`;
 /** In the arguments of a package module: all packages, or a version of the kubelet. */
 const UPGRADES_NODE = /\bupgrade\W+(?:dist|full|safe|yes|true)|\bname\W+\*|\bkubelet[=-]/i;
-const nodeUnitPattern = lazyRegex`\b(?:kubelet|${distributionNames}|containerd|crio)\b`;
+const nodeUnitPattern = lazyRegex`\b(?:kubelet|${distributionNames}|containerd|crio|etcd|kube-apiserver)\b`;
 /** A line of a task file that calls a disruptive module or command. */
 const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kubectl|oc)\b.* drain\s|state[:=] *['"]?restarted/;
 /** Tags that undo the procedure are not proposed together with the others. */

@@ -26,7 +26,6 @@ import { print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from '
 import { addSteps, forgetFactsOf, isDisruptive, isUnrecognized, noteSteps } from './steps.js';
 import { scalarOf } from './variables.js';
 import { attemptSteps } from './failures/attempts.js';
-import { evidentConsequence } from './failures/evident.js';
 import { withAddressedServer } from './addressed-servers.js';
 import { isRisky } from './footprints.js';
 import { withOwnLimit } from './time-limits.js';
@@ -191,12 +190,8 @@ export function runProgram(state: State, called: SimpleCommand): Status {
     report(state, isSevere(command, documents) ? 'error' : 'warning', `${reason} and is not simulated`, details);
     return 0;
   }
-  if (documents.some((document) => gatesOf(document).includes('etcd-healthy'))) {
-    if (state.fails) return Number(!observe(state, 'etcd-healthy'));
-    // An ignored check is left out before its loop is folded, because its host may keep the iterations apart.
-    const consequence = evidentConsequence(state);
-    if (consequence?.kind === 'continue' && !consequence.fails) return 0;
-  }
+  if (state.fails && documents.some((document) => gatesOf(document).includes('etcd-healthy')))
+    return Number(!observe(state, 'etcd-healthy'));
   const text = state.producer;
   const steps = withAddressedServer(state, command.words, documents)
     .flatMap((document) => scripted(state, document, command.words))

@@ -113,9 +113,9 @@ function asMinorStep(call: Call, step: RunbookStep): RunbookStep[] {
   return [];
 }
 
-/** A health check that neither waits nor stops the play protects nothing. */
+/** The check of an add-on that neither waits nor stops the play protects nothing. */
 const isIgnoredCheck = (call: Call, { document }: RunbookStep): boolean =>
-  gatesOf(document).some((gate) => gate === 'etcd-healthy' || isRecoveryGate(gate)) &&
+  gatesOf(document).some(isRecoveryGate) &&
   !isRetried(call) &&
   (Boolean(call.scope.keywords['ignore_errors']) || call.task.fields['failed_when'] === false);
 

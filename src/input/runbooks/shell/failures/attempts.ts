@@ -1,7 +1,7 @@
 /** Runs the commands that can fail, and lets one of them fail in a replay. */
 import { milliseconds } from '../../../../model/duration.js';
 import { cached } from '../../../../model/memoize.js';
-import { canTimeOut, consequenceOf, runsSetupTool, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
+import { canTimeOut, runsSetupTool, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
 import { leavesOf } from '../../groups.js';
 import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
 import type { State } from '../state.js';
@@ -52,16 +52,11 @@ export function withinTimeLimit({ timeLimit }: State, step: RunbookStep): Runboo
   return isLonger && !writesToApi(step.document) ? withTimeout(step, `${Math.ceil(timeLimit.seconds)}s`) : step;
 }
 
-/** The failure of work is followed only as far as the lines around it show, so it costs no replay. */
-function withEvidentFailure(state: State, step: RunbookStep): RunbookStep {
-  const consequence = !isSupervised(state) && !consequenceOf(step) && runsSetupTool(step.document) && evidentConsequence(state);
-  return consequence ? withSite(step, { consequence }) : step;
-}
-
 /** Adds the steps of the current command. False if it fails. */
 export function attemptSteps(state: State, given: readonly RunbookStep[]): boolean {
-  const steps = mapLeaves(given, (step) => withEvidentFailure(state, withinTimeLimit(state, step)));
-  const canFail = (step: RunbookStep): boolean => canTimeOut(step) || (!isSupervised(state) && writesToApi(step.document));
+  const steps = mapLeaves(given, (step) => withinTimeLimit(state, step));
+  const canFail = (step: RunbookStep): boolean =>
+    canTimeOut(step) || (!isSupervised(state) && (writesToApi(step.document) || runsSetupTool(step.document)));
   const first = leavesOf(steps).find(canFail);
   if (!first) {
     addSteps(state, steps);
