@@ -46,11 +46,8 @@ test('a wait that cannot wait fails although it harms nothing here, until its en
     const { status, stdout } = run('lint', 'plan.sh', '-f', 'json');
     assert.is(status, 1);
     const open = JSON.parse(stdout).findings.filter(({ accept }) => accept);
-    assert.equal(
-      open.map(({ rule }) => rule),
-      ['plan/wrong-wait'],
-    );
-    entries = JSON.stringify({ ignores: open[0].accept.map((entry) => ({ ...entry, reason: 'a spare node' })) });
+    assert.equal(open.map(({ rule }) => rule).sort(), ['plan/not-undone', 'plan/wrong-wait']);
+    entries = JSON.stringify({ ignores: open.flatMap(({ accept }) => accept).map((entry) => ({ ...entry, reason: 'a spare node' })) });
   });
   inFolder({ 'plan.sh': script, 'cluster.yaml': CLUSTER, 'premortem.yaml': entries }, (run) => assert.is(run('lint', 'plan.sh').status, 0));
 });
@@ -198,7 +195,11 @@ test('a doubt that is only a note is shown as a question, because it fails the p
     'apt: { autoremove: true }',
     'command: kubectl uncordon {{ inventory_hostname }}\n      delegate_to: localhost',
   ];
-  const files = { 'plan.yml': `- hosts: all\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`, 'hosts.ini': 'worker-1\n' };
+  const files = {
+    'plan.yml': `- hosts: all\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`,
+    'hosts.ini': 'w-1\n',
+    'cluster.yaml': CLUSTER,
+  };
   const { findings } = JSON.parse(onFiles(files, 'lint', 'plan.yml', '-f', 'json').stdout);
   assert.equal(
     findings.filter(({ doubt }) => doubt).map(({ severity }) => severity),

@@ -36,7 +36,7 @@ test('turning forwarding off fails by default, whatever the plan checks', () => 
 
 test('only a plan for several nodes needs a check after routine work, and each needs a drain', () => {
   const settle = 'kubectl -n shop rollout status deploy/web --timeout=5m';
-  assert.is(lint(loop([DRAIN, settle, UPGRADE], 'worker-1'), ...STRICT).status, 0);
+  assert.is(lint(loop([DRAIN, settle, UPGRADE, UNCORDON], 'worker-1'), ...STRICT).status, 0);
   assert.is(lint(loop([UPGRADE], 'worker-1'), ...STRICT).status, 1);
   assert.is(lint(loop([DRAIN, UPGRADE, UNCORDON]), ...STRICT).status, 1);
 });

@@ -44,7 +44,10 @@ export const PROCEDURES: readonly Procedure[] = [
     script: 'kubespray-order',
     cluster: 'kubeadm',
     twin: withoutLines('kubectl drain', 'upgrade/kubelet-in-place'),
-    harms: { 'kubelet/newer-than-apiserver': 'Each new kubelet of a server reaches an older API server, as in kubernetes#127316.' },
+    harms: {
+      'kubelet/newer-than-apiserver': 'Each new kubelet of a server reaches an older API server, as in kubernetes#127316.',
+      'plan/wrong-order': 'That order is the cause.',
+    },
   },
   { script: 'kubeadm-certificates', cluster: 'kubeadm', twin: withoutLines('sudo mv', 'certificate/renewed-not-loaded') },
   {

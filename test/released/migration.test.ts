@@ -50,7 +50,7 @@ const ALL = ['0.7.0', '0.8.0', '0.9.0'].flatMap((version) =>
 const withoutIds = (text: string) =>
   text.replaceAll(/(?:doubt|finding)(?:: |=)['"]?\w+['"]?|,? *command: (?:\[.*\]|'.*?'|".*?"|[^,}\n]*[^,}\s])\n?|dataLoss: \w+/g, '');
 
-for (const name of ['master-reboot', ...ALL].filter((one) => one !== '0.8.0/edit'))
+for (const name of ['master-reboot', ...ALL].filter((one) => !['0.8.0/edit', '0.8.0/harms'].includes(one)))
   test(`${name} is accepted ${OUTDATED.includes(name) ? 'only after' : 'before and after'} the migration`, () => {
     const { lint, migrate, read } = project(name);
     const before = lint();
@@ -66,6 +66,17 @@ for (const name of ['master-reboot', ...ALL].filter((one) => one !== '0.8.0/edit
     assert.is(after.status, 0, after.stdout);
     assert.match(migrate().stdout, 'no entry to migrate');
   });
+
+test('the entries of 0.8.0/harms still apply, and do not accept the node that stays cordoned', () => {
+  const { lint, migrate } = project('0.8.0/harms');
+  const { findings, suppressed } = JSON.parse(lint('-f', 'json').stdout);
+  assert.is(suppressed.length, 3);
+  assert.equal(
+    findings.filter(({ mistake }) => mistake?.repair).map(({ rule }) => rule),
+    ['plan/not-undone'],
+  );
+  assert.match(migrate().stdout, 'no entry to migrate');
+});
 
 test('an id of 16 digits accepts nothing under any threshold, and fix keeps its entry', () => {
   const { lint, fix, read } = project('0.7.0/doubts');

@@ -2,7 +2,7 @@
 import { uniqueBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
 import type { Loop, OmittedLine, Outline } from '../../model/outline.js';
-import { type Place, placeKey } from '../../model/place.js';
+import { type Place, placeKey, samePlace } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
 import { offsetsOf, overlaps } from '../read/explain/problem.js';
 import { leavesOf, namedNodes } from './groups.js';
@@ -61,9 +61,12 @@ function inTextOrder(place: Place, steps: readonly Place[]): OmittedLine {
   return { kind: 'unread', place, after: above.toSorted((a, b) => startOf(a) - startOf(b)).at(-1) };
 }
 
-/** A doubt at the very start of a file is about the whole runbook, and no line of it. */
-const isUnread = ({ doubt, guess, guessesHosts, severity, evidence }: Finding): boolean =>
-  doubt !== undefined && severity !== 'info' && !guess && !guessesHosts && !doubt.hostWork && Boolean(offsetsOf(evidence[0].place)?.start);
+const isUnread = ({ doubt, guess, guessesHosts, severity }: Finding): boolean =>
+  doubt !== undefined && severity !== 'info' && !guess && !guessesHosts && !doubt.hostWork;
+
+/** A doubt at the very start of a file is about the whole runbook, unless it is at a command that stands there. */
+const isAtLine = (place: Place, invocations: readonly Invocation[]): boolean =>
+  Boolean(offsetsOf(place)?.start) || invocations.some(({ at }) => samePlace(placeAt(at), place));
 
 /** `findings` are those of the runbook's reader. */
 export function outlineOf(
@@ -76,7 +79,7 @@ export function outlineOf(
     placeKey,
   );
   const doubted = findings.filter(isUnread).map(({ evidence }) => evidence[0].place);
-  const unread = doubted.filter((place) => !steps.some((step) => overlaps(step, place)));
+  const unread = doubted.filter((place) => isAtLine(place, invocations) && !steps.some((step) => overlaps(step, place)));
   const run = inRunOrder(invocations, steps, unread);
   const others = unread.filter((place) => !run.some((line) => line.place === place));
   return { loops: loops.map(loopOf), omitted: [...run, ...others.map((place) => inTextOrder(place, steps))] };

@@ -91,8 +91,8 @@ function causeOfEmptyPlan(all: readonly ReportedFinding[], { steps }: Timeline):
 
 /** A line that was not understood is a question only if it can make or clear a mistake. */
 function isAsked(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): boolean {
-  if (finding.severity === 'info') return false;
   if (finding.doubt?.mayHideMistake) return true;
+  if (finding.severity === 'info') return false;
   // One answer about a host shows how to name the others.
   return finding === (all.find((other) => isUnknownHost(other, timeline, STOPS)) ?? causeOfEmptyPlan(all, timeline));
 }

@@ -45,7 +45,7 @@ const FAULTY = {
   'a dry run in place of the drain': [script(`${DRAIN} --dry-run=client`, ...WORK, UNCORDON), 'plan/no-drain:4', true],
   'an ignored failure': [script(`${DRAIN} || true`, ...WORK, UNCORDON), 'drain/failure-ignored:4', true],
   'an ignored failure before a minor upgrade of k3s': [
-    { ...script(`${DRAIN} || true`, K3S_UPGRADE, UNCORDON), ...K3S },
+    { ...script(`${DRAIN} || true`, K3S_UPGRADE, READY, UNCORDON), ...K3S },
     'drain/failure-ignored:4',
     true,
   ],

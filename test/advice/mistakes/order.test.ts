@@ -25,7 +25,7 @@ const yaml = (...steps: object[]) => ({
 });
 const OLD = { 'cluster.json': clusterWith([], 'v1.33.5') };
 const OLD_K3S = { 'cluster.json': clusterWith([], 'v1.33.5+k3s1') };
-const K3S = 'ssh "$node" "curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.34.9+k3s1 sh -"';
+const K3S = '# premortem: { action: upgrade, component: k3s, to: v1.34.9+k3s1, nodes: ["$node"] }\n  ./upgrade.sh "$node"';
 const workers = { nodes: WORKERS.split(' '), batch: 1 };
 const servers = {
   action: 'upgrade',
@@ -76,7 +76,7 @@ test('the loop for the workers loses the control-plane nodes that an earlier loo
 test('an early uncordon moves behind the waits for the reboot', () => {
   const files = { 'plan.sh': loop(WORKERS, DRAIN, UNCORDON, REBOOT, PAUSE, READY, 'ssh "$node" sudo apt-get update') };
   assert.equal(mistakesOf(files), ['plan/uncordoned-too-early:5']);
-  assert.match(run(files, 'fix').stdout, /plan.sh:6: move this step before plan.sh:5\n.*plan.sh:8: move this step before plan.sh:5\n/);
+  assert.is(repaired(files), loop(WORKERS, DRAIN, REBOOT, PAUSE, READY, UNCORDON, 'ssh "$node" sudo apt-get update'));
 });
 
 test('a drain that would delete the data of a store is added without --delete-emptydir-data', () => {

@@ -123,4 +123,8 @@ test('import needs no cluster, and says which names are invented', () => {
   assert.match(stdout, 'action: drain');
 });
 
+test('a wait that passes at once is a mistake also at the end of the plan', () => {
+  assert.ok(lintAlone({ 'plan.sh': loop('w-1', REBOOT, READY) }).items.includes('plan/wrong-wait:5'));
+});
+
 test.run();

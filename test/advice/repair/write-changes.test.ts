@@ -30,9 +30,9 @@ test('UTF-16 stays UTF-16, in either byte order', ({ file }) => {
   }
 });
 
-test('the refusal of Latin-1 names the encoding', ({ file }) => {
+test('a file whose encoding cannot be told is not changed', ({ file }) => {
   writeFileSync(file, Buffer.from('a: 1 # é\n', 'latin1'));
-  assert.match(edit(file), /is not valid UTF-8/);
+  assert.match(edit(file), /save it as UTF-8 first/);
   assert.is(readFileSync(file, 'latin1'), 'a: 1 # é\n');
 });
 

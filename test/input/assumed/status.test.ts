@@ -78,7 +78,7 @@ test('a change that deletes the snapshot cannot itself ask for the assumed clust
 });
 
 test('the commands that need a real cluster name the one that takes a snapshot', () => {
-  for (const command of ['import', 'fix', 'simulate']) {
+  for (const command of ['fix', 'simulate']) {
     const { status, stdout, stderr } = onFiles(WRONG, command, 'plan.sh');
     assert.is(status, 2);
     assert.match((stdout + stderr).replaceAll(/\s+/g, ' '), 'premortem collect');

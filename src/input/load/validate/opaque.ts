@@ -11,7 +11,7 @@ import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/
 import { hasDisruptiveGate, type UnrecognizedStep, unknownGateCommands, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
 import { invalidCommand, accountOfProblem, asksOf } from '../../runbooks/problems.js';
 import { declarationAdvice } from './declaration-advice.js';
-import { destroysData, isRoutine, leavesHost, threatensNode, type WorkRisk } from '../../../model/footprint.js';
+import { destroysData, HOST_PARTS, isRoutine, leavesHost, threatensNode, type WorkRisk } from '../../../model/footprint.js';
 import { removedNeed } from './removed-needs.js';
 
 const MATCH_BALANCER =
@@ -154,11 +154,18 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   // Such work may stop nothing and still do harm, so a declaration of what it stops would only hide the question.
   const isSilentHarm = risks.some(({ kind, threat }) => kind === 'hidden' && threat !== 'at-once');
   const remediation = step.unknownPart !== undefined || isSilentHarm ? REVIEW_AND_ACCEPT : declarationAdvice(step);
+  const doubt = mayRestartNodes(unrecognized, where) ? { mayHideMistake: true as const } : {};
   if (where && isContainable(risks, where))
-    return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: { hostWork: [step.id] }, remediation });
+    return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: { ...doubt, hostWork: [step.id] }, remediation });
   const missed = where && !leavesHost(risks) ? blindSpotOf(risks, where) : '';
-  const doubt = callsOf(step).some(({ effect }) => effect.kind === 'power') ? { mayHideMistake: true as const } : {};
   return unusedInput('input/plan', place, wording(reason + missed), label, { severity, doubt, remediation });
+}
+
+/** An upgrade of all packages restarts the container runtime, so it matters if several nodes with pods get it together. */
+function mayRestartNodes({ step, risks }: UnrecognizedStep, where: CommandNodeState | undefined): boolean {
+  if (callsOf(step).some(({ effect }) => effect.kind === 'power')) return true;
+  const isOnSeveral = Math.min(step.nodes?.names.length ?? 0, Number(step.batch ?? Number.POSITIVE_INFINITY)) > 1;
+  return isOnSeveral && where?.isDrained === false && risks.some(({ action }) => action === HOST_PARTS['package versions']);
 }
 
 /** Only routine work is judged by the loss of its host. No wait for a host notices a broken static Pod or a misconfigured proxy. */

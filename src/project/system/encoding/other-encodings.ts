@@ -34,11 +34,12 @@ function decode(bytes: Buffer): DecodedText {
   const [best, ...others] = chardet.detectAll(bytes, options).flatMap(({ encoding }) => encoding ?? []);
   const label = LABELS.get(best ?? '');
   const text = legacyHookDecode(bytes, label);
-  // The parsers report a binary file.
+  // The parsers report a binary file. A short one can pass for UTF-16, but has no white space then.
   if (best === undefined || text.includes('\0')) return { text };
+  if (best.startsWith('utf-16-') && !/[ \n]/.test(text)) return { text: bytes.toString() };
   // Steps in Chinese would be dropped unnoticed if they were read as another language.
   if (others.includes('GB18030')) return inDoubt(text, `not UTF-8, and it may be ${best} or GB18030`);
-  return label ? { text } : inDoubt(text, 'not valid UTF-8, UTF-16, GB18030 or Windows-1252');
+  return label ? { text } : inDoubt(text, 'not UTF-8, and not recognized as UTF-16, GB18030 or Windows-1252');
 }
 
 /** Each throws for a character that its encoding lacks. */

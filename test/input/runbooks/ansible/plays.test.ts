@@ -88,9 +88,9 @@ const TIMELINES = {
     play('worker-1', REBOOT, `${GET_NODE}, until: "' Ready' in row.stdout"`),
     ['reboot worker-1', 'node-ready'],
   ],
-  'an until condition that NotReady also satisfies is no gate': [
+  'an until condition that NotReady also satisfies is a wait that ends early': [
     play('worker-1', REBOOT, `${GET_NODE}, until: "'Ready' in row.stdout"`),
-    ['reboot worker-1'],
+    ['reboot worker-1', { command: 'polling loop that ends on a node that is not ready' }],
   ],
   'until on a k8s_info result is a node-ready gate': [
     play('cp-1', REBOOT, `k8s_info: kind=Node name=cp-1, register: row, until: ${READY}`),
@@ -178,9 +178,9 @@ const TIMELINES = {
     play('cp-1', 'shell: sleep 3 && reboot, async: 1, poll: 0', 'wait_for_connection: delay=60'),
     ['3s', 'async reboot cp-1', '57s', 'host-up'],
   ],
-  'a health check with ignore_errors is no gate': [
+  'a health check with ignore_errors stays a step': [
     play('cp-1', REBOOT, 'command: etcdctl endpoint health --cluster, ignore_errors: yes'),
-    ['reboot cp-1'],
+    ['reboot cp-1', 'etcd-healthy'],
   ],
   'a quoted command continues without indentation': [
     '- hosts: cp-1\n  tasks:\n  - shell: "systemctl restart\n\tkubelet"\n',

@@ -100,7 +100,8 @@ function isNeeded(visit: Visit): boolean {
   const { inventory, work } = visit;
   if (!returnsAtOnce(work) || !work.nodes.some((node) => findNode(inventory, node))) return false;
   const { stretch, next } = stretchFrom(visit, work);
-  return next !== undefined || stretch.some((turn) => reopens(turn) && sharesNode(turn, work));
+  const meansToWait = waitsIn(stretch).some((wait) => wait.gate === 'node-ready' && !isOnOtherNodes(wait, work));
+  return meansToWait || next !== undefined || stretch.some((turn) => reopens(turn) && sharesNode(turn, work));
 }
 
 /** An uncordon ahead of a sound wait is a mistake of its own. A member of a load balancer gets clients as soon as it is enabled. */

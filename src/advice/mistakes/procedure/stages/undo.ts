@@ -6,7 +6,7 @@ import { hasTrait } from '../../../../model/actions.js';
 import { callsOf } from '../../../../model/effects.js';
 import { NOT_UNDONE, UNCORDONED_EARLY } from '../../../../model/mistake-rules.js';
 import { placeOf } from '../../../../model/place.js';
-import { type ActionStep, isExcerpt } from '../../../../model/plan.js';
+import { type ActionStep, isExcerpt, type Step } from '../../../../model/plan.js';
 import { definedFields, pick } from '../../../../model/values.js';
 import { insertedStep } from '../../../catalogue/mitigation.js';
 import { awaitingReboot } from '../../../catalogue/recovery.js';
@@ -174,12 +174,15 @@ export const UNDO: Stage<Turn> = {
 
 const isUncordon = ({ step }: Turn): boolean => step.action === 'uncordon' && !step.unwritten;
 
+const loopOf = ({ groups }: Turn): Step | undefined => groups.findLast(({ kind }) => kind === 'each');
+
 /** The uncordon that ends the last drain of the node, if it stands in the same turn of that node as the work. */
 function uncordonOf(visit: Visit): Turn[] {
   const { work } = visit;
   const own = [...stretchBefore(visit, work).stretch, ...stretchFrom(visit, work).stretch].filter((turn) => sharesNode(turn, work));
   const drain = own.findLast(({ step, index }) => step.action === 'drain' && index < work.index);
-  return drain ? own.filter((turn) => turn.index > drain.index && isUncordon(turn)).slice(0, 1) : [];
+  const uncordon = drain && own.find((turn) => turn.index > drain.index && isUncordon(turn));
+  return uncordon && loopOf(uncordon) === loopOf(work) ? [uncordon] : [];
 }
 
 /** A node that is NotReady gets no pods. If nothing waits at all, that is the mistake. */
