@@ -45,6 +45,10 @@ const ON_ANY_CLUSTER = {
     play('masters', 'serial: 1', 'systemd: { name: etcd, state: restarted }', `command: ${ETCD_HEALTH}, ignore_errors: true`),
     'plan/wrong-wait:5',
   ],
+  'an ignored wait for Ready after a restart': [
+    onWorkers(DRAIN, 'ssh "$node" sudo systemctl restart containerd', `${READY} || true`, UNCORDON),
+    'plan/wrong-wait:6',
+  ],
   'Ready as a substring': [
     onWorkers(DRAIN, REBOOT, PAUSE, 'until kubectl get node "$node" | grep -q Ready; do sleep 5; done', UNCORDON),
     'plan/wrong-wait:7',

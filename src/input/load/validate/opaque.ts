@@ -64,7 +64,10 @@ function oncePerLine(all: readonly Kinded[]): Finding[] {
   const groups = [...Map.groupBy(all, keyOf).values()].map((same) => same.map(({ finding }) => finding));
   return groups.map(
     (same) =>
-      same.find(({ doubt }) => !doubt?.hostWork) ?? { ...same[0]!, doubt: { hostWork: same.flatMap(({ doubt }) => doubt!.hostWork!) } },
+      same.find(({ doubt }) => !doubt?.hostWork) ?? {
+        ...same[0]!,
+        doubt: { ...same[0]!.doubt, hostWork: same.flatMap(({ doubt }) => doubt!.hostWork!) },
+      },
   );
 }
 

@@ -138,6 +138,8 @@ const mayBreakNode = (step: ActionStep): boolean => hasTrait(step.action, 'boots
 
 const passesNotReady = ({ gate }: Wait): boolean => typeof gate === 'object' && gate.command === EARLY_POLLS.notReady;
 
+const ignoresNotReady = (wait: Wait): boolean => wait.gate === 'node-ready' && whyEarly(wait) !== undefined;
+
 const SPREADS = 'a change that breaks one node goes on to break all the others';
 
 function withNodeCheck({ work }: Visit, fault: WaitFault, reach: Reach): Fault {
@@ -155,10 +157,11 @@ const wrongNodeCheck = (wait: Wait, visit: Visit, message: string): Fault =>
 /** A person sees a node that does not return, and the steps of a YAML plan end when their node has. */
 function needsNodeCheck(visit: Visit): boolean {
   const { plan, work } = visit;
-  if (!mayBreakNode(work.step)) return work.waits.some(passesNotReady);
+  const isLastOfPlan = (): boolean => stretchFrom(visit, work).next === undefined;
+  if (!mayBreakNode(work.step)) return work.waits.some((wait) => passesNotReady(wait) || (ignoresNotReady(wait) && !isLastOfPlan()));
   const isAutomated = plan.outline !== undefined && !plan.isProse;
   const isNode = work.nodes.some((node) => findNode(visit.inventory, node));
-  return isAutomated && isNode && !checksItself(visit) && isLast(visit, mayBreakNode) && stretchFrom(visit, work).next !== undefined;
+  return isAutomated && isNode && !checksItself(visit) && isLast(visit, mayBreakNode) && !isLastOfPlan();
 }
 
 const SEES_ONLY_HOST: readonly unknown[] = ['host-up', 'host-down', 'node-not-ready', 'lb-member-drained'] satisfies Gate[];
