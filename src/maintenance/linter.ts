@@ -16,6 +16,7 @@ import type { SimulationTask } from '../engine/simulate/explore/work.js';
 import type { Project } from '../engine/policy/project-policy.js';
 import { selectRules } from '../engine/judge/rule/ruleset.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
+import { withoutAssumedResults } from '../report/findings/assumed-cluster.js';
 import { unmaskedReport } from '../report/masking/final-report.js';
 
 export type FixContext = Pick<Project, 'paths' | 'options' | 'config' | 'ruleset' | 'inputs' | 'isGenerated' | 'original'>;
@@ -41,7 +42,8 @@ export function reportOf(
 ): ReturnType<typeof unmaskedReport> {
   const { inputs, ruleset, options } = context;
   const checked = buildReport({ ...files.read, pairs }, judged, selectRules(ruleset, options.only));
-  return unmaskedReport(checked, { ...context, inputs: { ...inputs, parsed: files.parsed } });
+  const result = unmaskedReport(checked, { ...context, inputs: { ...inputs, parsed: files.parsed } });
+  return { ...result, report: withoutAssumedResults(result.report) };
 }
 
 /** An edit must remove a harm, whatever an unread line may do. */
@@ -70,6 +72,10 @@ export function* lintPairs(
   };
   const judged: JudgedPair[] = [];
   for (const pair of pairs) judged.push(yield* judgePair(pair, selectRules(context.ruleset, only), options));
+  return versionOf(context, files, pairs, judged);
+}
+
+export function versionOf(context: FixContext, files: Files, pairs: readonly Pair[], judged: readonly JudgedPair[]): LintedVersion {
   const { report } = reportOf(context, { files, pairs, judged: judged.map(withoutQuestions) });
   return {
     files,

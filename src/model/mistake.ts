@@ -53,6 +53,7 @@ export type OptionEdit =
 
 /** A repair with the plan's real text. Never print it. */
 export interface Repair {
+  readonly rule: string;
   readonly mistake: Mistake;
   /** The plan with this repair alone. */
   readonly repaired: Plan;
@@ -62,6 +63,10 @@ export interface Repair {
   readonly needsConsent: boolean;
   /** The edit at the mistake's place that repairs a runbook, where the steps do not show it. */
   readonly option: OptionEdit | undefined;
+  /** What is wrong with the wait at the mistake's place: its failure is ignored, or it ends too early whatever precedes it. */
+  readonly waitFault?: 'ignored' | 'early' | undefined;
+  /** In a runbook, the edit of the text that was linted again. */
+  readonly changes?: readonly { readonly file: string; readonly before: string | undefined; readonly after: string }[] | undefined;
 }
 
 /** A part of a repair in the language of the plan. */

@@ -28,6 +28,8 @@ import type { Parser } from '../gitops/parser.js';
 import { finalReport } from '../report/masking/final-report.js';
 import type { Project } from '../engine/policy/project-policy.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
+import { withVerifiedEdits } from '../maintenance/fix/verified-edits.js';
+import { runWork } from './workers/run-work.js';
 import { withToday } from './system/today.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
@@ -120,7 +122,8 @@ export async function analyzeProject(
   const shardInputs = shard?.inputs ?? allInputs;
 
   const selection = planRules(ruleset, options.only);
-  const judged = await judgePairs(shardInputs.pairs, selection, checkOptions, progress);
+  const unverified = await judgePairs(shardInputs.pairs, selection, checkOptions, progress);
+  const judged = await runWork(withVerifiedEdits(project, { parsed: inputs.parsed, read: shardInputs }, unverified), progress);
   const hasOnlyClusters = read.plans.length === 0 && !read.invalid && !project.desired && !since;
   const clusters = hasOnlyClusters ? read.inventories.filter(({ name, nodes }) => nodes.length > 0 && (shard?.reports(name) ?? true)) : [];
   const hazards =

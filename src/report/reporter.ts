@@ -19,7 +19,7 @@ export interface Sources {
   readonly linesOfVersion?: (file: string, text: string) => (n: number) => string | undefined;
   /** Masks the credentials of these files in a text or in plain data. The report and `line` are masked already. */
   readonly mask?: Masker;
-  /** A simulated mitigation (`Counterfactual.change`) as edits of the input. Empty if it edits no file, or would print a secret. */
+  /** A simulated mitigation (`Counterfactual.change`) or the repair of a mistake (its key) as edits of the input. Empty if it edits no file, or would print a secret. */
   readonly repairs?: (plan: string, cluster: string, change: string) => readonly Replacement[];
   /** Where to show a finding in a pull request: on a changed line if possible. Defaults to its primary location. */
   readonly spot?: (evidence: Finding['evidence']) => Location;

@@ -85,6 +85,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       command: 'tsx test/pairs/run-checkouts.ts',
     },
     discovery: { purpose: 'Counts the public procedures that lint finds in their folders', command: 'tsx test/pairs/run-discovery.ts' },
+    repairs: {
+      purpose: 'Runs careless scripts and playbooks before and after fix, with Bash and Ansible',
+      command: 'tsx test/advice/repair/oracle/run.ts',
+    },
     reviews: { purpose: 'Settles the careful plans of the pairs in tmux, and lints their twins', command: 'tsx test/review/run-pairs.ts' },
     accepted: { purpose: 'Lints planted mistakes with the entries of their sound plans', command: 'tsx test/pairs/run-accepted.ts' },
     thresholds: {

@@ -122,7 +122,7 @@ export function* diagnose(pair: Pair, written: Linted, lint: Linters): Simulatio
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));
   const mistakes = [
     ...causes.map(({ found }) => found),
-    ...others.map((suspect) => unconfirmed(suspect, subject)),
+    ...others.map((suspect) => unconfirmed(suspect, subject, inText)),
     ...rebootQuestions(situation, suspects),
   ];
   return {

@@ -3,6 +3,7 @@ import { phraseOfGates } from '../../kubernetes/addons/wait-phrases.js';
 import { counts, type Harm } from '../../model/decision.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
+import { NO_DRAIN, TOO_MANY } from '../../model/mistake-rules.js';
 import type { Repair } from '../../model/mistake.js';
 import { describeUnconfirmed } from '../../model/declaration.js';
 import { qualifiedName } from '../../model/resource.js';
@@ -19,7 +20,6 @@ import { keyOf, type Suspect, withRepairs } from './suspect.js';
 import { hasEmptyDir } from '../../kubernetes/software/disposable-volumes.js';
 
 export interface Diagnosed extends Repair {
-  readonly rule: string;
   readonly message: string;
   readonly step: string;
   /** The findings of a rule file that report it. */
@@ -95,16 +95,19 @@ function answerFor({ plan, inventory }: Pair, suspect: Suspect): string | undefi
   return phrase && `waits for ${phrase}`;
 }
 
-/** `all` are the confirmed suspects of the plan. */
+/** `all` are the mistakes of the plan. */
 export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly Suspect[] = []): Diagnosed {
   const { suspect } = confirmed;
-  const { rule, message, place, fault, repair, finding, unread, option, alternative } = suspect;
+  const { rule, message, place, fault, finding, unread, option, alternative } = suspect;
   const { plan, written } = subject;
   const repeats = all.filter((other) => isRepeat(suspect, other));
-  const { caveats, needsConsent, keepsEmptyDirs } = sideEffectsOf(confirmed, subject, withRepairs(plan, [suspect, ...repeats]));
+  // Without these, a new drain would empty all nodes at once.
+  const first = rule === NO_DRAIN ? all.filter((other) => other.rule === TOO_MANY) : [];
+  const repair = first.length > 0 ? `${first[0]!.repair}, and ${suspect.repair}` : suspect.repair;
+  const { caveats, needsConsent, keepsEmptyDirs } = sideEffectsOf(confirmed, subject, withRepairs(plan, [...first, suspect, ...repeats]));
   const mayDelete = !keepsEmptyDirs && hasEmptyDir(subject.inventory);
   const repairing = (some: readonly Suspect[]): Plan =>
-    mayDelete ? withRepairs(plan, some) : withoutNewDeletions(plan, withRepairs(plan, some));
+    mayDelete ? withRepairs(plan, [...first, ...some]) : withoutNewDeletions(plan, withRepairs(plan, [...first, ...some]));
   const answer = unread && (suspect.answer ?? answerFor(subject, suspect));
   const isSameLine = (other: Finding): boolean => other.rule === rule && samePlace(other.evidence[0].place, finding!.evidence[0].place);
   return {
@@ -127,6 +130,7 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
     repaired: repairing([suspect]),
     repairedEverywhere: repeats.length > 0 ? repairing([suspect, ...repeats]) : undefined,
     option,
+    waitFault: suspect.waitFault,
   };
 }
 
@@ -138,7 +142,7 @@ export function standingAlone(found: Diagnosed, { consequence, finding }: Suspec
   return { ...found, mistake: { ...found.mistake, consequences: [{ ...consequence, severity }] } };
 }
 
-export function unconfirmed(suspect: Suspect, subject: Subject): Diagnosed {
-  const found = diagnosed({ suspect, gains: new Set(), added: [] }, subject);
+export function unconfirmed(suspect: Suspect, subject: Subject, all: readonly Suspect[]): Diagnosed {
+  const found = diagnosed({ suspect, gains: new Set(), added: [] }, subject, all);
   return standingAlone({ ...found, mistake: { ...found.mistake, isVerified: false } }, suspect, subject);
 }

@@ -1,6 +1,6 @@
 /** A line that may be a mistake, with its repair. */
 import type { Finding } from '../../model/finding.js';
-import type { Consequence, OptionEdit } from '../../model/mistake.js';
+import type { Consequence, OptionEdit, Repair } from '../../model/mistake.js';
 import type { Loop } from '../../model/outline.js';
 import { type Place, placeKey, placeOf, samePlace } from '../../model/place.js';
 import type { ActionStep, Pair, Plan, Step } from '../../model/plan.js';
@@ -57,6 +57,7 @@ export interface Suspect extends PlanEdit, Stakes {
   readonly isSimulated?: false;
   /** The edit of a command that repairs a runbook, where the steps do not show it. */
   readonly option?: OptionEdit;
+  readonly waitFault?: Repair['waitFault'];
 }
 
 export const keyOf = ({ rule, place }: Pick<Suspect, 'rule' | 'place'>): string =>

@@ -2,16 +2,19 @@
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import type { Finding } from '../../model/finding.js';
 import { TOO_MANY } from '../../model/mistake-rules.js';
-import type { Repair } from '../../model/mistake.js';
+import type { Mistake, Repair } from '../../model/mistake.js';
 import type { Assessment } from './assessment.js';
 import type { Candidate } from './candidate.js';
 import type { Linter, Path, Round, Version } from './search.js';
 import { losesData, withheldEdit } from './withheld.js';
 
+export const caveatOf = ({ caveats }: Mistake): string | undefined =>
+  caveats.join('. ').replace(/^./, (first) => first.toLowerCase()) || undefined;
+
 const candidateOf = ({ mistake, repaired, repairedEverywhere, option }: Repair): Candidate => ({
   kind: mistake.key,
   description: mistake.repair,
-  caveat: mistake.caveats.join('. ').replace(/^./, (first) => first.toLowerCase()) || undefined,
+  caveat: caveatOf(mistake),
   plan: repairedEverywhere ?? repaired,
   ...(option && { option: { place: mistake.place, edit: option } }),
 });

@@ -8,7 +8,7 @@ interface Hunk {
   readonly lines: readonly string[];
 }
 
-function hunksOf(before: string, after: string): Hunk[] {
+export function hunksOf(before: string, after: string): Hunk[] {
   const hunks: Hunk[] = [];
   let position = 0;
   for (const { added, removed, value } of diffArrays(before.split('\n'), after.split('\n'))) {

@@ -21,14 +21,14 @@ import { runWork } from '../../project/workers/run-work.js';
 import { CommandError } from '../../model/command-error.js';
 import { type ClusterFixValues, runOnCluster } from '../fix-cluster.js';
 import { optionsOf } from '../flags/options.js';
-import { note, noteWrites, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
+import { noteWrites, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
 import { runArguments } from '../run-arguments.js';
 import { isPath } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 import { namedClusterPaths } from '../../project/discovery/inventories.js';
 
-type FixValues = ClusterFixValues & { readonly emit?: Language; readonly migrate?: string };
+type FixValues = ClusterFixValues & { readonly emit?: Language; readonly migrate?: string; readonly mitigate?: boolean };
 
 const PATCH_FILE = /\.(?:diff|patch)$/;
 const CLUSTER_OPTIONS = ['live', 'context', 'kubeconfig', 'selector', 'notes', 'format'] as const;
@@ -48,7 +48,7 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
     runOnCluster(paths, values, inputs, progress);
   if (clusterOptionOf(values)) return onCluster();
 
-  const inputs = discoverPlans(paths, options, config, progress, { parse });
+  const inputs = discoverPlans(paths, options, config, progress, { parse, assumesClusters: !isForPlan(values) });
   if (!isForPlan(values) && isClusterWithoutPlan(inputs)) return onCluster(paths.every(isPath) ? inputs : undefined);
   refuseOverwriting(values.output, inputPaths(inputs.parsed, config));
   const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));
@@ -72,11 +72,11 @@ function checkUsage(paths: readonly string[], values: FixValues): void {
 
 async function runOnPlans(context: FixContext, values: FixValues, progress: Progress): Promise<number> {
   const { ruleset } = context;
-  const fixed = await runWork(fixProject(context, values.emit), progress);
+  const fixed = await runWork(fixProject(context, { language: values.emit, mitigates: values.mitigate }), progress);
   const result = { ...fixed, sources: { ...fixed.sources, withArguments: runArguments(context.paths, values) } };
   progress.end();
   if (printRuleProblems(ruleset.problems) !== 0) return 2;
-  if (result.status === 2) {
+  if (result.isInvalid) {
     writeOutput(await formatReport({ ...result, about: toolMetadata(ruleset.rules) }, 'pretty', outputCapabilities(values)), values.output);
     return 2;
   }
@@ -99,11 +99,9 @@ function printRepairs(result: ProjectFix, values: FixValues): number {
   if (values.write && files.includes(STDIN)) throw new CommandError('--write cannot replace standard input', 'save the plan to a file');
   const text = `${describeFix(result, values).join('\n')}\n`;
   // `git apply` refuses a text without a diff.
-  const isEmptyPatch = PATCH_FILE.test(values.output ?? '') && files.length + result.suggestions.length === 0;
+  const isEmptyPatch = PATCH_FILE.test(values.output ?? '') && files.length === 0;
   writeOutputs([{ text: isEmptyPatch ? '' : text, file: values.output }], values.write ? writesOf(changes) : []);
   if (isEmptyPatch) printToStderr(text);
-  if (values.quiet) return result.status;
-  if (files.length > 0) noteWrites(files, values.write);
-  if (values.write && result.plans.some(({ runbook }) => runbook)) note('runbooks are never written: apply the suggested lines yourself');
-  return result.status;
+  if (!values.quiet && files.length > 0) noteWrites(files, values.write);
+  return values.write ? result.status : result.unwrittenStatus;
 }

@@ -117,9 +117,9 @@ export const FIX: Definition = {
   usage: 'fix [NODE ...] [PATH ...]',
   summary: 'print the plan edits or the patches that remove the predicted impact',
   details: `With a plan, it edits gates, waits, order and batches, and inserts steps. The plan keeps all its
-maintenance. Changes outside the plan are listed as prerequisites. Runbooks get suggestions and are
-never written. With --emit, the script or playbook is linted before it is printed, and the summary
-goes to standard error.
+maintenance. Changes outside the plan are listed as prerequisites. A script or playbook gets the
+repairs of its mistakes, also without a cluster. With --emit, the new script or playbook is linted
+before it is printed, and the summary goes to standard error.
 
 With a snapshot and no plan, it prints a script with the budgets, replicas, probes and preStop
 sleeps that make the nodes drainable. If a PATH has their manifests, it prints a diff instead.
@@ -129,9 +129,11 @@ With --migrate, it prints a diff of the entries that releases before 0.10.0 wrot
 with premortem 0.10.0, in the same folder: premortem lint --fail-on error -f json -o REPORT
 
 Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 it still fails,
-or harms remain; 2 invalid input or usage, or the file could not be written.`,
+or harms remain; 2 invalid input or usage, or the file could not be written. A runbook has the
+status of lint, and counts as edited only with --write.`,
   options: [
-    { name: 'write', help: 'replace the plan or the manifests, unless they have changed meanwhile' },
+    { name: 'write', help: 'replace the plan, runbook or manifests, unless they have changed meanwhile' },
+    { name: 'mitigate', help: 'in a runbook, also make edits that repair no mistake' },
     {
       name: 'emit',
       value: 'LANGUAGE',

@@ -10,6 +10,7 @@ import { stagesOf } from '../../kubernetes/procedure/stages.js';
 import { clusterIdentityOf } from '../../input/read/cluster-identity.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { PlanFix } from '../../advice/plan/result.js';
+import type { Change } from '../../advice/repair/change.js';
 import { refusingDryRun } from '../../advice/repair/runbook/guards.js';
 import { playbookOf } from '../../advice/repair/runbook/playbook.js';
 import { scriptOf } from '../../advice/repair/runbook/script.js';
@@ -64,7 +65,8 @@ export interface Emitted {
   readonly unaccepted?: Omit<Withheld, 'description'>;
 }
 
-type Edits = Pick<PlanFix, 'edits' | 'runbook' | 'after'>;
+/** `changes` are the edits that could be made in the text of a runbook. */
+type Edits = Pick<PlanFix, 'edits' | 'after'> & { readonly changes?: readonly Change[] };
 
 /** What a plan does to hosts, such as `reboot cp-1`. */
 const hostActions = ({ plan, inventory }: Pair): string[] =>
@@ -75,9 +77,9 @@ const hostActions = ({ plan, inventory }: Pair): string[] =>
   );
 
 /** The runbook with all edits, if it is in this language and stands alone. */
-function editedRunbook({ runbook, source, file }: Parsed, { edits, runbook: edited }: Edits, language: Language): string | undefined {
+function editedRunbook({ runbook, source, file }: Parsed, { edits, changes = [] }: Edits, language: Language): string | undefined {
   if (runbook?.reader.format !== language || runbook.variables.size > 0) return undefined;
-  const [change, ...others] = edited?.changes ?? [];
+  const [change, ...others] = changes;
   return edits.length === 0 ? source.text : change?.file === file && others.length === 0 ? change.after : undefined;
 }
 

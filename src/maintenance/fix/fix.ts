@@ -2,7 +2,7 @@
 import { decideRun } from '../../engine/policy/outcome.js';
 import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import type { Masked } from '../../model/masked.js';
-import type { Pair } from '../../model/plan.js';
+import { isExcerpt, type Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Change } from '../../advice/repair/change.js';
@@ -12,7 +12,9 @@ import type { PlanFix } from '../../advice/plan/result.js';
 import { type Linter, searchFix } from '../../advice/plan/search.js';
 import { editFailure } from '../../advice/repair/edit.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
-import { suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
+import { caveatOf } from '../../advice/plan/mistakes.js';
+import { repairMistakes } from './verified-edits.js';
+import { type Instruction, suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Runbook } from '../../input/runbooks/open.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
@@ -29,22 +31,33 @@ import { stepNamesOf } from '../../report/findings/step-names.js';
 
 export interface ProjectFix {
   readonly plans: Masked<readonly PlanFix[]>;
-  /** The edits of plan files. These and `suggestions` have the real text, so only `shownDiff` may print them. */
+  /** The edits of plans and runbooks. They have the real text, so only `shownDiff` may print them. */
   readonly changes: readonly Change[];
   /** The edits of configurations, which remove the entries that apply to nothing. */
   readonly removals: readonly Change[];
-  /** The edits of runbooks, which are never written. */
-  readonly suggestions: readonly Change[];
   /** Set for the plans of `--run` and `--drill`, which have no file to edit. */
   readonly isAdHoc: boolean;
   /** The fixed plans as new runbooks. */
   readonly emitted: Masked<readonly Emitted[]>;
-  /** The report with all edits made; with status 2, what is wrong with the input. */
+  /** The report with all edits made; for invalid input, what is wrong with the input. */
   readonly report: Masked<Report>;
   /** The files as they were read. */
   readonly sources: Sources;
-  readonly status: 0 | 1 | 2;
+  readonly isInvalid: boolean;
+  /** The exit status of `lint` with all edits made. */
+  readonly status: number;
+  /** The same if the runbooks stay as they are. */
+  readonly unwrittenStatus: number;
 }
+
+export interface FixOptions {
+  /** The one plan is also written as a new runbook. */
+  readonly language?: Language | undefined;
+  /** A runbook also gets the edits that repair no mistake. */
+  readonly mitigates?: boolean | undefined;
+}
+
+const NO_SEARCH = { withheld: [], unwritable: [], cures: [], prerequisites: [] };
 
 const fileOf = ({ parsed }: Files, { plan }: Pair): Parsed => parsed.find(({ file }) => file === plan.at.file)!;
 
@@ -77,23 +90,22 @@ function changedTexts(before: Files, after: Files): Change[] {
 const mergedChanges = (earlier: readonly Change[], later: readonly Change[]): Change[] =>
   [...Map.groupBy([...earlier, ...later], ({ file }) => file).values()].map((own) => ({ ...own[0]!, after: own.at(-1)!.after }));
 
-/** A diff of the runbook if linting the edited text confirms it, and otherwise instructions at its lines. */
-function* runbookFix(
+/** The edited runbook if linting its text confirms the edits, and otherwise instructions at its lines. */
+function* editedRunbook(
   context: FixContext,
   { reader: { format }, aliases }: Runbook,
   original: LintedVersion,
   fixed: LintedVersion,
-): SimulationTask<Pick<PlanFix, 'runbook' | 'after'>> {
+): SimulationTask<LintedVersion | Instruction[]> {
   // The edits of options were made in the text, which was then read again.
   const { files } = fixed;
   const reworded = changedTexts(original.files, files);
   const pair = reworded.length === 0 ? original.pairs[0]! : { ...original.pairs[0]!, plan: planIn(files, original.pairs[0]!)! };
   const suggestions = (asDiff: boolean): Suggestions =>
     suggest(pair, fixed.pairs[0]!.plan, files.read.sources, { format, aliases }, asDiff);
-  const { changes: added, isUnclear, instructions } = suggestions(true);
+  const { changes: added, instructions } = suggestions(true);
   const changes = mergedChanges(reworded, added);
-  const isWhole = changes.length > 0 && !isUnclear && (added.length > 0 || instructions.length === 0);
-  const edited = isWhole ? yield* lintChanges(context, original, changes, false) : undefined;
+  const edited = changes.length > 0 && instructions.length === 0 ? yield* lintChanges(context, original, changes, false) : undefined;
   const isVerified =
     edited &&
     !('trouble' in edited) &&
@@ -101,21 +113,37 @@ function* runbookFix(
     (!regresses(edited.assessment, original.assessment) || regresses(fixed.assessment, original.assessment)) &&
     edited.assessment.mistakes.length <= fixed.assessment.mistakes.length &&
     compareSafety(edited.assessment, fixed.assessment) <= 0;
-  return isVerified
-    ? { runbook: { changes, instructions: [] }, after: edited.assessment }
-    : { runbook: { ...suggestions(false), changes: reworded }, after: fixed.assessment };
+  return isVerified ? edited : [...suggestions(false).instructions];
 }
 
-/** `version` is what the files say afterwards, and `best` has all edits. They differ for a runbook. */
-export function* fixPlan(
-  context: FixContext,
-  original: LintedVersion,
-): SimulationTask<{ fix: PlanFix; version: LintedVersion; best: LintedVersion }> {
+interface Fixed {
+  readonly fix: PlanFix;
+  /** What the files say afterwards. */
+  readonly version: LintedVersion;
+  /** It also has the edits that could not be written into a runbook. */
+  readonly best: LintedVersion;
+}
+
+function* searchedFix(context: FixContext, original: LintedVersion): SimulationTask<Fixed> {
   const { file, runbook } = fileOf(original.files, original.pairs[0]!);
   const { version, ...search } = yield* searchFix(original, linterOf(context), !runbook && original.pairs.length === 1);
   const fix = { ...search, file, before: original.assessment, after: version.assessment };
   if (!runbook || search.edits.length === 0) return { fix, version, best: version };
-  return { fix: { ...fix, ...(yield* runbookFix(context, runbook, original, version)) }, version: original, best: version };
+  const edited = yield* editedRunbook(context, runbook, original, version);
+  if (Array.isArray(edited)) return { fix: { ...fix, instructions: edited }, version: original, best: version };
+  return { fix: { ...fix, after: edited.assessment }, version: edited, best: version };
+}
+
+/** A runbook first gets the edits that `lint` shows, one after the other. */
+function* fixPlan(context: FixContext, original: LintedVersion, { language, mitigates }: FixOptions): SimulationTask<Fixed> {
+  const { file, runbook } = fileOf(original.files, original.pairs[0]!);
+  if (!runbook || language || isExcerpt(original.pairs[0]!.plan)) return yield* searchedFix(context, original);
+  const { version, repairs } = yield* repairMistakes(context, original);
+  const edits = repairs.map(({ mistake }) => ({ kind: mistake.key, description: mistake.repair, caveat: caveatOf(mistake) }));
+  const isSearched = mitigates && !original.pairs[0]!.inventory.assumed;
+  if (!isSearched) return { fix: { ...NO_SEARCH, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
+  const searched = yield* searchedFix(context, yield* lintPairs(context, version.files, version.pairs));
+  return { ...searched, fix: { ...searched.fix, edits: [...edits, ...searched.fix.edits], before: original.assessment } };
 }
 
 /** Calls the steps as the report of `lint` does. */
@@ -130,16 +158,16 @@ function withStepNames(fix: PlanFix, stepNames: readonly StepName[]): PlanFix {
   return { ...fix, edits, before: reworded(fix.before), after: reworded(fix.after) };
 }
 
-/** With `language`, the one plan is also written as a new runbook. */
-export function* fixProject(context: FixContext, language?: Language): SimulationTask<ProjectFix> {
+export function* fixProject(context: FixContext, options: FixOptions = {}): SimulationTask<ProjectFix> {
+  const { language } = options;
   const isAdHoc = hasAdHocPlans(context.options);
   const written = readFiles(context, context.inputs.parsed);
   const { report: inputReport, sources: unpaired, hasPolicyErrors } = reportOf(context, { files: written, pairs: [], judged: [] });
   const mask = maskerFor(written.parsed, written.read.pairs);
   const sources = { ...unpaired, mask, line: (file: string, n: number) => mask(unpaired.line(file, n)) };
   if (hasPolicyErrors || inputReport.invalid || context.inputs.problems.length > 0) {
-    const nothing = { plans: mask([]), changes: [], removals: [], suggestions: [], emitted: mask([]) };
-    return { ...nothing, isAdHoc, report: maskReport(inputReport, mask), sources, status: 2 };
+    const nothing = { plans: mask([]), changes: [], removals: [], emitted: mask([]) };
+    return { ...nothing, isAdHoc, report: maskReport(inputReport, mask), sources, isInvalid: true, status: 2, unwrittenStatus: 2 };
   }
 
   // The steps of a runbook differ between clusters, so each is fixed separately.
@@ -155,35 +183,37 @@ export function* fixProject(context: FixContext, language?: Language): Simulatio
   const plans: PlanFix[] = [];
   const emitted: Emitted[] = [];
   const versions: LintedVersion[] = [];
+  const unwritten: LintedVersion[] = [];
   let files = written;
-  for (const pairs of Map.groupBy(written.read.pairs, keyOf).values()) {
-    const original = yield* lintPairs(context, files, pairs);
-    const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original) : undefined;
+  for (const group of Map.groupBy(written.read.pairs, keyOf).values()) {
+    const isRunbook = fileOf(written, group[0]!).runbook !== undefined;
+    // Runbooks share their included files, and one runbook may have several clusters.
+    const pairs = isRunbook ? group.map((pair) => ({ ...pair, plan: planIn(files, pair) ?? pair.plan })) : group;
+    const original = yield* lintPairs(context, files, pairs, undefined, !isRunbook || language !== undefined || isAdHoc);
+    const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original, options) : undefined;
+    unwritten.push(isRunbook ? original : (fixed?.version ?? original));
     if (fixed) plans.push(withStepNames(fixed.fix, stepNamesOf(pairs[0]!.plan, sources)));
     if (fixed && (language ?? (isAdHoc && fixed.fix.edits.length > 0)))
-      for (const pair of fixed.best.pairs) emitted.push(yield* emitPlan(context, fixed.best.files, pair, fixed.fix, language ?? 'shell'));
+      for (const pair of fixed.best.pairs) emitted.push(yield* emitPlan(context, fixed.best.files, pair, { ...fixed.fix, changes: changedTexts(original.files, fixed.version.files) }, language ?? 'shell'));
     versions.push(fixed?.version ?? original);
     files = fixed?.version.files ?? files;
   }
 
-  const { report } = reportOf(context, {
-    files,
-    pairs: versions.flatMap(({ pairs }) => pairs),
-    judged: versions.flatMap(({ judged }) => judged),
-  });
-  const changes = written.parsed
-    .map(({ file, source }, index) => ({ file, before: source.text, after: files.parsed[index]!.source.text }))
-    .filter(({ before, after }) => !isAdHoc && before !== after);
-  const { status } = decideRun(report, { thresholdsAt: thresholdsUnder(context) });
+  const reportOn = (some: readonly LintedVersion[]): Report =>
+    reportOf(context, { files, pairs: some.flatMap(({ pairs }) => pairs), judged: some.flatMap(({ judged }) => judged) }).report;
+  const statusOf = (one: Report): number => decideRun(one, { thresholdsAt: thresholdsUnder(context) }).status;
+  const report = reportOn(versions);
+  const changes = isAdHoc ? [] : changedTexts(written, files);
   return {
     plans: mask(plans),
     changes,
     removals: unusedEntryRemovals(report.findings, context.config),
-    suggestions: plans.flatMap(({ runbook }) => runbook?.changes ?? []),
     isAdHoc,
     emitted: mask(emitted.map((one) => ({ ...one, isMasked: mask(one.text) !== one.text }))),
     report: maskReport(report, mask),
     sources,
-    status,
+    isInvalid: false,
+    status: statusOf(report),
+    unwrittenStatus: statusOf(reportOn(unwritten)),
   };
 }

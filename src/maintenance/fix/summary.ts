@@ -4,9 +4,9 @@ import { describeDuration } from '../../model/duration.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Assessment } from '../../advice/plan/assessment.js';
-import type { Candidate } from '../../advice/plan/candidate.js';
 import type { Prerequisite } from '../../advice/plan/prerequisites.js';
-import type { PlanFix } from '../../advice/plan/result.js';
+import type { DescribedEdit, PlanFix } from '../../advice/plan/result.js';
+import { caveatOf } from '../../advice/plan/mistakes.js';
 import { BOUND } from '../../advice/plan/search.js';
 import type { Withheld } from '../../advice/plan/withheld.js';
 import { confirmationLines, HOW_TO_CONFIRM } from '../../advice/unconfirmed-volumes.js';
@@ -25,6 +25,8 @@ import type { ProjectFix } from './fix.js';
 const WIDTH = 80;
 const MINUTE = 60_000;
 const COMMANDS_SHOWN = 6;
+/** By exit status. */
+const LINT_RESULTS = ['passes', 'fails', 'has no verdict without a cluster'];
 
 const paragraph = (lead: string, text: string): string[] =>
   wrap(escape(text), WIDTH - lead.length).map((line, index) => inert((index === 0 ? lead : ' '.repeat(lead.length)) + line));
@@ -81,22 +83,37 @@ function lossLines({ losses, volumes }: Omit<Withheld, 'description'>): string[]
 
 const withheldLines = (withheld: Withheld): string[] => [...bullets([withheld.description]), ...lossLines(withheld)];
 
-function searchScope({ candidates, verified, edits }: PlanFix): string {
+function searchScope({ candidates = 0, verified, edits }: PlanFix): string {
   const end = edits.length >= BOUND.edits ? 'The bound was reached: run fix again on the result.' : 'A better plan may exist.';
   return `${plural(candidates, 'change')} simulated, ${verified} linted in full. Bound: ${BOUND.edits} edits, trying the ${BOUND.verified} best candidates for each. ${end}`;
 }
 
 /** A later batch size replaces an earlier one of the same step, but a regrouped node list stays. */
-const finalEdits = ({ edits }: PlanFix): Candidate[] =>
+const finalEdits = ({ edits }: PlanFix): DescribedEdit[] =>
   [...Map.groupBy(edits, (edit) => (edit.kind.startsWith('batch ') ? edit.kind : edit)).values()].map((same) => ({
     ...same.at(-1)!,
     caveat: same.findLast(({ caveat }) => caveat)?.caveat,
   }));
 
+/** The summary of a runbook whose mistakes were repaired without a search. It counts as `lint` does. */
+function repairSummary({ file, edits, before, after }: PlanFix, sources: Sources): string[] {
+  const { plan, cluster, assumed } = before.timelines[0]!;
+  const inWords = after.mistakes.map(({ rule, mistake }) => withCaveat(`${mistake!.repair} (${rule})`, caveatOf(mistake!)));
+  const mayMitigate = !assumed && after.problems.some(({ doubt, mistake, attributions }) => !doubt && !mistake && !attributions);
+  return [
+    ...paragraph('', `Plan ${plan}${assumed ? '' : ` on ${cluster}`} (${file})`),
+    ...section('Edits, each checked by linting the edited text:', bullets(edits.map(({ description, caveat }) => withCaveat(description, caveat)))),
+    ...section('Edit by hand, at the lines that lint shows:', bullets([...new Set(inWords)])),
+    ...section('What remains:', after.headlines.filter(({ mistake }) => !mistake || mistake.isQuestion).flatMap((one) => paragraph('  ', heading(one)))),
+    ...(mayMitigate ? ['', `To search for edits against what is no mistake: ${suggestedCommand('fix --mitigate', sources)}`] : []),
+    ...(assumed ? ['', 'No cluster was given, so only the procedure was checked.'] : []),
+  ];
+}
+
 function planSummary(fix: PlanFix, verbose: boolean, sources: Sources): string[] {
-  const { before, after, edits, runbook } = fix;
+  const { before, after, edits } = fix;
   const clusters = before.timelines.map(({ cluster }) => cluster).join(', ');
-  const instructions = runbook?.instructions.flatMap(({ text, lines }) => [...bullets([text]), ...lines.map(commandLine)]) ?? [];
+  const instructions = fix.instructions?.flatMap(({ text, lines }) => [...bullets([text]), ...lines.map(commandLine)]) ?? [];
   const unrecognized = Math.max(...after.timelines.map(({ coverage }) => coverage?.unrecognized.length ?? 0));
   const { unconfirmed } = countSteps(after.timelines, []);
   return [
@@ -125,14 +142,7 @@ function planSummary(fix: PlanFix, verbose: boolean, sources: Sources): string[]
       : []),
     ...(unrecognized > 0 ? [`Not simulated: ${plural(unrecognized, 'step')} with unknown effects.`] : []),
     ...(before.problems.length > 0 || before.overrun > 0 ? paragraph('Search: ', searchScope(fix)) : []),
-    ...(runbook
-      ? paragraph(
-          'Runbook: ',
-          runbook.changes.length > 0
-            ? 'the suggested lines were checked by linting the edited text.'
-            : 'the edits were simulated as plan steps only. Run lint after changing the text.',
-        )
-      : []),
+    ...(fix.instructions ? paragraph('Runbook: ', 'the edits by hand were simulated as plan steps only. Run lint after changing the text.') : []),
   ];
 }
 
@@ -141,9 +151,9 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, sourc
   const listed = new Set(plans.flatMap(({ before, after }) => [...before.problems, ...after.problems].map(heading)));
   const others = findings.filter((one) => one.severity === 'error' && isCountedSeparately(one, findings) && !listed.has(heading(one)));
   const counts = `${plural(summary.error, 'error')}, ${plural(summary.warning, 'warning')}`;
-  const unchanged = plans.some(({ runbook }) => runbook) ? 'EDIT THE RUNBOOK' : status === 0 ? 'NO EDITS' : 'NOT FIXED';
+  const unchanged = plans.some(({ instructions }) => instructions) ? 'EDIT THE RUNBOOK' : status === 1 ? 'NOT FIXED' : 'NO EDITS';
   const isEdited = isAdHoc ? plans.some(({ edits }) => edits.length > 0) : changes.length > 0;
-  const edited = status === 0 && plans.every(({ after }) => after.doubts.length === 0) ? 'FIXED' : 'PARTLY FIXED';
+  const edited = status !== 1 && plans.every(({ after }) => after.doubts.length === 0) ? 'FIXED' : 'PARTLY FIXED';
   const result = isEdited ? edited : unchanged;
   const advice =
     collectAdvice(findings.flatMap(({ missing }) => missing ?? [])) ?? `See \`${suggestedCommand('lint --verbose', sources)}\`.`;
@@ -152,12 +162,12 @@ function verdict({ plans, changes, isAdHoc, report: { findings, summary }, sourc
     ...others.flatMap((finding) => paragraph('Also: ', heading(finding))),
     ...(summary.rules.unknown > 0 ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. ${advice}`] : []),
     ...[...conditions].flatMap((condition) => paragraph('', `A condition remains: start only if ${condition}. See the advice above.`)),
-    `${result}: lint ${status === 0 ? 'passes' : 'fails'} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
+    `${result}: lint ${LINT_RESULTS[status]} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
   ];
 }
 
-const diffLines = ({ changes, removals, suggestions, sources }: ProjectFix, withPlanDiff: boolean): string[] =>
-  patchLines([...(withPlanDiff ? [...changes, ...removals] : []), ...suggestions], sources);
+const diffLines = ({ changes, removals, sources }: ProjectFix, withPlanDiff: boolean): string[] =>
+  withPlanDiff ? patchLines([...changes, ...removals], sources) : [];
 
 /** What lint says about a new runbook, and what its reader must know. */
 export function emittedLines(emitted: Emitted): string[] {
@@ -199,7 +209,7 @@ export function describeEmitted({ plans, emitted, sources }: ProjectFix, { verbo
     `premortem gives this ${own!.noun} no lock, no check that hosts will come back, and no way to continue after an interruption. To patch or reboot nodes with these safeguards, use \`premortem waves\`.`,
   );
   const ending = own!.failures.length > 0 ? advice : own!.text === '' ? [] : limits;
-  const { runbook: _runbook, ...fix } = plans[0]!;
+  const { instructions: _instructions, ...fix } = plans[0]!;
   return [...planSummary(fix, verbose, sources), '', ...emittedLines(own!), ...ending];
 }
 
@@ -209,7 +219,7 @@ export function describeFix(result: ProjectFix, { verbose = false, withPlanDiff 
     emittedLines(one),
   ]);
   const sections = [
-    ...result.plans.map((plan) => planSummary(plan, verbose, result.sources)),
+    ...result.plans.map((plan) => (plan.verified === undefined ? repairSummary(plan, result.sources) : planSummary(plan, verbose, result.sources))),
     (withPlanDiff ? result.removals : []).flatMap(({ file }) =>
       paragraph('', `The diff removes the entries of ${file} that apply to nothing.`),
     ),

@@ -1,6 +1,12 @@
 /** Mitigations as edits of the input files, for the formats that include them. */
 import { memoize } from '../../model/memoize.js';
 import type { Edit } from '../../advice/repair/edit.js';
+import type { Change } from '../../advice/repair/change.js';
+import { unified } from '../../advice/repair/diff.js';
+import { hunksOf } from '../../advice/repair/rebase.js';
+import { isEqual } from '../../model/values.js';
+import { changesOf } from '../../report/findings/repair-lines.js';
+import { shownDiff } from '../../report/text/shown-diff.js';
 import { editsOf } from '../../advice/repair/repair.js';
 import type { Replacement, Sources } from '../../report/reporter.js';
 import { proposedMitigations } from '../../advice/catalogue/registry.js';
@@ -14,6 +20,18 @@ const merged = (edits: readonly Edit[]): readonly Edit[] =>
     const there = all.find(({ file, start, end }) => file === edit.file && start === end && start === edit.start && end === edit.end);
     return there ? all.map((one) => (one === there ? { ...one, text: one.text + edit.text } : one)) : [...all, edit];
   }, []);
+
+/** Whole lines. None if the report would mask one of them. */
+function replacementsOf(changes: readonly Change[], sources: Sources): Replacement[] {
+  const isMasked = (change: Change): boolean => !isEqual(shownDiff(change, sources), unified(change));
+  if (changes.some(isMasked)) return [];
+  return changes.flatMap(({ file, before = '', after }) =>
+    hunksOf(before, after).map(({ start, end, lines }) => ({
+      location: { file, line: start + 1, column: 1, endLine: end + 1, endColumn: 1 },
+      text: lines.map((line) => `${line}\n`).join(''),
+    })),
+  );
+}
 
 /** Adds the simulated mitigations as edits, except those that may lose data or touch a line with a secret. */
 export function withRepairs({
@@ -47,11 +65,14 @@ export function withRepairs({
     repairs(plan, cluster, change): readonly Replacement[] {
       const timeline = timelines.find((one) => one.plan === plan && one.cluster === cluster);
       if (!timeline || timeline.counterfactuals.some((one) => one.change === change && one.loses === 'data')) return [];
+      const pair = simulated[timelines.indexOf(timeline)]!;
+      const repair = pair.repairs.find(({ mistake }) => mistake.key === change);
+      if (repair) return replacementsOf(changesOf(repair, pair, parsed), sources);
       const wanted = proposed(timeline);
       const outcome = editsOf(
         { kind: 'proposed', change },
         {
-          ...simulated[timelines.indexOf(timeline)]!,
+          ...pair,
           pairs: simulated,
           documents,
           proposed: (words) => wanted.find((one) => one.change === words),

@@ -36,7 +36,7 @@ import { STDIN, readTextFile as textOf, normalizePath } from '../discovery/files
 import { hasPlacedPods, noNodesError, selectNodes } from '../../maintenance/cluster.js';
 import { type ClusterThread, openClusterThread } from './cluster-thread.js';
 import { maskerFor, maskReport } from '../../report/masking/secrets.js';
-import { runWork } from '../workers/run-work.js';
+import { pauseUnless, runWork } from '../workers/run-work.js';
 import { writeChanges } from '../system/write-changes.js';
 import { planRules, type Ruleset, selectRules } from '../../engine/judge/rule/ruleset.js';
 import { today } from '../system/today.js';
@@ -52,6 +52,9 @@ import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
 import { cachingParser } from '../../gitops/parser.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
+import type { Diagnosis } from '../../advice/mistakes/diagnose.js';
+import type { Repair } from '../../model/mistake.js';
+import { withVerifiedEdits } from '../../maintenance/fix/verified-edits.js';
 import { ticketText } from '../../report/formats/ticket.js';
 import { wavesPage } from '../../report/maintenance/waves-page.js';
 
@@ -60,6 +63,11 @@ const FLEET = 4;
 /** The milliseconds in which a frame is drawn. Our own allowance. */
 const FRAME = 40;
 const NOTHING_UNSAVED: Unsaved = { names: [], changes: [] };
+
+function withEditsOf({ diagnosis: verified }: JudgedPair, diagnosis: Diagnosis): Diagnosis {
+  const changesOf = (key: string): Repair['changes'] => verified?.mistakes.find(({ mistake }) => mistake.key === key)?.changes;
+  return { ...diagnosis, mistakes: diagnosis.mistakes.map((one) => ({ ...one, changes: changesOf(one.mistake.key) })) };
+}
 
 export interface ProjectReviewHost extends ReviewHost {
   /** The texts that were read, by file. */
@@ -181,7 +189,14 @@ export function openReviewHost(
       // The start of a replay holds a key, and the next answer would discard it.
       const isAnswering = files.unsaved.length > 0;
       const [judged] = await Promise.all([judging, isAnswering ? judging.then(replay) : replay()]);
-      return subjectOf(files, read, judged, trial);
+      return subjectOf(files, read, await verified(judged, waiting), trial);
+    }
+    const context = { paths, options: { ...options, today: day }, config, ruleset, inputs: documents };
+    let edits: readonly JudgedPair[] | undefined;
+    /** The search changes no mistake, so the edits are verified once. A trial is not in the text, so it has none. */
+    async function verified(judged: readonly JudgedPair[], { signal }: ProgressListener): Promise<JudgedPair[]> {
+      edits ??= trial ? judged : await runWork(withVerifiedEdits(context, { parsed, read }, judged), NO_PROGRESS, pauseUnless(signal));
+      return judged.map((one, index) => (one.diagnosis ? { ...one, diagnosis: withEditsOf(edits![index]!, one.diagnosis) } : one));
     }
     return {
       ...(read.invalid && { wrong: maskerFor(parsed, pairs)(wrong?.message ?? 'this cannot be read') }),
@@ -196,7 +211,7 @@ export function openReviewHost(
         const progress = { stage: waiting.report, end: () => undefined };
         // Many clusters are simulated on all cores, including the search for fixes.
         if (first && pairs.length >= FLEET)
-          return subjectOf(files, read, await judgePairs(pairs, selection, checkOptions, progress), trial);
+          return subjectOf(files, read, await verified(await judgePairs(pairs, selection, checkOptions, progress), waiting), trial);
         const quick = { ...ways, changes: false };
         const judged: JudgedPair[] = [];
         const onThisThread = first && !pairs.some(isLarge);
@@ -204,7 +219,7 @@ export function openReviewHost(
         return subjectOf(
           files,
           read,
-          onThisThread ? judged : await beside().judge(pairs, quick, waiting),
+          await verified(onThisThread ? judged : await beside().judge(pairs, quick, waiting), waiting),
           trial,
           pairs.length > 0 ? search : undefined,
         );

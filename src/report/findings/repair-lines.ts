@@ -2,7 +2,10 @@
 import type { Change } from '../../advice/repair/change.js';
 import { editable } from '../../advice/repair/effect.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
-import { suggest, suggestOption } from '../../advice/repair/runbook/suggestions.js';
+import { isAtDrainModule } from '../../advice/repair/runbook/ansible.js';
+import { inModuleTerms } from '../../advice/repair/runbook/drain-module.js';
+import { identityText } from '../../model/wording.js';
+import { hasDiffs, suggest } from '../../advice/repair/runbook/suggestions.js';
 import type { Checked } from '../../engine/judge/checked.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -42,30 +45,20 @@ export function runbookChanges(pair: Simulated, wanted: Plan, { sources }: Check
   return instructions.length > 0 ? [] : changes;
 }
 
-function changesOf(
-  { repaired, option, mistake, needsConsent }: Repair,
-  pair: Simulated,
-  checked: Checked,
-  files: readonly Parsed[],
-): readonly Change[] {
+export function changesOf({ repaired, needsConsent, changes = [] }: Repair, pair: Simulated, files: readonly Parsed[]): readonly Change[] {
   const parsed = parsedPlan(pair, files);
   if (needsConsent || !isEditable(parsed, pair)) return [];
-  if (!parsed.runbook) {
-    const document = editable(parsed);
-    const change = document && planChange(document, pair.plan, repaired);
-    return change && !('trouble' in change) ? [change] : [];
-  }
-  if (option) return suggestOption(mistake.place, option, checked.sources, parsed.runbook.reader.format);
-  return runbookChanges(pair, repaired, checked, files);
+  if (parsed.runbook) return changes;
+  const document = editable(parsed);
+  const change = document && planChange(document, pair.plan, repaired);
+  return change && !('trouble' in change) ? [change] : [];
 }
 
-/** A repair that cannot be a diff is given as instructions with lines. */
-function editsOf(repair: Repair, pair: Simulated, checked: Checked, files: readonly Parsed[], sources: Sources): ShownEdit[] {
-  const changes = changesOf(repair, pair, checked, files);
-  if (changes.length > 0) return changes.map((change) => shownChange(change, sources, change.file === repair.mistake.place.file));
-  const parsed = parsedPlan(pair, files);
+/** A format that premortem cannot edit gets instructions with lines. A script or playbook without a verified edit gets words alone. */
+function instructionsOf(repair: Repair, pair: Simulated, checked: Checked, parsed: Parsed | undefined): ShownEdit[] {
   if (repair.needsConsent || repair.option || !isEditable(parsed, pair) || !parsed.runbook) return [];
   const { reader, aliases } = parsed.runbook;
+  if (hasDiffs(reader.format)) return [];
   const { instructions } = suggest(pair, repair.repaired, checked.sources, { format: reader.format, aliases }, false);
   if (instructions.every(({ lines }) => lines.length === 0)) return [];
   return instructions.map(({ text, lines }) => ({ instruction: text, lines: lines.map((one) => withoutSecrets(one)) }));
@@ -83,12 +76,17 @@ function repairOf(finding: Finding, checked: Checked): { pair: Simulated; repair
 /** The repair of a mistake with the real text of its files. Never print it. */
 export function repairChanges(finding: Finding, checked: Checked, files: readonly Parsed[]): readonly Change[] {
   const found = repairOf(finding, checked);
-  return found ? changesOf(found.repair, found.pair, checked, files) : [];
+  return found ? changesOf(found.repair, found.pair, files) : [];
 }
 
 function positionOf({ place }: Mistake, { plan }: Simulated, sources: Sources): string {
   const { file, line } = sources.locate(place);
   return isExcerpt(plan) ? 'a command' : file === plan.at.file ? `line ${line}` : `${file}:${line}`;
+}
+
+function inTermsOfModule(finding: Finding, mistake: Mistake): Finding {
+  const words = { fault: inModuleTerms(mistake.fault), repair: inModuleTerms(mistake.repair) };
+  return { ...finding, identity: identityText(finding), message: inModuleTerms(finding.message), mistake: { ...mistake, ...words } };
 }
 
 /** Gives each mistake its position and its lines, and each question the position of the line that it asks about. */
@@ -100,7 +98,12 @@ export function withRepairLines(findings: readonly Finding[], checked: Checked, 
     if (mistake.isQuestion)
       return { ...finding, mistake: { ...mistake, position: positionOf({ ...mistake, place: evidence[0].place }, pair, sources) } };
     const repair = repairOf(finding, checked)?.repair;
-    const edits = repair ? editsOf(repair, pair, checked, files, sources) : [];
-    return { ...finding, mistake: { ...mistake, position: positionOf(mistake, pair, sources), edits } };
+    const parsed = parsedPlan(pair, files);
+    const changes = repair ? changesOf(repair, pair, files) : [];
+    const diffs = changes.map((change) => shownChange(change, sources, change.file === mistake.place.file));
+    const edits = repair && diffs.length === 0 ? instructionsOf(repair, pair, checked, parsed) : diffs;
+    const isVerified = mistake.isVerified && (diffs.length > 0 || !parsed?.runbook);
+    const shown = { ...mistake, isVerified, position: positionOf(mistake, pair, sources), edits };
+    return isAtDrainModule(mistake.place, checked.sources) ? inTermsOfModule(finding, shown) : { ...finding, mistake: shown };
   });
 }

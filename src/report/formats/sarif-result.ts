@@ -1,3 +1,4 @@
+import { timelinesOf } from '../../engine/decision/doubt-scope.js';
 import { describeEffect, headlineIndices } from '../../advice/mitigations/effect.js';
 import { adviceThenOthers } from '../../advice/mitigations/ranking.js';
 import { append } from '../../model/collections.js';
@@ -89,7 +90,7 @@ function result(
   const outages = [...new Set(causeOf.flatMap((outage) => findings[outage]?.message ?? []))];
   const [first, ...rest] = evidence;
   const flows = isOutage ? flowsOf(finding, timeline, sources) : [];
-  const fixable = [...typoFixOf(finding, sources), ...repairsOf(finding, timeline, sources)];
+  const fixable = [...typoFixOf(finding, sources), ...mistakeFixOf(finding, timelines, sources), ...repairsOf(finding, timeline, sources)];
   const related = [
     ...rest.map(({ place, label }) => location(place, label, sources)),
     ...causes.map((cause) => location(cause.evidence[0].place, `${withCount(cause)} [${cause.rule}]`, sources)),
@@ -132,6 +133,13 @@ function result(
 function typoFixOf({ fix }: ReportedFinding, sources: Sources): Fix[] {
   const edit = fix && editOf(fix, sources);
   return fix === undefined || edit === undefined ? [] : [fixOf(fix.say, [edit])];
+}
+
+function mistakeFixOf(finding: ReportedFinding, timelines: readonly Timeline[], { repairs }: Sources): Fix[] {
+  const { mistake } = finding;
+  const [timeline] = timelinesOf(finding, timelines);
+  const edits = mistake?.edits?.length && timeline ? (repairs?.(timeline.plan, timeline.cluster, mistake.key) ?? []) : [];
+  return edits.length === 0 ? [] : [fixOf(mistake!.repair, edits)];
 }
 
 /** The simulated mitigations of an outage that can be written as edits of the input, most effective first. */

@@ -74,9 +74,9 @@ export function fixFiles(named: Record<string, string>, others: Record<string, s
     const config = loadConfiguration(undefined);
     const inputs = discoverPlans(paths, options, config, NO_PROGRESS);
     const result = runToCompletion(
-      fixProject({ paths, options, config, inputs, ruleset: { rules, problems: [], homes: new Map() } }, language),
+      fixProject({ paths, options, config, inputs, ruleset: { rules, problems: [], homes: new Map() } }, { language, mitigates: true }),
     );
-    if (result.status === 2) throw new Error(result.report.findings.map(({ message }) => message).join('\n'));
+    if (result.isInvalid) throw new Error(result.report.findings.map(({ message }) => message).join('\n'));
     const printed = describeFix(result, {}).join('\n');
     return { ...result, printed };
   } finally {

@@ -10,7 +10,7 @@ import type { Suspect } from '../suspect.js';
 import { isOnOtherNodes, type Procedure, type Turn, type Wait, waitsIn } from './turns.js';
 import { unreadStep, unreadWait } from './unread-lines.js';
 
-export type WaitFault = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm'>;
+export type WaitFault = Pick<Suspect, 'rule' | 'place' | 'message' | 'fault' | 'unread' | 'needsLikelyHarm' | 'waitFault'>;
 
 export const pauseOf = (waits: readonly Wait[]): number => sumOf(waits, ({ pause = 0 }) => pause);
 
@@ -50,5 +50,6 @@ export function wrongWait(procedure: Procedure, stretch: readonly Turn[], wait: 
   const waits = stretch[own]!.waits.slice(0, stretch[own]!.waits.indexOf(wait));
   const unread = unreadWait(procedure, [...stretch.slice(0, own), { ...stretch[own]!, waits }]);
   const isLater = unread?.file === place.file && (offsetsOf(unread)?.start ?? 0) > (offsetsOf(place)?.start ?? 0);
-  return { rule: WRONG_WAIT, place, message, fault, unread: isLater ? undefined : unread };
+  const waitFault = whyEarly(wait) === undefined ? undefined : typeof wait.gate === 'object' ? 'early' : 'ignored';
+  return { rule: WRONG_WAIT, place, message, fault, waitFault, unread: isLater ? undefined : unread };
 }

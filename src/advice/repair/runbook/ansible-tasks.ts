@@ -7,6 +7,7 @@ import { listItem, yamlFlow, yamlLines } from '../write.js';
 import { withClient } from './access/clients.js';
 import type { Runner } from './access/playbook-access.js';
 import type { InsertedCommand } from './insertions.js';
+import type { TaskConditions } from './task-conditions.js';
 import { directive } from './directive.js';
 import { PROMPT_TIMEOUT, SKIP } from './script-lines.js';
 
@@ -17,6 +18,8 @@ export interface TaskScope {
   /** Set if the task is for these nodes, whichever hosts the play has. */
   readonly nodes?: readonly string[];
   readonly when?: string;
+  /** Those of the user's task beside which it stands. */
+  readonly conditions?: TaskConditions;
   readonly variables?: object;
   /** The task is in a block with a `rescue`. */
   readonly isRescued?: boolean;
@@ -37,13 +40,15 @@ function moduleOf(command: Command, text: string, title: string): Record<string,
 }
 
 /** How a task records its result, is retried, or survives the loss of its connection. */
-function keywordsOf({ timeout, bootId, mayStayUp, mayTimeOut, disconnects, host }: Command): Record<string, unknown> {
+function keywordsOf({ timeout, bootId, mayStayUp, mayTimeOut, disconnects, host }: Command, mayBeDryRun: boolean): Record<string, unknown> {
   if (mayStayUp === 'probe') return { register: 'steady_boot_id', changed_when: false, failed_when: false, ignore_unreachable: true };
   if (bootId === 'record') return { register: 'old_boot_id', changed_when: false };
   if (disconnects === 'other')
     return host === undefined ? { register: 'task_result', failed_when: 'task_result.rc not in [0, 255]' } : { ignore_unreachable: true };
   if (timeout === undefined) return {};
-  const until = `task_result is succeeded${bootId ? ' and task_result.stdout != old_boot_id.stdout' : ''}`;
+  // With `--check`, Ansible skips the command and still evaluates `until`.
+  const hasRebooted = `${mayBeDryRun ? 'ansible_check_mode or ' : ''}task_result is succeeded and task_result.stdout != old_boot_id.stdout`;
+  const until = bootId ? hasRebooted : 'task_result is succeeded';
   const retries = { register: 'task_result', until, retries: Math.ceil(timeout / INTERVAL), delay: INTERVAL, changed_when: false };
   const unlessUp = mayStayUp && { until: `${until} or steady_boot_id.stdout | default('') == old_boot_id.stdout` };
   return { ...retries, ...unlessUp, ...(mayTimeOut && { ignore_errors: true }) };
@@ -66,6 +71,16 @@ const OLD_BOOT_IDS = "{{ ansible_play_batch | map('extract', hostvars) | map(att
 /** `until` does not retry a connection, so the waits for a host that is still down begin with this. */
 const awaitsHost = ({ host, bootId, text }: Command): boolean => host !== undefined && (bootId === 'compare' || text === 'true');
 
+/** In characters, without indentation. Our own choice. */
+const WIDTH = 110;
+
+/** YAML joins the lines of a folded text with one space. */
+function foldedLines(key: string, value: unknown): string[] {
+  if (typeof value !== 'string' || value.length <= WIDTH || !/^[!-~]+(?: [!-~]+)*$/.test(value)) return yamlLines({ [key]: value });
+  const lines = value.match(new RegExp(String.raw`\S.{0,${WIDTH}}(?= |$)|\S+`, 'g'))!;
+  return [`${key}: >-`, ...lines.map((line) => `  ${line}`)];
+}
+
 /** A generated script of several lines is printed as it is. */
 const fieldLines = ([key, value]: [string, unknown]): string[] =>
   key === 'ansible.builtin.shell' && /^\S[ -~]*(?:\n[ -~]+)+$/.test(String(value))
@@ -75,7 +90,7 @@ const fieldLines = ([key, value]: [string, unknown]): string[] =>
           .split('\n')
           .map((line) => `  ${line}`),
       ]
-    : yamlLines({ [key]: value });
+    : foldedLines(key, value);
 
 /** A placeholder for the playbook's own call of a program, whose templates must stay templates. */
 const CLIENT = '\uFDE5';
@@ -85,7 +100,7 @@ const isOnController = (runner: Runner | undefined): boolean => !runner || (runn
 /** The tasks for a command, as the lines of list items. In a rollback, every failure is ignored, so that the rest of it runs. */
 export function taskLines(
   command: InsertedCommand,
-  { site, node, nodes, when, variables, isRescued }: TaskScope,
+  { site, node, nodes, when, conditions, variables, isRescued }: TaskScope,
   isRollback = false,
 ): string[] {
   const { host, manual, declares, access } = command;
@@ -99,7 +114,8 @@ export function taskLines(
   const title = literal(oneLine(command.title));
   const delegate = host === undefined ? 'localhost' : host === NODE ? loop && '{{ item }}' : literal(host);
   const isRemoteWait = host !== undefined && command.timeout !== undefined;
-  const isOnce = (loop !== undefined || !perNode) && when === undefined && !manual && !isRemoteWait;
+  const whens = [conditions?.when ?? [], when ?? []].flat();
+  const isOnce = (loop !== undefined || !perNode) && whens.length === 0 && !manual && !isRemoteWait;
   const vars = {
     ...((hasAddresses || perNode || when) && variables),
     ...(hasAddresses && { addresses: Object.fromEntries(site.addresses) }),
@@ -111,7 +127,8 @@ export function taskLines(
     ...(!manual && { ...(delegate && { delegate_to: delegate }), become: host !== undefined, ...access?.runner }),
     ...(loop && { loop }),
     ...(isOnce && { run_once: true }),
-    ...(when !== undefined && { when }),
+    ...conditions,
+    ...(whens.length > 0 && { when: whens.length === 1 ? whens[0] : whens }),
   };
   const isChecked =
     isRescued === true && host !== undefined && !manual && !isRollback && command.disconnects !== 'other' && command.mayStayUp !== 'probe';
@@ -125,7 +142,8 @@ export function taskLines(
     ),
     ...scope,
     ...(isChecked && { ...TOLERATES_UNREACHABLE, ...(isOnce && { ignore_errors: true }) }),
-    ...keywordsOf(command),
+    ...(conditions && !manual && { changed_when: true }),
+    ...keywordsOf(command, conditions !== undefined),
     ...(isRollback && { ignore_errors: true, ignore_unreachable: true }),
   };
   // Without nodes, a step on pods applies to all of them, and a step of a delegated task to none.

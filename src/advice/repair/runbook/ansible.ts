@@ -1,11 +1,15 @@
 /** Writes needs as keywords and tasks of a playbook. */
-import { samePlace } from '../../../model/place.js';
-import type { Plan, Step } from '../../../model/plan.js';
+import { hasTrait } from '../../../model/actions.js';
+import { type Place, samePlace } from '../../../model/place.js';
+import { isEqual } from '../../../model/values.js';
+import type { ActionStep, Plan, Step } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
 import type { Source, Span } from '../../../source/source.js';
 import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
 import { taskLines, type TaskScope, withRescue } from './ansible-tasks.js';
 import { type InsertedLines, type InsertedTask, type Insertion, type InsertionPlace, stopsService } from './insertions.js';
+import { isDrainModule } from './drain-module.js';
+import { conditionsOf, type TaskConditions } from './task-conditions.js';
 import type { Need } from './needs.js';
 import { endOfWaits } from './own-waits.js';
 
@@ -43,7 +47,7 @@ export function taskOf({ at }: Pick<Step, 'at'>, source: Source): (Span & { read
 const IGNORES_FAILURE = /^ +(?:ignore_errors: +(?:true|yes)|failed_when: +(?:false|no))\b.*\r?\n?/gim;
 
 /** Removes the keywords by which a task ignores its own failure. */
-function failureEdits(step: Step, source: Source): Edit[] {
+export function failureEdits(step: Pick<Step, 'at'>, source: Source): Edit[] {
   const task = taskOf(step, source);
   if (!task) return [];
   return [...source.text.slice(task.start, task.end).matchAll(IGNORES_FAILURE)].map((line) => {
@@ -52,13 +56,26 @@ function failureEdits(step: Step, source: Source): Edit[] {
   });
 }
 
+/** A task stays if another one uses its result. */
+export function taskRemoval(step: Pick<Step, 'at'>, source: Source): Edit[] {
+  const { file, text } = source;
+  const task = taskOf(step, source);
+  if (!task) return [];
+  const result = /\bregister: *(\w+)/.exec(text.slice(task.start, task.end))?.[1];
+  const isUsed = result !== undefined && `${text.slice(0, task.start)} ${text.slice(task.end)}`.split(/\W+/).includes(result);
+  return isUsed ? [] : [{ file, start: task.start, end: task.end, text: '' }];
+}
+
+export function isAtDrainModule(at: Place, sources: ReadonlyMap<string, Source>): boolean {
+  const source = at.pointer.startsWith('/#') ? sources.get(at.file) : undefined;
+  const task = source && taskOf({ at }, source);
+  return task !== undefined && isDrainModule(source!.text.slice(task.start, task.end));
+}
+
 /** The edits that change the keywords of a play or a task. */
 export function ansibleEdits(need: Need, source: Source, playbook: Source, { outline }: Plan): Edit[] {
   if (need.kind === 'stop') return failureEdits(need.step, source);
-  if (need.kind === 'remove') {
-    const task = taskOf(need.step, source);
-    return task ? [{ file: source.file, start: task.start, end: task.end, text: '' }] : [];
-  }
+  if (need.kind === 'remove') return taskRemoval(need.step, source);
   if (need.kind !== 'batch' && need.kind !== 'loop') return [];
   const steps = [need.step, ...(need.kind === 'loop' ? [need.last] : [])];
   const plays = outline?.loops.filter((loop) => steps.every(({ at }) => loop.steps.some((place) => samePlace(place, at)))) ?? [];
@@ -73,12 +90,13 @@ export function ansibleEdits(need: Need, source: Source, playbook: Source, { out
 export type HostAliases = ReadonlyMap<string, string>;
 
 /** The tasks to put before and after a task. */
-export function taskInsertion({ nodes: all, before, pauses, after }: Insertion, site: Site, aliases: HostAliases): InsertedLines {
+function taskInsertion({ nodes: all, before, pauses, after }: Insertion, site: Site, aliases: HostAliases, conditions: TaskConditions): InsertedLines {
   const names = [...aliases].filter(([, node]) => all.includes(node));
   const node = names.length === 0 ? 'inventory_hostname' : 'node_names.get(inventory_hostname, inventory_hostname)';
   const scopeOf = ({ command: { over }, nodes }: InsertedTask): TaskScope => ({
     site,
     node,
+    conditions,
     ...(over && { nodes: over }),
     ...(nodes.length < all.length && { when: `${node} in ${JSON.stringify(nodes).replaceAll('"', "'").replaceAll(',', ', ')}` }),
     ...(names.length > 0 && { variables: { node_names: Object.fromEntries(names) } }),
@@ -95,7 +113,7 @@ export function taskInsertion({ nodes: all, before, pauses, after }: Insertion, 
 }
 
 /** Whether a step is the `reboot` module, which waits for its host. A step is located at the name of its module. */
-export const isRebootModule = ({ at }: Step, source: Source): boolean =>
+const isRebootModule = ({ at }: Step, source: Source): boolean =>
   /^[\w.]*reboot:/.test(source.text.slice(source.locate(at.pointer).start));
 
 const WAIT = /^\s*(?:- )?(?:until|(?:ansible\.builtin\.)?wait_for(?:_connection)?):|\blocal_action: +wait_for\b/m;
@@ -108,16 +126,28 @@ function followingItems(text: string, { end }: Span, column: number): Span[] {
   return next ? [next, ...followingItems(text, next, column)] : [];
 }
 
-export function ansibleInsertion(place: InsertionPlace, source: Source, site: Site, aliases: HostAliases): Edit[] {
+function conditionsAt(step: Step, source: Source): TaskConditions | undefined {
+  const task = taskOf(step, source);
+  return task && conditionsOf(source.text.slice(task.start, task.end));
+}
+
+/** The uncordon must run exactly when its drain does, which precedes `drained`. */
+function sharedConditions(step: ActionStep, drained: Step | undefined, source: Source): TaskConditions | undefined {
+  const own = conditionsAt(step, source);
+  if (!drained) return own;
+  const ofDrain = conditionsAt(drained, source);
+  return hasTrait(step.action, 'onlyWaits') || isEqual(own, ofDrain) ? ofDrain : undefined;
+}
+
+export function ansibleInsertion(place: InsertionPlace, drained: Step | undefined, source: Source, site: Site, aliases: HostAliases): Edit[] {
   const { text } = source;
   const item = taskOf(place.step, source);
-  if (!item) return [];
+  const conditions = sharedConditions(place.step, drained, source);
+  if (!item || !conditions) return [];
   const { column } = item;
   const waitsEnd = endOfWaits(text, followingItems(text, item, column), place.acts, WAIT, FILLER);
   const insertion = place.insertion({ usesSsh: true, isAwaited: isRebootModule(place.step, source) });
-  // A host that skips the task would wait in vain for its reboot.
-  if (/^\s+when:/m.test(text.slice(item.start, item.end)) && insertion.after.some(({ command }) => command.bootId)) return [];
-  const { before, pauses, after } = taskInsertion(insertion, site, aliases);
+  const { before, pauses, after } = taskInsertion(insertion, site, aliases, conditions);
   const indent = ' '.repeat(column);
   return [
     ...insertLines(source, item.start, indent, before),

@@ -24,7 +24,7 @@ export function insertedStatement(command: Command, style: ScriptStyle): string 
 function pollLines(checks: readonly Command[], style: InsertionStyle): string[] {
   const timeout = Math.max(...checks.map((check) => check.timeout!));
   const [first, ...rest] = checks.flatMap((check, index) => {
-    const end = index === checks.length - 1 ? '; do' : ' &&';
+    const end = index === checks.length - 1 ? '' : ' &&';
     return continuedLines(insertedStatement(check, style), end);
   });
   const last = checks.at(-1)!;
@@ -32,8 +32,8 @@ function pollLines(checks: readonly Command[], style: InsertionStyle): string[] 
   return [
     `${style.deadline}=$(($(date +%s) + ${timeout}))`,
     `until ${first}`,
-    ...indented([...rest, `[ "$(date +%s)" -lt "$${style.deadline}" ] || ${giveUp}`, `sleep ${INTERVAL}`]),
-    'done',
+    ...indented(rest),
+    `do [ "$(date +%s)" -lt "$${style.deadline}" ] || ${giveUp}; sleep ${INTERVAL}; done`,
   ];
 }
 

@@ -7,6 +7,9 @@ import type { Edit } from '../edit.js';
 /** A literal limit: of `--timeout`, of `timeout`, or of an argument of a module. A bare number is seconds. */
 const LIMIT = /(?<=(?:--timeout[= ]|(?<![\w-])timeout +|\b(?:\w+_)?timeout(?:: +|=))["']?)\d+(?:m?s|m|h)?(?![\w.])/g;
 
+/** One word of a shell or of a template. */
+const VALUE = String.raw`(?:"[^"\n]*"|'[^'\n]*'|\{\{.*?\}\}|[\w${'$'}{}:-]+)`;
+
 function limitEdits({ file, text }: Source, { start, end }: Span, limit: number, raisedTo: number): Edit[] {
   const isBare = (value: string): boolean => /^\d+$/.test(value);
   const lengthOf = (value: string): number | undefined => milliseconds(isBare(value) ? `${value}s` : value);
@@ -23,7 +26,7 @@ export function optionEdits(source: Source, span: Span, edit: Exclude<OptionEdit
   const { start, end } = span;
   const pattern =
     'remove' in edit
-      ? new RegExp(String.raw`(?:[ \t]+\\\r?\n)?[ \t]+${edit.remove}(?:${edit.hasValue ? '[= ]' : '='}[\w-]+)?(?![\w=-])`, 'g')
+      ? new RegExp(String.raw`(?:[ \t]+\\\r?\n)?[ \t]+${edit.remove}(?:${edit.hasValue ? '(?:=| +)' : '='}${VALUE})?(?![\w=-])`, 'g')
       : new RegExp(String.raw`(?<=\b(?:kubectl|oc|helm)\b.* ${edit.after})(?= )`, 'g');
   const [found, ...others] = text.slice(start, end).matchAll(pattern);
   if (!found || others.length > 0) return [];

@@ -1,17 +1,7 @@
 /** Makes a script exit when one of its commands fails. The command itself stays as it is. */
-import { parseShell, type Syntax, visitShell } from '../../../source/shell.js';
 import type { Source, Span } from '../../../source/source.js';
 import type { Edit } from '../edit.js';
-
-/** The innermost statement that contains a span. */
-function statementAround(text: string, { start, end }: Span): Syntax.Statement | undefined {
-  let found: Syntax.Statement | undefined;
-  for (const statement of parseShell(text).statements)
-    visitShell(statement, (node) => {
-      if (node.type === 'Statement' && node.pos <= start && end <= node.end) found = node;
-    });
-  return found;
-}
+import { statementAround } from './shell-conditions.js';
 
 /** What follows `||` instead of a fallback. One that does more than print may still make up for the failure. */
 function exiting(fallback: string): string {

@@ -12,21 +12,11 @@ import { SSH_VALUE_OPTION } from './access/logins.js';
 import type { InsertionPlace } from './insertions.js';
 import type { Need } from './needs.js';
 import { endOfWaits, FILLER, followingStatements, WAIT } from './own-waits.js';
+import { ownStatement, statementAround } from './shell-conditions.js';
 import { exitOnFailure } from './shell-failure.js';
 import { scriptInsertion } from './shell-insertion.js';
 import { layoutOf } from './shell-layout.js';
 
-const COMPOUND: ReadonlySet<Syntax.SyntaxNode['type']> = new Set([
-  'If',
-  'For',
-  'ArithmeticFor',
-  'While',
-  'Case',
-  'Function',
-  'BraceGroup',
-  'HereDoc',
-  'HereString',
-]);
 const REMOTE_REBOOT = /^ssh\s[^|]*\b(?:reboot|shutdown)\b[^|]*$/;
 /** The user of a login, or the resource type of a kubectl argument. */
 const BEFORE_NODE = /^(?:.*@|nodes?\/)/s;
@@ -52,7 +42,7 @@ function hostOf(command: Syntax.Command, text: string, { nodes }: Inventory): Ho
   const literal = names.findIndex((name) => nodes.some((node) => node.name === name));
   const variables = names.flatMap((name, at) => (at > 0 && isVariable(name) && hasPlainExpansions(words[at]!) ? at : []));
   const usesSsh = names[0] === 'ssh';
-  const remoteStart = usesSsh ? remoteCommandIndex(names, text.includes('<')) : names.length;
+  const remoteStart = usesSsh ? remoteCommandIndex(names, text.slice(command.pos, lineEnd(text, command.end)).includes('<')) : names.length;
   const index = literal >= 0 ? literal : (variables.findLast((at) => at < remoteStart) ?? variables.at(-1) ?? -1);
   if (index < 0) return undefined;
   const written = words.map(({ pos, end }) => text.slice(pos, end));
@@ -67,19 +57,6 @@ function hasPlainExpansions(word: Syntax.SyntaxNode): boolean {
     if (node.type === 'Script' || (node.type === 'ParameterExpansion' && node.text !== `\${${node.parameter}}`)) isPlain = false;
   });
   return isPlain;
-}
-
-/** The first command of some lines, if they consist of complete statements that other lines can be put around. */
-function leadingCommand(lines: string): Syntax.Command | undefined {
-  const script = parseShell(lines);
-  let isSimple = script.problems.length === 0 && !lines.trimEnd().endsWith('\\');
-  const commands: Syntax.Command[] = [];
-  for (const statement of script.statements)
-    visitShell(statement, (node) => {
-      if (node.type === 'Command') commands.push(node);
-      if (COMPOUND.has(node.type) || (node.type === 'Word' && node.value === 'xargs')) isSimple = false;
-    });
-  return isSimple ? commands[0] : undefined;
 }
 
 /** The edits that limit each parallel runner, or run each background command in the foreground. */
@@ -121,6 +98,16 @@ function removal(step: Step, source: Source): Edit[] {
   return statement?.command.type === 'Command' && others.length === 0 ? [{ file: source.file, start, end, text: '' }] : [];
 }
 
+/** Removes a polling loop that has its lines to itself, and sets no variable. */
+export function loopRemoval({ file, text }: Source, { start }: Span): Edit[] {
+  const loop = statementAround(text, { start: lineStart(text, start) + text.slice(lineStart(text, start)).search(/\S/), end: start + 1 });
+  if (!loop) return [];
+  const lines = { start: lineStart(text, loop.pos), end: lineEnd(text, loop.end) };
+  const own = text.slice(loop.pos, loop.end);
+  const isAlone = text.slice(lines.start, lines.end).trim() === own;
+  return isAlone && /^(?:until|while)\s/.test(own) && !/(?:^|[\s;])\w+=/.test(own) ? [{ file, ...lines, text: '' }] : [];
+}
+
 /** Only a list that the loop spells out can be changed. */
 function listEdits({ step, written, names }: Extract<Need, { kind: 'nodes' }>, source: Source): Edit[] {
   const { start } = source.locate(step.at.pointer);
@@ -148,21 +135,22 @@ const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inven
 /** No edits where lines cannot simply be put around the command, as in a pipeline or a condition. */
 export function shellInsertion(place: InsertionPlace, source: Source, inventory: Inventory): Edit[] {
   const { text } = source;
-  const layout = layoutOf(source, source.locate(place.step.at.pointer));
-  const statement = text.slice(layout.statement.start, layout.statement.end);
-  const command = leadingCommand(statement);
-  const isSingle = place.nodes.length < 2;
-  const guessed = command && hostOf(command, statement, inventory);
-  const isUsable = guessed && !mayHoldAddress(text, place.nodes, inventory);
-  const host = isUsable ? guessed : command && isSingle ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
-  if (!host) return [];
   const { step, acts } = place;
-  const waitsEnd = endOfWaits(text, followingStatements(text, source.locate(step.at.pointer).start), acts, WAIT, FILLER);
+  const own = ownStatement(text, source.locate(step.at.pointer));
+  const layout = own && layoutOf(source, own);
+  if (!own || !layout || own.command.name?.value === 'xargs') return [];
+  const guessed = hostOf(own.command, text, inventory);
+  const isUsable = guessed && !mayHoldAddress(text, place.nodes, inventory);
+  const host = isUsable ? guessed : place.nodes.length < 2 ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
+  if (!host) return [];
+  const waitsEnd = endOfWaits(text, followingStatements(text, own.statement.pos), acts, WAIT, FILLER);
   const isAwaited = step.action === 'reboot' && host.usesSsh && !step.async;
   // The script waits for the reboot somewhere else, as in a function.
   if (isAwaited && waitsEnd === undefined) return [];
   const lines = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
-  return layout.insert(lines, waitsEnd);
+  // Lines below the script's own waits would be outside the condition.
+  if (own.condition !== undefined && waitsEnd !== undefined && lines.after.length > 0) return [];
+  return layout(lines, waitsEnd);
 }
 
 /** Whether a step is a later statement of the same list, with no jump in between. */
@@ -170,5 +158,6 @@ export function followsInScript(first: Step, later: Step, source: Source): boole
   const from = source.locate(first.at.pointer).start;
   const to = source.locate(later.at.pointer).start;
   const jumps = /\b(?:continue|break|return)\b/.test(source.text.slice(from, to));
-  return !jumps && followingStatements(source.text, from).some(({ start }) => start === to);
+  const isUnconditional = (step: Step): boolean => ownStatement(source.text, source.locate(step.at.pointer))?.condition === undefined;
+  return !jumps && isUnconditional(first) && isUnconditional(later) && followingStatements(source.text, from).some(({ start }) => start === to);
 }

@@ -3,7 +3,7 @@ import { describeDuration } from '../../../model/duration.js';
 import { uniqueBy } from '../../../model/collections.js';
 import { conditionOf } from '../../../model/gate-words.js';
 import type { OptionEdit } from '../../../model/mistake.js';
-import type { Place } from '../../../model/place.js';
+import { type Place, samePlace } from '../../../model/place.js';
 import { firstOf, list } from '../../../model/list.js';
 import type { ActionStep, Gate, Pair, Plan, Step } from '../../../model/plan.js';
 import { shellWord } from '../../../model/shell-words.js';
@@ -17,7 +17,8 @@ import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
 import { withAccess } from './access/access.js';
 import { isUnclear } from './access/calls.js';
-import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isRebootModule, taskInsertion, taskOf } from './ansible.js';
+import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isAtDrainModule, taskOf } from './ansible.js';
+import { drainModuleEdits } from './drain-module.js';
 import { scriptMove } from './moves.js';
 import { optionEdits } from './options.js';
 import { addsLines, type InsertionPlace, insertionPlaces } from './insertions.js';
@@ -32,11 +33,18 @@ export interface Instruction {
 }
 
 export interface Suggestions {
+  readonly edits: readonly Edit[];
   readonly changes: readonly Change[];
   readonly instructions: readonly Instruction[];
   /** Some lines are missing, because the runbook does not show how they would reach the cluster or a host. */
   readonly isUnclear?: true;
 }
+
+/** Whether premortem edits the text of a format. */
+export const hasDiffs = (format: string): boolean => format === 'shell' || format === 'ansible';
+
+/** These run unattended, so their lines must exit at a failure. */
+const isScript = (format: string): boolean => format === 'shell' || format === 'template' || format === 'recipes';
 
 /** Iterations of a loop repeat the same need at the same line. */
 const distinct = <T>(items: readonly T[]): T[] => uniqueBy(items, (item) => JSON.stringify(item));
@@ -76,11 +84,13 @@ function describe(need: Need, format: string, cite: (step: Step) => string): str
   }
 }
 
-function changesOf(edits: readonly Edit[], sources: ReadonlyMap<string, Source>): Change[] {
-  return [...Map.groupBy(distinct(edits), ({ file }) => file)].map(([file, own]) => {
+/** None if two edits overlap. */
+export function changesOf(edits: readonly Edit[], sources: ReadonlyMap<string, Source>): Change[] {
+  const changes = [...Map.groupBy(distinct(edits), ({ file }) => file)].flatMap(([file, own]) => {
     const { text } = sources.get(file)!;
     return { file, before: text, after: applyEdits(text, own) ?? text };
   });
+  return changes.some(({ before, after }) => before === after) ? [] : changes;
 }
 
 function optionEditsAt(place: Place, option: OptionEdit, source: Source, format: string): Edit[] {
@@ -89,6 +99,7 @@ function optionEditsAt(place: Place, option: OptionEdit, source: Source, format:
     return isInScript ? scriptMove(source, source.locate(place.pointer), option.move, source.locate(option.other.pointer)) : [];
   }
   const span = format === 'ansible' ? taskOf({ at: place }, source) : source.locate(place.pointer);
+  if (span && !('limit' in option) && isAtDrainModule(place, new Map([[place.file, source]]))) return drainModuleEdits(source, span, option);
   return span ? optionEdits(source, span, option) : [];
 }
 
@@ -129,20 +140,12 @@ export function suggest(
 
   function linesAround({ step, nodes, insertion }: InsertionPlace): string[] {
     const source = sourceOf(step);
-    const own = insertion({ usesSsh: true, ...(format === 'ansible' && { isAwaited: isRebootModule(step, source) }) });
+    const own = insertion({ usesSsh: true });
     const words = wordsFor(nodes.length > 1 ? '"$node"' : shellWord(nodes[0] ?? ''));
-    const {
-      before,
-      pauses,
-      after: last,
-    } = format === 'ansible'
-      ? taskInsertion(own, site, aliases)
-      : format === 'shell'
-        ? scriptInsertion(own, words, source.text)
-        : typedInsertion(own, site);
+    const { before, pauses, after: last } = isScript(format) ? scriptInsertion(own, words, source.text) : typedInsertion(own, site);
     const after = [...pauses, ...last];
-    const variable = nodes.length > 1 && format !== 'ansible' && [...before, ...after].some((line) => line.includes('$node'));
-    const isTyped = format !== 'ansible' && format !== 'shell' && before.length + after.length > 1;
+    const variable = nodes.length > 1 && [...before, ...after].some((line) => line.includes('$node'));
+    const isTyped = !isScript(format) && before.length + after.length > 1;
     return [
       ...(isTyped ? ['# run one line at a time, and stop if one fails'] : []),
       // An assignment would pin the variable if the lines are pasted into a loop.
@@ -167,7 +170,8 @@ export function suggest(
   // A condition around only one of the two would leave a node cordoned, or let it stop without a drain.
   const runTogether = ([first, last]: readonly [Step, Step]): boolean =>
     first.at.file === last.at.file && (offsetOf(first) === offsetOf(last) || follows(first, last, sourceOf(first)));
-  const isDiff = asDiff && drainedRanges(needs).every(runTogether);
+  const ranges = drainedRanges(needs);
+  const isDiff = asDiff && ranges.every(runTogether);
   // A script may take its steps from a Terraform plan, which is generated.
   const diffFormat = (source: Source): string | undefined => (isDiff && !isTerraformJson(source.text) ? format : undefined);
   for (const need of needs.filter((one) => !addsLines(one))) {
@@ -186,11 +190,12 @@ export function suggest(
       diffFormat(source) === 'shell'
         ? shellInsertion(place, source, inventory)
         : diffFormat(source) === 'ansible'
-          ? ansibleInsertion(place, source, site, aliases)
+          ? ansibleInsertion(place, ranges.find(([, last]) => samePlace(last.at, place.step.at))?.[0], source, site, aliases)
           : [];
-    add(written, place.needs, () => linesAround(place));
+    add(written, place.needs, () => (hasDiffs(format) ? [] : linesAround(place)));
   }
   return {
+    edits,
     changes: changesOf(edits, sources),
     instructions: distinct(instructions),
     ...(places.some(({ place }) => isUnclear(place)) && { isUnclear: true }),

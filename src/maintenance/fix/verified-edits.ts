@@ -1,0 +1,111 @@
+/** The repair of a runbook is an edit of its text. It counts only if that text, read and linted again, lacks the mistake and is no worse. */
+import type { Assessment } from '../../advice/plan/assessment.js';
+import { keepsMaintenance } from '../../advice/plan/maintenance.js';
+import type { Change } from '../../advice/repair/change.js';
+import { draftsOf } from '../../advice/repair/runbook/drafts.js';
+import type { JudgedPair } from '../../check.js';
+import type { SimulationTask } from '../../engine/simulate/explore/work.js';
+import { isUserFile } from '../../input/load/discovered-inputs.js';
+import type { Finding } from '../../model/finding.js';
+import { DRAIN_REFUSED, DRAIN_TIMEOUT } from '../../model/mistake-rules.js';
+import { type Repair, STANDING } from '../../model/mistake.js';
+import { isExcerpt, type Pair } from '../../model/plan.js';
+import { type Files, type FixContext, lintChanges, type LintedVersion, versionOf } from '../linter.js';
+
+interface VerifiedEdit {
+  readonly changes: readonly Change[];
+  /** The edited text, linted. */
+  readonly version: LintedVersion;
+}
+
+/** The edits that `lint` shows for one runbook, and those that `fix` makes. Each costs a lint. The project's own limits. */
+const MAX_VERIFIED = 8;
+const MAX_EDITS = 64;
+
+const mistakesOf = ({ judged }: LintedVersion): string[] =>
+  (judged[0]!.diagnosis?.mistakes ?? []).map(({ rule, unread }) => (unread ? 'question' : rule));
+
+const doubtsOf = ({ problems }: Assessment): string[] => problems.filter(({ doubt }) => doubt).map(({ rule }) => rule);
+
+/** The errors that are the plan's own. A new drain reveals standing risks, which any drain has. */
+function errorsOf({ problems }: Assessment): Set<string> {
+  const topicsOf = ({ rule, attributions = [], targets = [''] }: Finding): string[] =>
+    targets.filter((target) => !attributions.some((one) => one.cause === STANDING && one.target === target)).map((one) => `${rule} ${one}`);
+  return new Set(problems.filter(({ severity, doubt, mistake }) => severity === 'error' && !doubt && !mistake).flatMap(topicsOf));
+}
+
+const countOf = (items: readonly string[], item: string): number => items.filter((one) => one === item).length;
+const grows = (after: readonly string[], before: readonly string[]): boolean =>
+  after.some((item) => countOf(after, item) > countOf(before, item));
+
+/** The steps behind a drain that now runs were never reached, so their faults are not those of the repair. */
+const letsPlanGoOn = ({ rule }: Repair, { assessment }: LintedVersion): boolean =>
+  rule === DRAIN_REFUSED || rule === DRAIN_TIMEOUT || assessment.timelines.some(({ stuck }) => stuck);
+
+function isRepaired(repair: Repair, before: LintedVersion, after: LintedVersion): boolean {
+  const pair = before.pairs[0]!;
+  if (countOf(mistakesOf(after), repair.rule) >= countOf(mistakesOf(before), repair.rule)) return false;
+  if (!keepsMaintenance(pair, after.pairs[0]!) && keepsMaintenance(pair, { ...pair, plan: repair.repaired })) return false;
+  if (grows(doubtsOf(after.assessment), doubtsOf(before.assessment))) return false;
+  if (letsPlanGoOn(repair, before)) return true;
+  const isAnnounced = repair.mistake.caveats.length > 0;
+  return !grows(mistakesOf(after), mistakesOf(before)) && (isAnnounced || errorsOf(after.assessment).isSubsetOf(errorsOf(before.assessment)));
+}
+
+const runbookOf = ({ parsed }: Files, { plan }: Pair): Files['parsed'][number]['runbook'] =>
+  isUserFile(plan.at.file) && !isExcerpt(plan) ? parsed.find(({ file }) => file === plan.at.file)?.runbook : undefined;
+
+/** `version` has one pair. */
+function* verifiedEdit(context: FixContext, version: LintedVersion, repair: Repair): SimulationTask<VerifiedEdit | undefined> {
+  const runbook = runbookOf(version.files, version.pairs[0]!);
+  if (!runbook || repair.needsConsent) return undefined;
+  for (const changes of draftsOf(repair, version.pairs[0]!, runbook, version.files.read.sources)) {
+    const edited = yield* lintChanges(context, version, changes, false);
+    if (!('trouble' in edited) && isRepaired(repair, version, edited)) return { changes, version: edited };
+  }
+  return undefined;
+}
+
+/** The repairs of the mistakes that nothing accepts, in the order of the report. */
+const openRepairs = ({ assessment, repairs }: LintedVersion): Repair[] =>
+  [...new Set(assessment.mistakes.map(({ mistake }) => mistake!.key))].flatMap(
+    (key) => repairs[0]!.find(({ mistake }) => mistake.key === key) ?? [],
+  );
+
+function* firstEdit(context: FixContext, version: LintedVersion): SimulationTask<(VerifiedEdit & { repair: Repair }) | undefined> {
+  for (const repair of openRepairs(version)) {
+    const edit = yield* verifiedEdit(context, version, repair);
+    if (edit) return { ...edit, repair };
+  }
+  return undefined;
+}
+
+/** Applies verified edits until no mistake has one, so a second run changes nothing. */
+export function* repairMistakes(context: FixContext, original: LintedVersion): SimulationTask<{ version: LintedVersion; repairs: Repair[] }> {
+  const repairs: Repair[] = [];
+  let version = original;
+  while (repairs.length < MAX_EDITS) {
+    const edit = yield* firstEdit(context, version);
+    if (!edit) break;
+    repairs.push(edit.repair);
+    version = edit.version;
+  }
+  return { version, repairs };
+}
+
+function* withEdits(context: FixContext, { parsed, read }: Files, pair: Pair, judged: JudgedPair): SimulationTask<JudgedPair> {
+  const { diagnosis } = judged;
+  if (!diagnosis?.mistakes.length || !runbookOf({ parsed, read }, pair)) return judged;
+  const own = parsed.filter(({ file, runbook }) => !runbook || file === pair.plan.at.file);
+  const version = versionOf(context, { parsed: own, read }, [pair], [judged]);
+  const edits = new Map<Repair, readonly Change[] | undefined>();
+  for (const repair of openRepairs(version).slice(0, MAX_VERIFIED)) edits.set(repair, (yield* verifiedEdit(context, version, repair))?.changes);
+  return { ...judged, diagnosis: { ...diagnosis, mistakes: diagnosis.mistakes.map((one) => ({ ...one, changes: edits.get(one) })) } };
+}
+
+/** Gives the mistakes of runbooks their verified edits. `judged` belongs to the pairs of the files. */
+export function* withVerifiedEdits(context: FixContext, files: Files, judged: readonly JudgedPair[]): SimulationTask<JudgedPair[]> {
+  const verified: JudgedPair[] = [];
+  for (const [index, one] of judged.entries()) verified.push(yield* withEdits(context, files, files.read.pairs[index]!, one));
+  return verified;
+}
