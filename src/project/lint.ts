@@ -1,9 +1,9 @@
 import { withWaitingHarms } from '../engine/judge/findings/waiting-harms.js';
-import { decideRun, failsWithoutCluster } from '../engine/policy/outcome.js';
+import { decideRun, lacksVerdict } from '../engine/policy/outcome.js';
 import { raisesDoubts, thresholdsUnder } from '../engine/policy/thresholds.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
-import { lacksCluster, type Report } from '../model/report.js';
+import { type Report } from '../model/report.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
 import type { LintResult, MaskedLint } from './results.js';
@@ -56,8 +56,8 @@ export async function lintProject(
   const scoped = mayWait ? { ...whole, report: withWaitingHarms(whole.report, decideRun(whole.report, settings).failing) } : whole;
   const masked = { ...scoped, report: maskReport(scoped.report, scoped.sources.mask) };
   const result = desired ? inViews(masked, desired.views) : masked;
-  const { verdict, status, failing, failure } = decideRun(scoped.report, settings);
-  const isRefused = status === 1 && failsWithoutCluster(verdict, failing, settings.thresholdsAt);
-  const hasNoVerdict = result.isInvalid || (lacksCluster(scoped.report) && !isRefused);
+  const outcome = decideRun(scoped.report, settings);
+  const { verdict, status, failure } = outcome;
+  const hasNoVerdict = result.isInvalid || lacksVerdict(scoped.report, outcome, settings.thresholdsAt);
   return { ...result, verdict: verdict.code, ...(hasNoVerdict ? { status: 2, failure: undefined } : { status, failure }) };
 }

@@ -13,7 +13,7 @@ import { unreadWaits } from './evidence/unread-waits.js';
 import { STAGES } from './procedure/stages.js';
 import { type Procedure, procedureOf } from './procedure/turns.js';
 import { unreadWait } from './procedure/unread-lines.js';
-import { oneForEachLine, type Suspect, withRepairs } from './suspect.js';
+import { keyOf, oneForEachLine, type Suspect, withRepairs } from './suspect.js';
 
 /** What ends a plan early comes first, because its repair lets the other steps run. */
 const RULES: readonly EvidenceRule[] = [
@@ -55,7 +55,8 @@ function inSequence<P extends Procedure>(
   const suspects: Suspect[] = [];
   let procedure = initial;
   for (const rule of rules) {
-    const own = select(rule(procedure).filter(({ step }) => written.has(step.id)));
+    const known = new Set(suspects.map(keyOf));
+    const own = select(rule(procedure).filter((suspect) => written.has(suspect.step.id) && !known.has(keyOf(suspect))));
     if (own.length === 0) continue;
     suspects.push(...own);
     procedure = { ...procedure, ...procedureOf({ ...procedure, plan: withRepairs(procedure.plan, own) }) };

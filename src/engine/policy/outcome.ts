@@ -4,7 +4,7 @@ import { type ReportedFinding, UNJUDGED, worstSeverity } from '../../model/findi
 import { plural } from '../../model/list.js';
 import { isDerived } from '../../model/mistake.js';
 import type { Place } from '../../model/place.js';
-import type { Report } from '../../model/report.js';
+import { lacksCluster, type Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { type Verdict, CLEAN, HEADLINES } from '../../model/verdict.js';
 import { timelinesOf } from '../decision/doubt-scope.js';
@@ -60,6 +60,10 @@ export function decideRun(report: Report, settings: ExitSettings): RunOutcome {
 /** Whether a run that fails has status 1 although a plan lacks its cluster. A threshold that is set keeps status 2 for less than an error. */
 export const failsWithoutCluster = (verdict: Verdict, failing: readonly ReportedFinding[], thresholdsAt: ThresholdsAt): boolean =>
   verdict.code === 'do-not-start' || failing.some((finding) => thresholdsOf(finding, thresholdsAt).includes(DEFAULT_THRESHOLD));
+
+/** Such a run has exit status 2. */
+export const lacksVerdict = (report: Report, { verdict, status, failing }: RunOutcome, thresholdsAt: ThresholdsAt): boolean =>
+  lacksCluster(report) && !(status === 1 && failsWithoutCluster(verdict, failing, thresholdsAt));
 
 /** Whether one finding fails a run. The searches of `fix` and `waves` ask this for each plan that they try. */
 export function reachesThreshold(finding: ReportedFinding, timelines: readonly Timeline[], settings: ExitSettings): boolean {

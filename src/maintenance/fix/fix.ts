@@ -1,5 +1,5 @@
 /** Fixes every plan of a project in memory. Both the command and `review` call this. */
-import { decideRun } from '../../engine/policy/outcome.js';
+import { decideRun, lacksVerdict } from '../../engine/policy/outcome.js';
 import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import type { Masked } from '../../model/masked.js';
 import { isExcerpt, type Pair } from '../../model/plan.js';
@@ -141,9 +141,16 @@ function* fixPlan(context: FixContext, original: LintedVersion, { language, miti
   const { version, repairs } = yield* repairMistakes(context, original);
   const edits = repairs.map(({ mistake }) => ({ kind: mistake.key, description: mistake.repair, caveat: caveatOf(mistake) }));
   const isSearched = mitigates && !original.pairs[0]!.inventory.assumed;
-  if (!isSearched) return { fix: { ...NO_SEARCH, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
+  if (!isSearched)
+    return { fix: { ...NO_SEARCH, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
   const searched = yield* searchedFix(context, yield* lintPairs(context, version.files, version.pairs));
   return { ...searched, fix: { ...searched.fix, edits: [...edits, ...searched.fix.edits], before: original.assessment } };
+}
+
+function statusOf(context: FixContext, report: Report): number {
+  const thresholdsAt = thresholdsUnder(context);
+  const outcome = decideRun(report, { thresholdsAt });
+  return lacksVerdict(report, outcome, thresholdsAt) ? 2 : outcome.status;
 }
 
 /** Calls the steps as the report of `lint` does. */
@@ -194,14 +201,22 @@ export function* fixProject(context: FixContext, options: FixOptions = {}): Simu
     unwritten.push(isRunbook ? original : (fixed?.version ?? original));
     if (fixed) plans.push(withStepNames(fixed.fix, stepNamesOf(pairs[0]!.plan, sources)));
     if (fixed && (language ?? (isAdHoc && fixed.fix.edits.length > 0)))
-      for (const pair of fixed.best.pairs) emitted.push(yield* emitPlan(context, fixed.best.files, pair, { ...fixed.fix, changes: changedTexts(original.files, fixed.version.files) }, language ?? 'shell'));
+      for (const pair of fixed.best.pairs)
+        emitted.push(
+          yield* emitPlan(
+            context,
+            fixed.best.files,
+            pair,
+            { ...fixed.fix, changes: changedTexts(original.files, fixed.version.files) },
+            language ?? 'shell',
+          ),
+        );
     versions.push(fixed?.version ?? original);
     files = fixed?.version.files ?? files;
   }
 
   const reportOn = (some: readonly LintedVersion[]): Report =>
     reportOf(context, { files, pairs: some.flatMap(({ pairs }) => pairs), judged: some.flatMap(({ judged }) => judged) }).report;
-  const statusOf = (one: Report): number => decideRun(one, { thresholdsAt: thresholdsUnder(context) }).status;
   const report = reportOn(versions);
   const changes = isAdHoc ? [] : changedTexts(written, files);
   return {
@@ -213,7 +228,7 @@ export function* fixProject(context: FixContext, options: FixOptions = {}): Simu
     report: maskReport(report, mask),
     sources,
     isInvalid: false,
-    status: statusOf(report),
-    unwrittenStatus: statusOf(reportOn(unwritten)),
+    status: statusOf(context, report),
+    unwrittenStatus: statusOf(context, reportOn(unwritten)),
   };
 }

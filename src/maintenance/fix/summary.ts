@@ -26,7 +26,7 @@ const WIDTH = 80;
 const MINUTE = 60_000;
 const COMMANDS_SHOWN = 6;
 /** By exit status. */
-const LINT_RESULTS = ['passes', 'fails', 'has no verdict without a cluster'];
+const LINT_RESULTS = ['passes', 'fails', 'finds no mistake'];
 
 const paragraph = (lead: string, text: string): string[] =>
   wrap(escape(text), WIDTH - lead.length).map((line, index) => inert((index === 0 ? lead : ' '.repeat(lead.length)) + line));
@@ -102,9 +102,15 @@ function repairSummary({ file, edits, before, after }: PlanFix, sources: Sources
   const mayMitigate = !assumed && after.problems.some(({ doubt, mistake, attributions }) => !doubt && !mistake && !attributions);
   return [
     ...paragraph('', `Plan ${plan}${assumed ? '' : ` on ${cluster}`} (${file})`),
-    ...section('Edits, each checked by linting the edited text:', bullets(edits.map(({ description, caveat }) => withCaveat(description, caveat)))),
+    ...section(
+      'Edits, each checked by linting the edited text:',
+      bullets(edits.map(({ description, caveat }) => withCaveat(description, caveat))),
+    ),
     ...section('Edit by hand, at the lines that lint shows:', bullets([...new Set(inWords)])),
-    ...section('What remains:', after.headlines.filter(({ mistake }) => !mistake || mistake.isQuestion).flatMap((one) => paragraph('  ', heading(one)))),
+    ...section(
+      'What remains:',
+      after.headlines.filter(({ mistake }) => !mistake || mistake.isQuestion).flatMap((one) => paragraph('  ', heading(one))),
+    ),
     ...(mayMitigate ? ['', `To search for edits against what is no mistake: ${suggestedCommand('fix --mitigate', sources)}`] : []),
     ...(assumed ? ['', 'No cluster was given, so only the procedure was checked.'] : []),
   ];
@@ -142,7 +148,9 @@ function planSummary(fix: PlanFix, verbose: boolean, sources: Sources): string[]
       : []),
     ...(unrecognized > 0 ? [`Not simulated: ${plural(unrecognized, 'step')} with unknown effects.`] : []),
     ...(before.problems.length > 0 || before.overrun > 0 ? paragraph('Search: ', searchScope(fix)) : []),
-    ...(fix.instructions ? paragraph('Runbook: ', 'the edits by hand were simulated as plan steps only. Run lint after changing the text.') : []),
+    ...(fix.instructions
+      ? paragraph('Runbook: ', 'the edits by hand were simulated as plan steps only. Run lint after changing the text.')
+      : []),
   ];
 }
 
@@ -219,7 +227,9 @@ export function describeFix(result: ProjectFix, { verbose = false, withPlanDiff 
     emittedLines(one),
   ]);
   const sections = [
-    ...result.plans.map((plan) => (plan.verified === undefined ? repairSummary(plan, result.sources) : planSummary(plan, verbose, result.sources))),
+    ...result.plans.map((plan) =>
+      plan.verified === undefined ? repairSummary(plan, result.sources) : planSummary(plan, verbose, result.sources),
+    ),
     (withPlanDiff ? result.removals : []).flatMap(({ file }) =>
       paragraph('', `The diff removes the entries of ${file} that apply to nothing.`),
     ),

@@ -1,4 +1,6 @@
 /** The repair of a runbook is an edit of its text. It counts only if that text, read and linted again, lacks the mistake and is no worse. */
+import type { Diagnosed } from '../../advice/mistakes/diagnosed.js';
+import { lineEnd, lineStart } from '../../advice/repair/edit.js';
 import type { Assessment } from '../../advice/plan/assessment.js';
 import { keepsMaintenance } from '../../advice/plan/maintenance.js';
 import type { Change } from '../../advice/repair/change.js';
@@ -7,7 +9,7 @@ import type { JudgedPair } from '../../check.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Finding } from '../../model/finding.js';
-import { DRAIN_REFUSED, DRAIN_TIMEOUT } from '../../model/mistake-rules.js';
+import { DRAIN_REFUSED, DRAIN_TIMEOUT, FAILURE_IGNORED } from '../../model/mistake-rules.js';
 import { type Repair, STANDING } from '../../model/mistake.js';
 import { isExcerpt, type Pair } from '../../model/plan.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, versionOf } from '../linter.js';
@@ -22,8 +24,17 @@ interface VerifiedEdit {
 const MAX_VERIFIED = 8;
 const MAX_EDITS = 64;
 
-const mistakesOf = ({ judged }: LintedVersion): string[] =>
-  (judged[0]!.diagnosis?.mistakes ?? []).map(({ rule, unread }) => (unread ? 'question' : rule));
+const diagnosedIn = ({ judged }: LintedVersion): readonly Diagnosed[] => judged[0]!.diagnosis?.mistakes ?? [];
+const kindsOf = (mistakes: readonly Diagnosed[]): string[] => mistakes.map(({ rule, unread }) => (unread ? 'question' : rule));
+
+/** An ignored failure or a faulty wait that the user wrote was a fault before, although another mistake hid it. */
+function wasHidden({ rule, waitFault, mistake: { place } }: Diagnosed, before: LintedVersion, after: LintedVersion): boolean {
+  if (rule !== FAILURE_IGNORED && waitFault === undefined) return false;
+  const source = after.files.read.sources.get(place.file)!;
+  const { start, end } = source.locate(place.pointer);
+  const lines = source.text.slice(lineStart(source.text, start), lineEnd(source.text, end));
+  return before.files.read.sources.get(place.file)?.text.includes(lines) === true;
+}
 
 const doubtsOf = ({ problems }: Assessment): string[] => problems.filter(({ doubt }) => doubt).map(({ rule }) => rule);
 
@@ -44,12 +55,14 @@ const letsPlanGoOn = ({ rule }: Repair, { assessment }: LintedVersion): boolean 
 
 function isRepaired(repair: Repair, before: LintedVersion, after: LintedVersion): boolean {
   const pair = before.pairs[0]!;
-  if (countOf(mistakesOf(after), repair.rule) >= countOf(mistakesOf(before), repair.rule)) return false;
+  const earlier = kindsOf(diagnosedIn(before));
+  if (countOf(kindsOf(diagnosedIn(after)), repair.rule) >= countOf(earlier, repair.rule)) return false;
   if (!keepsMaintenance(pair, after.pairs[0]!) && keepsMaintenance(pair, { ...pair, plan: repair.repaired })) return false;
   if (grows(doubtsOf(after.assessment), doubtsOf(before.assessment))) return false;
   if (letsPlanGoOn(repair, before)) return true;
   const isAnnounced = repair.mistake.caveats.length > 0;
-  return !grows(mistakesOf(after), mistakesOf(before)) && (isAnnounced || errorsOf(after.assessment).isSubsetOf(errorsOf(before.assessment)));
+  const later = kindsOf(diagnosedIn(after).filter((one) => !wasHidden(one, before, after)));
+  return !grows(later, earlier) && (isAnnounced || errorsOf(after.assessment).isSubsetOf(errorsOf(before.assessment)));
 }
 
 const runbookOf = ({ parsed }: Files, { plan }: Pair): Files['parsed'][number]['runbook'] =>
@@ -81,7 +94,10 @@ function* firstEdit(context: FixContext, version: LintedVersion): SimulationTask
 }
 
 /** Applies verified edits until no mistake has one, so a second run changes nothing. */
-export function* repairMistakes(context: FixContext, original: LintedVersion): SimulationTask<{ version: LintedVersion; repairs: Repair[] }> {
+export function* repairMistakes(
+  context: FixContext,
+  original: LintedVersion,
+): SimulationTask<{ version: LintedVersion; repairs: Repair[] }> {
   const repairs: Repair[] = [];
   let version = original;
   while (repairs.length < MAX_EDITS) {
@@ -99,7 +115,8 @@ function* withEdits(context: FixContext, { parsed, read }: Files, pair: Pair, ju
   const own = parsed.filter(({ file, runbook }) => !runbook || file === pair.plan.at.file);
   const version = versionOf(context, { parsed: own, read }, [pair], [judged]);
   const edits = new Map<Repair, readonly Change[] | undefined>();
-  for (const repair of openRepairs(version).slice(0, MAX_VERIFIED)) edits.set(repair, (yield* verifiedEdit(context, version, repair))?.changes);
+  for (const repair of openRepairs(version).slice(0, MAX_VERIFIED))
+    edits.set(repair, (yield* verifiedEdit(context, version, repair))?.changes);
   return { ...judged, diagnosis: { ...diagnosis, mistakes: diagnosis.mistakes.map((one) => ({ ...one, changes: edits.get(one) })) } };
 }
 

@@ -90,7 +90,12 @@ export function ansibleEdits(need: Need, source: Source, playbook: Source, { out
 export type HostAliases = ReadonlyMap<string, string>;
 
 /** The tasks to put before and after a task. */
-function taskInsertion({ nodes: all, before, pauses, after }: Insertion, site: Site, aliases: HostAliases, conditions: TaskConditions): InsertedLines {
+function taskInsertion(
+  { nodes: all, before, pauses, after }: Insertion,
+  site: Site,
+  aliases: HostAliases,
+  conditions: TaskConditions,
+): InsertedLines {
   const names = [...aliases].filter(([, node]) => all.includes(node));
   const node = names.length === 0 ? 'inventory_hostname' : 'node_names.get(inventory_hostname, inventory_hostname)';
   const scopeOf = ({ command: { over }, nodes }: InsertedTask): TaskScope => ({
@@ -113,10 +118,9 @@ function taskInsertion({ nodes: all, before, pauses, after }: Insertion, site: S
 }
 
 /** Whether a step is the `reboot` module, which waits for its host. A step is located at the name of its module. */
-const isRebootModule = ({ at }: Step, source: Source): boolean =>
-  /^[\w.]*reboot:/.test(source.text.slice(source.locate(at.pointer).start));
+const isRebootModule = ({ at }: Step, source: Source): boolean => /^[\w.]*reboot:/.test(source.text.slice(source.locate(at.pointer).start));
 
-const WAIT = /^\s*(?:- )?(?:until|(?:ansible\.builtin\.)?wait_for(?:_connection)?):|\blocal_action: +wait_for\b/m;
+const WAIT = /^\s*(?:- )?(?:until|(?:ansible\.builtin\.)?wait_for(?:_connection)?):|\blocal_action: +wait_for\b|\bkubectl\s.*\bwait\s/m;
 const FILLER = /^\s*(?:- )?(?:ansible\.builtin\.)?(?:pause|debug):/m;
 
 /** The later items of an item's list. */
@@ -139,14 +143,26 @@ function sharedConditions(step: ActionStep, drained: Step | undefined, source: S
   return hasTrait(step.action, 'onlyWaits') || isEqual(own, ofDrain) ? ofDrain : undefined;
 }
 
-export function ansibleInsertion(place: InsertionPlace, drained: Step | undefined, source: Source, site: Site, aliases: HostAliases): Edit[] {
+export function ansibleInsertion(
+  place: InsertionPlace,
+  drained: Step | undefined,
+  source: Source,
+  site: Site,
+  aliases: HostAliases,
+): Edit[] {
   const { text } = source;
   const item = taskOf(place.step, source);
   const conditions = sharedConditions(place.step, drained, source);
   if (!item || !conditions) return [];
   const { column } = item;
   const waitsEnd = endOfWaits(text, followingItems(text, item, column), place.acts, WAIT, FILLER);
-  const insertion = place.insertion({ usesSsh: true, isAwaited: isRebootModule(place.step, source) });
+  const { async, gates } = place.step;
+  const isSeenBack = waitsEnd !== undefined && (!async || gates.includes('node-rebooted'));
+  const insertion = place.insertion({
+    usesSsh: true,
+    isAlone: waitsEnd === undefined,
+    isAwaited: isSeenBack || isRebootModule(place.step, source),
+  });
   const { before, pauses, after } = taskInsertion(insertion, site, aliases, conditions);
   const indent = ' '.repeat(column);
   return [

@@ -37,5 +37,5 @@ export function draftsOf(
   const removals = rule === WRONG_WAIT && waitFault === 'early' ? removing(place, source, format) : [];
   const ofWait = [...stops, ...removals];
   const whole = instructions.length > 0 || edits.length === 0 ? [] : [...(ofWait.length > 0 ? [[...edits, ...ofWait]] : []), edits];
-  return [stops, ...whole].map((draft) => changesOf(draft, sources)).filter(({ length }) => length > 0);
+  return [stops, ...whole, removals].map((draft) => changesOf(draft, sources)).filter(({ length }) => length > 0);
 }

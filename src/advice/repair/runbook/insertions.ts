@@ -54,8 +54,8 @@ export interface InsertionPlace {
   readonly needs: readonly Adding[];
   /** Whether a part of the line's file has a step that does more than wait. */
   readonly acts: (part: Span) => boolean;
-  /** `usesSsh`: the line shows that its host accepts ssh. `isAwaited`: it returns when its host has rebooted. */
-  readonly insertion: (line: { usesSsh: boolean; isAwaited?: boolean }) => Insertion;
+  /** `usesSsh`: the line shows that its host accepts ssh. `isAwaited`: it returns when its host has rebooted. `isAlone`: no wait follows it under the same condition. */
+  readonly insertion: (line: { usesSsh: boolean; isAwaited?: boolean; isAlone?: boolean }) => Insertion;
 }
 
 interface InsertionScope {
@@ -119,11 +119,12 @@ export function insertionPlaces(
       own.filter(({ kind }) => kinds.includes(kind)).flatMap((need) => commandsOf(need, node));
     const insertion: InsertionPlace['insertion'] = ({
       usesSsh,
+      isAlone,
       isAwaited = platformCommands(site).nodeApi !== undefined && !step.async,
     }) => {
       const awaits = step.action === 'reboot' && nodes.length > 0 && own.some(({ kind }) => kind === 'gates' || kind === 'after');
       const reboot = (node: string): Command[] => (awaits && !isAwaited ? aroundReboot(step, site, node, usesSsh && hasSsh(site)) : []);
-      const hasOwnCheck = byLine.get(line)!.every((scope) => scope.step.gates.includes('node-ready'));
+      const hasOwnCheck = !isAlone && byLine.get(line)!.every((scope) => scope.step.gates.includes('node-ready'));
       // The line's own wait for Ready becomes right once the wait for the reboot precedes it.
       const keepsCheck = hasOwnCheck && !isAwaited && step.gates.length === 1;
       const isSeenReady = hasOwnCheck && (isAwaited || keepsCheck);

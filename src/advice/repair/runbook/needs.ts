@@ -84,12 +84,13 @@ export function needsOf(before: Plan, after: Plan): Need[] {
   return [...removals.filter(isGone), ...after.steps.flatMap(visit), ...moves];
 }
 
-/** The steps before which a new drain goes, each with the step after which its new uncordon goes. */
-export function drainedRanges(needs: readonly Need[]): [first: ActionStep, last: ActionStep][] {
+/** For each new uncordon, its drain or the step that a new drain precedes, and the step that the uncordon is put beside. */
+export function drainedRanges(needs: readonly Need[], fixed: Plan): [first: ActionStep, last: ActionStep][] {
+  const actions = actionsOf(fixed.steps);
   const insertions = needs.filter((need) => 'inserted' in need);
-  const own = insertions.filter(({ inserted }) => inserted.action === 'drain' || inserted.action === 'uncordon');
-  return own.flatMap(({ step, inserted }, index): [ActionStep, ActionStep][] => {
-    const next = own[index + 1];
-    return inserted.action === 'drain' && next?.inserted.action === 'uncordon' ? [[step, next.step]] : [];
+  return insertions.flatMap(({ step, inserted }): [ActionStep, ActionStep][] => {
+    if (inserted.action !== 'uncordon') return [];
+    const drain = actions.slice(0, actions.indexOf(inserted)).findLast(({ action }) => action === 'drain' || action === 'cordon');
+    return drain ? [[insertions.find((need) => need.inserted === drain)?.step ?? drain, step]] : [];
   });
 }

@@ -61,7 +61,7 @@ export const prelude = lazy((): readonly (readonly [(command: Command) => boolea
 /** A title or a hint as one word, in which the node is expanded. */
 export function message(text: string, { node }: Words): string {
   const quoted = oneLine(text).replace(/["$`\\]/g, '\\$&');
-  const name = /^"\$\w+"$|^[\w.-]+$/.test(node) ? node.replaceAll('"', '').replace(/^\$(\w+)/, '$${$1}') : `"${node}"`;
+  const name = /^"\$(?:\w+|\{\w+\})"$|^[\w.-]+$/.test(node) ? node.replaceAll('"', '').replace(/^\$(\w+)/, '$${$1}') : `"${node}"`;
   return `"${withWords(quoted, { node: name, address: name })}"`;
 }
 

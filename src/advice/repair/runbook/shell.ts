@@ -17,6 +17,7 @@ import { exitOnFailure } from './shell-failure.js';
 import { scriptInsertion } from './shell-insertion.js';
 import { layoutOf } from './shell-layout.js';
 
+const SEES_STOP: ReadonlySet<unknown> = new Set(['host-down', 'node-not-ready']);
 const REMOTE_REBOOT = /^ssh\s[^|]*\b(?:reboot|shutdown)\b[^|]*$/;
 /** The user of a login, or the resource type of a kubectl argument. */
 const BEFORE_NODE = /^(?:.*@|nodes?\/)/s;
@@ -144,13 +145,14 @@ export function shellInsertion(place: InsertionPlace, source: Source, inventory:
   const host = isUsable ? guessed : place.nodes.length < 2 ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
   if (!host) return [];
   const waitsEnd = endOfWaits(text, followingStatements(text, own.statement.pos), acts, WAIT, FILLER);
-  const isAwaited = step.action === 'reboot' && host.usesSsh && !step.async;
+  const isAwaited = step.action === 'reboot' && ((host.usesSsh && !step.async) || step.gates.includes('node-rebooted'));
   // The script waits for the reboot somewhere else, as in a function.
   if (isAwaited && waitsEnd === undefined) return [];
-  const lines = scriptInsertion(place.insertion({ usesSsh: host.usesSsh, ...(isAwaited && { isAwaited }) }), host, text);
-  // Lines below the script's own waits would be outside the condition.
-  if (own.condition !== undefined && waitsEnd !== undefined && lines.after.length > 0) return [];
-  return layout(lines, waitsEnd);
+  // The script's own waits then follow the new ones, and one for the host to go down would never end.
+  const isConditional = own.condition !== undefined;
+  if (isConditional && waitsEnd !== undefined && (isAwaited || step.gates.some((gate) => SEES_STOP.has(gate)))) return [];
+  const line = { usesSsh: host.usesSsh, isAlone: isConditional || waitsEnd === undefined, ...(isAwaited && { isAwaited }) };
+  return layout(scriptInsertion(place.insertion(line), host, text), waitsEnd);
 }
 
 /** Whether a step is a later statement of the same list, with no jump in between. */
@@ -159,5 +161,7 @@ export function followsInScript(first: Step, later: Step, source: Source): boole
   const to = source.locate(later.at.pointer).start;
   const jumps = /\b(?:continue|break|return)\b/.test(source.text.slice(from, to));
   const isUnconditional = (step: Step): boolean => ownStatement(source.text, source.locate(step.at.pointer))?.condition === undefined;
-  return !jumps && isUnconditional(first) && isUnconditional(later) && followingStatements(source.text, from).some(({ start }) => start === to);
+  return (
+    !jumps && isUnconditional(first) && isUnconditional(later) && followingStatements(source.text, from).some(({ start }) => start === to)
+  );
 }

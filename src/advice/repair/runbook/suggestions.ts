@@ -99,7 +99,8 @@ function optionEditsAt(place: Place, option: OptionEdit, source: Source, format:
     return isInScript ? scriptMove(source, source.locate(place.pointer), option.move, source.locate(option.other.pointer)) : [];
   }
   const span = format === 'ansible' ? taskOf({ at: place }, source) : source.locate(place.pointer);
-  if (span && !('limit' in option) && isAtDrainModule(place, new Map([[place.file, source]]))) return drainModuleEdits(source, span, option);
+  if (span && !('limit' in option) && isAtDrainModule(place, new Map([[place.file, source]])))
+    return drainModuleEdits(source, span, option);
   return span ? optionEdits(source, span, option) : [];
 }
 
@@ -164,13 +165,19 @@ export function suggest(
     if (written.length > 0) edits.push(...written);
     else instructions.push({ text: describeAll(needs), lines: lines() });
   }
-  const needs = needsOf(plan, fixed);
   const offsetOf = (step: Step): number => sourceOf(step).locate(step.at.pointer).start;
+  // A delayed reboot is simulated behind the lines that follow it, until something waits for it.
+  const isInPlace = (need: Need): boolean =>
+    need.kind === 'move' &&
+    need.step.async === true &&
+    need.step.at.file === need.before.at.file &&
+    offsetOf(need.step) < offsetOf(need.before);
+  const needs = needsOf(plan, fixed).filter((need) => !isInPlace(need));
   const follows = format === 'ansible' ? followsInPlaybook : followsInScript;
   // A condition around only one of the two would leave a node cordoned, or let it stop without a drain.
   const runTogether = ([first, last]: readonly [Step, Step]): boolean =>
     first.at.file === last.at.file && (offsetOf(first) === offsetOf(last) || follows(first, last, sourceOf(first)));
-  const ranges = drainedRanges(needs);
+  const ranges = drainedRanges(needs, fixed);
   const isDiff = asDiff && ranges.every(runTogether);
   // A script may take its steps from a Terraform plan, which is generated.
   const diffFormat = (source: Source): string | undefined => (isDiff && !isTerraformJson(source.text) ? format : undefined);

@@ -126,6 +126,9 @@ function chunks(items: readonly string[], size: number): string[][] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
 }
 
+/** After this status, xargs starts no further command (https://pubs.opengroup.org/onlinepubs/9799919799/utilities/xargs.html). */
+const STOPS_XARGS = 255;
+
 const xargs: Runner = (state, args, call) => {
   const options = parseArguments(args, `${XARGS_FLAGS} a= *`, true);
   const input = (options.has('a') ? readFile(state, options.value('a')!) : inputOf(state)) ?? UNKNOWN_OUTPUT;
@@ -141,7 +144,14 @@ const xargs: Runner = (state, args, call) => {
   const commands = placeholder
     ? lines.map((line) => command.map((word) => word.replaceAll(placeholder, () => line)))
     : chunks(items, size).map((chunk) => [...command, ...chunk.flatMap(splitWords)]);
-  return scoped(state, { isTyped: false }, () => fanOut(state, commands, options.value('max-procs') ?? '1', call));
+  const limit = options.value('max-procs') ?? '1';
+  let hasStopped = false;
+  const run = (child: State, words: string[]): Status => {
+    const status = hasStopped ? STOPS_XARGS : call(child, words);
+    hasStopped = limit === '1' && child.failure !== undefined && status === STOPS_XARGS;
+    return status;
+  };
+  return scoped(state, { isTyped: false }, () => fanOut(state, commands, limit, run));
 };
 
 const parallel: Runner = (state, args) => {

@@ -29,7 +29,14 @@ export function script(seed: number): Runbook {
   const options = pick(['', ' --timeout=10m', ' --timeout 10m', ' --grace-period=1', ' --grace-period "$GRACE"', ' --disable-eviction']);
   const drain = `${prefix}kubectl drain ${node}${chance(0.85) ? ' --ignore-daemonsets' : ''}${options}${pick(['', '', ' || true'])}`;
   const ready = `${prefix}kubectl wait --for=condition=Ready "node/$${name}" --timeout=15m`;
-  const wait = pick([[], [], ['sleep 30'], [ready], [`${ready} || true`], [`until kubectl get node ${node} | grep -q Ready; do sleep 5; done`]]);
+  const wait = pick([
+    [],
+    [],
+    ['sleep 30'],
+    [ready],
+    [`${ready} || true`],
+    [`until kubectl get node ${node} | grep -q Ready; do sleep 5; done`],
+  ]);
   const drains = chance(0.5);
   const before = drains ? [drain] : [];
   const after = [...wait, ...(drains && chance(0.8) ? [`${prefix}kubectl uncordon ${node}`] : [])];

@@ -68,22 +68,25 @@ function changedBehaviour(before: Run, after: Run): string[] {
 }
 
 /** What a runbook without a remaining mistake must do. */
-function unsafeCalls({ calls, status }: Run, isFaulty: boolean): string[] {
+function unsafeCalls(run: Run, isFaulty: boolean): string[] {
+  const { calls, status } = run;
   const isDrained = (node: string, index: number) => calls.slice(0, index).some((call) => call.verb === 'drain' && call.node === node);
   const faults = {
     'it reboots a node that is not drained': calls.some(({ verb, node }, index) => verb === 'reboot' && !isDrained(node, index)),
     'it goes on while a node is away': calls.some(({ verb, away }) => verb !== 'hang' && away.length > 0),
+    'it leaves a node cordoned': !isFaulty && nodesOf(run, 'drain').join() !== nodesOf(run, 'uncordon').join(),
     'it succeeds after a failure': isFaulty && calls.length > 0 && status === 0,
   };
   return Object.keys(faults).filter((fault) => faults[fault]);
 }
 
-function styleFaults(folder: string, original: Runbook, repaired: Runbook): string[] {
-  const codesOf = ({ text }: Runbook) => spawnSync('shellcheck', ['-f', 'gcc', '-'], { input: text, cwd: folder, encoding: 'utf8' }).stdout.match(/SC\d+/g) ?? [];
-  const known = original.file.endsWith('.sh') ? codesOf(original) : undefined;
+function styleFaults(original: Runbook, { file, text }: Runbook): string[] {
+  const lines = text.split('\n');
+  const report = file.endsWith('.sh') ? spawnSync('shellcheck', ['-f', 'gcc', '-'], { input: text, encoding: 'utf8' }).stdout : '';
+  const isOfNewLine = (message: string) => !original.text.split('\n').includes(lines[Number(message.split(':')[1]) - 1]);
   return [
-    ...(repaired.text.split('\n').some((line) => line.length > MAX_LINE) ? ['a line is too long'] : []),
-    ...(known ? codesOf(repaired).filter((code) => !known.includes(code)) : []),
+    ...(lines.some((line) => line.length > MAX_LINE) ? ['a line is too long'] : []),
+    ...report.split('\n').filter(Boolean).filter(isOfNewLine),
   ];
 }
 
@@ -101,7 +104,7 @@ export function judge(original: Runbook) {
     const repaired = { file, text };
     const isWhole = status !== 1;
     if (text === original.text) return { hasMistake, isEdited: false, isWhole, faults: [], text };
-    const faults = [...(fix().text === text ? [] : ['a second run changes it']), ...styleFaults(folder, original, repaired)];
+    const faults = [...(fix().text === text ? [] : ['a second run changes it']), ...styleFaults(original, repaired)];
     for (const [name, program] of Object.entries(STAND_INS)) {
       mkdirSync(join(folder, name, '..'), { recursive: true });
       writeFileSync(join(folder, name), program);
@@ -110,7 +113,9 @@ export function judge(original: Runbook) {
     const inMode = (mode: Mode) => (fault: string) => `${fault} with ${JSON.stringify(mode)}`;
     for (const mode of HEALTHY[file]) {
       const after = execute(folder, repaired, mode);
-      faults.push(...[...changedBehaviour(execute(folder, original, mode), after), ...(isWhole ? unsafeCalls(after, false) : [])].map(inMode(mode)));
+      faults.push(
+        ...[...changedBehaviour(execute(folder, original, mode), after), ...(isWhole ? unsafeCalls(after, false) : [])].map(inMode(mode)),
+      );
     }
     for (const mode of isWhole ? FAULTS : []) faults.push(...unsafeCalls(execute(folder, repaired, mode), true).map(inMode(mode)));
     return { hasMistake, isEdited: true, isWhole, faults, text };

@@ -20,5 +20,7 @@ for (const [name, generate, count] of [
   }
   if (totals.wrong > 0) process.exitCode = 1;
   const { careless, edited, whole, wrong } = totals;
-  console.log(`${name}: of ${count}, ${careless} have a mistake, ${edited} get an edit, ${whole} have nothing left, and ${wrong} are wrong`);
+  console.log(
+    `${name}: of ${count}, ${careless} have a mistake, ${edited} get an edit, ${whole} have nothing left, and ${wrong} are wrong`,
+  );
 }

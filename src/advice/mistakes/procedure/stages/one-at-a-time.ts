@@ -70,10 +70,11 @@ function stakesOf(visit: Visit, { nodes }: Batch, lacksSerial: boolean): Stakes 
   const members = nodes.filter((node) => isMemberHost(inventory, node));
   const workers = nodes.filter((node) => findNode(inventory, node) && !isServer(inventory, node));
   const allWorkers = sumOf(inventory.nodes, (node) => (isControlPlane(node) ? 0 : (node.count ?? 1)));
+  const allNodes = sumOf(inventory.nodes, ({ count = 1 }) => count);
   const takesPods = stopsPods(work) || step.action === 'drain';
   const takesMembers =
     members.length > 1 && (interruptsMember(step) || step.component === 'control-plane' || step.component === 'kubernetes');
-  const takesWorkers = takesPods && workers.length > 0 && (workers.length === allWorkers || nodes.length === inventory.nodes.length);
+  const takesWorkers = takesPods && workers.length > 0 && (workers.length === allWorkers || nodes.length === allNodes);
   if (takesMembers && takesWorkers) return errorOf('any', 'the API server and every application are down until the nodes return');
   const balancers = nodes.filter((node) => isBalancerMachine(inventory, node));
   if (balancers.length > 1) return errorOf('any', 'the API cannot be reached until a load balancer returns');
