@@ -56,7 +56,7 @@ test('the commands that lint prints remove the DNS outage', () => {
 
 test('the lines that fix suggests remove the DNS outage', () => {
   const lines = SCRIPT.split('\n');
-  for (const [, start, count, body] of [...run(SCRIPT, 'fix').matchAll(/^@@ -(\d+),(\d+) .*\n((?:[ +-].*\n)+)/gm)].reverse())
+  for (const [, start, count, body] of [...run(SCRIPT, 'fix', '--mitigate').matchAll(/^@@ -(\d+),(\d+) .*\n((?:[ +-].*\n)+)/gm)].reverse())
     lines.splice(start - 1, Number(count), ...body.match(/(?<=^[ +]).*/gm));
   expectCured(lines.join('\n'), 'fix');
 });

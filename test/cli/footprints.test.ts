@@ -42,7 +42,7 @@ test('only a plan for several nodes needs a check after routine work, and each n
 });
 
 test('fix contains routine work', () => {
-  const { text } = run(loop([UPGRADE]), 'fix', ...STRICT);
+  const { text } = run(loop([UPGRADE]), 'fix', '--mitigate', ...STRICT);
   assert.match(text, /After: .* no predicted impact Window: .*\+kubectl drain /);
 });
 

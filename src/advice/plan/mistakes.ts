@@ -11,7 +11,7 @@ import { losesData, withheldEdit } from './withheld.js';
 export const caveatOf = ({ caveats }: Mistake): string | undefined =>
   caveats.join('. ').replace(/^./, (first) => first.toLowerCase()) || undefined;
 
-const candidateOf = ({ mistake, repaired, repairedEverywhere, option }: Repair): Candidate => ({
+export const candidateOf = ({ mistake, repaired, repairedEverywhere, option }: Repair): Candidate => ({
   kind: mistake.key,
   description: mistake.repair,
   caveat: caveatOf(mistake),

@@ -12,9 +12,10 @@ import type { PlanFix } from '../../advice/plan/result.js';
 import { type Linter, searchFix } from '../../advice/plan/search.js';
 import { editFailure } from '../../advice/repair/edit.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
-import { caveatOf } from '../../advice/plan/mistakes.js';
-import { repairMistakes } from './verified-edits.js';
-import { type Instruction, suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
+import { candidateOf } from '../../advice/plan/mistakes.js';
+import { losesData, type Withheld, withheldEdit } from '../../advice/plan/withheld.js';
+import { openRepairs, repairMistakes } from './verified-edits.js';
+import { hasDiffs, type Instruction, suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
 import type { Sources } from '../../report/reporter.js';
 import type { Runbook } from '../../input/runbooks/open.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
@@ -57,7 +58,7 @@ export interface FixOptions {
   readonly mitigates?: boolean | undefined;
 }
 
-const NO_SEARCH = { withheld: [], unwritable: [], cures: [], prerequisites: [] };
+const NO_SEARCH = { unwritable: [], cures: [], prerequisites: [] };
 
 const fileOf = ({ parsed }: Files, { plan }: Pair): Parsed => parsed.find(({ file }) => file === plan.at.file)!;
 
@@ -134,15 +135,29 @@ function* searchedFix(context: FixContext, original: LintedVersion): SimulationT
   return { fix: { ...fix, after: edited.assessment }, version: edited, best: version };
 }
 
+/** The other formats get instructions from the search, which needs a cluster. */
+const isRepairedAsText = ({ plan, inventory }: Pair, { reader }: Runbook): boolean =>
+  inventory.assumed !== undefined || (hasDiffs(reader.format) && !isExcerpt(plan));
+
+/** What the first repair that needs consent would lose. */
+function* withheldRepairs(context: FixContext, version: LintedVersion): SimulationTask<Withheld[]> {
+  const repair = openRepairs(version).find(({ needsConsent }) => needsConsent);
+  if (!repair) return [];
+  const candidate = candidateOf(repair);
+  const edited = yield* lintPairs(context, version.files, [{ ...version.pairs[0]!, plan: candidate.plan }], undefined, false);
+  return [withheldEdit(candidate, version, edited, 0)].filter(losesData);
+}
+
 /** A runbook first gets the edits that `lint` shows, one after the other. */
 function* fixPlan(context: FixContext, original: LintedVersion, { language, mitigates }: FixOptions): SimulationTask<Fixed> {
   const { file, runbook } = fileOf(original.files, original.pairs[0]!);
-  if (!runbook || language || isExcerpt(original.pairs[0]!.plan)) return yield* searchedFix(context, original);
+  if (!runbook || language || !isRepairedAsText(original.pairs[0]!, runbook)) return yield* searchedFix(context, original);
   const { version, repairs } = yield* repairMistakes(context, original);
-  const edits = repairs.map(({ mistake }) => ({ kind: mistake.key, description: mistake.repair, caveat: caveatOf(mistake) }));
-  const isSearched = mitigates && !original.pairs[0]!.inventory.assumed;
-  if (!isSearched)
-    return { fix: { ...NO_SEARCH, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
+  const edits = repairs.map(candidateOf);
+  if (!mitigates || original.pairs[0]!.inventory.assumed) {
+    const withheld = yield* withheldRepairs(context, version);
+    return { fix: { ...NO_SEARCH, withheld, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
+  }
   const searched = yield* searchedFix(context, yield* lintPairs(context, version.files, version.pairs));
   return { ...searched, fix: { ...searched.fix, edits: [...edits, ...searched.fix.edits], before: original.assessment } };
 }
@@ -193,10 +208,17 @@ export function* fixProject(context: FixContext, options: FixOptions = {}): Simu
   const unwritten: LintedVersion[] = [];
   let files = written;
   for (const group of Map.groupBy(written.read.pairs, keyOf).values()) {
-    const isRunbook = fileOf(written, group[0]!).runbook !== undefined;
+    const { runbook } = fileOf(written, group[0]!);
+    const isRunbook = runbook !== undefined;
     // Runbooks share their included files, and one runbook may have several clusters.
     const pairs = isRunbook ? group.map((pair) => ({ ...pair, plan: planIn(files, pair) ?? pair.plan })) : group;
-    const original = yield* lintPairs(context, files, pairs, undefined, !isRunbook || language !== undefined || isAdHoc);
+    const original = yield* lintPairs(
+      context,
+      files,
+      pairs,
+      undefined,
+      !runbook || language !== undefined || !isRepairedAsText(pairs[0]!, runbook),
+    );
     const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original, options) : undefined;
     unwritten.push(isRunbook ? original : (fixed?.version ?? original));
     if (fixed) plans.push(withStepNames(fixed.fix, stepNamesOf(pairs[0]!.plan, sources)));

@@ -15,6 +15,8 @@ import { escape, inert } from '../../model/escape.js';
 import { unconfirmedGuesses } from '../../report/sections/coverage.js';
 import { plural } from '../../model/list.js';
 import { collectAdvice } from '../../report/sections/missing-facts.js';
+import { describeCounts } from '../../report/sections/verdict.js';
+import { STANDING } from '../../model/mistake.js';
 import { wrap } from '../../report/text/wrap.js';
 import { patchLines, printable } from '../../report/text/shown-diff.js';
 import type { Emitted } from './emit.js';
@@ -95,8 +97,11 @@ const finalEdits = ({ edits }: PlanFix): DescribedEdit[] =>
     caveat: same.findLast(({ caveat }) => caveat)?.caveat,
   }));
 
+const isNoMistake = ({ mistake, attributions = [] }: Finding): boolean =>
+  mistake ? mistake.isQuestion === true : attributions.every(({ cause }) => cause === STANDING);
+
 /** The summary of a runbook whose mistakes were repaired without a search. It counts as `lint` does. */
-function repairSummary({ file, edits, before, after }: PlanFix, sources: Sources): string[] {
+function repairSummary({ file, edits, withheld, before, after }: PlanFix, sources: Sources): string[] {
   const { plan, cluster, assumed } = before.timelines[0]!;
   const inWords = after.mistakes.map(({ rule, mistake }) => withCaveat(`${mistake!.repair} (${rule})`, caveatOf(mistake!)));
   const mayMitigate = !assumed && after.problems.some(({ doubt, mistake, attributions }) => !doubt && !mistake && !attributions);
@@ -106,10 +111,11 @@ function repairSummary({ file, edits, before, after }: PlanFix, sources: Sources
       'Edits, each checked by linting the edited text:',
       bullets(edits.map(({ description, caveat }) => withCaveat(description, caveat))),
     ),
+    ...section('Not edited, because data would be lost:', withheld.flatMap(withheldLines)),
     ...section('Edit by hand, at the lines that lint shows:', bullets([...new Set(inWords)])),
     ...section(
       'What remains:',
-      after.headlines.filter(({ mistake }) => !mistake || mistake.isQuestion).flatMap((one) => paragraph('  ', heading(one))),
+      after.headlines.filter(isNoMistake).flatMap((one) => paragraph('  ', heading(one))),
     ),
     ...(mayMitigate ? ['', `To search for edits against what is no mistake: ${suggestedCommand('fix --mitigate', sources)}`] : []),
     ...(assumed ? ['', 'No cluster was given, so only the procedure was checked.'] : []),
@@ -155,10 +161,11 @@ function planSummary(fix: PlanFix, verbose: boolean, sources: Sources): string[]
 }
 
 /** The closing lines: errors outside the fixed plans, such as those of drills, and the result. */
-function verdict({ plans, changes, isAdHoc, report: { findings, summary }, sources, status }: ProjectFix): string[] {
+function verdict({ plans, changes, isAdHoc, report, sources, status }: ProjectFix): string[] {
+  const { findings, summary } = report;
   const listed = new Set(plans.flatMap(({ before, after }) => [...before.problems, ...after.problems].map(heading)));
   const others = findings.filter((one) => one.severity === 'error' && isCountedSeparately(one, findings) && !listed.has(heading(one)));
-  const counts = `${plural(summary.error, 'error')}, ${plural(summary.warning, 'warning')}`;
+  const counts = describeCounts(report);
   const unchanged = plans.some(({ instructions }) => instructions) ? 'EDIT THE RUNBOOK' : status === 1 ? 'NOT FIXED' : 'NO EDITS';
   const isEdited = isAdHoc ? plans.some(({ edits }) => edits.length > 0) : changes.length > 0;
   const edited = status !== 1 && plans.every(({ after }) => after.doubts.length === 0) ? 'FIXED' : 'PARTLY FIXED';

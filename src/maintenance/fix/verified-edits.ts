@@ -57,11 +57,14 @@ function isRepaired(repair: Repair, before: LintedVersion, after: LintedVersion)
   const pair = before.pairs[0]!;
   const earlier = kindsOf(diagnosedIn(before));
   if (countOf(kindsOf(diagnosedIn(after)), repair.rule) >= countOf(earlier, repair.rule)) return false;
-  if (!keepsMaintenance(pair, after.pairs[0]!) && keepsMaintenance(pair, { ...pair, plan: repair.repaired })) return false;
+  if (!repair.option && !keepsMaintenance(pair, after.pairs[0]!) && keepsMaintenance(pair, { ...pair, plan: repair.repaired }))
+    return false;
   if (grows(doubtsOf(after.assessment), doubtsOf(before.assessment))) return false;
   if (letsPlanGoOn(repair, before)) return true;
   const isAnnounced = repair.mistake.caveats.length > 0;
-  const later = kindsOf(diagnosedIn(after).filter((one) => !wasHidden(one, before, after)));
+  // A new drain lacks the flag that would delete data, and its caveat says that kubectl then refuses it.
+  const isExpected = (one: Diagnosed): boolean => (isAnnounced && one.needsConsent) || wasHidden(one, before, after);
+  const later = kindsOf(diagnosedIn(after).filter((one) => !isExpected(one)));
   return !grows(later, earlier) && (isAnnounced || errorsOf(after.assessment).isSubsetOf(errorsOf(before.assessment)));
 }
 
@@ -80,7 +83,7 @@ function* verifiedEdit(context: FixContext, version: LintedVersion, repair: Repa
 }
 
 /** The repairs of the mistakes that nothing accepts, in the order of the report. */
-const openRepairs = ({ assessment, repairs }: LintedVersion): Repair[] =>
+export const openRepairs = ({ assessment, repairs }: LintedVersion): Repair[] =>
   [...new Set(assessment.mistakes.map(({ mistake }) => mistake!.key))].flatMap(
     (key) => repairs[0]!.find(({ mistake }) => mistake.key === key) ?? [],
   );

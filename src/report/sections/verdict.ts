@@ -9,7 +9,7 @@ import type { Report } from '../../model/report.js';
 import { sumOf } from '../../model/collections.js';
 import { arrange } from '../findings/arrangement.js';
 import { entriesOf } from '../findings/category.js';
-import type { Group } from '../findings/grouping.js';
+import { type Group, groupsOf } from '../findings/grouping.js';
 import { type Headline, headlineOf, headlineParagraphs, headlineText } from '../text/headline.js';
 import { type Line, line } from '../text/paint.js';
 import { wrap } from '../text/wrap.js';
@@ -126,6 +126,9 @@ function tally(groups: readonly Group[], report: Report, grouped: readonly Findi
     ...(questions > 0 ? [plural(questions, 'question')] : []),
   ];
 }
+
+/** The counts that end the report of `lint`, such as `1 error, 2 questions`. */
+export const describeCounts = (report: Report): string => tally(groupsOf(report), report, []).join(', ');
 
 function rules({ summary }: Report): string[] {
   const { decided, unknown } = summary.rules;

@@ -15,8 +15,8 @@ export function passes(file: string, text: string) {
 }
 
 export function cure(file: string, text: string) {
-  const { changes, suggestions, plans, printed } = fixed(file, text);
-  const [change] = [...changes, ...suggestions];
+  const { changes, plans, printed } = fixed(file, text);
+  const [change] = changes;
   const added = change ? unified(change).flatMap((line) => (line.kind === '+' ? line.text : [])) : [];
   // With a diff, these are the findings of linting the edited text.
   const { problems } = plans[0]!.after;

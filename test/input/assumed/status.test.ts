@@ -77,9 +77,9 @@ test('a change that deletes the snapshot cannot itself ask for the assumed clust
   );
 });
 
-test('the commands that need a real cluster name the one that takes a snapshot', () => {
-  for (const command of ['fix', 'simulate']) {
-    const { status, stdout, stderr } = onFiles(WRONG, command, 'plan.sh');
+test('a command that needs a real cluster names the one that takes a snapshot', () => {
+  for (const args of [['simulate'], ['fix', '--emit', 'shell']]) {
+    const { status, stdout, stderr } = onFiles(WRONG, ...args, 'plan.sh');
     assert.is(status, 2);
     assert.match((stdout + stderr).replaceAll(/\s+/g, ' '), 'premortem collect');
   }

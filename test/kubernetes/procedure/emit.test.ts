@@ -129,7 +129,7 @@ test('the workloads that a reboot stops are listed with externally reachable one
 test('new waits are inserted after a wait for the node to go down, which would otherwise never end', () => {
   const down = '  until kubectl get node "$n" | grep -qw NotReady; do sleep 5; done\n';
   const script = `#!/bin/bash\nfor n in cp-1 cp-2; do\n  ssh "$n" sudo reboot\n${down}done\n`;
-  const { after } = fix(script, clusterOf('kubeadm'), 'roll.sh').plans[0]!.runbook!.changes[0]!;
+  const { after } = fix(script, clusterOf('kubeadm'), 'roll.sh').changes[0]!;
   assert.match(after, `sudo reboot\n${down}  deadline=`);
 });
 

@@ -69,11 +69,11 @@ property('an edited or emitted script runs every command of the original, in ord
   const outcomes = new Set();
   forSeeds({ seed: 1, cases: 10 }, (seed, checked) => {
     const { commands, text, file } = runbookOf(seed);
-    const { emitted, plans } = fix(text, cluster, file, {}, 'shell');
+    const { emitted, changes } = fix(text, cluster, file, {}, 'shell');
     const [{ text: script, obstacles, isOriginal }] = emitted;
     outcomes.add(script === '' ? 'refused' : isOriginal ? 'edited' : 'translated');
     if (script === '') assert.match(obstacles[0], /roll\.\w+:\d+: /);
-    for (const result of [script, plans[0].runbook?.changes[0]?.after]) if (result) assertRunsAll(commands, result);
+    for (const result of [script, changes[0]?.after]) if (result) assertRunsAll(commands, result);
     checked();
   });
   assert.ok(outcomes.has('translated') && outcomes.size > 1, [...outcomes].join());
@@ -135,8 +135,8 @@ test('a command for both a node and the operator is not emitted', () => {
 });
 
 test('lines to paste into a loop do not assign its variable', () => {
-  const script = '#!/bin/bash\nfor node in w-1 w-2; do if true; then ssh "$node" sudo reboot; fi; done\n';
-  const lines = fix(script, cluster, 'roll.sh').plans[0].runbook.instructions.flatMap((one) => one.lines);
+  const page = '# Patch\n\n```sh\nfor node in w-1 w-2; do ssh "$node" sudo reboot; done\n```\n';
+  const lines = fix(page, cluster, 'roll.md').plans[0].instructions.flatMap((one) => one.lines);
   assert.ok(lines.includes(': "${node:?}"') && lines.some((line) => line.includes('boot_id')), lines.join('\n'));
   assert.not.match(lines.join('\n'), /^node=/m);
 });

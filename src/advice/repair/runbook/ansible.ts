@@ -156,8 +156,7 @@ export function ansibleInsertion(
   if (!item || !conditions) return [];
   const { column } = item;
   const waitsEnd = endOfWaits(text, followingItems(text, item, column), place.acts, WAIT, FILLER);
-  const { async, gates } = place.step;
-  const isSeenBack = waitsEnd !== undefined && (!async || gates.includes('node-rebooted'));
+  const isSeenBack = waitsEnd !== undefined && (!place.step.async || place.ownGates.includes('node-rebooted'));
   const insertion = place.insertion({
     usesSsh: true,
     isAlone: waitsEnd === undefined,

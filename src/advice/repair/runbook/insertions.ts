@@ -50,6 +50,8 @@ export const addsLines = (need: Need): need is Adding => need.kind === 'gates' |
 
 export interface InsertionPlace {
   readonly step: ActionStep;
+  /** The waits that the runbook has after the step. */
+  readonly ownGates: readonly Gate[];
   readonly nodes: readonly string[];
   readonly needs: readonly Adding[];
   /** Whether a part of the line's file has a step that does more than wait. */
@@ -148,6 +150,6 @@ export function insertionPlaces(
       .map(([first]) => first!.step)
       .filter(({ at, action }) => at.file === step.at.file && !hasTrait(action, 'onlyWaits'));
     const acts = ({ start, end }: Span): boolean => actions.some((one) => offsetOf(one) >= start && offsetOf(one) < end);
-    return { step, nodes, needs: own, acts, insertion };
+    return { step, ownGates: byLine.get(line)!.flatMap((scope) => scope.step.gates), nodes, needs: own, acts, insertion };
   });
 }

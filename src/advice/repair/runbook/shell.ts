@@ -136,7 +136,7 @@ const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inven
 /** No edits where lines cannot simply be put around the command, as in a pipeline or a condition. */
 export function shellInsertion(place: InsertionPlace, source: Source, inventory: Inventory): Edit[] {
   const { text } = source;
-  const { step, acts } = place;
+  const { step, ownGates, acts } = place;
   const own = ownStatement(text, source.locate(step.at.pointer));
   const layout = own && layoutOf(source, own);
   if (!own || !layout || own.command.name?.value === 'xargs') return [];
@@ -145,12 +145,12 @@ export function shellInsertion(place: InsertionPlace, source: Source, inventory:
   const host = isUsable ? guessed : place.nodes.length < 2 ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
   if (!host) return [];
   const waitsEnd = endOfWaits(text, followingStatements(text, own.statement.pos), acts, WAIT, FILLER);
-  const isAwaited = step.action === 'reboot' && ((host.usesSsh && !step.async) || step.gates.includes('node-rebooted'));
+  const isAwaited = step.action === 'reboot' && ((host.usesSsh && !step.async) || ownGates.includes('node-rebooted'));
   // The script waits for the reboot somewhere else, as in a function.
   if (isAwaited && waitsEnd === undefined) return [];
   // The script's own waits then follow the new ones, and one for the host to go down would never end.
   const isConditional = own.condition !== undefined;
-  if (isConditional && waitsEnd !== undefined && (isAwaited || step.gates.some((gate) => SEES_STOP.has(gate)))) return [];
+  if (isConditional && waitsEnd !== undefined && (isAwaited || ownGates.some((gate) => SEES_STOP.has(gate)))) return [];
   const line = { usesSsh: host.usesSsh, isAlone: isConditional || waitsEnd === undefined, ...(isAwaited && { isAwaited }) };
   return layout(scriptInsertion(place.insertion(line), host, text), waitsEnd);
 }
