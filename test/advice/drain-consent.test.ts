@@ -103,7 +103,13 @@ test('no drain is added that moves a pod away from its data', () => {
 });
 
 test('a dry run is not made real if that loses data', () => {
-  const script = loop('kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --dry-run=client', REBOOT);
+  const script = loop(
+    'kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --dry-run=client',
+    REBOOT,
+    'sleep 90',
+    'kubectl wait --for=condition=Ready "node/$node" --timeout=20m',
+    'kubectl uncordon "$node"',
+  );
   const store = app('shop/web', [1], { spec: { ...DATA, tolerations: [{ operator: 'Exists' }] } });
   const edits = (config?) => addedLines(outputOf({ ...filesOf([store], config), 'patch.sh': script }, 'lint', 'patch.sh'));
   assert.equal([FLAG.test(edits()), FLAG.test(edits(TOLERATED))], [false, true]);

@@ -148,18 +148,35 @@ function* withheldRepairs(context: FixContext, version: LintedVersion): Simulati
   return [withheldEdit(candidate, version, edited, 0)].filter(losesData);
 }
 
-/** A runbook first gets the edits that `lint` shows, one after the other. */
-function* fixPlan(context: FixContext, original: LintedVersion, { language, mitigates }: FixOptions): SimulationTask<Fixed> {
-  const { file, runbook } = fileOf(original.files, original.pairs[0]!);
-  if (!runbook || language || !isRepairedAsText(original.pairs[0]!, runbook)) return yield* searchedFix(context, original);
+/** The edits that `lint` shows, one after the other. */
+function* repairedRunbook(context: FixContext, original: LintedVersion): SimulationTask<Fixed> {
   const { version, repairs } = yield* repairMistakes(context, original);
-  const edits = repairs.map(candidateOf);
-  if (!mitigates || original.pairs[0]!.inventory.assumed) {
-    const withheld = yield* withheldRepairs(context, version);
-    return { fix: { ...NO_SEARCH, withheld, file, edits, before: original.assessment, after: version.assessment }, version, best: version };
-  }
-  const searched = yield* searchedFix(context, yield* lintPairs(context, version.files, version.pairs));
-  return { ...searched, fix: { ...searched.fix, edits: [...edits, ...searched.fix.edits], before: original.assessment } };
+  const withheld = yield* withheldRepairs(context, version);
+  const fix = { ...NO_SEARCH, withheld, file: original.pairs[0]!.plan.at.file, edits: repairs.map(candidateOf) };
+  return { fix: { ...fix, before: original.assessment, after: version.assessment }, version, best: version };
+}
+
+/** The search comes first, because one drain may serve a mistake and a mitigation. If its edits cannot be written, the repairs still are. */
+function* mitigatedRunbook(context: FixContext, original: LintedVersion): SimulationTask<Fixed> {
+  const whole = yield* searchedFix(context, original);
+  const repaired = whole.fix.instructions && (yield* repairedRunbook(context, original));
+  if (!repaired?.fix.edits.length) return whole;
+  const rest = yield* searchedFix(context, yield* lintPairs(context, repaired.version.files, repaired.version.pairs));
+  return { ...rest, fix: { ...rest.fix, edits: [...repaired.fix.edits, ...rest.fix.edits], before: original.assessment } };
+}
+
+function* fixPlan(
+  context: FixContext,
+  files: Files,
+  pairs: readonly Pair[],
+  { language, mitigates }: FixOptions,
+): SimulationTask<Fixed & { original: LintedVersion }> {
+  const { runbook } = fileOf(files, pairs[0]!);
+  const isText = runbook !== undefined && !language && isRepairedAsText(pairs[0]!, runbook);
+  const isSearched = !isText || (mitigates === true && !pairs[0]!.inventory.assumed);
+  const original = yield* lintPairs(context, files, pairs, undefined, isSearched);
+  const fix = !isText ? searchedFix : isSearched ? mitigatedRunbook : repairedRunbook;
+  return { ...(yield* fix(context, original)), original };
 }
 
 function statusOf(context: FixContext, report: Report): number {
@@ -208,18 +225,11 @@ export function* fixProject(context: FixContext, options: FixOptions = {}): Simu
   const unwritten: LintedVersion[] = [];
   let files = written;
   for (const group of Map.groupBy(written.read.pairs, keyOf).values()) {
-    const { runbook } = fileOf(written, group[0]!);
-    const isRunbook = runbook !== undefined;
+    const isRunbook = fileOf(written, group[0]!).runbook !== undefined;
     // Runbooks share their included files, and one runbook may have several clusters.
     const pairs = isRunbook ? group.map((pair) => ({ ...pair, plan: planIn(files, pair) ?? pair.plan })) : group;
-    const original = yield* lintPairs(
-      context,
-      files,
-      pairs,
-      undefined,
-      !runbook || language !== undefined || !isRepairedAsText(pairs[0]!, runbook),
-    );
-    const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, original, options) : undefined;
+    const fixed = isFixed(pairs[0]!) ? yield* fixPlan(context, files, pairs, options) : undefined;
+    const original = fixed?.original ?? (yield* lintPairs(context, files, pairs));
     unwritten.push(isRunbook ? original : (fixed?.version ?? original));
     if (fixed) plans.push(withStepNames(fixed.fix, stepNamesOf(pairs[0]!.plan, sources)));
     if (fixed && (language ?? (isAdHoc && fixed.fix.edits.length > 0)))

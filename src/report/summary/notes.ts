@@ -91,7 +91,11 @@ export function drainFlagLines({ timeline, columns }: Context): Line[] {
 
 /** The command for the next step: a repair, an answer or an acceptance. */
 function nextCommand({ findings, summary, timelines }: Report): string | undefined {
-  if (timelines.some(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps))) return 'fix';
+  const hasEdit = findings.some(({ mistake }) => mistake?.edits?.some(({ instruction }) => !instruction));
+  // `review` needs a real cluster.
+  if (timelines.some(({ assumed }) => assumed)) return hasEdit ? 'fix' : undefined;
+  const helped = timelines.find(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps));
+  if (helped) return helped.coverage?.lines ? 'fix --mitigate' : 'fix';
   // The review also repairs mistakes.
   if (timelines.some(({ coverage }) => coverage?.answers?.some(({ answers }) => answers.length > 0))) return 'review';
   if (findings.some(({ mistake }) => mistake && !mistake.isQuestion)) return 'fix';
@@ -113,8 +117,7 @@ export function footer(report: Report, sources: Sources, columns: number, hasEnt
   const { findings, summary, timelines } = report;
   const { unknown } = summary.rules;
   const unchecked = `${plural(unknown, 'rule')} ${unknown === 1 ? 'needs' : 'need'} more data`;
-  // `fix` and `review` need a real cluster.
-  const next = timelines.length > 0 && !timelines.some(({ assumed }) => assumed) ? nextCommand(report) : undefined;
+  const next = timelines.length > 0 ? nextCommand(report) : undefined;
   const entries = !hasEntries && hasRisksToAccept(report) ? ', and the entries that accept a risk' : '';
   return [
     ...(summary.suppressed > 0 ? [line(`${summary.suppressed} suppressed`, 'dim')] : []),

@@ -8,19 +8,19 @@ const FOLDER = new URL('scripts/', import.meta.url);
 
 /** The number of added or changed lines, and the length of the longest. */
 const CURED: Record<string, [lines: number, width: number]> = {
-  'background-reboots.sh': [10, 119],
+  'background-reboots.sh': [8, 119],
   'cordon-only.sh': [1, 67],
   'drain-or-true.sh': [1, 68],
   'drain-unchecked.sh': [1, 65],
-  'move-manifests.sh': [8, 116],
+  'move-manifests.sh': [6, 118],
   'no-uncordon.sh': [1, 36],
-  'one-line-loop.sh': [13, 119],
-  'patch-all-nodes.sh': [19, 119],
-  'reboot-control-plane.sh': [12, 119],
-  'reboot-workers.sh': [9, 119],
-  'stale-ready.sh': [6, 120],
-  'stop-etcd-containers.sh': [8, 116],
-  'uncordon-at-once.sh': [7, 117],
+  'one-line-loop.sh': [11, 119],
+  'patch-all-nodes.sh': [15, 120],
+  'reboot-control-plane.sh': [10, 119],
+  'reboot-workers.sh': [7, 119],
+  'stale-ready.sh': [4, 123],
+  'stop-etcd-containers.sh': [6, 118],
+  'uncordon-at-once.sh': [5, 117],
 };
 
 const KNOWN_FAILURES: Record<string, string> = {

@@ -1,0 +1,158 @@
+/** The repair of a runbook is one edit of its text, in every output. */
+import { spawnSync } from 'node:child_process';
+import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { folderWith, premortem } from '../../cli/premortem.js';
+import { requiresPrograms } from '../../requires.js';
+import { clusterWith, DRAIN, loop, PAUSE, READY, REBOOT, UNCORDON } from '../mistakes/cluster.js';
+
+const test = suite('edits of runbooks');
+const folders = [];
+test.after(() => folders.forEach(({ remove }) => remove()));
+
+function project(file: string, text: string, others: Record<string, string> = {}) {
+  const scratch = folderWith({ [file]: text, ...(file.endsWith('.yml') && { 'hosts.ini': '[workers]\nw-1\nw-2\n' }), ...others });
+  folders.push(scratch);
+  const path = join(scratch.folder, file);
+  const run = (command: string, ...args: string[]) => premortem([command, file, ...args], { cwd: scratch.folder });
+  const mistakes = () => JSON.parse(run('lint', '-f', 'json').stdout).findings.filter(({ mistake }) => mistake?.repair);
+  return { path, run, mistakes, fixed: () => (run('fix', '--write'), readFileSync(path, 'utf8')) };
+}
+
+const script = (...body: string[]) => project('patch.sh', loop('w-1 w-2', ...body));
+const play = (...tasks: string[]) =>
+  project(
+    'patch.yml',
+    ['- name: Patch', '  hosts: workers', '  serial: 1', '  tasks:', ...tasks.map((line) => `    ${line}`), ''].join('\n'),
+  );
+const IGNORED = [`${DRAIN} || true`, REBOOT, PAUSE, READY, UNCORDON];
+
+test('fix --write keeps the mode, the encoding and the line ends, and a second run changes nothing', () => {
+  const { path, run } = script();
+  const bytesOf = (...body: string[]) => Buffer.from(`\uFEFF${loop('w-1 w-2', '# café', ...body).replaceAll('\n', '\r\n')}`, 'utf16le');
+  writeFileSync(path, bytesOf(...IGNORED.slice(0, -1)));
+  chmodSync(path, 0o750);
+  assert.is(run('fix').status, 1, 'without --write, the status is that of the file');
+  assert.is(run('fix', '--write').status, 2, 'without a cluster, nothing passes');
+  const expected = bytesOf(`${DRAIN} || exit 1`, REBOOT, PAUSE, READY, `${UNCORDON} || exit 1`);
+  assert.is(readFileSync(path).toString('utf16le'), expected.toString('utf16le'));
+  assert.is(statSync(path).mode & 0o777, 0o750);
+  assert.match(run('fix', '--write').stdout, 'NO EDITS');
+});
+
+test('lint, JSON, SARIF, the review and fix have the same edit', () => {
+  const text = loop('w-1 w-2', ...IGNORED);
+  const open = () => project('patch.sh', text, { 'cluster.json': clusterWith([]) });
+  const { run, mistakes, fixed } = open();
+  const line = `  ${DRAIN} || exit 1`;
+  assert.match(run('lint').stdout, `+ ${line}`);
+  assert.ok(mistakes()[0].mistake.edits[0].lines.includes(`+ ${line}`));
+  const [{ fixes }] = JSON.parse(run('lint', '-f', 'sarif').stdout).runs[0].results;
+  const deletedRegion = { startLine: 4, startColumn: 1, endLine: 5, endColumn: 1 };
+  assert.equal(fixes[0].artifactChanges[0].replacements, [{ deletedRegion, insertedContent: { text: `${line}\n` } }]);
+  const { path } = open();
+  premortem(['review', '--plain', 'patch.sh'], { cwd: join(path, '..'), input: 'item 1 r\nsave\nyes\n' });
+  assert.equal([fixed(), readFileSync(path, 'utf8')], Array(2).fill(text.replace('10m || true', '10m || exit 1')));
+});
+
+test('SARIF has no edit of a line with a credential', () => {
+  const { run } = script(`${DRAIN} --token=s3cr3t-t0k3n-value || true`, ...IGNORED.slice(1));
+  const { stdout } = run('lint', '-f', 'sarif');
+  assert.match(stdout, 'drain/failure-ignored');
+  assert.not.match(stdout, /s3cr3t|insertedContent/);
+});
+
+test('a command behind && gets its new lines under the same condition', () => {
+  const after = script('state=$(ssh "$node" cat /etc/state)', `[ "$state" = pending ] && ${REBOOT}`).fixed();
+  assert.match(after, /if \[ "\$state" = pending \]; then\n {4}kubectl drain "\$node" .*\n {4}kubectl uncordon "\$node"[^\n]*\n {2}fi\n/s);
+});
+
+for (const [name, lines] of Object.entries({
+  'a wrapper for dry runs': ['run() { if [ "${DRY:-0}" = 1 ]; then echo "$*"; else "$@"; fi; }', `run ${REBOOT}`],
+  'a variable that may hold echo': ['ECHO=', `$ECHO ${REBOOT}`],
+  'a condition on the host': [`ssh "$node" '[ -f /var/run/reboot-required ] && sudo reboot'`],
+}))
+  test(`with ${name}, the repair is given in words`, () => {
+    const { mistakes, fixed } = script(...lines);
+    const { edits, verified } = mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake;
+    assert.equal([edits, verified, fixed()], [[], false, loop('w-1 w-2', ...lines)]);
+  });
+
+test('an uncordon is not put under a condition that its drain lacks', () => {
+  assert.not.match(script(DRAIN, 'if ssh "$node" test -f /run/marker; then', REBOOT, 'fi').fixed(), /uncordon.*\bfi\b/s);
+});
+
+test('a wait that ends too early is replaced', () => {
+  const after = script(DRAIN, REBOOT, 'until kubectl get node "$node" | grep -q Ready; do sleep 5; done', UNCORDON).fixed();
+  assert.equal([after.match(/^ *until /gm).length, after.includes('grep -q Ready')], [1, false]);
+});
+
+test('an ignored wait only loses its || true', () => {
+  assert.is(
+    script(DRAIN, REBOOT, PAUSE, `${READY} || true`, UNCORDON).fixed(),
+    loop('w-1 w-2', DRAIN, REBOOT, PAUSE, `${READY} || exit 1`, UNCORDON),
+  );
+});
+
+test('an option goes with its value', () => {
+  const rest = [REBOOT, PAUSE, READY, UNCORDON];
+  for (const option of ['--grace-period "$GRACE"', '--grace-period=$GRACE', "--grace-period '1'"])
+    assert.is(script('GRACE=1', `${DRAIN} ${option}`, ...rest).fixed(), loop('w-1 w-2', 'GRACE=1', DRAIN, ...rest));
+});
+
+test('a drain for a play without serial comes with it', () => {
+  const { mistakes } = project('patch.yml', '- hosts: workers\n  tasks:\n    - reboot:\n');
+  const { repair, edits } = mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake;
+  assert.match(repair, 'finish one node before the next');
+  assert.ok(edits[0].lines.includes('+   serial: 1'));
+});
+
+const CONDITIONAL = ['- name: Reboot', '  ansible.builtin.reboot:', '  when: is_pending | default(true)', '  tags: [reboot]'];
+
+test('a drain takes three tasks, which have the condition and the tags of the reboot', () => {
+  const after = play(...CONDITIONAL).fixed();
+  assert.equal(
+    [/^ {4}- name/gm, /when: "?is_pending/g, /tags: \[reboot\]/g].map((pattern) => after.match(pattern).length),
+    [4, 4, 4],
+  );
+});
+
+test('k8s_drain gets its own parameters', () => {
+  const options = [
+    'delete_options: { disable_eviction: true, wait_timeout: 600 }',
+    'delete_options:\n          disable_eviction: true\n          wait_timeout: 600',
+  ];
+  for (const written of options) {
+    const { mistakes, fixed } = play(
+      '- kubernetes.core.k8s_drain:',
+      '    name: "{{ inventory_hostname }}"',
+      `    ${written}`,
+      '  delegate_to: localhost',
+    );
+    assert.not.match(JSON.stringify(mistakes().map(({ message, mistake }) => [message, mistake.repair])), /--\w|kubectl/);
+    assert.match(fixed(), /delete_options:[ {\n]+ignore_daemonsets: true[,\n] +wait_timeout: 600/);
+  }
+});
+
+test('fix counts as lint does', () => {
+  const { run } = project('patch.sh', loop('w-1 w-2', 'ECHO=', `$ECHO ${REBOOT}`), { 'cluster.json': clusterWith([]) });
+  const [, counts] = /^(\d+ errors?[^;]*);/m.exec(run('lint').stdout);
+  assert.match(run('fix').stdout, `as written (${counts})`);
+});
+
+requiresPrograms(test, 'ansible-lint')('new tasks pass ansible-lint, and no line is longer than 160 characters', () => {
+  const text =
+    '---\n- name: Patch\n  hosts: masters\n  tasks:\n    - name: Reboot\n      ansible.builtin.command: shutdown -r now\n      changed_when: true\n';
+  const { path, fixed } = project('patch.yml', text, { 'hosts.ini': '[masters]\ncp-[1:3]\n' });
+  assert.match(fixed(), 'etcdctl');
+  const { status, stdout } = spawnSync('ansible-lint', ['--offline', '-p', 'patch.yml'], {
+    cwd: join(path, '..'),
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  assert.is(status, 0, stdout);
+});
+
+test.run();
