@@ -96,6 +96,12 @@ test('an ignored wait only loses its || true', () => {
   );
 });
 
+test('an ignored upgrade only loses its || true', () => {
+  const kubelet = ['ssh "$node" sudo apt-get install -y kubelet=1.34.4-1.1', 'ssh "$node" sudo systemctl restart kubelet'];
+  const after = script(DRAIN, 'ssh "$node" sudo kubeadm upgrade node || true', ...kubelet, UNCORDON).fixed();
+  assert.match(after, 'kubeadm upgrade node || exit 1');
+});
+
 test('an option goes with its value', () => {
   const rest = [REBOOT, PAUSE, READY, UNCORDON];
   for (const option of ['--grace-period "$GRACE"', '--grace-period=$GRACE', "--grace-period '1'"])

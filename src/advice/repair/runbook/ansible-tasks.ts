@@ -1,6 +1,7 @@
 /** Commands as tasks of a playbook. */
 import { ADDRESS, type Command, isPerNode, needsShell, NODE } from '../../../kubernetes/platforms/command.js';
 import { hasTrait } from '../../../model/actions.js';
+import { isRecord } from '../../../model/values.js';
 import type { Site } from '../../../model/site.js';
 import { INTERVAL, needsBash, oneLine, remoteWords, SSH, withWords } from '../../../kubernetes/procedure/shell.js';
 import { listItem, yamlFlow, yamlLines } from '../write.js';
@@ -74,8 +75,13 @@ const awaitsHost = ({ host, bootId, text }: Command): boolean => host !== undefi
 /** In characters, without indentation. Our own choice. */
 const WIDTH = 110;
 
-/** YAML joins the lines of a folded text with one space. */
+/** A long mapping becomes a block. YAML joins the lines of a folded text with one space. */
 function foldedLines(key: string, value: unknown): string[] {
+  if (isRecord(value) && yamlFlow(value).length > WIDTH)
+    return nested(
+      key,
+      Object.entries(value).flatMap(([name, inner]) => foldedLines(name, inner)),
+    );
   if (typeof value !== 'string' || value.length <= WIDTH || !/^[!-~]+(?: [!-~]+)*$/.test(value)) return yamlLines({ [key]: value });
   const lines = value.match(new RegExp(String.raw`\S.{0,${WIDTH}}(?= |$)|\S+`, 'g'))!;
   return [`${key}: >-`, ...lines.map((line) => `  ${line}`)];
