@@ -48,7 +48,8 @@ function execute(folder: string, { file, text }: Runbook, { env, args = [] }: Mo
 
 type Run = ReturnType<typeof execute>;
 
-const nodesOf = ({ calls }: Run, ...verbs: string[]) => calls.flatMap(({ verb, node }) => (verbs.includes(verb) ? node : [])).sort();
+const nodesOf = ({ calls }: Run, ...verbs: string[]) =>
+  calls.flatMap(({ verb, node }) => (verbs.includes(verb) ? node : [])).sort((a, b) => a.localeCompare(b));
 
 /** What any edit must keep. A script that has stopped at a refused drain goes further once that is repaired. */
 function changedBehaviour(before: Run, after: Run): string[] {
