@@ -171,7 +171,8 @@ test('local variables of a polling function do not leak into its caller when its
 
 test('a check that does not block the script is no gate', () => {
   const loose = 'until kubectl get node cp-1 | grep -q Ready; do sleep 5; done';
-  afterReboot([`s=True; while [ $s != True ]; do s=$(${STATUS}); done`, 'etcdctl endpoint health --cluster'], 'reboot& cp-1');
+  afterReboot([`s=True; while [ $s != True ]; do s=$(${STATUS}); done`], 'reboot& cp-1');
+  assert.is(stepsOf('run.sh', 'ssh cp-1 reboot; etcdctl endpoint health --cluster').steps[1].continueAfter, '0s');
   assert.equal(stepsOf('run.sh', 'ssh cp-1 reboot; until curl -k https://cp-1:6443/readyz || true; do sleep 1; done').steps.slice(1), [
     { action: 'gate', gate: { command: 'polling loop that ends without an answer' }, continueAfter: '0s' },
   ]);

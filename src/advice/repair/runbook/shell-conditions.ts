@@ -46,7 +46,7 @@ function isAlwaysRun(command: Syntax.Command, text: string): boolean {
 
 /** Commands whose failure ends the work, as opposed to tests that decide whether there is any. */
 const WORK =
-  /^(?:sudo +)?(?:\w+=\S* +)*(?:apt(?:-get)?|apt-mark|yum|dnf|zypper|apk|kubeadm|systemctl +(?:daemon-reload|restart|stop)|sync|sleep)\b/;
+  /^(?:sudo +)?(?:\w+=\S* +)*(?:apt(?:-get)?|apt-mark|yum|dnf|zypper|apk|systemctl +(?:daemon-reload|restart|stop)|sync|sleep)\b/;
 
 /** Whether the script that a command passes to another host has a condition of its own. */
 function decidesRemotely({ args }: Syntax.Command): boolean {

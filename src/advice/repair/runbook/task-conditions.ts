@@ -1,6 +1,6 @@
 /** The keywords that decide whether a task runs. New tasks must have the same ones. */
-import { load } from 'js-yaml';
-import { isRecord, pick, unlessThrows } from '../../../model/values.js';
+import { isRecord, pick } from '../../../model/values.js';
+import { parseYaml } from '../../../source/yaml/parse.js';
 
 export interface TaskConditions {
   readonly when?: unknown;
@@ -13,8 +13,9 @@ const OWN_SCOPE = /^(?:loop|with_\w+|run_once|<<)$/;
 
 /** `task` is the text of a list item. Undefined if its condition may mean something else in another task. */
 export function conditionsOf(task: string): TaskConditions | undefined {
-  const fields: unknown = unlessThrows(() => (load(task) as unknown[])[0]);
-  if (!isRecord(fields) || Object.keys(fields).some((key) => OWN_SCOPE.test(key))) return undefined;
+  const { documents, problems } = parseYaml('', task);
+  const fields: unknown = documents.flat()[0];
+  if (problems.length > 0 || !isRecord(fields) || Object.keys(fields).some((key) => OWN_SCOPE.test(key))) return undefined;
   const names = new Set(JSON.stringify(fields['when'] ?? '').split(/\W+/));
   const changing = ['lookup', 'query', 'q', fields['register'], ...Object.keys(isRecord(fields['vars']) ? fields['vars'] : {})];
   return changing.some((name) => names.has(String(name))) ? undefined : pick(fields, ['when', 'tags', 'check_mode']);

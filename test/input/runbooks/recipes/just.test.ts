@@ -57,9 +57,11 @@ test('in a document, the operator is assumed to wait only for a reboot at the en
 
 test('counts a health check only if its failure stops the runbook', () => {
   const check = (prefix) => withJustfile(`check:\n  ${prefix}etcdctl endpoint health --cluster\n`);
-  assert.match(outline('set -e; just check', check('')), 'etcd-healthy');
-  assert.not.match(outline('set -e; just check', check('-')), 'etcd-healthy');
-  assert.not.match(outline('just check', check('')), 'etcd-healthy');
+  const limitOf = (script, files) =>
+    stepsOf('run.sh', script, files).steps.find(({ gate }) => [gate].flat().includes('etcd-healthy')).continueAfter;
+  assert.is(limitOf('set -e; just check', check('')), undefined);
+  assert.is(limitOf('set -e; just check', check('-')), '0s');
+  assert.is(limitOf('just check', check('')), '0s');
 });
 
 test('a loop that polls a recipe is a gate', () => {
