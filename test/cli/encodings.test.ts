@@ -68,7 +68,7 @@ test('a file that is written keeps its encoding', () => {
 
 const DOUBTFUL = {
   'two letters that are also a Chinese character': [Buffer.from('Größe', 'latin1'), /may be Windows-1252 or GB18030/],
-  'damaged UTF-8': [Buffer.from('重启节点').subarray(0, -1), /not valid UTF-8/],
+  'damaged UTF-8': [Buffer.from('重启节点').subarray(0, -1), /not UTF-8, and not recognized/],
 } as const;
 
 for (const [name, [remark, message]] of Object.entries(DOUBTFUL))
