@@ -27,6 +27,7 @@ const play = (...tasks: string[]) =>
     'patch.yml',
     ['- name: Patch', '  hosts: workers', '  serial: 1', '  tasks:', ...tasks.map((line) => `    ${line}`), ''].join('\n'),
   );
+const DRY_RUN = 'run() { if [ "${DRY:-0}" = 1 ]; then echo "$*"; else "$@"; fi; }';
 const IGNORED = [`${DRAIN} || true`, REBOOT, PAUSE, READY, UNCORDON];
 
 test('fix --write keeps the mode, the encoding and the line ends, and a second run changes nothing', () => {
@@ -70,7 +71,9 @@ test('a command behind && gets its new lines under the same condition', () => {
 });
 
 for (const [name, lines] of Object.entries({
-  'a wrapper for dry runs': ['run() { if [ "${DRY:-0}" = 1 ]; then echo "$*"; else "$@"; fi; }', `run ${REBOOT}`],
+  'a wrapper for dry runs': [DRY_RUN, `run ${REBOOT}`],
+  'a wrapper around that wrapper': [DRY_RUN, 'remote() { run ssh "$@"; }', 'remote "$node" sudo reboot'],
+  'a command in a variable with two values': ['CMD="sudo reboot"', '[ -n "${DRY:-}" ] && CMD="echo reboot"', 'ssh "$node" "$CMD"'],
   'a variable that may hold echo': ['ECHO=', `$ECHO ${REBOOT}`],
   'a condition on the host': [`ssh "$node" '[ -f /var/run/reboot-required ] && sudo reboot'`],
 }))
@@ -79,6 +82,16 @@ for (const [name, lines] of Object.entries({
     const { edits, verified } = mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake;
     assert.equal([edits, verified, fixed()], [[], false, loop('w-1 w-2', ...lines)]);
   });
+
+test('a wrapper for dry runs is found in a library too', () => {
+  const { run } = project('patch.sh', loop('w-1 w-2', '. ./lib.sh', `run ${REBOOT}`), { 'lib.sh': `${DRY_RUN}\n` });
+  assert.match(run('fix').stdout, /plan\/no-drain.*NOT FIXED/s);
+});
+
+test('a task that decides by itself whether to reboot gets no new tasks', () => {
+  for (const task of ['command: reboot removes=/run/marker', 'shell: test -f /run/marker && reboot || true'])
+    assert.match(play(`- ${task}`).run('fix').stdout, /plan\/no-drain.*NOT FIXED/s);
+});
 
 test('an uncordon is not put under a condition that its drain lacks', () => {
   assert.not.match(script(DRAIN, 'if ssh "$node" test -f /run/marker; then', REBOOT, 'fi').fixed(), /uncordon.*\bfi\b/s);

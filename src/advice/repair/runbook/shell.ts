@@ -134,10 +134,14 @@ const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inven
   /InternalIP|ExternalIP/.test(text) || nodes.some((name) => text.includes(findNode(inventory, name)?.internalIP ?? '\0'));
 
 /** No edits where lines cannot simply be put around the command, as in a pipeline or a condition. */
-export function shellInsertion(place: InsertionPlace, source: Source, inventory: Inventory): Edit[] {
+export function shellInsertion(place: InsertionPlace, source: Source, files: readonly Source[], inventory: Inventory): Edit[] {
   const { text } = source;
   const { step, ownGates, acts } = place;
-  const own = ownStatement(text, source.locate(step.at.pointer));
+  const own = ownStatement(
+    text,
+    source.locate(step.at.pointer),
+    files.map((one) => one.text),
+  );
   const layout = own && layoutOf(source, own);
   if (!own || !layout || own.command.name?.value === 'xargs') return [];
   const guessed = hostOf(own.command, text, inventory);

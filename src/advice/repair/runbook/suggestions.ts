@@ -15,7 +15,7 @@ import type { Source } from '../../../source/source.js';
 import { isTerraformJson } from '../../../source/terraform.js';
 import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
-import { withAccess } from './access/access.js';
+import { filesOf, withAccess } from './access/access.js';
 import { isUnclear } from './access/calls.js';
 import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isAtDrainModule, taskOf } from './ansible.js';
 import { drainModuleEdits } from './drain-module.js';
@@ -195,7 +195,7 @@ export function suggest(
     const source = sourceOf(place.step);
     const written =
       diffFormat(source) === 'shell'
-        ? shellInsertion(place, source, inventory)
+        ? shellInsertion(place, source, filesOf(plan, sources, format), inventory)
         : diffFormat(source) === 'ansible'
           ? ansibleInsertion(place, ranges.find(([, last]) => samePlace(last.at, place.step.at))?.[0], source, site, aliases)
           : [];

@@ -14,7 +14,7 @@ import { accessInPlaybook, type TaskAccess } from './playbook-access.js';
 import { type Fragment, scriptText } from './script-text.js';
 
 /** The files with steps, and those that one of them names, such as a library of functions. */
-function filesOf(plan: Plan, sources: ReadonlyMap<string, Source>, format: string): Source[] {
+export function filesOf(plan: Plan, sources: ReadonlyMap<string, Source>, format: string): Source[] {
   const own = [...new Set([plan, ...actionsOf(plan.steps)].map(({ at }) => sources.get(at.file)!))];
   const includes = own.flatMap(({ text }) => text.match(/^\s*(?:source|\.) .*/gm) ?? []);
   const isIncluded = ({ file }: Source): boolean => format === 'shell' && includes.some((line) => line.includes(baseName(file)));
