@@ -43,7 +43,7 @@ for (const [name, script] of Object.entries(SCRIPTS))
       assert.ok(concern.split(/\n(?:\n| {2}(?:Why|Fix|Permanent fix))|\n$/)[0].split('\n').length <= 2, concern);
     const count = (severity: string) => text.match(HEADING)!.filter((heading) => heading.startsWith(severity)).length;
     assert.match(text, new RegExp(`^${count('error')} errors?, ${count('warning')} warnings?[,;]`, 'm'));
-    assert.match(text, /^More: --verbose .* accept a risk\.\nNext: premortem fix reboot.sh dump.json budgets.json bigip.conf$/m);
+    assert.match(text, /^More: --verbose .* accept a risk\.\nNext: premortem fix --mitigate reboot.sh dump.json budgets.json bigip.conf$/m);
   });
 
 test('--verbose has every concern, and the entries that accept them', () => {
