@@ -19,9 +19,9 @@ const RUNBOOKS = {
 };
 
 for (const [command, file, ...args] of [
-  ['fix', 'loop.sh'],
-  ['fix', 'both.sh'],
-  ['fix', 'play.yml'],
+  ['fix', 'loop.sh', '--mitigate'],
+  ['fix', 'both.sh', '--mitigate'],
+  ['fix', 'play.yml', '--mitigate'],
   ['fix', 'notes.md'],
   ['fix', 'surge.yaml', '--emit', 'shell'],
   ['simulate', 'surge.yaml', '--cards'],

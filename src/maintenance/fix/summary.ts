@@ -104,7 +104,7 @@ const isNoMistake = ({ mistake, attributions = [] }: Finding): boolean =>
 function repairSummary({ file, edits, withheld, before, after }: PlanFix, sources: Sources): string[] {
   const { plan, cluster, assumed } = before.timelines[0]!;
   const inWords = after.mistakes.map(({ rule, mistake }) => withCaveat(`${mistake!.repair} (${rule})`, caveatOf(mistake!)));
-  const mayMitigate = !assumed && after.problems.some(({ doubt, mistake, attributions }) => !doubt && !mistake && !attributions);
+  const mayMitigate = !assumed && after.problems.some((finding) => !finding.doubt && isNoMistake(finding));
   return [
     ...paragraph('', `Plan ${plan}${assumed ? '' : ` on ${cluster}`} (${file})`),
     ...section(

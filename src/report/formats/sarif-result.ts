@@ -135,10 +135,14 @@ function typoFixOf({ fix }: ReportedFinding, sources: Sources): Fix[] {
   return fix === undefined || edit === undefined ? [] : [fixOf(fix.say, [edit])];
 }
 
+/** A fix is applied with one click, so a repair with a caveat has none. */
 function mistakeFixOf(finding: ReportedFinding, timelines: readonly Timeline[], { repairs }: Sources): Fix[] {
   const { mistake } = finding;
   const [timeline] = timelinesOf(finding, timelines);
-  const edits = mistake?.edits?.length && timeline ? (repairs?.(timeline.plan, timeline.cluster, mistake.key) ?? []) : [];
+  const edits =
+    mistake?.edits?.length && mistake.caveats.length === 0 && timeline
+      ? (repairs?.(timeline.plan, timeline.cluster, mistake.key) ?? [])
+      : [];
   return edits.length === 0 ? [] : [fixOf(mistake!.repair, edits)];
 }
 
