@@ -107,8 +107,8 @@ test('the script of a plan waits for the rollout that its gate waits for', () =>
 test('the advice for a missing wait makes the script pass', () => {
   for (const lines of [[RESTART], [RESTART, AVAILABLE], [SET]]) {
     const files = { ...filesOf([web()]), ...script(CORDON, ...lines, DRAIN) };
-    const { stdout } = run(files, 'fix', 'plan.sh', 'cluster.json');
-    const added = /^\+until (kubectl .*rollout status .*); do$/m.exec(stdout)?.[1];
+    const { stdout } = run(files, 'fix', 'plan.sh', 'cluster.json', '--mitigate');
+    const added = /^\+until (kubectl .*rollout status .*)$/m.exec(stdout)?.[1];
     assert.ok(added, stdout);
     expect(judged(script(CORDON, ...lines, added, DRAIN)), PASSES);
   }
