@@ -20,7 +20,6 @@ const RUNBOOKS = {
 
 for (const [command, file, ...args] of [
   ['fix', 'loop.sh', '--mitigate'],
-  ['fix', 'both.sh', '--mitigate'],
   ['fix', 'play.yml', '--mitigate'],
   ['fix', 'notes.md'],
   ['fix', 'surge.yaml', '--emit', 'shell'],
@@ -32,5 +31,12 @@ for (const [command, file, ...args] of [
     const verbs = stdout.match(/kubectl cordon|rollout restart/g) ?? [];
     assert.equal(verbs.slice(0, 2), ['kubectl cordon', 'rollout restart'], stdout + stderr);
   });
+
+test('a script that cannot be edited gets both steps in words, and no restart to paste', () => {
+  const files = { ...filesOf([server('shop/web', [1], { container: { ...PROBE, ...SLEEP } })]), 'both.sh': RUNBOOKS['both.sh'] };
+  const { stdout } = run(files, 'fix', 'both.sh', 'cluster.json', '--mitigate');
+  assert.match(stdout, 'with a cordon and a rolling restart before the drain');
+  assert.not.match(stdout, 'rollout restart');
+});
 
 test.run();
