@@ -121,6 +121,15 @@ export function* judgePair({ plan: written, inventory }: Pair, rules: readonly R
   return { ...withMoreFindings(result, hidden), timeline, ...(diagnosis && { diagnosis }) };
 }
 
+/** Only the mistakes that the text shows. No step is simulated, so the result must never give a verdict. */
+export function* judgeText(pair: Pair, options: Options = {}): SimulationTask<JudgedPair> {
+  const { plan, inventory } = pair;
+  const idle = { plan: { ...plan, steps: [] }, inventory };
+  const { timeline, judged } = yield* simulateAndJudge(idle, [], { ...options, scenarios: [], pods: false, answers: false });
+  const written = { timeline, findings: checkStepOrder(plan, inventory) };
+  return { plan, timeline, judged, diagnosis: yield* diagnose(pair, written, undefined) };
+}
+
 /** Without a cluster, the mistakes come from the text. One run shows the harms that any cluster has. */
 function* judgeProcedure(pair: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
   const followed = yield* simulateAndJudge(pair, rules, { ...options, scenarios: [], pods: false, answers: false });

@@ -1,7 +1,7 @@
 import type { Command } from './command.js';
 import { COLLECT, GATE, IMPACT } from './definitions/cluster.js';
 import { DRAINABLE, UPGRADABLE, WAVES } from './definitions/maintenance.js';
-import { FIX, IMPORT, LINT, REVIEW, SIMULATE } from './definitions/plans.js';
+import { FIX, IMPORT, LINT, LSP, REVIEW, SIMULATE } from './definitions/plans.js';
 import { BASELINE, DIFF, MERGE } from './definitions/reports.js';
 import { COMPLETION, EXPLAIN, INIT, RULES, SCHEMA, TEST } from './definitions/tools.js';
 
@@ -14,6 +14,7 @@ export const COMMANDS_BY_USE: Readonly<Record<string, readonly Command[]>> = {
     { ...FIX, load: () => import('./commands/fix.js') },
     { ...SIMULATE, load: () => import('./commands/simulate.js') },
     { ...IMPORT, load: () => import('./commands/import.js') },
+    { ...LSP, load: () => import('./commands/lsp.js') },
   ],
   'check a pull request': [
     { ...DIFF, load: () => import('./commands/diff.js') },

@@ -76,6 +76,12 @@ export interface ShownEdit {
   readonly lines: readonly string[];
 }
 
+/** Whether `fix` can make the edit of a mistake. The other lines are instructions for a format that it cannot edit. */
+export const hasDiff = ({ edits = [] }: Mistake): boolean => edits.some(({ instruction }) => instruction?.startsWith(IN_FILE) ?? true);
+
+/** Begins the instruction of a diff of another file. */
+export const IN_FILE = 'in the file ';
+
 /** The `cause` of a harm that a careful drain of the same node has too. */
 export const STANDING = 'standing risk';
 

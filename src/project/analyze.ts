@@ -75,6 +75,8 @@ export interface AnalysisHooks {
   /** False skips the simulation of fixes, which is most of the work. */
   readonly mitigations?: boolean;
   readonly diagnoses?: Options['diagnoses'];
+  /** False leaves the mistakes of runbooks without edits. Each edit costs a lint. */
+  readonly edits?: boolean;
   /** Called with the files that were read, before anything is simulated. */
   readonly onFilesRead?: (parsed: readonly Parsed[], configuration: Configuration) => void;
   /** False also reports the findings that baselines accept. */
@@ -123,7 +125,8 @@ export async function analyzeProject(
 
   const selection = planRules(ruleset, options.only);
   const unverified = await judgePairs(shardInputs.pairs, selection, checkOptions, progress);
-  const judged = await runWork(withVerifiedEdits(project, { parsed: inputs.parsed, read: shardInputs }, unverified), progress);
+  const files = { parsed: inputs.parsed, read: shardInputs };
+  const judged = hooks.edits === false ? unverified : await runWork(withVerifiedEdits(project, files, unverified), progress);
   const hasOnlyClusters = read.plans.length === 0 && !read.invalid && !project.desired && !since;
   const clusters = hasOnlyClusters ? read.inventories.filter(({ name, nodes }) => nodes.length > 0 && (shard?.reports(name) ?? true)) : [];
   const hazards =

@@ -36,7 +36,7 @@ export async function lintProject(
   paths: readonly string[],
   options: RunOptions,
   progress: Progress,
-  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses'> = {},
+  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses' | 'edits' | 'parse'> = {},
 ): Promise<LintedProject> {
   const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options, progress) : undefined;
   // The exit status of a shard is decided by `merge`.

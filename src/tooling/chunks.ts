@@ -13,6 +13,7 @@ const REPORTERS = findSource('reporters.ts', 'report');
 const WORKERS = {
   'fleet-worker': findSource('fleet-worker.ts'),
   'background-worker': findSource('background-worker.ts'),
+  'editor-worker': findSource('editor-worker.ts'),
   'node-worker': findSource('node-worker.ts'),
 };
 
@@ -31,6 +32,16 @@ const onDemand: Plugin = {
     bundle.onResolve({ filter: /^premortem:(page|examples)$/ }, ({ path, kind }) =>
       kind === 'dynamic-import' ? chunk(path.replace('premortem:', '')) : undefined,
     );
+  },
+};
+
+const LANGUAGE_SERVER = 'vscode-languageserver/node';
+
+/** This package requires an ES module, which a shared chunk cannot do. */
+const withoutLanguageServer: Plugin = {
+  name: 'without-language-server',
+  setup(bundle) {
+    bundle.onResolve({ filter: new RegExp(`^${LANGUAGE_SERVER}$`) }, () => ({ path: './language-server.cjs', external: true }));
   },
 };
 
@@ -97,6 +108,7 @@ export async function buildChunks(common: BuildOptions, outdir: string): Promise
     ...byName(dynamicImports(REPORTERS), 'format-'),
     page: 'premortem:page',
     examples: 'premortem:examples',
+    'language-server': LANGUAGE_SERVER,
     ...LAZY_MODULES,
   };
   mkdirSync(outdir, { recursive: true });
@@ -109,6 +121,6 @@ export async function buildChunks(common: BuildOptions, outdir: string): Promise
       plugins: [...plugins, withoutDevtools],
       banner: { js: COMMON_JS_BANNER },
     }),
-    buildShared({ ...options, entryPoints: { ...commands, ...WORKERS }, plugins: [...plugins, screensAsModule] }),
+    buildShared({ ...options, entryPoints: { ...commands, ...WORKERS }, plugins: [...plugins, screensAsModule, withoutLanguageServer] }),
   ]);
 }

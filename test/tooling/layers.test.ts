@@ -63,6 +63,7 @@ const ONLY: readonly (readonly [RegExp, RegExp])[] = [
   [/^re2js$/, /^gitops\/validation\/constraints\.ts$|^kubernetes\/balancers\/linear-search\.ts$/],
   [/^@marcbachmann\/cel-js$/, /^engine\/judge\/cel\/expression\.ts$|^gitops\/validation\/rules\.ts$/],
   [/^(react|ink)(\/|$)/, /^review\//],
+  [/^vscode-languageserver/, /^cli\/(lsp\/|commands\/lsp\.ts$)/],
   [/^diff$/, /^(advice\/repair|report)\//],
   [/^@huggingface\/jinja$/, /ansible\/jinja\/parse/],
   [/^unbash$/, /^source\/shell/],

@@ -103,20 +103,21 @@ function* simulatedCauses(
   return [...confirmed, ...questions];
 }
 
-/** On an assumed cluster, nothing is simulated again. */
-export function* diagnose(pair: Pair, written: Linted, lint: Linters): SimulationTask<Diagnosis> {
+/** Without `linters`, or on an assumed cluster, nothing is simulated again. */
+export function* diagnose(pair: Pair, written: Linted, linters: Linters | undefined): SimulationTask<Diagnosis> {
   const { plan, inventory } = pair;
+  const lint = inventory.assumed ? undefined : linters;
   const effects = effectsOf(written);
   // Someone who asks about one command wants its harms explained.
-  const hasOwners = effects.some(hasOwner) && !isExcerpt(plan) && !inventory.assumed;
-  const drain = hasOwners ? carefulDrain(pair, written.timeline) : undefined;
-  const subject: Subject = { ...pair, written, careful: drain && (yield* lint.other(drain)) };
+  const hasOwners = effects.some(hasOwner) && !isExcerpt(plan);
+  const drain = lint && hasOwners ? carefulDrain(pair, written.timeline) : undefined;
+  const subject: Subject = { ...pair, written, careful: lint && drain && (yield* lint.other(drain)) };
   if (!isEditable(plan)) return { mistakes: [], attributed: attributedOf(effects, [], subject) };
 
   const open = effects.filter((effect) => !isStanding(effect, subject.careful));
   const situation = { ...procedureOf(pair), ...evidenceOf(pair, unexplainedOf(open, written), written.timeline) };
   const suspects = suspectsOf(situation);
-  const causes = inventory.assumed ? [] : yield* simulatedCauses(situation, suspects, open, subject, lint);
+  const causes = lint ? yield* simulatedCauses(situation, suspects, open, subject, lint) : [];
   const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
   const inText = [...suspects.filter((suspect) => standsAlone(suspect, situation)), ...suspectsInBranches(pair)];
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));

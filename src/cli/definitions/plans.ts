@@ -201,3 +201,14 @@ Exit status: 0 the plan was printed; 1 it was printed, but has errors; 2 somethi
   options: [output, config, inventory, variable, help],
   takes: { least: 1, most: Number.POSITIVE_INFINITY, what: 'RUNBOOK' },
 };
+
+export const LSP: Definition = {
+  name: 'lsp',
+  usage: 'lsp',
+  summary: 'show mistakes and their repairs in an editor, as a language server',
+  details: `An editor starts it, and speaks the Language Server Protocol on standard input and output. It checks
+the unsaved text of scripts, playbooks, Markdown runbooks and YAML plans as lint does. It accepts no
+risk, writes no file and uses no network. Relative paths start at the root of the workspace.`,
+  options: [config, inventory, variable, { name: 'stdio', help: 'use standard input and output (the default)' }, help],
+  takes: { least: 0, most: 0, what: '' },
+};

@@ -3,6 +3,7 @@ import { isAbsolute, join, normalize, resolve, sep, relative } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
 import { isDocument } from '../../source/file-names.js';
 import { bundleOf } from './bundles.js';
+import { fileView } from './file-view.js';
 import { LOG_START } from '../../source/dump-logs.js';
 import { CommandError } from '../../model/command-error.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from './git-ignore.js';
@@ -121,7 +122,7 @@ export function walk(path: string): WalkResult {
 
   let folder = false;
   try {
-    folder = statSync(path).isDirectory();
+    folder = fileView()?.unsaved(path) === undefined && statSync(path).isDirectory();
   } catch (error) {
     return { candidates, unreadable: [{ file: normalizePath(path), why: describeSystemError(error) }], ignored, folder };
   }
@@ -160,6 +161,11 @@ export function containsInputs(folder: string): boolean {
 
 /** The text of a file, or why it cannot be read. File system errors are returned, not thrown. */
 export function readTextFile(file: string): string | Unreadable {
+  const view = fileView();
+  return view ? (view.unsaved(file) ?? view.remember(file, 'text', () => readFromDisk(file))) : readFromDisk(file);
+}
+
+function readFromDisk(file: string): string | Unreadable {
   try {
     if (file === STDIN) return decode(file, readFileSync(0));
     const handle = openSync(file, 'r');

@@ -4,11 +4,13 @@ import { cached } from '../../model/memoize.js';
 import type { ChartRenderer } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import { parseInput } from '../../input/read/parse.js';
+import { fileView } from './file-view.js';
 import { normalizePath } from './files.js';
 import renderChart from './render-chart.js';
 
-/** Renders the charts and kustomizations in a plan's repository, offline and once each. */
+/** Renders the charts and kustomizations in a plan's repository, offline and once each. An editor gets none, because that writes temporary files. */
 export function localRenderers(plan: string): Pick<Parsed, 'renderChart' | 'renderKustomization'> {
+  if (fileView()) return {};
   const folder = resolve(dirname(plan));
   const here = process.cwd();
   const inTree = (path: string): string => normalizePath(relative(folder, resolve(here, path))) || '.';

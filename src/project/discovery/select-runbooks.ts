@@ -1,7 +1,8 @@
 /** `--only-runbooks`: of any files, such as those of a commit, the runbooks that change a cluster. */
 import { statSync } from 'node:fs';
 import type { Configuration } from '../../engine/policy/settings.js';
-import { touchesCluster } from '../../input/load/assumed/relevance.js';
+import { assumeCluster } from '../../input/load/assumed/assume.js';
+import { isReadableAlone, mayTouchCluster, touchesCluster } from '../../input/load/assumed/relevance.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import type { ProjectOptions } from '../../model/options.js';
 import { isWorkbookName } from '../../source/sheets.js';
@@ -22,9 +23,7 @@ function isRelevant(path: string, { args, vars = {} }: ProjectOptions, config: C
     args: args ?? parsed.runbook.args,
     variables: new Map([...parsed.runbook.variables, ...Object.entries(vars)]),
   };
-  const { needsArguments, needsCluster } = runbook.reader;
-  if (needsCluster || (needsArguments && runbook.args.length === 0)) return false;
-  return touchesCluster(parsed, runbook);
+  return isReadableAlone(runbook) && mayTouchCluster(parsed, runbook) && touchesCluster(assumeCluster(parsed, runbook).trial, runbook);
 }
 
 export const selectRunbooks = (paths: readonly string[], options: ProjectOptions, config: Configuration): string[] =>

@@ -3,7 +3,7 @@ import { memoize } from '../../model/memoize.js';
 import type { Edit } from '../../advice/repair/edit.js';
 import type { Change } from '../../advice/repair/change.js';
 import { unified } from '../../advice/repair/diff.js';
-import { hunksOf } from '../../advice/repair/rebase.js';
+import { replacementsOf } from '../../report/findings/replacements.js';
 import { isEqual } from '../../model/values.js';
 import { changesOf } from '../../report/findings/repair-lines.js';
 import { shownDiff } from '../../report/text/shown-diff.js';
@@ -21,16 +21,10 @@ const merged = (edits: readonly Edit[]): readonly Edit[] =>
     return there ? all.map((one) => (one === there ? { ...one, text: one.text + edit.text } : one)) : [...all, edit];
   }, []);
 
-/** Whole lines. None if the report would mask one of them. */
-function replacementsOf(changes: readonly Change[], sources: Sources): Replacement[] {
+/** None if the report would mask one of their lines. */
+function printableReplacements(changes: readonly Change[], sources: Sources): Replacement[] {
   const isMasked = (change: Change): boolean => !isEqual(shownDiff(change, sources), unified(change));
-  if (changes.some(isMasked)) return [];
-  return changes.flatMap(({ file, before = '', after }) =>
-    hunksOf(before, after).map(({ start, end, lines }) => ({
-      location: { file, line: start + 1, column: 1, endLine: end + 1, endColumn: 1 },
-      text: lines.map((line) => `${line}\n`).join(''),
-    })),
-  );
+  return changes.some(isMasked) ? [] : changes.flatMap(replacementsOf);
 }
 
 /** Adds the simulated mitigations as edits, except those that may lose data or touch a line with a secret. */
@@ -67,7 +61,7 @@ export function withRepairs({
       if (!timeline || timeline.counterfactuals.some((one) => one.change === change && one.loses === 'data')) return [];
       const pair = simulated[timelines.indexOf(timeline)]!;
       const repair = pair.repairs.find(({ mistake }) => mistake.key === change);
-      if (repair) return replacementsOf(changesOf(repair, pair, parsed), sources);
+      if (repair) return printableReplacements(changesOf(repair, pair, parsed), sources);
       const wanted = proposed(timeline);
       const outcome = editsOf(
         { kind: 'proposed', change },

@@ -13,7 +13,7 @@ export interface WorkerData<T> {
  */
 const YOUNG = 96;
 
-/** Starts a thread with a built chunk (`node-worker.cjs`, `fleet-worker.cjs`, `background-worker.cjs`). */
+/** Starts a thread with the built chunk of a worker, such as `fleet-worker.cjs`. */
 export function startThread<T>(chunk: string, task: T): Worker {
   const workerData: WorkerData<T> = { chunk: `./${basename(chunk)}`, task };
   // Loaded lazily, because most runs use one thread.

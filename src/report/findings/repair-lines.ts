@@ -10,7 +10,7 @@ import type { Checked } from '../../engine/judge/checked.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Finding } from '../../model/finding.js';
-import type { Mistake, Repair, ShownEdit } from '../../model/mistake.js';
+import { IN_FILE, type Mistake, type Repair, type ShownEdit } from '../../model/mistake.js';
 import { isExcerpt, type Plan } from '../../model/plan.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { Sources } from '../reporter.js';
@@ -28,7 +28,7 @@ function shownChange(change: Change, sources: Sources, isOwnFile: boolean): Show
     ...(position > 0 && shown[position - 1] !== index - 1 ? ['  ...'] : []),
     `${diff[index]!.kind} ${diff[index]!.text.replace(/\r$/, '')}`.trimEnd(),
   ]);
-  return { ...(!isOwnFile && { instruction: `in ${change.file}` }), lines };
+  return { ...(!isOwnFile && { instruction: IN_FILE + change.file }), lines };
 }
 
 const isEditable = (parsed: Parsed | undefined, { plan }: Simulated): parsed is Parsed =>
@@ -64,17 +64,17 @@ function instructionsOf(repair: Repair, pair: Simulated, checked: Checked, parse
   return instructions.map(({ text, lines }) => ({ instruction: text, lines: lines.map((one) => withoutSecrets(one)) }));
 }
 
-const pairOf = ({ plan, cluster }: Finding, { simulated }: Checked): Simulated | undefined =>
+const pairOf = ({ plan, cluster }: Finding, { simulated }: Pick<Checked, 'simulated'>): Simulated | undefined =>
   simulated.find((one) => one.plan.name === (plan ?? one.plan.name) && one.inventory.name === (cluster ?? one.inventory.name));
 
-function repairOf(finding: Finding, checked: Checked): { pair: Simulated; repair: Repair } | undefined {
+function repairOf(finding: Finding, checked: Pick<Checked, 'simulated'>): { pair: Simulated; repair: Repair } | undefined {
   const pair = pairOf(finding, checked);
   const repair = pair?.repairs.find(({ mistake }) => mistake.key.replace(/\?$/, '') === finding.mistake?.key);
   return pair && repair && { pair, repair };
 }
 
 /** The repair of a mistake with the real text of its files. Never print it. */
-export function repairChanges(finding: Finding, checked: Checked, files: readonly Parsed[]): readonly Change[] {
+export function repairChanges(finding: Finding, checked: Pick<Checked, 'simulated'>, files: readonly Parsed[]): readonly Change[] {
   const found = repairOf(finding, checked);
   return found ? changesOf(found.repair, found.pair, files) : [];
 }

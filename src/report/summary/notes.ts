@@ -1,3 +1,4 @@
+import { hasDiff } from '../../model/mistake.js';
 import { approximateDuration } from '../../model/duration.js';
 import { backgroundUses, isBackground } from '../../model/impacts/audience.js';
 import { longestOutage } from '../../model/impacts/intervals.js';
@@ -91,7 +92,7 @@ export function drainFlagLines({ timeline, columns }: Context): Line[] {
 
 /** The command for the next step: a repair, an answer or an acceptance. */
 function nextCommand({ findings, summary, timelines }: Report): string | undefined {
-  const hasEdit = findings.some(({ mistake }) => mistake?.edits?.some(({ instruction }) => !instruction));
+  const hasEdit = findings.some(({ mistake }) => mistake && hasDiff(mistake));
   // `review` needs a real cluster.
   if (timelines.some(({ assumed }) => assumed)) return hasEdit ? 'fix' : undefined;
   const helped = timelines.find(({ counterfactuals }) => counterfactuals.some(({ helps }) => helps));

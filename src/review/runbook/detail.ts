@@ -2,9 +2,10 @@
 import { findResult } from '../../model/collections.js';
 import type { LineAnswers } from '../../model/question.js';
 import { ACCEPT, ACCEPT_TOOL, DESCRIBE } from '../../report/sections/questions.js';
-import { firstOf, list, plural } from '../../model/list.js';
-import type { LineReading } from '../../model/reading.js';
-import { actionWords } from '../../report/findings/margin.js';
+import { plural } from '../../model/list.js';
+import type { Place } from '../../model/place.js';
+import { effectsIn, placesBehind } from '../../report/findings/items.js';
+import { describeReading } from '../../report/findings/margin.js';
 import { withReadableNames } from '../../report/findings/readable-names.js';
 import { capitalized, describeCause } from '../../report/sections/mistakes.js';
 import { present } from '../../report/text/escape.js';
@@ -15,45 +16,17 @@ import type { RunbookScreen, State } from '../state.js';
 import { brokenLines } from '../views/row.js';
 import { cursorOf, isAt, type Row, textRows } from './cursor.js';
 import { accepting, grantsOfRisk } from './decisions.js';
-import { type Item, placesBehind } from './items.js';
+import type { Item } from './items.js';
 
-const MAX_NODES = 6;
-
-const READINGS: Readonly<Record<LineReading['reading'], string>> = {
-  step: 'is a step',
-  query: 'only reads',
-  harmless: 'changes nothing that the cluster relies on',
-  call: 'runs other lines, which have their own readings',
-  declaration: 'is taken as its comment or answer says',
-  question: 'is not understood',
-  text: 'is read as text, and not as a step',
-  unreached: 'is not run by the simulated plan',
-};
-
-function readingSentence({ line, reading }: Row): string {
-  if (!reading) return `Line ${line} holds no command.`;
-  const { reading: kind, nodes, steps = [], condition, reason } = reading;
-  const actions = kind === 'step' || kind === 'declaration' ? list(actionWords(reading)) : '';
-  const why = kind === 'text' || kind === 'unreached' ? reason : undefined;
-  const details = [actions, condition, why].filter(Boolean).join(', ');
-  const runs = nodes ? ` Nodes: ${firstOf(nodes, MAX_NODES)}.` : steps.length > 1 ? ` It runs ${steps.length} times.` : '';
-  return `Line ${line} ${READINGS[kind]}${details && `: ${details}`}.${runs}`;
-}
+const readingSentence = ({ line, reading }: Row): string => (reading ? describeReading(reading) : `Line ${line} holds no command.`);
 
 /** The findings that a line leads to, with the accepted ones. */
 function consequencesAt(row: Row, { subject, timeline: index }: State): string[] {
-  const { findings, suppressed, timelines } = withReadableNames(subject.report);
-  const all = [
-    ...findings
-      .filter(({ severity, tolerated }) => severity !== 'info' || tolerated)
-      .map((finding) => ({ finding, isAccepted: finding.severity === 'info' })),
-    ...suppressed.map(({ finding }) => ({ finding, isAccepted: true })),
-  ];
-  return all
-    .filter(({ finding }) =>
-      placesBehind(finding, timelines[index]).some((place) => place.file === row.file && isAt(subject.sources.locate(place), row)),
-    )
-    .map(({ finding, isAccepted }) => `${isAccepted ? 'Accepted: ' : ''}${capitalized(finding.message)}`);
+  const report = withReadableNames(subject.report);
+  const isOnRow = (place: Place): boolean => place.file === row.file && isAt(subject.sources.locate(place), row);
+  return effectsIn(report)
+    .filter(({ finding }) => placesBehind(finding, report.timelines[index]).some(isOnRow))
+    .map(({ finding, lead }) => lead + capitalized(finding.message));
 }
 
 interface Detail {

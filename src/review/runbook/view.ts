@@ -9,7 +9,8 @@ import { bodyRows, type RunbookScreen, type State } from '../state.js';
 import { chosen, exactly, filled, rule } from '../views/row.js';
 import { cursorOf, isAbout, openItems, type Row, textRows } from './cursor.js';
 import { detailLines, grantLines } from './detail.js';
-import { isOnlyAdvice, type Item, itemsOfRunbook } from './items.js';
+import { isOnlyAdvice } from '../../report/findings/items.js';
+import { type Item, itemsOfRunbook } from './items.js';
 
 /** The consequences that the pane lists before the repair. */
 const MOST_CONSEQUENCES = 2;

@@ -8,7 +8,6 @@ import type { Parsed } from '../../read/fragment.js';
 import { traitsOf } from '../../runbooks/commands/programs.js';
 import { looksDisruptive } from '../../runbooks/commands/steps.js';
 import type { Runbook } from '../../runbooks/open.js';
-import { assumeCluster } from './assume.js';
 import { hintsAtNodeDowntime, takesNodesDown } from './node-downtime.js';
 import type { Trial } from './trial.js';
 
@@ -35,16 +34,19 @@ function hasUnreadDisruption({ text, findings, isRead }: Trial): boolean {
   return hasGap && text.split('\n').some((line) => clusterPattern().test(line) && looksDisruptive(line.slice(0, 1000)));
 }
 
-export function touchesCluster(parsed: Parsed, runbook: Runbook): boolean {
-  // A playbook may show its cluster only in its roles or its inventory.
-  const { text } = parsed.source;
-  const mayTouch =
-    runbook.reader.format === 'ansible' || mentionsCluster(text) || hintsAtNodeDowntime(text) || /^\s*(?:source|\.) /m.test(text);
-  if (!mayTouch) return false;
-  const { trial } = assumeCluster(parsed, runbook);
+/** A quick test of the text. A playbook may show its cluster only in its roles or its inventory. */
+export const mayTouchCluster = ({ source: { text } }: Parsed, { reader }: Runbook): boolean =>
+  reader.format === 'ansible' || mentionsCluster(text) || hintsAtNodeDowntime(text) || /^\s*(?:source|\.) /m.test(text);
+
+/** `trial` is the reading of the runbook on its assumed cluster. */
+export function touchesCluster(trial: Trial, runbook: Runbook): boolean {
   if (!trial.isProse && takesNodesDown(trial)) return true;
   if (!mentionsCluster(trial.text)) return false;
   return (
     actionsOf(trial.steps).some(changesCluster) || hasUnreadDisruption(trial) || (!trial.isRead && runbook.reader.format === 'ansible')
   );
 }
+
+/** A reader may need a cluster, or the name of a recipe, before it can read anything. */
+export const isReadableAlone = ({ reader, args }: Runbook): boolean =>
+  !reader.needsCluster && !(reader.needsArguments && args.length === 0);

@@ -11,6 +11,7 @@ import type { SyntaxProblem } from '../../../source/source.js';
 import type { Progress } from '../../../model/progress.js';
 import { decodeText } from '../../system/encoding/text.js';
 import { describeSystemError } from '../../system/error-message.js';
+import { fileView } from '../file-view.js';
 import { MAX_DUMP_BYTES, MAX_TEXT_BYTES, tooLarge, type Unreadable } from '../files.js';
 import { MAX_PIECE, type Piece, piecesOf } from './scanner.js';
 import { type PieceIndex, rereader, spanInFile, streamedSource } from './source.js';
@@ -33,7 +34,9 @@ export function readLargeDump(file: string, progress: Progress): Parsed | Unread
   if (size < MIN_STREAMED_BYTES) return undefined;
   if (size > MAX_DUMP_BYTES) return { file, why: tooLarge(size) };
   try {
-    const result = streamDump(file, progress);
+    const stream = (): ReturnType<typeof streamDump> => streamDump(file, progress);
+    const view = fileView();
+    const result = view ? view.remember(file, 'dump', stream) : stream();
     return result && 'problems' in result && result.problems.length > 0 && size <= MAX_TEXT_BYTES ? undefined : result;
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;

@@ -1,0 +1,58 @@
+/** Checks the open documents, one request at a time. */
+import '../../plugins/registry/all.js';
+import type { Parser } from '../../gitops/parser.js';
+import { CommandError } from '../../model/command-error.js';
+import { escape } from '../../model/escape.js';
+import type { Progress } from '../../model/progress.js';
+import { annotationsOf } from '../../report/editor/annotations.js';
+import { hoversOf } from '../../report/editor/hovers.js';
+import { withoutSecrets } from '../../source/secrets/find.js';
+import { withFileView } from '../discovery/file-view.js';
+import { lintProject } from '../lint.js';
+import { createFileCache } from './file-cache.js';
+import { lintedDocument } from './linted-document.js';
+import { type CheckRequest, type CheckResult, type DocumentCheck, failedCheck } from './request.js';
+import { checkText } from './text-mistakes.js';
+
+/** Undefined if the request was cancelled. */
+export type Checker = (request: CheckRequest) => Promise<CheckResult | undefined>;
+
+class Cancelled extends Error {}
+
+/** A lint reports its progress before each file and each run. */
+const cancelling = ({ cancelled }: CheckRequest): Progress => ({
+  stage() {
+    if (Atomics.load(cancelled, 0) !== 0) throw new Cancelled();
+  },
+  end: () => undefined,
+});
+
+async function lintDocument(request: CheckRequest, parse: Parser): Promise<DocumentCheck> {
+  const { file, options, stage } = request;
+  const linted = await lintProject([file], options, cancelling(request), { parse, mitigations: false, edits: stage === 'edits' });
+  const document = lintedDocument(file, linted);
+  const isRunbook = linted.parsed.some((one) => one.file === file && one.runbook);
+  return { format: isRunbook ? 'runbook' : 'plan', annotations: annotationsOf(document), hovers: hoversOf(document) };
+}
+
+function describeFailure(error: unknown): string {
+  const isUsers = error instanceof CommandError;
+  const text = isUsers ? [error.message, error.hint].filter(Boolean).join(': ') : `premortem has a bug (${String(error)})`;
+  return escape(withoutSecrets(text));
+}
+
+export function createChecker(): Checker {
+  const startCheck = createFileCache();
+  return async (request) => {
+    const files = startCheck(request.file, request.texts);
+    const check = request.stage === 'text' ? checkText : lintDocument;
+    try {
+      const result = await withFileView(files, () => check(request, files.parse));
+      files.finish();
+      return { ...result, dependencies: files.dependencies() };
+    } catch (error) {
+      if (error instanceof Cancelled) return undefined;
+      return { ...failedCheck(request.file, describeFailure(error)), dependencies: files.dependencies() };
+    }
+  };
+}

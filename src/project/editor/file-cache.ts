@@ -1,0 +1,61 @@
+/** Keeps what the open documents have read, so that a cluster is parsed again only when its file changes. */
+import { statSync } from 'node:fs';
+import type { Parser } from '../../gitops/parser.js';
+import { parseInput } from '../../input/read/parse.js';
+import { cached } from '../../model/memoize.js';
+import { unlessThrows } from '../../model/values.js';
+import type { FileView } from '../discovery/file-view.js';
+import { canonicalPath } from '../discovery/files.js';
+
+interface Entry {
+  /** The value holds while this stays the same. */
+  readonly version: string;
+  readonly value: unknown;
+}
+
+type Entries = Map<string, Entry>;
+
+/** The files as one check sees them. */
+export interface CheckedFiles extends FileView {
+  readonly parse: Parser;
+  /** The canonical paths that have been asked for. */
+  readonly dependencies: () => string[];
+  /** Forgets what only earlier checks of the document have used. */
+  readonly finish: () => void;
+}
+
+/** The change time also shows a copy that keeps the modification time. */
+function versionOnDisk(file: string): string {
+  const stats = unlessThrows(() => statSync(file, { bigint: true }));
+  return stats ? `${stats.ino} ${stats.size} ${stats.ctimeNs}` : 'missing';
+}
+
+/** Returns the function that starts a check of a document. `texts` are the open files, by canonical path. */
+export function createFileCache(): (document: string, texts: ReadonlyMap<string, string>) => CheckedFiles {
+  const byDocument = new Map<string, Entries>();
+  return (document, texts) => {
+    for (const closed of byDocument.keys().filter((path) => !texts.has(path))) byDocument.delete(closed);
+    const own = cached(byDocument, canonicalPath(document), (): Entries => new Map());
+    const used = new Set<string>();
+    const paths = new Map<string, string>();
+    const pathOf = (file: string): string => cached(paths, file, () => canonicalPath(file));
+
+    function kept<T>(key: string, version: string, compute: () => T): T {
+      const candidates = byDocument.values().map((entries) => entries.get(key));
+      const entry = candidates.find((one) => one?.version === version) ?? { version, value: compute() };
+      own.set(key, entry);
+      used.add(key);
+      return entry.value as T;
+    }
+
+    return {
+      unsaved: (file) => texts.get(pathOf(file)),
+      remember: (file, form, read) => kept(`${form} ${file}`, versionOnDisk(pathOf(file)), read),
+      parse: (input) => kept(`parsed ${input.file}`, input.text, () => parseInput(input)),
+      dependencies: () => [...new Set(paths.values())],
+      finish() {
+        for (const key of own.keys().filter((one) => !used.has(one))) own.delete(key);
+      },
+    };
+  };
+}

@@ -1,0 +1,148 @@
+/** The documents that are open in an editor. An edit first gets the mistakes of its text, and then a simulation that the next edit cancels. */
+import { basename, dirname } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { type Annotation, isSyntaxError } from '../../report/editor/annotations.js';
+import { canonicalPath, hasRunbookName, isInputOrConfigName, isSkippedName, relativeToCwd } from '../discovery/files.js';
+import { openCheckThread } from './check-thread.js';
+import { watchFolders } from './folder-watch.js';
+import { interimAnnotations, type Settled } from './interim.js';
+import { type CheckResult, type DocumentCheck, type EditorOptions, NO_PLAN, type Stage } from './request.js';
+
+/** The simulation waits for a pause in the typing. The project's own choice. */
+const PAUSE_MS = 150;
+
+export interface WorkspaceListener {
+  /** The annotations of all open documents. One file can get them from several plans that include it. */
+  readonly onAnnotations: (annotations: readonly Annotation[], checked: string) => void;
+  /** Whether a simulation is yet to finish. */
+  readonly onBusy: (isBusy: boolean) => void;
+}
+
+export interface Workspace {
+  /** Opens a document, or gives it a new text. */
+  readonly update: (path: string, text: string) => void;
+  readonly close: (path: string) => void;
+  /** The checks of the plans that use a file, once they have reached a stage. One that an edit cancels is empty. */
+  readonly checksOf: (path: string, stage: Exclude<Stage, 'text'>) => Promise<DocumentCheck[]>;
+}
+
+/** The check of one version of a document. */
+interface Run {
+  readonly controller: AbortController;
+  readonly simulation: Promise<DocumentCheck>;
+  readonly edits: Promise<DocumentCheck>;
+}
+
+interface OpenDocument {
+  readonly file: string;
+  text: string;
+  isPlan: boolean;
+  isBusy: boolean;
+  /** Canonical paths. */
+  dependencies: ReadonlySet<string>;
+  shown: readonly Annotation[];
+  settled?: Settled;
+  run?: Run;
+}
+
+const mayBeInput = (name: string): boolean => !isSkippedName(name) && (isInputOrConfigName(name) || hasRunbookName(name));
+
+export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }: WorkspaceListener): Workspace {
+  const documents = new Map<string, OpenDocument>();
+  const textThread = openCheckThread();
+  const simulationThread = openCheckThread();
+  const watch = watchFolders(onDiskChange);
+  const users = (path: string): OpenDocument[] => [...documents.values()].filter(({ dependencies }) => dependencies.has(path));
+
+  /** A configuration may appear in the working directory. */
+  const foldersOf = ({ dependencies }: OpenDocument): Set<string> => new Set([canonicalPath('.'), ...dependencies.values().map(dirname)]);
+
+  function onDiskChange(paths: ReadonlySet<string>): void {
+    const saved = [...paths].filter((path) => !documents.has(path));
+    for (const document of documents.values()) {
+      const folders = foldersOf(document);
+      const isNewInput = (path: string): boolean => document.isPlan && folders.has(dirname(path)) && mayBeInput(basename(path));
+      if (saved.some((path) => document.dependencies.has(path) || isNewInput(path))) start(document);
+    }
+  }
+
+  function publish(file: string): void {
+    const all = [...documents.values()];
+    watch(new Set(all.flatMap((document) => [...foldersOf(document)])));
+    onAnnotations(
+      all.flatMap(({ shown }) => shown),
+      file,
+    );
+    onBusy(all.some(({ isBusy }) => isBusy));
+  }
+
+  function show(document: OpenDocument, annotations: readonly Annotation[], isBusy: boolean): void {
+    document.shown = annotations;
+    document.isBusy = isBusy;
+    publish(document.file);
+  }
+
+  function check({ file, isPlan }: OpenDocument, stage: Stage, signal: AbortSignal): Promise<CheckResult | undefined> {
+    const texts = new Map(documents.entries().map(([path, { text }]) => [path, text]));
+    const thread = stage === 'text' ? textThread : simulationThread;
+    return thread({ stage, file, texts, wasPlan: isPlan, options }, signal);
+  }
+
+  async function simulate(document: OpenDocument, signal: AbortSignal): Promise<DocumentCheck> {
+    const { file, text } = document;
+    const first = await check(document, 'text', signal);
+    if (!first) return NO_PLAN;
+    document.isPlan = first.format !== undefined;
+    document.dependencies = document.dependencies.union(new Set(first.dependencies));
+    if (!document.isPlan || first.annotations.some(isSyntaxError)) {
+      show(document, first.annotations, false);
+      return first;
+    }
+    show(document, interimAnnotations(file, text, first.annotations, document.settled), true);
+    await setTimeout(PAUSE_MS);
+    const result = await check(document, 'simulation', signal);
+    if (!result) return NO_PLAN;
+    document.dependencies = new Set([canonicalPath(file), ...first.dependencies, ...result.dependencies]);
+    document.settled = { text, inText: first.annotations, simulated: result.annotations };
+    show(document, result.annotations, false);
+    return result;
+  }
+
+  /** Each edit of a runbook costs a lint, so the annotations do not wait for them. */
+  async function withEdits(document: OpenDocument, simulated: DocumentCheck, signal: AbortSignal): Promise<DocumentCheck> {
+    const hasRepairs = simulated.format === 'runbook' && simulated.annotations.some(({ kind }) => kind === 'mistake');
+    return hasRepairs ? ((await check(document, 'edits', signal)) ?? NO_PLAN) : simulated;
+  }
+
+  function start(document: OpenDocument): void {
+    document.run?.controller.abort();
+    const controller = new AbortController();
+    const simulation = simulate(document, controller.signal);
+    const edits = simulation.then((simulated) => withEdits(document, simulated, controller.signal));
+    document.run = { controller, simulation, edits };
+  }
+
+  return {
+    update(path, text) {
+      const id = canonicalPath(path);
+      const known = documents.get(id);
+      if (known) known.text = text;
+      else documents.set(id, { file: relativeToCwd(path), text, isPlan: false, isBusy: false, dependencies: new Set([id]), shown: [] });
+      for (const document of users(id)) start(document);
+    },
+    close(path) {
+      const id = canonicalPath(path);
+      const closed = documents.get(id);
+      if (!closed) return;
+      closed.run?.controller.abort();
+      documents.delete(id);
+      publish(closed.file);
+      for (const document of users(id)) start(document);
+    },
+    async checksOf(path, stage) {
+      const runs = users(canonicalPath(path)).flatMap(({ run }) => run ?? []);
+      const checks = await Promise.all(runs.map((run) => run[stage]));
+      return checks.filter((_, index) => !runs[index]!.controller.signal.aborted);
+    },
+  };
+}
