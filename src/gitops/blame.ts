@@ -1,4 +1,6 @@
 /** Traces a finding about a rendered object back to the line that a change edited. */
+import { posix } from 'node:path';
+import { findResult } from '../model/collections.js';
 import { touchedLines } from '../report/compare/changed-lines.js';
 import type { Finding } from '../model/finding.js';
 import { memoizePerKey } from '../model/memoize.js';
@@ -13,7 +15,8 @@ import { lineOf, locationOf, startsOf } from '../source/location.js';
 import type { Source } from '../source/source.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
-import type { Tree } from './tree.js';
+import type { DeployedObject } from './delivery.js';
+import { isBelow, joinPath, type Tree } from './tree.js';
 
 const DECISIVE_FIELD =
   /^(?:apiVersion|(?:min|max)?replicas|minAvailable|maxUnavailable|failurePolicy|nodeSelector|affinity|tolerations|requests|topologySpreadConstraints)$/i;
@@ -27,14 +30,21 @@ export function changedSubject({ evidence, identity = '', rule }: Finding, { bas
   const affectedBy = (key: string): DesiredObject | undefined =>
     head.get(isPodAutoscaler(objectOf(key)) ? scaleTargetOf(objectOf(key)) : key);
   for (const { place } of evidence) {
-    const key = changed.find((candidate) => affectedBy(candidate) && isWithin(place, affectedBy(candidate)!));
+    const around = changed.filter((candidate) => affectedBy(candidate) && isWithin(place, affectedBy(candidate)!));
+    // The objects of a remote chart lie within their deployer.
+    const [key] = around.toSorted((a, b) => affectedBy(b)!.place.pointer.length - affectedBy(a)!.place.pointer.length);
     if (key !== undefined) return key;
   }
   const values = new Set(identity.split(/[\s,:;()]+/));
   const isNamed = (object: DesiredObject): boolean =>
     values.has(`${namespaceOf(object)}/${nameOf(object)}`) || (rule.includes('dns') && nameOf(object).includes('dns'));
-  return changed.find(
-    (key) => (isWorkload(objectOf(key)) || /^(?:PodDisruptionBudget|Service)$/.test(kindOf(objectOf(key)))) && isNamed(objectOf(key)),
+  const isDeleted = (key: string): boolean => !head.has(key) && key.split(' ').every((word) => values.has(word));
+  const deleted = rule === 'manifest/data-deleted' ? changed.find(isDeleted) : undefined;
+  return (
+    deleted ??
+    changed.find(
+      (key) => (isWorkload(objectOf(key)) || /^(?:PodDisruptionBudget|Service)$/.test(kindOf(objectOf(key)))) && isNamed(objectOf(key)),
+    )
   );
 }
 
@@ -42,12 +52,13 @@ export function changedSubject({ evidence, identity = '', rule }: Finding, { bas
 export function changedPlace(change: RepositoryChange, cluster: ClusterChange, key: string, hint?: Place): Place | undefined {
   const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
   const object = (now ?? old)!;
-  const files = [...new Set([object.place.file, ...object.inputs])].filter(
-    (file) => change.changedFiles.has(file) && change.head.tree.kind(file) === 'file',
-  );
-  const isWritten = now !== undefined && !now.place.pointer.includes('#');
+  const sources = sourceFilesOf(now ? change.head.tree : change.base.tree, object);
+  if (!now) return causeOfRemoval(change, object, sources);
+  const edited = sources.filter((file) => isEditedFile(change, file));
+  const files = old ? edited : withoutDeployers(edited, now);
+  const isWritten = !now.place.pointer.includes('#');
   if (!old && isWritten && files.includes(now.place.file)) return placeInNewObject(now, hint);
-  const all = changedValues(old?.value, now?.value);
+  const all = changedValues(old?.value, now.value);
   const decisive = all.filter(({ path }) => path.some((name) => DECISIVE_FIELD.test(name)));
   const effects = (decisive.length > 0 ? decisive : all).slice(0, MAX_EFFECTS);
   const hinted = tokens(hint?.pointer ?? '').at(-1) ?? '';
@@ -63,6 +74,67 @@ export function changedPlace(change: RepositoryChange, cluster: ClusterChange, k
   return best?.place;
 }
 
+const isTemplate = (file: string): boolean => /(?:^|\/)templates\/(?:.*\/)?[^_/][^/]*$/.test(file);
+const isEditedFile = ({ changedFiles, head }: RepositoryChange, file: string): boolean =>
+  changedFiles.has(file) && head.tree.kind(file) === 'file';
+
+/** The files that may have shaped an object. Of the templates of a chart, only those that name its kind count, if any does. */
+function sourceFilesOf(tree: Tree, object: DesiredObject): string[] {
+  const files = [...new Set([object.place.file, ...object.inputs])];
+  const own = files.filter((file) => isTemplate(file) && tree.text(file)?.split(/\W+/).includes(kindOf(object)));
+  return own.length === 0 ? files : files.filter((file) => own.includes(file) || !isTemplate(file));
+}
+
+const deployerFilesOf = ({ delivery: { deployer } }: DeployedObject): string[] =>
+  deployer.object ? [deployer.object.place.file, ...deployer.object.inputs] : [];
+
+/** A new Application or Kustomization explains a new object only if the change adds none of the object's own files. */
+function withoutDeployers(files: readonly string[], object: DeployedObject): readonly string[] {
+  const own = files.filter((file) => !deployerFilesOf(object).includes(file));
+  return own.length > 0 ? own : files;
+}
+
+/** The edit that renames an object, takes its file off a list, or changes a value that its template reads. Otherwise, the only edit. */
+function causeOfRemoval(change: RepositoryChange, old: DeployedObject, files: readonly string[]): Place | undefined {
+  const templates = files.filter(isTemplate);
+  const isGone = (file: string): boolean => change.head.tree.kind(file) === 'missing';
+  if (templates.length > 0 && templates.every(isGone)) return { file: templates[0]!, pointer: '' };
+  const edits = files.filter((file) => isEditedFile(change, file)).flatMap((file) => editsIn(change, file));
+  const structured = edits.filter(({ path }) => path !== undefined);
+  const source = templates.map((file) => change.base.tree.text(file)).join('\n');
+  const namesOwnFile = ({ place, before }: Edit): boolean =>
+    typeof before === 'string' && isBelowOrSame(old.place.file, joinPath(posix.dirname(place.file), before));
+  const tests: readonly ((edit: Edit) => boolean)[] = [
+    ({ before }) => before === nameOf(old),
+    (edit) => LISTS_FILES.test(edit.path![0] ?? '') && namesOwnFile(edit),
+    ({ path, value }) => !value && source.includes(`.${path!.join('.')}`),
+    ({ before, value }) => before === true && !value,
+    ({ path }) => source.includes(`.${path!.join('.')}`),
+    () => structured.length === 1,
+  ];
+  const cause = findResult(tests, (test) => structured.find(test));
+  return (cause ?? (edits.length === 1 ? edits[0] : undefined))?.place;
+}
+
+const LISTS_FILES = /^(?:resources|bases|components)$/;
+const isBelowOrSame = (file: string, path: string): boolean => file === path || isBelow(file, path);
+
+/** The first line after the place of a removed document, in a file that stays. */
+export function placeOfRemoval({ base, head }: RepositoryChange, { file, pointer }: Place): Place {
+  const { documents, source } = head.tree.parsed(file);
+  const later = new Set(
+    base.tree
+      .parsed(file)
+      .documents.slice(Number(tokens(pointer)[0]) + 1)
+      .map(identityOf),
+  );
+  const next = documents.findIndex((document) => later.has(identityOf(document)));
+  return next < 0 ? linePlace(source, source.text.trimEnd().split('\n').length) : { file, pointer: `/${next}` };
+}
+
+const identityOf = (document: unknown): string =>
+  ['kind', 'metadata.namespace', 'metadata.name'].map((path) => textAt(document, path)).join();
+
 function placeInNewObject(object: DesiredObject, hint: Place | undefined): Place {
   if (hint && isWithin(hint, object) && !hint.pointer.endsWith('/metadata/name')) return hint;
   const field = Object.keys(recordAt(object.value, 'spec')).find((name) => DECISIVE_FIELD.test(name));
@@ -74,6 +146,9 @@ const MAX_EFFECTS = 50;
 interface Edit {
   readonly place: Place;
   readonly key: string;
+  /** Unknown for an edit that is only seen as a line. */
+  readonly path?: readonly string[];
+  readonly before?: unknown;
   /** The new value, or the whole line of a template or an embedded document. Undefined if the value was removed. */
   readonly value: unknown;
   /** The name of the object that the edited document declares or patches. */
@@ -91,13 +166,11 @@ const editsIn = memoizePerKey(findEdits);
 function findEdits({ base, head }: RepositoryChange, file: string): Edit[] {
   const { documents, source } = head.tree.parsed(file);
   const lines = touchedLines(base.tree.text(file), source.text);
-  const identity = (document: unknown): string =>
-    ['kind', 'metadata.namespace', 'metadata.name'].map((path) => textAt(document, path)).join();
-  const previous = new Map(base.tree.parsed(file).documents.map((document) => [identity(document), document]));
+  const previous = new Map(base.tree.parsed(file).documents.map((document) => [identityOf(document), document]));
   const structured = documents.flatMap((document, index) =>
-    changedValues(previous.get(identity(document)), document).map(({ path, after }): Edit => {
+    changedValues(previous.get(identityOf(document)), document).map(({ path, before, after }): Edit => {
       const place = { file, pointer: `/${[index, ...path].map(token).join('/')}` };
-      return { place, key: path.at(-1) ?? '', value: after, name: textAt(document, 'metadata.name') };
+      return { place, path, before, key: path.at(-1) ?? '', value: after, name: textAt(document, 'metadata.name') };
     }),
   );
   const textual = [...lines].flatMap((line): Edit[] => {

@@ -12,6 +12,7 @@ import type { Deployments, OwnedGap } from './deploy.js';
 import { removalLookup } from './removal.js';
 import { environmentOf, isSnapshotOf, snapshotNames } from './targets.js';
 import type { Finding } from '../model/finding.js';
+import { scopeApplier } from './custom-scopes.js';
 import { sharedObjectFindings } from './shared-objects.js';
 
 /** The desired state of one cluster before and after a change. Objects are keyed by `keyOf`. */
@@ -77,12 +78,13 @@ export function clusterChanges(
   const isHidden = hiddenLookup({ deployments: head, headName: (name) => name }, { deployments: base, headName });
   return [...bound, ...unbound.map((name) => ({ name, snapshot: undefined, targets: [name] }))].map((cluster) => {
     const { snapshot, targets } = cluster;
+    const all = [before, head.targets].flatMap((side) => [SHARED, ...targets].flatMap((target) => side.get(target) ?? []));
+    const withScope = scopeApplier(all);
+    const byKey = (objects: readonly DeployedObject[]): Map<string, DeployedObject[]> =>
+      Map.groupBy(withObservedNamespaces(objects, snapshot).map(withScope), keyOf);
     const declared = (side: Targets): Map<string, DeployedObject[]> => {
-      const own = withObservedNamespaces(
-        targets.flatMap((target) => side.get(target) ?? []),
-        snapshot,
-      );
-      return new Map([...Map.groupBy(withObservedNamespaces(side.get(SHARED) ?? [], snapshot), keyOf), ...Map.groupBy(own, keyOf)]);
+      const own = targets.flatMap((target) => side.get(target) ?? []);
+      return new Map([...byKey(side.get(SHARED) ?? []), ...byKey(own)]);
     };
     const deployersOf = (side: Deployments, rename: (target: string) => string): Map<string, Deployer> =>
       new Map([...side.deployers].flatMap(([name, own]) => (name === SHARED || targets.includes(rename(name)) ? [...own] : [])));

@@ -3,9 +3,10 @@ import type { ReportedFinding } from '../model/finding.js';
 import { memoizePerKey } from '../model/memoize.js';
 import type { Place } from '../model/place.js';
 import { touchedLines } from '../report/compare/changed-lines.js';
+import { kindOf, nameOf } from '../input/read/desired-object.js';
 import { offsetsOf } from '../input/read/explain/problem.js';
 import { locationOf } from '../source/location.js';
-import { changedPlace, changedSubject, isWithin } from './blame.js';
+import { changedPlace, changedSubject, isWithin, placeOfRemoval } from './blame.js';
 import { changedValues } from './desired/values.js';
 import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
@@ -14,7 +15,7 @@ import { breakerOf } from './merge/broken-dependencies.js';
 export interface CausingEdit {
   /** Equal for the same line, and for the same deleted file or document. Undefined if another edit may as well be the cause. */
   readonly id: string | undefined;
-  /** Undefined for a deletion, which leaves no line. */
+  /** Undefined for a deletion that leaves no line. */
   readonly place?: Place;
 }
 
@@ -59,14 +60,20 @@ export function editBehind(
 ): CausingEdit | undefined {
   const deleted = cluster.head.has(key) ? undefined : cluster.base.get(key);
   const { file = '', pointer = '' } = deleted?.place ?? {};
-  const isWritten = deleted !== undefined && change.changedFiles.has(file) && !pointer.includes('#');
-  if (isWritten && change.head.tree.kind(file) !== 'file') return { id: `${file} deleted` };
-  // A document that is renamed or moved still has a line. One that is removed must not be blamed on another edit of its file.
-  const isSuccessor = (other: string): boolean => {
-    const now = cluster.base.has(other) ? undefined : cluster.head.get(other)?.place;
-    return now?.file === file && now.pointer === pointer;
-  };
-  if (isWritten && !cluster.changed.some(isSuccessor)) return { id: `${file} ${pointer} deleted` };
+  const isInChangedFile = deleted !== undefined && change.changedFiles.has(file);
+  if (isInChangedFile && change.head.tree.kind(file) !== 'file') return { id: `${file} deleted` };
+  if (isInChangedFile && !pointer.includes('#')) {
+    // A document that is renamed or moved still has a line. One that is removed must not be blamed on another edit of its file.
+    const isSuccessor = (other: string): boolean => {
+      const now = cluster.base.has(other) ? undefined : cluster.head.get(other);
+      return now?.place.file === file && now.place.pointer === pointer && kindOf(now) === kindOf(deleted);
+    };
+    const successor = cluster.head.get(cluster.changed.find(isSuccessor) ?? '');
+    const field = successor && nameOf(successor) === nameOf(deleted) ? 'namespace' : 'name';
+    if (successor) return editAt(change, { file, pointer: `${pointer}/metadata/${field}` });
+    const hasNoLine = evidence[0]?.file === file && evidence[0].pointer === '';
+    return { id: `${file} ${pointer} deleted`, ...(hasNoLine && { place: placeOfRemoval(change, deleted.place) }) };
+  }
   if (!hasSeveralEdits(change, cluster, key)) return editAt(change, changedPlace(change, cluster, key, evidence[0]));
   const edited = evidence.find((place) => isWithin(place, cluster.head.get(key)!) && isEdited(change, place));
   if (edited) return editAt(change, edited);

@@ -8,7 +8,8 @@ import { changedValues } from './desired/values.js';
 import { isDescriptive, ownerOfLabel } from './labels/readers.js';
 import { labelsOfObject } from './labels/selectors.js';
 import { healthChecksOf } from './references/health-checks.js';
-import { linksOf } from './references/links.js';
+import { factsOf } from './desired/apply.js';
+import { aliasOf, linksOf } from './references/links.js';
 import { movedWorkloads } from './desired/moved-workloads.js';
 import type { Relation } from './object-relations.js';
 
@@ -45,6 +46,25 @@ function ofReferences(before: readonly DesiredObject[], after: readonly DesiredO
   });
 }
 
+const namedBy = (object: DesiredObject): string[] => [
+  ...linksOf(object).map(({ to }) => to),
+  ...factsOf(object).flatMap(({ objects = [] }) => objects.flatMap(({ references }) => references.map(({ target }) => target))),
+];
+
+/** Whether a new reference leads to nothing depends on all that is deployed to the namespace of its target. */
+function ofNewTargets(before: readonly DesiredObject[], after: readonly DesiredObject[], rendered: readonly DesiredObject[]): Relation[] {
+  const known = new Set([...before.flatMap(namedBy), ...rendered.map(keyOf)]);
+  const targets = new Set(after.filter((object) => !isDeployer(object)).flatMap(namedBy));
+  return [...targets.difference(known)].map((id) => {
+    const { namespace = '', name } = nameOfEntity(id);
+    return (sources) =>
+      sources.mentions(namespace) || (/^(?:Secret|ConfigMap) /.test(id) ? sources.mentions(name) : sources.declares(name));
+  });
+}
+
+const ofAliases = (before: readonly DesiredObject[]): Relation[] =>
+  before.flatMap((object) => aliasOf(object) ?? []).map((alias) => (sources) => sources.mentions(alias));
+
 /** A selector that can name a label without its value. */
 const EXPRESSIONS = /matchExpressions/;
 
@@ -68,5 +88,11 @@ export function relationsOfEdits(
   after: readonly DesiredObject[],
   rendered: readonly DesiredObject[],
 ): Relation[] {
-  return [...ofMoves(before, after), ...ofReferences(before, after, rendered), ...ofLabels(before, after)];
+  return [
+    ...ofMoves(before, after),
+    ...ofReferences(before, after, rendered),
+    ...ofNewTargets(before, after, rendered),
+    ...ofAliases(before),
+    ...ofLabels(before, after),
+  ];
 }

@@ -6,7 +6,7 @@
  */
 import { isRecord, lookUp } from '../model/values.js';
 import { memoize } from '../model/memoize.js';
-import { below } from './references/table.js';
+import { below } from '../model/links.js';
 
 /**
  * `applied`: it shapes the rendered objects or their delivery. `irrelevant`: it decides when and how often, but not what is deployed.

@@ -85,7 +85,7 @@ const KEPT = { pruning: 'never', cascades: false } as const;
 
 const annotationOf = ({ value }: DesiredObject, key: string): string => String(recordAt(value, 'metadata.annotations')[key] ?? '');
 const itemsOf = (text: string): string[] => text.split(',').map((item) => item.trim());
-const syncOptionsOf = (object: DesiredObject): string[] => itemsOf(annotationOf(object, 'argocd.argoproj.io/sync-options'));
+export const syncOptionsOf = (object: DesiredObject): string[] => itemsOf(annotationOf(object, 'argocd.argoproj.io/sync-options'));
 const isHook = (object: DesiredObject): boolean => annotationOf(object, 'argocd.argoproj.io/hook') !== '';
 const RESOURCE_POLICY = 'helm.sh/resource-policy';
 

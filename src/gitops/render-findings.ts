@@ -7,6 +7,7 @@ import { problem } from '../input/read/explain/problem.js';
 import { isDocument } from '../source/file-names.js';
 import type { RepositoryChange } from './change.js';
 import type { OwnedGap } from './deploy.js';
+import { emptyPaths } from './empty-paths.js';
 import { shortName } from './merge/sides.js';
 import { embeddedSyntaxFindings } from './overrides/embedded-documents.js';
 import { overrideFindings } from './overrides/findings.js';
@@ -37,7 +38,7 @@ export function renderFindings(change: RepositoryChange): Finding[] {
   );
   const errors = [...failures, ...undeployedFindings(change), ...refusedValues(renderings, base.deployments.renderings)];
   const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));
-  const warnings = [...emptyBuilds(change), ...overrideFindings(change), ...embeddedSyntaxFindings(change)];
+  const warnings = [...emptyBuilds(change), ...emptyPaths(change), ...overrideFindings(change), ...embeddedSyntaxFindings(change)];
   return unique([...errors, ...warnings.filter(({ evidence }) => !places.has(JSON.stringify(evidence[0].place)))]);
 }
 

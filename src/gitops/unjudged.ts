@@ -15,7 +15,8 @@ import { lostSelection } from './labels/edits.js';
 import { HEALTH_CHECKS } from './merge/link-needs.js';
 import { shortName, storedChanges } from './merge/sides.js';
 import { unmetNeedsOf } from './merge/unmet-needs.js';
-import { refusalOf } from './validation/admission.js';
+import { isReplaced, replacedKey } from './generated-names.js';
+import { admissionOf, refusalOf } from './validation/admission.js';
 import { hasUnresolvedVariables } from './desired/variables.js';
 import { baseName } from '../source/paths.js';
 import { whyUnjudged } from './merge/merge.js';
@@ -25,7 +26,7 @@ import type { RepositoryChange } from './change.js';
 import type { ClusterChange } from './clusters.js';
 import type { OwnedGap } from './deploy.js';
 import { changedExternalFields, externalChange, isFluxSource } from './external-changes.js';
-import { deploysInfrastructure } from './areas/cluster.js';
+import { areaOf, deploysInfrastructure } from './areas/cluster.js';
 import { deliversOnlyApplication, editsOnlyApplication, whyPartIsUnjudged } from './areas/edits.js';
 import { unjudgedBySamples } from './samples.js';
 import { unreadFiles } from './unread-files.js';
@@ -40,14 +41,19 @@ export interface Unjudged {
   readonly place?: Place;
   /** The edit touches nothing on which the cluster relies. It is listed, and is no doubt. */
   readonly isOfApplication?: boolean;
+  /** No deployment reads the file, so only its words suggest what it concerns. */
+  readonly isUnread?: boolean;
+  /** The edit is known to touch a part on which the cluster relies. */
+  readonly isOfCluster?: boolean;
 }
 
 /** The gaps of one side whose content the other side does not have. */
 export function differingGaps(own: readonly OwnedGap[], other: readonly OwnedGap[]): OwnedGap[] {
   const others = Map.groupBy(other, ({ owner }) => owner);
-  return own.filter(
-    ({ owner, content, place }) => !others.get(owner)?.some((gap) => gap.place.file === place.file && isEqual(gap.content, content)),
-  );
+  return own.filter(({ owner, target, content, place }) => {
+    const isSame = (gap: OwnedGap): boolean => (gap.place.file === place.file || gap.target === target) && isEqual(gap.content, content);
+    return !others.get(owner)?.some(isSame);
+  });
 }
 
 export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
@@ -56,8 +62,9 @@ export function unjudgedFiles(change: RepositoryChange): Unjudged[] {
   const gaps = [...changedGaps, ...differingGaps(base.deployments.gaps, head.deployments.gaps).filter(({ kind }) => kind === 'skipped')];
   const unrendered = gaps.flatMap(({ place, inputs = [], files, reason, owner, hasExactObjects = false }) => {
     const direct = [place.file, ...inputs].filter((file) => changedFiles.has(file));
-    const isOfApplication = hasExactObjects && !change.clusters.some((cluster) => deploysInfrastructure(cluster, owner));
-    return (direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file))).map((file) => ({ file, reason, isOfApplication }));
+    const isOfCluster = change.clusters.some((cluster) => deploysInfrastructure(cluster, owner));
+    const edited = direct.length > 0 ? direct : files.filter((file) => changedFiles.has(file));
+    return edited.map((file) => ({ file, reason, isOfApplication: hasExactObjects && !isOfCluster, isOfCluster }));
   });
   const ofFiles = oneOfEach([...unreadFiles(change), ...unrendered, ...unjudgedBySamples(change)], ({ file }) => file);
   const ofObjects = unjudgedObjects(change).map(({ key: _key, old: _old, object: _object, ...entry }) => entry);
@@ -91,7 +98,7 @@ const unjudgedObjects = memoize((change: RepositoryChange): UnjudgedObject[] =>
         file: (isUntouched && repairedFile(change)) || file,
         ...cause,
         key,
-        old: cluster.base.get(key),
+        old: cluster.base.get(replacedKey(cluster, key) ?? key),
         object: cluster.head.get(key),
       };
     }),
@@ -133,7 +140,7 @@ function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, ke
   if (cluster.maybeOld.has(key)) return { reason: 'the base was not rendered, so it is unknown what changes' };
   if (cluster.ambiguous.includes(key)) return { reason: `${key} is declared more than once, and only one changed declaration was applied` };
   if (hasUnresolvedVariables(object)) return { reason: 'a variable has no known value' };
-  if (isRenderedBump(cluster, key)) return undefined;
+  if (isRenderedBump(cluster, key) || isReplaced(cluster, key)) return undefined;
   if (isDeployer(object) || isFluxSource(object)) {
     const reason = externalChange(old, now);
     if (reason === undefined) return unknownHealthChecks(cluster, key);
@@ -141,10 +148,13 @@ function whyNotJudged({ clusters }: RepositoryChange, cluster: ClusterChange, ke
     return { reason, isOfApplication: !now || deliversOnlyApplication(clusters, key, changedExternalFields(old!, now)) };
   }
   if (refusalOf(cluster, 'head', key)) return undefined;
+  if (!old && admissionOf(cluster, 'head', key).isPartial)
+    return { reason: `${kindOf(object)}: whether the object exists, of which the manifest has only some fields` };
   const ofDependents = whyBalancerIsUnjudged(cluster, key) ?? lostSelection(cluster, key);
-  if (ofDependents !== undefined) return { reason: ofDependents };
+  if (ofDependents !== undefined) return { reason: ofDependents, isOfCluster: areaOf(cluster, key) !== undefined };
   const reason = whyUnjudged(cluster, key) ?? whyPartIsUnjudged(cluster, key);
-  return reason === undefined ? undefined : { reason, isOfApplication: editsOnlyApplication(cluster, key) };
+  if (reason === undefined) return undefined;
+  return { reason, isOfApplication: editsOnlyApplication(cluster, key), isOfCluster: areaOf(cluster, key) !== undefined };
 }
 
 const NAMED = 10;
@@ -196,3 +206,12 @@ export const unjudgedFindings = (entries: readonly Unjudged[], change: Repositor
       : { doubt: { cause: 'unjudged-edit', content: { subject: file, texts: mask(editedTexts(entry, change)) } } };
     return unusedInput(UNJUDGED, place, message, 'not judged', { severity: 'info', ...unused });
   });
+
+/** The edits of the cluster's own parts come first, and those of applications last. */
+export function rankedForReview(entries: readonly Unjudged[]): Unjudged[] {
+  const rankOf = ({ isOfCluster, isOfApplication, isUnread }: Unjudged): number => {
+    if (!isOfApplication) return isOfCluster ? 0 : 1;
+    return isUnread ? 2 : 3;
+  };
+  return entries.toSorted((a, b) => rankOf(a) - rankOf(b));
+}

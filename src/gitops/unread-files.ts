@@ -1,6 +1,8 @@
 /** The changed files that no deployment, plan or snapshot accounts for. */
 import { posix } from 'node:path';
-import { apiGroupOf, isApiObject, kindOf, nameOf, objectsIn } from '../input/read/desired-object.js';
+import { apiGroupOf, type DesiredObject, isApiObject, kindOf, nameOf, objectsIn } from '../input/read/desired-object.js';
+import { generatedSecretsOf, linkedKindOf } from '../kubernetes/linked-kinds.js';
+import { isEqual } from '../model/values.js';
 import { UNDEPLOYED } from '../report/compare/rendered-diff.js';
 import { openText } from '../source/open.js';
 import { matchesPath } from '../source/paths.js';
@@ -66,15 +68,38 @@ function brokenDeployerOf({ tree, renderings }: Deployments, file: string): stri
   return undefined;
 }
 
+/** Undefined unless the object is a Secret, or is known to generate only Secrets. */
+function secretNamesOf(object: DesiredObject): string[] | undefined {
+  if (kindOf(object) === 'Secret') return [nameOf(object)];
+  return linkedKindOf(object.value)?.secrets && generatedSecretsOf(object.value)?.map(({ name }) => name);
+}
+
 /** Whether an encrypted file has only Secrets that are deployed, and on which no release and no part of the cluster relies. */
 function hasOnlyApplicationSecrets({ base, head, clusters }: RepositoryChange, file: string): boolean {
   const declared = [base, head].flatMap(({ tree }) => objectsIn(tree.parsed(file)));
-  if (declared.some((object) => kindOf(object) !== 'Secret')) return false;
+  if (!declared.every(secretNamesOf)) return false;
   const deployed = clusters.flatMap((cluster) =>
     [...cluster.base, ...cluster.head].flatMap(([key, object]) => (object.place.file === file ? { cluster, key, object } : [])),
   );
-  const isReliedOn = deployed.some(({ cluster, key, object }) => areaOf(cluster, key) || isInputOfDeployer(cluster, nameOf(object)));
+  const isReliedOn = deployed.some(
+    ({ cluster, key, object }) => areaOf(cluster, key) || secretNamesOf(object)?.some((name) => isInputOfDeployer(cluster, name)),
+  );
   return deployed.length > 0 && !isReliedOn;
+}
+
+/** Identifies the deployments that read a file. A folder has no identity. */
+function readersOf({ deployments }: RenderedRepository, file: string): string[] {
+  const readers = deployments.renderings.filter(({ context }) => context.used.has(file));
+  return readers.map(({ target, owner, deployer }) => `${target}\n${deployer.object ? owner : ''}`).toSorted();
+}
+
+/** Whether the same deployments read the same text under another path on the other side. Another deployer may lack the key to decrypt it. */
+function isOnlyMoved({ base, head, changedFiles }: RepositoryChange, file: string): boolean {
+  const [own, other] = head.tree.kind(file) === 'file' ? [head, base] : [base, head];
+  const readers = readersOf(own, file);
+  const isTwin = (path: string): boolean =>
+    own.tree.kind(path) === 'missing' && other.tree.text(path) === own.tree.text(file) && isEqual(readersOf(other, path), readers);
+  return other.tree.kind(file) === 'missing' && readers.length > 0 && [...changedFiles].some(isTwin);
 }
 
 /** Whether an edit keeps the values of a YAML file, and its directives such as `#cloud-config`. */
@@ -93,13 +118,14 @@ export function unreadFiles(change: RepositoryChange): Unjudged[] {
   return [...change.changedFiles].flatMap((file): Unjudged[] => {
     const cause = whyUnread(change, file);
     if (cause === undefined || (cause === 'unsupported' && changesOnlyComments(change, file))) return [];
+    if (cause === 'encrypted' && isOnlyMoved(change, file)) return [];
     const broken = cause === 'undeployed' ? brokenDeployerOf(change.head.deployments, file) : undefined;
     if (broken !== undefined) return [{ file, reason: broken }];
     const isOfApplication =
       (cause === 'undeployed' && !manifestTouchesInfrastructure(file, trees)) ||
       (cause === 'unsupported' && !textTouchesInfrastructure(file, trees)) ||
       (cause === 'encrypted' && hasOnlyApplicationSecrets(change, file));
-    return [{ file, reason: REASONS[cause], isOfApplication }];
+    return [{ file, reason: REASONS[cause], isOfApplication, isUnread: cause !== 'encrypted' }];
   });
 }
 

@@ -17,7 +17,7 @@ import { snapshotBasisRemarks } from './changes/snapshot-basis.js';
 import { today } from './system/today.js';
 import { withSharedInventory } from './gitops/shared-snapshot.js';
 import type { View } from '../gitops/disclosure/publication.js';
-import { isFullyRendered, unjudgedRemarks } from '../gitops/unjudged.js';
+import { isFullyRendered, rankedForReview, unjudgedRemarks } from '../gitops/unjudged.js';
 import { onlyRolloutOutages } from '../gitops/merge/rollout-plan.js';
 import { type GitOpsDiff, prepareDiff } from './gitops/gitops.js';
 import type { Parsed } from '../input/read/fragment.js';
@@ -82,13 +82,17 @@ function compareSides(change: AnalyzedChange, gitops: GitOpsDiff, options: Proje
   const { verdict, status, needsCluster, failing, remarks } = decideChange(change, differences, options, touched, plans);
   const isInvalid = after.isInvalid || change.hidesPlans || needsCluster;
 
+  const ofBalancers = change.balancers.unjudged.map((edit) => ({ ...edit, isOfCluster: true }));
+  const unjudged = rankedForReview([...gitops.unjudged, ...ofBalancers]);
+
   // Built-in drills have no file.
   const spot = spotIn((file) => (isUserFile(file) ? changed(file) : undefined), after.sources.locate);
   return {
     verdict: isInvalid ? 'no-verdict' : verdict.code,
     status: isInvalid ? 2 : status,
     differences: differences.map(gitops.attribute),
-    unjudged: [...gitops.unjudged, ...change.balancers.unjudged].map(({ file, reason }) => ({ file, reason })),
+    unjudged: unjudged.map(({ file, reason }) => ({ file, reason })),
+    skipsOnlyApplications: unjudged.every(({ isOfApplication, isUnread }) => isOfApplication && !isUnread),
     before: { report: before.report, sources: before.sources, unread: before.unread },
     after: { report: after.report, sources: { ...after.sources, spot }, unread: after.unread },
     failing,

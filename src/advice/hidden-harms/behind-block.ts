@@ -17,7 +17,7 @@ import type { Linted } from '../mitigations/rechecked.js';
 /** Each round lifts the budgets that block the next drain. The project's own limit, after which no budget applies. */
 const MAX_ROUNDS = 4;
 
-const isBlock = ({ kind, to, endedBy, certainty }: Impact): boolean =>
+export const isBlock = ({ kind, to, endedBy, certainty }: Impact): boolean =>
   kindHas(kind, 'stopsDrain') && certainty !== 'possible' && (kind === 'drain-failed' || to === null || endedBy !== undefined);
 
 /** The plan with drains that refuse no pod, and that delete the pods of some workloads, or of all, without an eviction. */

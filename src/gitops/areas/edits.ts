@@ -1,9 +1,11 @@
 /** Decides whether the unjudged edit of an object concerns only an application. */
 import { type DesiredObject, isWorkload, kindOf, nameOf, namespaceOf } from '../../input/read/desired-object.js';
+import { linkedKindOf } from '../../kubernetes/linked-kinds.js';
 import { listAt, numberAt, textAt, valueAt, valuesAt } from '../../model/values.js';
 import type { ClusterChange } from '../clusters.js';
 import { unjudgedFields } from '../desired/judged-fields.js';
 import { textsIn } from '../desired/values.js';
+import { hasDigest, replacedKey } from '../generated-names.js';
 import { usesGatedLimit } from '../merge/merge.js';
 import { isOpaque } from '../merge/removals.js';
 import { storedChanges } from '../merge/sides.js';
@@ -20,7 +22,7 @@ const INERT = /^(?:(?:Cluster)?Role(?:Binding)?|ServiceAccount|Gateway(?:Class)?
 const RESTRICTING = /^(?:NetworkPolicy|ResourceQuota|LimitRange) /;
 
 function isInertAddition(cluster: ClusterChange, key: string): boolean {
-  if (!RESTRICTING.test(key)) return INERT.test(key);
+  if (!RESTRICTING.test(key)) return INERT.test(key) || linkedKindOf(cluster.head.get(key)!.value)?.isInert === true;
   const namespace = namespaceOf(cluster.head.get(key)!);
   const existing = [...cluster.base.values(), ...(cluster.snapshot?.objects ?? [])];
   const isNew = cluster.head.has(`Namespace ${namespace}`) && !cluster.base.has(`Namespace ${namespace}`);
@@ -35,6 +37,7 @@ function mayHaveUnknownUser(cluster: ClusterChange, key: string): boolean {
   if (!REFERENCED.test(kindOf(old))) return false;
   return opaqueDeployers(key, cluster).some(({ charts, object }) => {
     if (charts.length > 0) return charts.some(({ name, values }) => nameOf(old).startsWith(name) || textsIn(values).has(nameOf(old)));
+    if (hasDigest(key)) return false;
     const target = textAt(object?.value, 'spec.targetNamespace') ?? textAt(object?.value, 'spec.destination.namespace');
     return target === undefined || target === namespaceOf(old);
   });
@@ -47,6 +50,8 @@ const mayDeleteData = (cluster: ClusterChange, key: string): boolean =>
 export function editsOnlyApplication(cluster: ClusterChange, key: string): boolean {
   const old = cluster.base.get(key);
   const now = cluster.head.get(key);
+  const replaced = replacedKey(cluster, key);
+  if (replaced !== undefined && areaOf(cluster, replaced)) return false;
   if (!old) return isInertAddition(cluster, key) || areaOf(cluster, key) === undefined;
   if (areaOf(cluster, key) || usesGatedLimit(cluster, key) || newWebhookCycle(cluster, key)) return false;
   const changes = storedChanges(cluster, key);

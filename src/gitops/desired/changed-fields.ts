@@ -1,4 +1,5 @@
 /** The fields in which two versions of an object differ, without their values. */
+import { plural } from '../../model/list.js';
 import { isEqual, isRecord, textAt } from '../../model/values.js';
 
 /** Keys, and list items as `[name]` or `[index]`. */
@@ -44,4 +45,10 @@ export function fieldNames(paths: readonly FieldPath[]): string[] {
     return end < 0 ? path : path.slice(0, end + 1);
   };
   return [...new Set(paths.map((path) => fieldText(shorten(upToItem(path)))))];
+}
+
+/** For a message: the first field, and the number of the others. The rendered diff has them all. */
+export function describeFields(paths: readonly FieldPath[]): string {
+  const [first = '', ...others] = fieldNames(paths);
+  return others.length === 0 ? first : `${first} and ${plural(others.length, 'other field')}`;
 }

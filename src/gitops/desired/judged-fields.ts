@@ -1,4 +1,5 @@
 /** The fields whose change is judged, or known to be harmless. A change of any other field is named as not judged. */
+import { generatedSecretsOf } from '../../kubernetes/linked-kinds.js';
 import { isEqual, isRecord, type Json } from '../../model/values.js';
 import type { FieldPath } from './changed-fields.js';
 import { type DesiredObject, isWorkload, keyOf } from '../../input/read/desired-object.js';
@@ -83,9 +84,7 @@ export const WHOLE = new Set(
    PersistentVolumeClaim CustomResourceDefinition MachineHealthCheck.cluster.x-k8s.io`.split(/\s+/),
 );
 /** Kinds whose content is not read, but whose users the dependency graph knows. */
-export const DELETABLE = new Set(
-  'ConfigMap Secret ExternalSecret.external-secrets.io SealedSecret.bitnami.com PriorityClass RuntimeClass'.split(' '),
-);
+export const DELETABLE = new Set('ConfigMap Secret PriorityClass RuntimeClass'.split(' '));
 
 /** Matches the text of a path, with `[]` for each list item. */
 export function patternOf(paths: string): RegExp {
@@ -134,5 +133,9 @@ export function unjudgedFields(
   return { unknown: having(undefined), needSnapshot: having('snapshot'), judged: having('judged') };
 }
 
-export const isJudgedAsWhole = (object: DesiredObject, action: 'create' | 'delete'): boolean =>
-  isWorkload(object) || WHOLE.has(qualifiedKind(object)) || (action === 'delete' && DELETABLE.has(qualifiedKind(object)));
+/** Deleting a custom resource whose Secrets are known is judged as deleting those. */
+export function isJudgedAsWhole(object: DesiredObject, action: 'create' | 'delete'): boolean {
+  if (isWorkload(object) || WHOLE.has(qualifiedKind(object))) return true;
+  const secrets = generatedSecretsOf(object.value) ?? [];
+  return action === 'delete' && (DELETABLE.has(qualifiedKind(object)) || (secrets.length > 0 && !secrets.some(({ outlives }) => outlives)));
+}

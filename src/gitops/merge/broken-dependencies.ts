@@ -61,8 +61,9 @@ function deletedContents(cluster: ClusterChange): Finding[] {
 }
 
 function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterChange): Finding {
-  const certain = group.filter((one) => isCertain(one, cluster));
-  const [{ need, failure }, ...others] = [...new Set([...certain, ...group])] as [UnmetNeed, ...UnmetNeed[]];
+  const shown = group.filter(({ need }) => need.unless === undefined);
+  const certain = shown.filter((one) => isCertain(one, cluster));
+  const [{ need, failure }, ...others] = [...new Set([...certain, ...shown, ...group])] as [UnmetNeed, ...UnmetNeed[]];
   const possible = failure === 'mismatch' ? undefined : possibleSource(need.to, cluster);
   // A deployer cannot create what it needs in order to deploy anything.
   const source = possible === need.from && need.when === 'request' ? undefined : possible;
@@ -71,10 +72,12 @@ function findingOf(cause: string, group: readonly UnmetNeed[], cluster: ClusterC
   const field = need.type === 'policy' ? '' : ` (${need.via})`;
   const uses = `${firstOf(users, NAMED)} ${need.basis === 'inferred' ? 'may need' : users.length > 1 ? 'need' : 'needs'} ${what}${field}`;
   const effect = failure === 'abandoned' || need.optional ? '' : consequenceOf(need, cluster);
-  const text = `${cause}, but ${uses}${effect}${source === undefined ? '' : `, unless ${shortName(source)} creates it`}`;
+  const unless = need.unless ?? (source && `${shortName(source)} creates it`);
+  const text = `${cause}, but ${uses}${effect}${unless === undefined ? '' : `, unless ${unless}`}`;
   const more = others.slice(0, NAMED).map((one) => ({ place: one.need.place, label: `also needs ${what}` }));
   const severity = certain.length > 0 && source === undefined ? 'error' : 'warning';
-  return problem(RULE, need.place, wordingOf(text, need), `needs ${what}`, severity, more);
+  const finding = problem(RULE, need.place, wordingOf(text, need), `needs ${what}`, severity, more);
+  return need.unless === undefined ? finding : { ...finding, doubt: {} };
 }
 
 function consequenceOf({ from, when, via, consequence }: Need, { head }: ClusterChange): string {

@@ -3,7 +3,7 @@ import type { DesiredObject } from '../../input/read/desired-object.js';
 import { judgeCorefile } from '../../kubernetes/corefile/edit.js';
 import { DNS, workloadId } from '../../kubernetes/dependencies/entity.js';
 import { textAt } from '../../model/values.js';
-import { isDns } from '../../input/read/join/dns.js';
+import { isDns, mayBeDns } from '../../input/read/join/dns.js';
 import type { FieldPath } from '../desired/changed-fields.js';
 import { type Need, placeIn } from './manifest-needs.js';
 import type { MergeSide } from './sides.js';
@@ -43,7 +43,7 @@ export function dnsNeeds(side: MergeSide, before: MergeSide): Need[] {
     );
   });
   // The graph has the edge if it has the workload.
-  const file = side.inventory?.workloads.some(isDns) ? undefined : before.objects.get(DEFAULT_CONFIG_MAP)?.place.file;
+  const file = side.inventory?.workloads.some(mayBeDns) ? undefined : before.objects.get(DEFAULT_CONFIG_MAP)?.place.file;
   return file === undefined
     ? contents
     : [...contents, { ...NEED, to: DEFAULT_CONFIG_MAP, basis: 'inferred', place: { file, pointer: '' } }];

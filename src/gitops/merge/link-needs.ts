@@ -2,21 +2,21 @@
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../../input/read/desired-object.js';
 import { textAt } from '../../model/values.js';
 import { type HealthCheck, healthChecksOf } from '../references/health-checks.js';
-import { linksOf, podEntryOf } from '../references/links.js';
+import { changedValues } from '../desired/values.js';
+import { aliasOf, linksOf, podEntryOf } from '../references/links.js';
 import { BUILT_IN_KINDS } from '../validation/schema.js';
 import { keysOf, type Need, placeIn } from './manifest-needs.js';
 import { type MergeSide, shortName } from './sides.js';
 
 export const HEALTH_CHECKS = 'healthChecks';
 
-function needsOfLinks(object: DesiredObject, { providers }: MergeSide): Need[] {
+function needsOfLinks(object: DesiredObject, side: MergeSide): Need[] {
   return linksOf(object).flatMap(({ link, to, key, keys }): Need[] => {
     const when = link.isWeak ? 'run' : podEntryOf(object) ? 'start' : 'request';
     const via = link.path.replace(/\.(?:name|secretName|configMapName)$/, '');
     const basis = link.isWeak ? 'inferred' : 'stated';
     const need: Need = { from: keyOf(object), to, type: 'reference', basis, when, via, place: placeIn(object, keys) };
-    const source = key === undefined || key.includes('${') ? undefined : providers.get(to)?.object;
-    const known = source && keysOf(source);
+    const known = key === undefined || key.includes('${') ? undefined : keysOf(to, side);
     if (!known) return [need];
     return [need, { ...need, part: key!, ...(!known.includes(key!) && { problem: `${to} has no key ${key}` }) }];
   });
@@ -67,8 +67,30 @@ function needOfCheck(object: DesiredObject, check: HealthCheck, side: MergeSide,
   return named ? { ...need, to: keyOf(named) } : need;
 }
 
-export const linkNeeds = (side: MergeSide, before: MergeSide): Need[] =>
-  [...side.objects.values()].flatMap((object) => [
+/** The texts that name a removed object by its alias. Any text may have one, so only an annotation or a `name` is known to be a reference. */
+function aliasNeeds(side: MergeSide, before: MergeSide): Need[] {
+  const removed = [...before.objects].flatMap(([to, object]) => {
+    const alias = side.objects.has(to) ? undefined : aliasOf(object);
+    return alias === undefined ? [] : { to, alias };
+  });
+  if (removed.length === 0) return [];
+  const kept = new Set([...side.objects.values()].map(aliasOf));
+  const lost = removed.filter(({ alias }) => !kept.has(alias));
+  return [...side.objects].flatMap(([from, object]) =>
+    changedValues(undefined, object.value).flatMap(({ path, after }) => {
+      const words = typeof after === 'string' && after.includes('@') ? after.split(/[^\w.@-]+/) : [];
+      const via = path.at(-1)!;
+      const basis = path[1] === 'annotations' || via === 'name' ? 'stated' : 'inferred';
+      const named = lost.filter(({ alias }) => words.includes(alias));
+      return named.map(({ to }): Need => ({ from, to, type: 'reference', basis, when: 'request', via, place: placeIn(object, path) }));
+    }),
+  );
+}
+
+export const linkNeeds = (side: MergeSide, before: MergeSide): Need[] => [
+  ...[...side.objects.values()].flatMap((object) => [
     ...needsOfLinks(object, side),
     ...healthChecksOf(object).map((check) => needOfCheck(object, check, side, before)),
-  ]);
+  ]),
+  ...aliasNeeds(side, before),
+];

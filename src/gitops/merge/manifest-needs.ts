@@ -1,6 +1,7 @@
 /** Edges that only whole manifests show, because the dependency graph keeps no values: keys, ports and fields of custom resources. */
-import type { Edge } from '../../model/edge.js';
-import { entityId } from '../../kubernetes/dependencies/entity.js';
+import type { Edge, EntityId } from '../../model/edge.js';
+import { entityId, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { generatedSecretsOf } from '../../kubernetes/linked-kinds.js';
 import { edgesOf } from '../../kubernetes/dependencies/graph.js';
 import { placeBelow } from '../../model/cluster-object.js';
 import { memoize } from '../../model/memoize.js';
@@ -16,6 +17,8 @@ export interface Need extends Edge {
   readonly part?: string;
   /** What happens if it is not met, as a clause about `from`. */
   readonly consequence?: string;
+  /** How something outside the input may meet it, as a clause. Its failure is then only a doubt. */
+  readonly unless?: string;
 }
 
 const STATED = { type: 'reference', basis: 'stated' } as const;
@@ -33,27 +36,22 @@ export const manifestNeeds = (side: MergeSide, before: MergeSide): Need[] => [
   ...[...side.objects.values()].flatMap((object) => [...namedNeeds(object, before), ...scaleNeeds(object)]),
 ];
 
-/** The keys of a ConfigMap or Secret. Undefined if a controller may add others. */
-export function keysOf(object: DesiredObject): string[] | undefined {
-  const { value } = object;
-  const keysAt = (...paths: string[]): string[] => paths.flatMap((path) => Object.keys(recordAt(value, path)));
+/** The keys of the ConfigMap or Secret with this id. Undefined if a controller or another manager may add others. */
+export function keysOf(id: EntityId, { providers }: MergeSide): readonly string[] | undefined {
+  const object = providers.get(id)?.object;
+  if (!object) return undefined;
   const kind = kindOf(object);
-  if (kind === 'SealedSecret') return keysAt('spec.encryptedData', 'spec.template.data');
-  if (kind === 'ExternalSecret') {
-    const isOpen = ['spec.dataFrom', 'spec.target.template.templateFrom'].some((path) => valueAt(value, path));
-    return isOpen
-      ? undefined
-      : [...keysAt('spec.target.template.data'), ...listAt(value, 'spec.data').map((one) => textAt(one, 'secretKey') ?? '')];
-  }
-  const keys = keysAt('data', 'binaryData', 'stringData');
-  return /^(?:ConfigMap|Secret)$/.test(kind) && (keys.length > 0 || kind === 'ConfigMap') ? keys : undefined;
+  if (kind !== 'ConfigMap' && kind !== 'Secret')
+    return generatedSecretsOf(object.value)?.find(({ name }) => name === nameOfEntity(id).name)?.keys;
+  const keys = ['data', 'binaryData', 'stringData'].flatMap((path) => Object.keys(recordAt(object.value, path)));
+  return keys.length > 0 || kind === 'ConfigMap' ? keys : undefined;
 }
 
-function keyNeeds({ inventory, providers }: MergeSide): Need[] {
+function keyNeeds(side: MergeSide): Need[] {
+  const { inventory, providers } = side;
   return [...(inventory?.objects?.values() ?? [])].flatMap((user) =>
     user.references.flatMap(({ target, key, pointer, via, optional, type }) => {
-      const source = type === 'reference' && !optional ? providers.get(target)?.object : undefined;
-      const keys = source && keysOf(source);
+      const keys = type === 'reference' && !optional ? keysOf(target, side) : undefined;
       if (!keys) return [];
       const holder = valueAtKeys(providers.get(user.id)?.object.value, tokens(pointer).slice(0, -1));
       const wanted = key === undefined ? listAt(holder, 'items').flatMap((item) => textAt(item, 'key') ?? []) : [key];

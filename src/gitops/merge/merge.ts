@@ -6,7 +6,9 @@ import { firstOf, plural } from '../../model/list.js';
 import { memoize } from '../../model/memoize.js';
 import { MERGE_ACTIONS, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
 import type { Json } from '../../model/values.js';
-import { fieldNames } from '../desired/changed-fields.js';
+import { areaOfField } from '../areas/objects.js';
+import { describeFields, type FieldPath } from '../desired/changed-fields.js';
+import { hasDigest, replacedKey } from '../generated-names.js';
 import { isJudgedAsWhole, unjudgedFields } from '../desired/judged-fields.js';
 import { type DesiredObject, isWorkload, kindOf, nameOf } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
@@ -23,7 +25,7 @@ import { LISTED, type Outcome } from './outcome.js';
 import { releaseOutcomes } from './releases.js';
 import { deletionOutcomes, leftBehind } from './removals.js';
 import { gatedLimit, type Restart } from './restarts.js';
-import { nameIn, shortName, sidesOf } from './sides.js';
+import { generatedChanges, nameIn, shortName, sidesOf } from './sides.js';
 import { strayWorkloads } from './stray-workloads.js';
 import { unknownEffects } from './unknown-effects.js';
 import { opaqueDeployers } from './unknown-sources.js';
@@ -131,14 +133,19 @@ export function usesGatedLimit(cluster: ClusterChange, key: string): boolean {
   return gatedLimit(now) !== gatedLimit(old) || mergeOf(cluster).restarts.some((restart) => restart.key === key);
 }
 
+const worstFirst = (object: DesiredObject, paths: readonly FieldPath[]): FieldPath[] =>
+  paths.toSorted((a, b) => Number(!areaOfField(object, a)) - Number(!areaOfField(object, b)));
+
 /** Why the change of an object was not fully judged. Undefined if it was. */
 export function whyUnjudged(cluster: ClusterChange, key: string): string | undefined {
   const [old, now] = [cluster.base.get(key), cluster.head.get(key)];
   const object = (now ?? old)!;
+  if (replacedKey(cluster, key) !== undefined) return `${kindOf(object)}: ${describeFields(generatedChanges(cluster, key)) || 'its name'}`;
   if (!(old && now) && !isJudgedAsWhole(object, now ? 'create' : 'delete')) return `${kindOf(object)} is not simulated`;
   const unserved = now ? unservedWebhooks(cluster, key) : [];
   if (unserved.length > 0) return `${kindOf(object)}: whether ${firstOf(unserved, LISTED)} has a backend`;
-  const mayBeUsed = !now && !isDumped(cluster.snapshot) && !isWorkload(object) && opaqueDeployers(key, cluster).length > 0;
+  const mayBeUsed =
+    !now && !isDumped(cluster.snapshot) && !isWorkload(object) && !hasDigest(key) && opaqueDeployers(key, cluster).length > 0;
   if (mayBeUsed) return `${kindOf(object)}: its users in what was not rendered`;
   const { unknown = [], needSnapshot = [] } = old && now ? unjudgedFields(now, changesBeyondAdditions(cluster, key)) : {};
   const { providers } = sidesOf(cluster).after;
@@ -147,8 +154,8 @@ export function whyUnjudged(cluster: ClusterChange, key: string): string | undef
   );
   const reasons = [
     ...(usesGatedLimit(cluster, key) ? [`${gatedLimit(object)}, which stops several pods at once if its feature gate is on`] : []),
-    ...(unknown.length > 0 ? [firstOf(fieldNames(unknown), LISTED)] : []),
-    ...(needSnapshot.length > 0 && !cluster.snapshot ? [`${firstOf(fieldNames(needSnapshot), LISTED)} without a snapshot`] : []),
+    ...(unknown.length > 0 ? [describeFields(worstFirst(object, unknown))] : []),
+    ...(needSnapshot.length > 0 && !cluster.snapshot ? [`${describeFields(worstFirst(object, needSnapshot))} without a snapshot`] : []),
     ...(unresolved.length > 0 ? [`the existence of ${firstOf([...new Set(unresolved)], LISTED)}`] : []),
   ];
   return reasons.length === 0 ? undefined : `${kindOf(object)}: ${reasons.join('; ')}`;

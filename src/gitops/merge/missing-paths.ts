@@ -22,7 +22,7 @@ export function sourceOf(object: DesiredObject): string {
   return `${kind}.source.toolkit.fluxcd.io ${namespace}/${name}`;
 }
 
-const repositoryOf = (source: unknown): string =>
+export const repositoryOf = (source: unknown): string =>
   `${textAt(source, 'repoURL')?.replace(/(?:\.git)?\/?$/, '')} ${textAt(source, 'targetRevision') ?? 'HEAD'}`;
 
 /** The sources from which a path of this repository is deployed, on either side. Every repository has a root, so that proves nothing. */
@@ -71,7 +71,7 @@ function missingFolders(cluster: ClusterChange): Finding[] {
 }
 
 /** The place of a value in the sources of an Application. */
-function placeInSources(application: DesiredObject, field: string, value: string): Place {
+export function placeInSources(application: DesiredObject, field: string, value: string): Place {
   const spec = { value: application.value.spec, keys: ['spec'] };
   const entries = ['sources', 'source'].flatMap((sources) => entriesAt(spec, `${sources}.${field}`));
   return placeIn(application, entries.find((entry) => entry.value === value)?.keys ?? spec.keys);

@@ -55,7 +55,7 @@ interface VolumeFiles {
 }
 
 /** The files of a volume of ConfigMaps and Secrets. Undefined for any other volume, and if a source is not known. */
-function filesOf(volume: unknown, namespace: string, { providers }: MergeSide): VolumeFiles | undefined {
+function filesOf(volume: unknown, namespace: string, side: MergeSide): VolumeFiles | undefined {
   const sources = valueAt(volume, 'projected') ? listAt(volume, 'projected.sources') : [volume];
   const parts = sources.map((source): VolumeFiles | undefined => {
     const [kind, own] = valueAt(source, 'configMap') ? ['ConfigMap', valueAt(source, 'configMap')] : ['Secret', valueAt(source, 'secret')];
@@ -64,8 +64,7 @@ function filesOf(volume: unknown, namespace: string, { providers }: MergeSide): 
     const paths = listAt(own, 'items').flatMap((item) => textAt(item, 'path') ?? []);
     if (paths.length > 0) return { paths, missing: `volume ${textAt(volume, 'name')} has no item with the path` };
     const key = objectKey(kind, namespace, name);
-    const provider = providers.get(key)?.object;
-    const keys = provider && keysOf(provider);
+    const keys = keysOf(key, side);
     return keys && { paths: keys, missing: `${key} has no key` };
   });
   if (!parts.every((part) => part !== undefined)) return undefined;

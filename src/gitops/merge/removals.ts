@@ -6,6 +6,7 @@ import { textAt } from '../../model/values.js';
 import { identified } from '../../model/wording.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
+import { isReplaced } from '../generated-names.js';
 import { isDumped } from '../repository.js';
 import { deletionsOf } from './deletions.js';
 import { LISTED, type Outcome } from './outcome.js';
@@ -25,7 +26,8 @@ export function deletionOutcomes(cluster: ClusterChange): Outcome[] {
     const deployer = cluster.removals.get(key)?.withDeployer;
     return deployer?.object && cluster.base.has(deployer.id) && !cluster.head.has(deployer.id) ? deployer.id : key;
   };
-  const pruned = cluster.changed.filter((key) => !cluster.head.has(key)).map((key) => ({ id: key, root: rootOf(key) }));
+  const isPruned = (key: string): boolean => !cluster.head.has(key) && !isReplaced(cluster, key);
+  const pruned = cluster.changed.filter(isPruned).map((key) => ({ id: key, root: rootOf(key) }));
   const cascaded = [...deletionsOf(cluster).gone].flatMap(([id, { cause }]) =>
     providers.get(id)?.key === cause && shortName(id).split(' ')[0] === shortName(cause).split(' ')[0]
       ? []
@@ -95,9 +97,9 @@ const WHY_KEPT = {
   kept: 'no longer declared; it stays, because it is not pruned',
 } as const;
 
-export const leftBehind = ({ removals, base }: ClusterChange): Outcome[] =>
-  [...removals].flatMap(([key, { outcome }]): Outcome[] => {
-    if (outcome !== 'pending' && outcome !== 'kept') return [];
-    const why = isGoneAfterSync(base.get(key)!) ? 'a hook that no longer runs' : WHY_KEPT[outcome];
+export const leftBehind = (cluster: ClusterChange): Outcome[] =>
+  [...cluster.removals].flatMap(([key, { outcome }]): Outcome[] => {
+    if ((outcome !== 'pending' && outcome !== 'kept') || isReplaced(cluster, key)) return [];
+    const why = isGoneAfterSync(cluster.base.get(key)!) ? 'a hook that no longer runs' : WHY_KEPT[outcome];
     return [{ effect: { action: 'skip', object: shortName(key), details: [why] }, findings: [] }];
   });

@@ -9,6 +9,7 @@ import { type DesiredObject, kindOf } from '../../input/read/desired-object.js';
 import { changedFields, type FieldPath } from '../desired/changed-fields.js';
 import { isPodAutoscaler, scaleRanges } from '../desired/replicas.js';
 import { hasUnresolvedVariables } from '../desired/variables.js';
+import { replacedKey } from '../generated-names.js';
 import { joinFragments } from '../../input/read/join/join.js';
 import type { Snapshot } from '../repository.js';
 import { storedForm } from '../stored/stored-form.js';
@@ -84,3 +85,10 @@ export function storedSides(cluster: ClusterChange, key: string): readonly [Json
 
 /** The changes of a cluster as the API server sees them: a default that is spelled out, or a quantity in another unit, is none. */
 export const storedChanges = (cluster: ClusterChange, key: string): FieldPath[] => changedFields(...storedSides(cluster, key));
+
+/** The changes of a generated object that takes the place of another, apart from its name. */
+export function generatedChanges(cluster: ClusterChange, key: string): FieldPath[] {
+  const [old] = storedSides(cluster, replacedKey(cluster, key)!);
+  const [, now] = storedSides(cluster, key);
+  return changedFields(old, now).filter((path) => path.join('.') !== 'metadata.name');
+}

@@ -4,12 +4,13 @@ import { type EntityId } from '../../model/edge.js';
 import { isSystemNamespace } from '../../kubernetes/platforms/detect.js';
 import type { Edge } from '../../model/edge.js';
 import { isEqual, textAt } from '../../model/values.js';
-import { namespaceOf, objectKey } from '../../input/read/desired-object.js';
+import { generatedSecretsOf } from '../../kubernetes/linked-kinds.js';
+import { type DesiredObject, namespaceOf, objectKey } from '../../input/read/desired-object.js';
 import type { ClusterChange } from '../clusters.js';
 import type { Deployer } from '../delivery.js';
 import { isFluxSource } from '../external-changes.js';
 import { HEALTH_CHECKS } from './link-needs.js';
-import { shortName, sidesOf } from './sides.js';
+import { shortName } from './sides.js';
 
 /** What decides the objects of a deployer. The files that hold the values do not. */
 const settingsOf = ({ object, charts }: Deployer): unknown => [object?.value, charts.map((chart) => ({ ...chart, valuesFiles: [] }))];
@@ -57,6 +58,10 @@ export function lacksManifest({ from, to, via }: Edge, cluster: ClusterChange): 
   return !hasChart && !isSystemNamespace(namespace ?? '') && deploysOnlyKnownObjects(from, cluster);
 }
 
+/** Whether the controller of a custom resource may create objects that no manifest shows. */
+export const mayGenerateObjects = (key: string, { value }: DesiredObject): boolean =>
+  shortName(key) !== key && !key.includes('.fluxcd.io ') && generatedSecretsOf(value) === undefined;
+
 /** A changed chart that was not rendered, or a changed custom resource, whose unknown output may include the entity. */
 export function possibleSource(id: EntityId, cluster: ClusterChange): string | undefined {
   const deployer = opaqueDeployers(id, cluster).find((now) => {
@@ -64,11 +69,9 @@ export function possibleSource(id: EntityId, cluster: ClusterChange): string | u
     return !old || !isEqual(settingsOf(old), settingsOf(now));
   });
   if (deployer) return deployer.id;
-  const { providers } = sidesOf(cluster).after;
-  const understood = new Set([...providers].flatMap(([entity, { key }]) => (entity === key ? [] : [key])));
   return cluster.changed.find((key) => {
     const object = cluster.head.get(key);
-    const isOpaque = object && shortName(key) !== key && !understood.has(key) && !key.includes('.fluxcd.io ');
+    const isOpaque = object && mayGenerateObjects(key, object);
     return isOpaque && (namespaceOf(object) === nameOfEntity(id).namespace || /^Cluster[A-Z]/.test(key));
   });
 }

@@ -1,6 +1,7 @@
 /** Compares the dependency graphs before and after a merge: which needs are unmet afterwards that were not before. */
-import { nameOfEntity } from '../../kubernetes/dependencies/entity.js';
+import { DNS, nameOfEntity } from '../../kubernetes/dependencies/entity.js';
 import { type EntityId } from '../../model/edge.js';
+import { ROUTE_HOST } from '../../kubernetes/dependencies/address-index.js';
 import { addressEdges } from '../../kubernetes/dependencies/extractors/addresses.js';
 import { graphOf } from '../../kubernetes/dependencies/graph.js';
 import { uniqueBy } from '../../model/collections.js';
@@ -8,12 +9,14 @@ import { memoize } from '../../model/memoize.js';
 import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';
 import { dnsNeeds } from './dns-needs.js';
-import { linkNeeds } from './link-needs.js';
+import { HEALTH_CHECKS, linkNeeds } from './link-needs.js';
 import { podNeeds } from './pod-needs.js';
 import { manifestNeeds, type Need } from './manifest-needs.js';
 import { probeNeeds } from '../validation/rollout/probes.js';
+import { mayOwnOnlySomeFields } from '../validation/verdict.js';
 import { type MergeSide, shortName, sidesOf } from './sides.js';
 import { lacksManifest, mayBeUnrendered } from './unknown-sources.js';
+import { isInWholeNamespace } from './whole-namespaces.js';
 
 /**
  * `deleted`: the merge deletes the target. `abandoned`: it stays, but nothing updates it. `mismatch`: it lacks a port or key, or a policy
@@ -72,6 +75,11 @@ function failureOn({ inventory, providers, objects }: MergeSide, need: Need): Fa
   return exists === false ? 'absent' : 'unknown';
 }
 
+function mayHaveOtherKeys(id: EntityId, { head }: ClusterChange): boolean {
+  const object = /^(?:ConfigMap|Secret) /.test(id) ? head.get(id) : undefined;
+  return object !== undefined && mayOwnOnlySomeFields(object);
+}
+
 const withoutNamespace = (key: string): string => key.replace(/ [^/]*\//, ' ');
 
 /** An object of the same kind and name that the change creates in another namespace, where nothing uses the object. */
@@ -82,6 +90,20 @@ function misplacedNamesake(id: EntityId, cluster: ClusterChange): string | undef
   return [...providers].find(
     ([other, { key }]) => isCreated(key) && withoutNamespace(other) === withoutNamespace(id) && isUnused(other),
   )?.[0];
+}
+
+/** The needs of those that use an address, for the object that holds it. */
+function needsThroughAddress(held: Need, all: readonly Need[]): Need[] {
+  const { name } = nameOfEntity(held.from);
+  return all
+    .filter(({ to }) => to === held.from)
+    .map(({ from, via, place }) => ({
+      ...held,
+      from,
+      place,
+      via: `${name} in ${via}`,
+      ...(held.via === ROUTE_HOST && { unless: 'that name now resolves elsewhere' }),
+    }));
 }
 
 export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
@@ -109,23 +131,33 @@ export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
     failedBefore.get(targetOf(need))?.some(({ from }) => need.problem === undefined || from === need.from || gone.has(from)) ?? false;
   // An edge to one of several providers disappears with that provider.
   const alternatives = Map.groupBy(now, alternativesOf);
-  const isUsed = (id: EntityId): boolean => !id.startsWith('Address ') || now.some(({ from, to }) => to === id && !gone.has(from));
   const stranded = old.filter(
     (need) => need.anyOf && need.type !== 'selection' && gone.has(need.to) && !alternatives.has(alternativesOf(need)),
   );
+  const usersOf = (need: Need): Need[] => (need.from.startsWith('Address ') ? needsThroughAddress(need, now) : [need]);
+  const unresolvedOn = (side: MergeSide, needs: readonly Need[]): Need[] =>
+    needs.filter((need) => need.basis === 'stated' && failureOn(side, need) === 'unknown');
+  const unresolved = { before: unresolvedOn(before, old), after: unresolvedOn(after, now) };
   const stillNeeded = new Set(now.map((need) => `${fieldOf(need)} ${need.to}`));
-  return [...now, ...stranded].flatMap((need): UnmetNeed[] => {
-    const failure = gone.has(need.from) || !isUsed(need.from) ? undefined : failureAfter(need);
+  const unmet = [...now, ...stranded].flatMap((need): UnmetNeed[] => {
+    const failure = gone.has(need.from) ? undefined : failureAfter(need);
     if (!failure || (isContainment(need) && failure !== 'absent')) return [];
     if (failure !== 'deleted' && failure !== 'abandoned' && isOldFault(need)) return [];
     if (need.anyOf && alternatives.get(alternativesOf(need))?.some((other) => !failureAfter(other))) return [];
     const earlier = metBefore.get(fieldOf(need)) ?? [];
     const wasMet = earlier.some(({ to }) => to === need.to || !stillNeeded.has(`${fieldOf(need)} ${to}`));
+    if (failure === 'mismatch' && !wasMet && need.from !== DNS && mayHaveOtherKeys(need.to, cluster))
+      return [{ need, failure: 'unknown', wasMet }];
     if (failure !== 'unknown') return [{ need, failure, wasMet }];
     const isMisplaced = need.basis === 'stated' && misplacedNamesake(need.to, cluster) !== undefined;
-    const isUndeclared = isMisplaced || lacksManifest(need, cluster) || (wasMet && !mayBeUnrendered(need.to, cluster));
+    const isUndeclared =
+      isMisplaced ||
+      lacksManifest(need, cluster) ||
+      (wasMet && !mayBeUnrendered(need.to, cluster)) ||
+      (need.basis === 'stated' && need.via !== HEALTH_CHECKS && isInWholeNamespace(need.to, unresolved, cluster));
     return isUndeclared || need.basis === 'stated' ? [{ need, failure: isUndeclared ? 'undeclared' : failure, wasMet }] : [];
   });
+  return unmet.flatMap((one) => usersOf(one.need).flatMap((need) => (gone.has(need.from) ? [] : { ...one, need })));
 });
 
 function namesakeHint(id: EntityId, cluster: ClusterChange): string {

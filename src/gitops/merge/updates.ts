@@ -12,12 +12,13 @@ import { listAt, numberAt, textAt, valueAt } from '../../model/values.js';
 import { problem } from '../../input/read/explain/problem.js';
 import type { ClusterChange } from '../clusters.js';
 import { noiseOf } from '../diff/noise.js';
+import { replacedKey, withoutDigest } from '../generated-names.js';
 import { updateMethod } from '../policies.js';
 import { isSynced } from './forced-syncs.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { dataFindings, describeData } from './removals.js';
 import { hasNewTemplate, type Restart, restartOf, restartOutcome } from './restarts.js';
-import { shortName, sidesOf, storedChanges } from './sides.js';
+import { generatedChanges, shortName, sidesOf, storedChanges } from './sides.js';
 import { affectedData, observedObjects } from './volumes.js';
 import { isIdleHook, isSyncHook } from '../hooks.js';
 
@@ -37,6 +38,14 @@ export function updateOutcome(cluster: ClusterChange, key: string): Update | und
   if (isOfApplication && isIdleHook(now.value)) return plain('skip', 'a hook that a successful sync does not apply');
   // A hook does not put its Application out of sync: `CompareAppState` in argoproj/argo-cd `controller/state.go`.
   const hook = isOfApplication && isSyncHook(now.value) ? ['a hook, which is created with the next sync'] : [];
+  const replaced = replacedKey(cluster, key);
+  if (replaced !== undefined) {
+    const details = [
+      ...describeChanges(cluster.base.get(replaced)!, now, generatedChanges(cluster, key)),
+      ...describeReaders(cluster, key),
+    ];
+    return { effect: { action: 'update', object: withoutDigest(key), details: [...details, 'its name gets a new hash'] }, findings: [] };
+  }
   if (!old)
     return observedObjects(cluster).has(key) ? plain('update', 'it exists already and is now managed here') : plain('create', ...hook);
   const method = updateMethod(old, now);

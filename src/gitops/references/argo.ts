@@ -1,5 +1,6 @@
 /** The references of Argo CD objects. Sources: `reposerver/repository`, `util/argo` and `applicationset/generators` of argoproj/argo-cd. */
-import { below, linksTo, type ReferenceTable } from './table.js';
+import { below, linksTo } from '../../model/links.js';
+import type { ReferenceTable } from './table.js';
 
 const MATCHES_LIVE_FIELDS = 'It selects fields of live objects, and a rule that selects none does nothing.';
 

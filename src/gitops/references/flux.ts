@@ -3,7 +3,8 @@
  * `buildRESTClientGetter` in fluxcd/helm-controller, `internal/controller` of fluxcd/source-controller, and `LoadVariables` and
  * `ChartValuesFromReferences` in fluxcd/pkg.
  */
-import { below, type Link, linksTo, type ReferenceTable } from './table.js';
+import { below, type Link, linksTo } from '../../model/links.js';
+import type { ReferenceTable } from './table.js';
 
 export const FLUX_KUSTOMIZATION = 'Kustomization.kustomize.toolkit.fluxcd.io';
 const HELM_RELEASE = 'HelmRelease.helm.toolkit.fluxcd.io';

@@ -1,5 +1,6 @@
 /** The references of a pod spec (https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/pod-v1/). */
-import { below, linksTo, type ReferenceTable } from './table.js';
+import { below, linksTo } from '../../model/links.js';
+import type { ReferenceTable } from './table.js';
 
 const CLAIM = 'volumes.ephemeral.volumeClaimTemplate';
 const PROBES = 'livenessProbe readinessProbe startupProbe';

@@ -7,6 +7,7 @@ import { mergeValues } from '../desired/values.js';
 import { type Json, listAt, omit, pick, recordAt, textAt, textsAt, valueAt } from '../../model/values.js';
 import { releaseOf } from './argo-helm.js';
 import { type RenderContext, skip } from './context.js';
+import { generatesSecrets } from './encrypted.js';
 import { fieldsOf } from '../fields.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
@@ -97,7 +98,7 @@ function renderPath(context: RenderContext, application: DesiredObject, source: 
   const files = tree.list(path).filter((file) => isIncluded(posix.relative(path, file), recordAt(source, 'directory')));
   const programs = files.filter((file) => file.endsWith('.jsonnet')).map((file) => tree.text(file));
   if (programs.length > 0) skip(context, place, 'Jsonnet is not evaluated', programs);
-  const manifests = files.filter((file) => ['manifest', 'invalid'].includes(tree.role(file)));
+  const manifests = files.filter((file) => ['manifest', 'invalid'].includes(tree.role(file)) || generatesSecrets(tree, file));
   return renderResources(context, {
     resources: manifests.filter((file) => !tree.text(file)?.includes('+argocd:skip-file-rendering')),
     place,

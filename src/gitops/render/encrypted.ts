@@ -1,5 +1,6 @@
 /** The encrypted resources of a kustomization. Nothing is decrypted, so each one hides itself, and the rest is still rendered. */
 import { kindOf, objectsIn } from '../../input/read/desired-object.js';
+import { linkedKindOf } from '../../kubernetes/linked-kinds.js';
 import { type Json, listAt, recordAt, textsAt } from '../../model/values.js';
 import type { Tree } from '../tree.js';
 import { type RenderContext, startOf } from './context.js';
@@ -8,6 +9,18 @@ import { type RenderContext, startOf } from './context.js';
 export function showsOnlySecrets(tree: Tree, file: string): boolean {
   const objects = objectsIn(tree.parsed(file));
   return objects.length > 0 && objects.every((object) => kindOf(object) === 'Secret');
+}
+
+/** SOPS leaves the kind, the name and the keys of a Secret readable, and those of a custom resource that generates Secrets. */
+export function holdsManifests(tree: Tree, file: string): boolean {
+  if (tree.role(file) !== 'encrypted') return ['manifest', 'invalid'].includes(tree.role(file));
+  return showsOnlySecrets(tree, file) || generatesSecrets(tree, file);
+}
+
+/** An operator decrypts such a file in the cluster, so any tool can apply it as it is. */
+export function generatesSecrets(tree: Tree, file: string): boolean {
+  const objects = tree.role(file) === 'encrypted' ? objectsIn(tree.parsed(file)) : [];
+  return objects.length > 0 && objects.every(({ value }) => linkedKindOf(value)?.secrets !== undefined);
 }
 
 /** Whether a file is encrypted with its kinds and names, as by git-crypt. */
@@ -22,7 +35,7 @@ export function isUnreadable(tree: Tree, file: string): boolean {
 /** Leaves out what `user` takes from encrypted files. */
 export function skipEncrypted({ tree, used, gaps }: RenderContext, user: string, files: readonly string[], settings?: unknown): [] {
   for (const file of files) used.add(file);
-  const content = [settings, files.map((file) => [file, tree.text(file)])];
+  const content = [settings, files.map((file) => tree.text(file))];
   gaps.push({
     place: startOf(user),
     kind: 'skipped',

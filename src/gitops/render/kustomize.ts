@@ -17,7 +17,7 @@ import type { Parsed } from '../../input/read/fragment.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { kustomizeOverrides } from '../overrides/kustomize.js';
 import { type Release, type RenderContext, startOf } from './context.js';
-import { isUnreadable, showsOnlySecrets, skipEncrypted } from './encrypted.js';
+import { holdsManifests, isUnreadable, skipEncrypted } from './encrypted.js';
 import { renderRelease } from './helm.js';
 import { readValues } from './helm-values.js';
 import { stageEntry } from './kustomize-entry.js';
@@ -64,10 +64,6 @@ export function resourcesAt({ tree, isExcluded }: RenderContext, path: string): 
   const isOutermost = (item: string): boolean => !folders.some((folder) => folder !== item && isBelow(item, folder));
   return [...folders, ...files.filter((file) => holdsManifests(tree, file))].filter(isOutermost);
 }
-
-/** An encrypted Secret still shows its name and its keys. */
-const holdsManifests = (tree: Tree, file: string): boolean =>
-  tree.role(file) === 'encrypted' ? showsOnlySecrets(tree, file) : ['manifest', 'invalid'].includes(tree.role(file));
 
 /** The `components` that Flux or Argo CD adds to the kustomization in a folder. */
 export const componentsAt = (tree: Tree, path: string, options: Json): string[] =>

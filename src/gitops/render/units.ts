@@ -6,6 +6,7 @@ import { KNOWN_CHARTS } from '../desired/known-charts.js';
 import { type DesiredObject, nameOf } from '../../input/read/desired-object.js';
 import { isRecord, listAt, textAt, textsAt } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
+import { generatesSecrets } from './encrypted.js';
 import { plainObjects } from './kustomize.js';
 import { isBelow, isKustomization, joinPath, type Tree } from '../tree.js';
 
@@ -39,7 +40,7 @@ export function unitsOf(tree: Tree, files: readonly string[]): Unit[] {
   const isLoose = (file: string): boolean =>
     !referenced.has(file) &&
     (!managed.has(posix.dirname(file)) || isAppliedByHand(file)) &&
-    ['manifest', 'invalid'].includes(tree.role(file)) &&
+    (['manifest', 'invalid'].includes(tree.role(file)) || generatesSecrets(tree, file)) &&
     !deployersIn(tree, file).some((object) => /[$<{]|__/.test(nameOf(object)));
   const manifests = files.filter(isLoose).map((file): Unit => ({ kind: 'manifest', file, path: file }));
   return [...folderUnits('kustomization', kustomizations), ...folderUnits('chart', charts), ...manifests];

@@ -3,7 +3,7 @@ import { amountOf } from '../../kubernetes/quantity.js';
 import { encodeBase64 } from '../../model/base64.js';
 import { memoize } from '../../model/memoize.js';
 import { hasContent, isEqual, isRecord, type Json, omit, recordAt, recordOf } from '../../model/values.js';
-import { apiGroupOf, kindOf } from '../../input/read/desired-object.js';
+import { apiGroupOf, isClusterScoped, kindOf } from '../../input/read/desired-object.js';
 import { defaultsAt } from './defaults.js';
 
 /** The groups whose objects have no free-form fields. In a custom resource, null and an empty list may have a meaning. */
@@ -55,8 +55,10 @@ function withStringData(secret: Json): Json {
 
 /** The object without its status, defaults and empty fields, and with canonical quantities. Of a custom resource, only metadata is reduced. */
 export const storedForm = memoize((value: Json): Json => {
-  const [kind, own] = [kindOf({ value }), omit(value, ['status'])];
-  if (!TYPED_GROUP.test(apiGroupOf({ value }))) return { ...own, metadata: reduceMetadata(value.metadata) };
+  const kind = kindOf({ value });
+  const metadata = omit(recordAt(value, 'metadata'), isClusterScoped({ value }) ? ['namespace'] : []);
+  const own: Json = { ...omit(value, ['status']), metadata };
+  if (!TYPED_GROUP.test(apiGroupOf({ value }))) return { ...own, metadata: reduceMetadata(metadata) };
   // Flux removes the metadata of SOPS when it decrypts a Secret.
   return recordOf(reduce(kind === 'Secret' ? withStringData(omit(own, ['sops'])) : own, kind, canonicalQuantity));
 });

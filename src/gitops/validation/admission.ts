@@ -6,7 +6,7 @@ import type { DeployedObject } from '../delivery.js';
 import { type Fault, fieldName, type Path, type PodSecurityPolicy } from '../../kubernetes/admission/fault.js';
 import { definedKinds, definitionOf, minorOf, policiesOf, type Side } from './surroundings.js';
 import validateObject from './validate-object.js';
-import { mayBePatch, type Verdict, verdictOf } from './verdict.js';
+import { mayBePatch, mayOwnOnlySomeFields, type Verdict, verdictOf } from './verdict.js';
 
 export interface Objection extends Fault, Verdict {
   /** The field and what is wrong with it. List items go by their names, so that it stays the same when others are inserted. */
@@ -17,6 +17,8 @@ export interface Objection extends Fault, Verdict {
 export interface Admission {
   readonly objections: readonly Objection[];
   readonly violated?: PodSecurityPolicy;
+  /** It lacks required fields, which another manager may own. */
+  readonly isPartial?: boolean;
 }
 
 /** The keys of the objects whose validity a change may alter: the changed ones, and those whose definition or Pod Security level changes. */
@@ -98,7 +100,9 @@ function admit(cluster: ClusterChange, side: Side, key: string): Admission {
     isSubstituted: valueAt(object.delivery.deployer.object?.value, 'spec.postBuild') !== undefined,
     minor: minorOf(cluster),
   });
-  const isPatch = mayBePatch(object) && (!old || mayBePatch(old));
+  const wasWhole = side === 'head' && old !== undefined && !admissionOf(cluster, 'base', key).isPartial;
+  const isPartial = !wasWhole && faults.some(({ type }) => type === 'missing') && mayOwnOnlySomeFields(object);
+  const isPatch = isPartial || (mayBePatch(object) && (!old || mayBePatch(old)));
   const earlier = side === 'head' && old ? new Set(admissionOf(cluster, 'base', key).objections.map(({ text }) => text)) : undefined;
   const isRedefined = faults.length > 0 && !isEqual(definitionOf(cluster, 'base', object), definition);
   const kept = side === 'head' && old && object.delivery.update === 'patch' ? keptDefaults(old.value, object.value) : [];
@@ -112,7 +116,7 @@ function admit(cluster: ClusterChange, side: Side, key: string): Admission {
     const verdict = verdictOf(fault, object, definition !== undefined);
     return verdict ? [{ ...fault, ...verdict, field, text }] : [];
   });
-  return { objections, ...(violated && { violated }) };
+  return { objections, isPartial, ...(violated && { violated }) };
 }
 
 /** Validates one object, and loads the schemas if it is the first. */

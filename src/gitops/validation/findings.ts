@@ -25,7 +25,11 @@ export function validationFindings(cluster: ClusterChange, side: Side, key: stri
   return [...findings, ...podSecurityFindings(cluster, side, key)];
 }
 
-function findingOf({ outcome, text, remark, field, type, path, isReleased }: Objection, key: string, object: DeployedObject): Finding {
+function findingOf(
+  { outcome, text, remark, field, type, path, isReleased, stillWorks }: Objection,
+  key: string,
+  object: DeployedObject,
+): Finding {
   const name = shortName(key);
   const lead = {
     rejected: `the API server rejects ${name}`,
@@ -44,7 +48,7 @@ function findingOf({ outcome, text, remark, field, type, path, isReleased }: Obj
     placeOf(object, path),
     wording,
     outcome === 'dropped' ? 'has no effect' : 'invalid',
-    outcome === 'rejected' ? 'error' : 'warning',
+    stillWorks ? 'info' : outcome === 'rejected' ? 'error' : 'warning',
   );
 }
 

@@ -62,7 +62,7 @@ export default function validateObject(
   const isNamespaced = builtIn?.namespaced ?? textAt(definition, 'spec.scope') !== 'Cluster';
   for (const check of [...objectMetadata(builtIn && kind), ...(isNamespaced ? [text('metadata.namespace', dnsLabel)] : [])])
     attempt(() => check(object));
-  if (valueAt(version, 'deprecated') === true) object.at('apiVersion').warn('is deprecated by its definition');
+  if (valueAt(version, 'deprecated') === true) object.at('apiVersion').deprecate('is deprecated by its definition');
   const templates = !builtIn ? [] : kind === 'Pod' ? [object] : object.all(POD_TEMPLATES);
   const violated = policies.find((policy) => {
     for (const template of templates) checkPodSecurity(template, policy);

@@ -3,6 +3,7 @@ import { isCustomGroup } from '../../kubernetes/dependencies/entity.js';
 import { recordAt, textsAt, valueAt } from '../../model/values.js';
 import type { DeployedObject } from '../delivery.js';
 import { apiGroupOf, isWorkload, kindOf } from '../../input/read/desired-object.js';
+import { syncOptionsOf } from '../policies.js';
 import type { Fault } from '../../kubernetes/admission/fault.js';
 
 /** `outcome` is `rejected` if that is certain. `remark` continues the reason of the fault. */
@@ -22,10 +23,12 @@ type Method = 'server-side' | 'typed' | 'client-side' | 'helm' | 'any';
 const isTypedByFlux = (object: DeployedObject, isCustom: boolean): boolean =>
   !isCustom && !isCustomGroup(apiGroupOf(object)) && !/^(?:(?:Cluster)?Role|CustomResourceDefinition|APIService)$/.test(kindOf(object));
 
+const commonOptionsOf = ({ delivery }: DeployedObject): string[] => textsAt(delivery.deployer.object?.value, 'spec.syncPolicy.syncOptions');
+
 /** `shouldUseServerSideApply` in argoproj/argo-cd `gitops-engine/pkg/sync/sync_context.go`. A replace or a create is no apply. */
-function argoMethod({ value, delivery }: DeployedObject): Method {
-  const own = String(recordAt(value, 'metadata.annotations')['argocd.argoproj.io/sync-options'] ?? '').split(/\s*,\s*/);
-  const options = [...own, ...textsAt(delivery.deployer.object?.value, 'spec.syncPolicy.syncOptions')];
+function argoMethod(object: DeployedObject): Method {
+  const own = syncOptionsOf(object);
+  const options = [...own, ...commonOptionsOf(object)];
   const isServerSide = options.includes('ServerSideApply=true') && !own.includes('ServerSideApply=false');
   return isServerSide && !options.includes('Replace=true') ? 'server-side' : 'client-side';
 }
@@ -36,6 +39,21 @@ function methodOf(object: DeployedObject, isCustom: boolean): Method {
   if (kind === 'Application') return argoMethod(object);
   if (kind === 'ApplicationSet') return 'client-side';
   return kind === 'folder' && charts.length === 0 ? 'any' : 'helm';
+}
+
+export const isAppliedServerSide = (object: DeployedObject): boolean =>
+  object.delivery.deployer.kind === 'Kustomization' || argoMethod(object) === 'server-side';
+
+/**
+ * Whether a manifest is marked as one that may own only some fields of an existing object: "Server-Side Apply" in argoproj/argo-cd
+ * `docs/user-guide/sync-options.md`, and the policy `Merge` in fluxcd/kustomize-controller `docs/spec/v1/kustomizations.md`.
+ */
+export function mayOwnOnlySomeFields(object: DeployedObject): boolean {
+  const policy = recordAt(object.value, 'metadata.annotations')['kustomize.toolkit.fluxcd.io/ssa'];
+  if (String(policy).toLowerCase() === 'merge') return true;
+  const own = syncOptionsOf(object);
+  const isMarked = own.includes('ServerSideApply=true') || [...own, ...commonOptionsOf(object)].includes('Validate=false');
+  return isMarked && argoMethod(object) === 'server-side';
 }
 
 /** A file that no kustomization or controller refers to may be a patch, which a script applies. */

@@ -1,4 +1,5 @@
 import { entityKind } from '../../kubernetes/dependencies/entity.js';
+import { linkedKindOf } from '../../kubernetes/linked-kinds.js';
 import { memoize } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Parsed } from './fragment.js';
@@ -61,8 +62,12 @@ const computeKey = memoize((value: Json): string => {
   if (isArgoRollout(object)) return objectKey('Deployment', namespaceOf(object), nameOf(object));
   const [kind, group] = [kindOf(object), apiGroupOf(object)];
   const qualified = entityKind(group, kind);
-  return CLUSTER_SCOPED_KINDS.has(qualified) ? `${kind} ${nameOf(object)}` : objectKey(qualified, namespaceOf(object), nameOf(object));
+  return isClusterScoped(object) ? `${qualified} ${nameOf(object)}` : objectKey(qualified, namespaceOf(object), nameOf(object));
 });
+
+/** Whether the kind is known to have no namespace, without its CustomResourceDefinition. */
+export const isClusterScoped = (object: HasValue): boolean =>
+  CLUSTER_SCOPED_KINDS.has(entityKind(apiGroupOf(object), kindOf(object))) || linkedKindOf(object.value)?.clusterScoped === true;
 
 /**
  * From `kubectl api-resources --namespaced=false`, and the Gateway API. Helm and kustomize may give these kinds a namespace, which is

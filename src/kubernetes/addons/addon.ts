@@ -3,6 +3,7 @@ import type { ProgramSyntax } from '../../model/registry.js';
 import type { HostDirectory } from '../host-directories.js';
 import type { Range } from '../../model/duration.js';
 import type { Inventory, Node, Service, Workload } from '../../model/inventory.js';
+import type { LinkedKind } from '../../model/links.js';
 import type { Place } from '../../model/place.js';
 import type { GroupKind, ResourceRequest, RouteKind } from '../../model/resource.js';
 import type { NodeTemplate } from '../../model/rollout.js';
@@ -22,6 +23,8 @@ export interface Addon extends ProgramSyntax {
   readonly modelled?: ModelledReleases;
   /** The kinds by which the add-on routes requests to the pods of a Service, without kube-proxy. */
   readonly routes?: readonly RouteKind[];
+  /** What the custom resources of the add-on name and generate. */
+  readonly kinds?: readonly LinkedKind[];
   /** Matches the name or image of a container of a service mesh, whose proxies choose the endpoints of a Service themselves. */
   readonly meshContainer?: RegExp;
   /** The kinds whose controllers keep a number of interchangeable pods, as a ReplicaSet does. */

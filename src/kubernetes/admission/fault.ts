@@ -23,6 +23,8 @@ export interface Fault {
   readonly unless?: string;
   /** It is identified by its object and path alone, as released fingerprints require. Its reason is a whole clause. */
   readonly isReleased?: true;
+  /** The warning is about a deprecated form that has its full effect. */
+  readonly stillWorks?: true;
 }
 
 export type PodSecurityLevel = 'baseline' | 'restricted';

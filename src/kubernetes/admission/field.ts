@@ -115,6 +115,11 @@ export class Field {
     this.report('warning', reason);
   }
 
+  /** See `Fault.stillWorks`. */
+  deprecate(reason: string): void {
+    this.faults.push({ type: 'warning', path: this.path, reason, stillWorks: true });
+  }
+
   /** See `Fault.isReleased`. */
   refuseAsReleased(clause: string): void {
     this.faults.push({ type: 'invalid', path: this.path, reason: clause, isReleased: true });

@@ -49,7 +49,7 @@ const holdersByHost = memoize((inventory: Inventory): ReadonlyMap<string, readon
   }
   for (const object of inventory.objects?.values() ?? [])
     for (const { host, pointer } of object.addresses ?? [])
-      add(host, object.id, OWN_ADDRESS[object.kind] ?? 'host of a route', placeBelow(object, pointer));
+      add(host, object.id, OWN_ADDRESS[object.kind] ?? ROUTE_HOST, placeBelow(object, pointer));
   const { controlPlane, apiClients = [] } = inventory;
   // A balancer that listens on all of its addresses has none in its configuration.
   const balancer = apiBalancer(inventory);
@@ -62,6 +62,7 @@ const holdersByHost = memoize((inventory: Inventory): ReadonlyMap<string, readon
 });
 
 export const VIRTUAL_IP = 'virtual IP';
+export const ROUTE_HOST = 'host of a route';
 const OWN_ADDRESS: Readonly<Record<string, string>> = { Node: 'node address', Service: 'load balancer address' };
 
 export const holdersOf = (inventory: Inventory, host: string): readonly Holder[] => holdersByHost(inventory).get(hostKey(host)) ?? [];

@@ -1,9 +1,11 @@
 /** Registers the traits of all subjects, without their parsers. This is enough to generate schemas and to print a report. */
 import { argoCd } from '../addons/argo-cd/argo-cd.js';
 import { awsTargetGroups } from '../addons/aws-target-groups/aws-target-groups.js';
+import { certManager } from '../addons/cert-manager/cert-manager.js';
 import { cloudNativePg } from '../addons/cloudnative-pg/cloudnative-pg.js';
 import { contour } from '../addons/contour/contour.js';
 import { elasticsearch } from '../addons/elasticsearch/elasticsearch.js';
+import { externalSecrets } from '../addons/external-secrets/external-secrets.js';
 import { gatekeeper } from '../addons/gatekeeper/gatekeeper.js';
 import { istio } from '../addons/istio/istio.js';
 import { karpenter } from '../addons/karpenter/karpenter.js';
@@ -15,6 +17,8 @@ import { medik8s } from '../addons/medik8s/medik8s.js';
 import { metalLb } from '../addons/metallb/metallb.js';
 import { openKruise } from '../addons/openkruise/openkruise.js';
 import { rookCeph } from '../addons/rook/rook-ceph.js';
+import { sealedSecrets } from '../addons/sealed-secrets/sealed-secrets.js';
+import { sopsSecretsOperator } from '../addons/sops-secrets-operator/sops-secrets-operator.js';
 import { strimzi } from '../addons/strimzi/strimzi.js';
 import { traefik } from '../addons/traefik/traefik.js';
 import { vault } from '../addons/vault/vault.js';
@@ -46,9 +50,11 @@ import { register } from '../../model/registry.js';
 const addons = [
   argoCd,
   awsTargetGroups,
+  certManager,
   cloudNativePg,
   contour,
   elasticsearch,
+  externalSecrets,
   gatekeeper,
   istio,
   karpenter,
@@ -60,6 +66,8 @@ const addons = [
   metalLb,
   openKruise,
   rookCeph,
+  sealedSecrets,
+  sopsSecretsOperator,
   strimzi,
   traefik,
   vault,

@@ -6,9 +6,9 @@ import { inline } from '../text/markdown.js';
 import { type Difference, originalSeverity } from './difference.js';
 import { editGroupsOf, findingMatcher, FURTHER_HEADING, furtherLines, isQuestion } from './edits.js';
 import type { Shown } from './print.js';
-import { locationOf, mostSevereFirst, type Row, rowsOf } from './rows.js';
+import { locationOf, type Row, rowsOf } from './rows.js';
 import { subjectOf } from './sentence.js';
-import { inputErrorsOf, isDoubt } from './verdict.js';
+import { inputErrorsOf, isDoubt, worstFirst } from './verdict.js';
 
 interface Cause {
   /** Such as `New error`. */
@@ -41,12 +41,20 @@ function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
   const inputErrors = shown.status === 2 ? inputErrorsOf(shown) : [];
   const isInputError = findingMatcher(inputErrors);
   const isFailing = findingMatcher(shown.failing);
-  const decides = ({ word, finding }: Row): boolean =>
-    shown.status === 0 ? word === 'accepted' || originalSeverity(finding) !== 'info' : isFailing(finding) && !isInputError(finding);
+  const decides = ({ word, finding }: Row): boolean => {
+    if (isInputError(finding)) return false;
+    if (isDoubt(finding) && word !== 'accepted') return true;
+    return shown.status === 0 ? word === 'accepted' || originalSeverity(finding) !== 'info' : isFailing(finding);
+  };
   const groups = editGroupsOf(differences);
   const deciding = differences.flatMap((one) => rowsOf(one, shown)).filter((row) => row.word in LABELS && decides(row));
   const covered = new Set(deciding.flatMap(({ finding }) => groups.further.get(finding) ?? []));
-  const rows = deciding.filter(({ finding }) => !covered.has(finding));
+  const uncovered = deciding.filter(({ finding }) => !covered.has(finding));
+  const order = worstFirst(
+    uncovered.map(({ finding }) => finding),
+    shown,
+  );
+  const rows = uncovered.toSorted((a, b) => order.indexOf(a.finding) - order.indexOf(b.finding));
   return [
     ...inputErrors.map((finding) => ({
       label: 'Input error',
@@ -62,7 +70,7 @@ function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
       location: `${file}:${line}:${column}`,
       subject: '',
     })),
-    ...rows.toSorted(mostSevereFirst).map(({ word, finding, text, location }) => ({
+    ...rows.map(({ word, finding, text, location }) => ({
       label: `${LABELS[word]} ${nounOf(finding)}`,
       rule: finding.rule,
       text,
@@ -90,7 +98,7 @@ function itemOf(same: readonly Cause[]): string {
   return [`${item}. ${FURTHER_HEADING}`, ...further.map((line) => `  - ${inline(line, MAX_NAME_LENGTH)}`)].join('\n');
 }
 
-/** A Markdown list, of about `room` characters at most. Each rule gets an item before any gets a second, and the rest is counted by rule. */
+/** A Markdown list, of about `room` characters at most. Each rule gets an item before any gets a second, and the rest is counted by rule, or by file for questions. */
 function listOf(causes: readonly Cause[], room: number): string {
   const groups = [...Map.groupBy(causes, ({ label, rule, text }) => JSON.stringify([label, rule, text])).values()];
   const firstOfEachRule = [...Map.groupBy(groups, (same) => `${same[0]!.label} ${same[0]!.rule}`).values()].map(([first]) => first!);
@@ -102,7 +110,8 @@ function listOf(causes: readonly Cause[], room: number): string {
     chosen.add(same);
   }
   const others = groups.filter((same) => !chosen.has(same)).flat();
-  const counts = [...countBy(others, ({ rule }) => rule)].map(([rule, count]) => `${rule} (${count})`);
+  const subjectOfRest = ({ rule, location, isQuestion: isAsked }: Cause): string => (isAsked ? location.replace(/:\d+:\d+$/, '') : rule);
+  const counts = [...countBy(others, subjectOfRest)].map(([subject, count]) => `${subject} (${count})`);
   const more = others.length > 0 ? [`- **${others.length} more:** ${inline(counts.join(', '), 2 * MAX_TEXT_LENGTH)}`] : [];
   return [...groups.filter((same) => chosen.has(same)).map(itemOf), ...more].join('\n');
 }

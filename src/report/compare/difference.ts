@@ -1,3 +1,5 @@
+import { isBlock } from '../../advice/hidden-harms/behind-block.js';
+import { meaningOf } from '../../engine/decision/meaning.js';
 import { howConcernsGrew } from '../../engine/policy/bounds.js';
 import { type ReportedFinding, type Severity, SEVERITY_RANK, openConcerns } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
@@ -57,8 +59,10 @@ export interface Difference {
   readonly worse: readonly SeverityChange[];
   readonly better: readonly SeverityChange[];
   readonly accepted: readonly Acceptance[];
-  /** Findings that disappeared or shrank only because the change removed facts that they depend on. */
+  /** Findings that disappeared or shrank only because the change removed facts that they depend on, or blocks the plan. */
   readonly lost: readonly ReportedFinding[];
+  /** The change adds a drain or a wait that the plan never gets past. */
+  readonly isBlocked?: true;
   /** Findings that are no longer suppressed and have not got worse. */
   readonly open: readonly ReportedFinding[];
   /** If the change edits the plan: its open findings that are neither new nor worse. */
@@ -133,12 +137,36 @@ export function differencesOf(before: Side, after: Side): Difference[] {
       ...(whole ? changesOf(x, y, renames) : { changes: [] }),
       ...changes,
       lost: [],
+      ...(hasNewBlock(about, was, after.report) && behindBlock(changes)),
       ...(unread === 'after' && { gone: [], better: [] }),
       ...(lacks && { lacks }),
       ...(lacks === 'facts' && { gone: [], lost: changes.gone.filter(({ rule }) => rule !== 'input/unknown') }),
       ...(unread ? { unread } : x && !y ? { only: 'before' as const } : y && !x ? { only: 'after' as const } : {}),
     };
   });
+}
+
+/** The drains and waits that a plan never gets past. */
+function blocksOf(about: About, { timelines }: Report): string[] {
+  const timeline = timelines.find((one) => keyOf(one) === keyOf(about));
+  const drains = (timeline?.impacts ?? []).filter(isBlock).map(({ kind, target }) => `${kind} ${target}`);
+  return timeline?.stuck && timeline.stuck.certainty !== 'possible' ? [...drains, `wait ${timeline.stuck.gate}`] : drains;
+}
+
+function hasNewBlock(about: About, was: Report, is: Report): boolean {
+  const known = blocksOf(about, was);
+  return blocksOf(about, is).some((block) => !known.includes(block));
+}
+
+/** A harm that a blocked plan no longer reaches is not fixed. */
+function behindBlock({ gone, better }: Pick<Difference, 'gone' | 'better'>): Pick<Difference, 'gone' | 'better' | 'lost' | 'isBlocked'> {
+  const isHarm = (finding: ReportedFinding): boolean => meaningOf(finding) === 'harm' && !finding.doubt && finding.rule !== 'input/unknown';
+  return {
+    gone: gone.filter((finding) => !isHarm(finding)),
+    better: better.filter(({ before }) => !isHarm(before)),
+    lost: [...gone, ...better.map(({ before }) => before)].filter(isHarm),
+    isBlocked: true,
+  };
 }
 
 const aboutOf = ({ plan, cluster }: ReportedFinding): About => ({

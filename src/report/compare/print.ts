@@ -39,8 +39,10 @@ export interface Shown {
   readonly excuses?: readonly Pick<Excuse, 'text' | 'reason' | 'place'>[];
   /** Custom rules and drills that the change edits or removes. */
   readonly rewritten?: readonly string[];
-  /** Changed files that may affect a cluster and were not judged. */
+  /** Changed files that may affect a cluster and were not judged, the most critical first. */
   readonly unjudged?: readonly { readonly file: string; readonly reason: string }[];
+  /** All that was not judged is known to concern applications. */
+  readonly skipsOnlyApplications?: boolean;
   /** What the merge does to each cluster whose manifests change. */
   readonly effects?: readonly MergeEffect[];
   /** All that the change touches was rendered, and changes no cluster. Unless a finding changes, the Markdown is then empty. */

@@ -23,7 +23,7 @@ export function locationOf(finding: ReportedFinding, { sources }: ShownSide): st
 }
 
 /** Regressions first, most severe first. A missing fact has a row only if the change fails because of that fact. */
-export function rowsOf({ fresh, gone, worse, better, open, lost, accepted, unresolved = [] }: Difference, shown: Shown): Row[] {
+export function rowsOf({ fresh, gone, worse, better, open, lost, accepted, unresolved = [], isBlocked }: Difference, shown: Shown): Row[] {
   const { before, after, failing, rewritten = [] } = shown;
   const isListed = (finding: ReportedFinding): boolean => isKnown(finding) || findingMatcher(failing)(finding);
   const whyLost = ({ rule, evidence: [{ place }] }: ReportedFinding): string =>
@@ -44,7 +44,7 @@ export function rowsOf({ fresh, gone, worse, better, open, lost, accepted, unres
       ...unresolved.filter(isListed).map((one) => row('stays', one, after)),
       ...accepted.filter((one) => isListed(one.after)).map((one) => row('accepted', one.after, after, terms(one, after))),
     ],
-    lost.map((one) => row('lost', one, before, whyLost(one))),
+    lost.map((one) => row('lost', one, before, isBlocked ? ': the plan is now blocked, and may no longer reach it' : whyLost(one))),
     better.map(({ after: one, how }) => row('better', one, after, `: ${how.join('; ')}`)),
     gone.filter(isKnown).map((one) => row('gone', one, before)),
   ].flatMap((group) => group.toSorted(mostSevereFirst));

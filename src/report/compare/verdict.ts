@@ -56,31 +56,61 @@ export function verdict(differences: readonly Difference[], shown: Shown): strin
   ];
 }
 
-/** The exit status as a sentence. A pass names its reservations. */
+/** The exit status as a sentence that names the worst harm, or else the worst edit that was not judged. */
 export function headline(differences: readonly Difference[], shown: Shown): string {
   if (shown.status === 2) return noVerdict(shown);
-  if (shown.status === 1) return failingWords(shown.failing, differences).join('');
+  if (shown.status === 1) return `THIS CHANGE FAILS: ${describeWorst(shown.failing, differences, shown)}.`;
   const changed = regressionsOf(differences).filter(isKnown);
   const harms = changed.filter((one) => !isDoubt(one) && originalSeverity(one) !== 'info');
   const old = unresolvedOf(differences).filter((one) => !isDoubt(one));
   const doubts = changed.filter(isDoubt);
-  const { accepted, lost } = summaryOf(differences);
-  const isComplete = !isPartial(shown) && lost === 0 && !isIncomplete(shown.after.report);
+  const { accepted } = summaryOf(differences);
+  const gap = doubts.length > 0 ? undefined : describeGap(differences, shown);
   const reservations = [
     ...(harms.length > 0 ? [`introduces ${countItems(harms, differences)}`] : []),
     ...(old.length > 0 ? [`edits a plan that still has ${countBySeverity(old)}`] : []),
     ...(accepted > 0 ? [`has ${plural(accepted, 'accepted finding')}`] : []),
-    ...(doubts.length > 0 ? [`leaves ${describeDoubts(doubts)}`] : []),
-    ...(isComplete || doubts.length > 0 ? [] : ['was not judged in full']),
+    ...(doubts.length > 0 ? [`leaves ${doubts.length === 1 ? 'a doubt' : `${doubts.length} doubts`}`] : []),
+    ...(gap === undefined ? [] : ['was not judged in full']),
   ];
-  return reservations.length > 0 ? `THIS CHANGE PASSES, but it ${list(reservations)}.` : 'THIS CHANGE PASSES: it adds no error or warning.';
+  const worst = harms.length + doubts.length > 0 ? describeWorst([...harms, ...doubts], differences, shown) : gap;
+  if (reservations.length > 0) return `THIS CHANGE PASSES, but it ${list(reservations)}${worst === undefined ? '' : `: ${worst}`}.`;
+  if (isPartial(shown)) return 'THIS CHANGE PASSES: it adds no error or warning, and only settings of applications were not judged.';
+  return 'THIS CHANGE PASSES: it adds no error or warning.';
 }
 
-/** `2 doubts, such as this: the change to cni.yaml was not judged` */
-function describeDoubts(doubts: readonly ReportedFinding[]): string {
-  const [worst] = doubts.toSorted((a, b) => SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity]);
-  const count = doubts.length === 1 ? 'a doubt' : `${doubts.length} doubts, such as this`;
-  return `${count}: ${worst!.message.replace(/\.$/, '')}`;
+/** Harms come before doubts. Among equals, the cause comes before what a plan makes of it, and the cluster's own parts come first. */
+export function worstFirst(findings: readonly ReportedFinding[], { unjudged = [] }: Shown): ReportedFinding[] {
+  const positionOf = ({ evidence }: ReportedFinding): number => unjudged.findIndex(({ file }) => file === evidence[0].place.file);
+  return findings.toSorted(
+    (a, b) =>
+      Number(isDoubt(a)) - Number(isDoubt(b)) ||
+      SEVERITY_RANK[b.severity] - SEVERITY_RANK[a.severity] ||
+      Number(a.plan !== undefined) - Number(b.plan !== undefined) ||
+      (isDoubt(a) ? positionOf(a) - positionOf(b) : 0),
+  );
+}
+
+/** `Service shop/web is deleted, but Ingress shop/web needs it (and 2 more findings)` */
+function describeWorst(findings: readonly ReportedFinding[], differences: readonly Difference[], shown: Shown): string {
+  const { folded } = editGroupsOf(differences);
+  const isFolded = findingMatcher([...folded]);
+  const ordered = worstFirst(findings, shown);
+  const first = ordered.find((finding) => !isFolded(finding) && isDoubt(finding) === isDoubt(ordered[0]!)) ?? ordered[0];
+  const more = shown.status === 1 && ordered.length > 1 ? ` (and ${plural(ordered.length - 1, 'more finding')})` : '';
+  return first ? first.message.replace(/\.$/, '') + more : 'a finding reaches the threshold';
+}
+
+/** What was not judged beyond the settings of applications, if no doubt names it. */
+function describeGap(differences: readonly Difference[], shown: Shown): string | undefined {
+  const { unjudged = [], effects = [], skipsOnlyApplications } = shown;
+  const [edit] = skipsOnlyApplications ? [] : unjudged;
+  const [effect] = effects.flatMap(({ unknown = [] }) => unknown);
+  const [lost] = differences.flatMap((difference) => difference.lost);
+  if (lost) return `it is no longer checked whether ${lost.message.replace(/\.$/, '')}`;
+  if (isIncomplete(shown.after.report)) return 'a plan could not be simulated completely';
+  if (edit) return `the effect of ${edit.file} is unknown (${edit.reason})`;
+  return effect && `the effect of ${effect.subject} is unknown (${effect.reason})`;
 }
 
 /** The findings that are new, worse or no longer accepted. */

@@ -123,7 +123,7 @@ const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
 const ingressClass: Check = (ingress) => {
   const [annotation, name] = [ingress.at('metadata.annotations').entry(CLASS_ANNOTATION), ingress.at('spec.ingressClassName')];
-  if (annotation.isSet && !name.isSet) annotation.warn('is deprecated: use spec.ingressClassName');
+  if (annotation.isSet && !name.isSet) annotation.deprecate('is deprecated: use spec.ingressClassName');
   // An update is not checked.
   if (annotation.isSet && name.isSet && annotation.text !== name.text) annotation.report('conditional', 'must equal spec.ingressClassName');
 };
@@ -134,7 +134,7 @@ export const NETWORK: Checks = {
     serviceName('metadata.name'),
     (service) => {
       const annotation = service.at('metadata.annotations').entry('service.kubernetes.io/topology-aware-hints');
-      if (annotation.isSet) annotation.warn('is deprecated: use service.kubernetes.io/topology-mode');
+      if (annotation.isSet) annotation.deprecate('is deprecated: use service.kubernetes.io/topology-mode');
     },
   ],
   ServiceSpec: SERVICE,
@@ -196,7 +196,7 @@ export const NETWORK: Checks = {
         part.refuse('must be a strict subset of cidr');
     }),
   ],
-  Endpoints: [(field) => field.at('kind').warn('is deprecated since Kubernetes 1.33: use an EndpointSlice')],
+  Endpoints: [(field) => field.at('kind').deprecate('is deprecated since Kubernetes 1.33: use an EndpointSlice')],
   EndpointAddress: [text('ip', ipAddress)],
   'discovery.EndpointSlice': [
     when(is('addressType', 'IPv4', 'IPv6'), strictText('endpoints.*.addresses.*', ipAddress)),

@@ -2,7 +2,7 @@
 import type { Finding } from '../../../model/finding.js';
 import { firstOf } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
-import { isEqual, textAt } from '../../../model/values.js';
+import { isEqual, type Json, omit, recordAt, textAt } from '../../../model/values.js';
 import { identified } from '../../../model/wording.js';
 import { problem } from '../../../input/read/explain/problem.js';
 import { isDocument } from '../../../source/file-names.js';
@@ -15,6 +15,7 @@ import { placeIn } from '../../merge/manifest-needs.js';
 import { shortName } from '../../merge/sides.js';
 import { isPlaceholder } from '../../../kubernetes/admission/field.js';
 import { definitionOf, type Side } from '../surroundings.js';
+import { isAppliedServerSide } from '../verdict.js';
 import { type Content, type Denial, denialsOf } from './project-denials.js';
 
 const NAMED = 3;
@@ -54,6 +55,28 @@ const extensionsIn = memoize(({ head }: ClusterChange) => {
   };
 });
 
+/** The lists of the project `default` as Argo CD creates it (`docs/user-guide/projects.md`). */
+const PERMISSIVE: Json = {
+  sourceRepos: ['*'],
+  destinations: [{ namespace: '*', server: '*' }],
+  clusterResourceWhitelist: [{ group: '*', kind: '*' }],
+};
+
+/**
+ * An apply keeps the lists that a manifest has never had. Those of `default` exist already. A manifest of another project is a part of
+ * one if it is applied server-side, and could permit nothing by itself.
+ */
+function withForeignLists(project: DesiredObject, old: DesiredObject | undefined, { base, head }: ClusterChange): Json {
+  const deployed = head.get(keyOf(project)) ?? base.get(keyOf(project));
+  const spec = recordAt(project.value, 'spec');
+  const oldSpec = recordAt(old?.value, 'spec');
+  const isPart =
+    deployed && isAppliedServerSide(deployed) && ['sourceRepos', 'destinations'].some((list) => !(list in spec || list in oldSpec));
+  const exists = nameOf(project) === 'default' || isPart;
+  if (!exists || deployed?.delivery.update === 'replace') return project.value;
+  return { ...project.value, spec: { ...omit(PERMISSIVE, Object.keys(oldSpec)), ...spec } };
+}
+
 /** The denials that the head has and the base does not. */
 export function projectDenials(change: RepositoryChange): Finding[] {
   const hosts = change.clusters.filter(({ head }) => [...head.values()].some(isApplication));
@@ -77,7 +100,9 @@ export function projectDenials(change: RepositoryChange): Finding[] {
       const [before, after] = sides.map((side, index) => {
         const own = host[side].get(key);
         const limits = own && projects[index]!.get(projectNameOf(own));
-        return limits && denialsOf(own, limits.value, contents[index]!.get(key) ?? []);
+        return (
+          limits && denialsOf(own, withForeignLists(limits, projects[0]!.get(projectNameOf(own)), host), contents[index]!.get(key) ?? [])
+        );
       });
       const lost: Denial[] =
         name !== 'default' && (before || isNewProjectName(name, host, projects[1]!)) ? [{ field: 'project', text: '' }] : [];
@@ -88,7 +113,8 @@ export function projectDenials(change: RepositoryChange): Finding[] {
         const mayBeExtended = hasGlobal || (hasScoped && field !== 'resources') || before?.some((one) => one.field === field);
         const isCertain = field === 'project' ? oldProject !== undefined && host.base.has(keyOf(oldProject)) : !mayBeExtended;
         const finding = findingOf(key, application, group, isCertain, isProjectChanged ? project : undefined);
-        return { ...finding, cluster: host.snapshot?.inventory.name ?? host.name };
+        const isDoubt = !isCertain && field !== 'project';
+        return { ...finding, ...(isDoubt && { doubt: {} }), cluster: host.snapshot?.inventory.name ?? host.name };
       });
     });
   });

@@ -87,6 +87,9 @@ export function isDns({ namespace = '', name, labels = {} }: Workload): boolean 
   return hasLabel || dnsNames().has(name) || name === 'cluster-dns';
 }
 
+/** Cluster DNS may run in any namespace, where a server for other clients looks the same. */
+export const mayBeDns = (workload: Workload): boolean => isDns({ ...workload, namespace: 'kube-system' });
+
 const isDnsService = ({ namespace, name }: Service): boolean =>
   (namespace === 'kube-system' && /^(kube-dns|coredns)$/.test(name)) ||
   platformDns().some((dns) => dns.namespace === namespace && dns.names[0] === name);

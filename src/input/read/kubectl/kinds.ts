@@ -24,7 +24,7 @@ import { nameOnly } from './references/details.js';
 import { customRoute, GATEWAYS, INGRESSES, ROUTES } from './references/routes.js';
 import { NETWORK_POLICIES } from './references/network-policy.js';
 import { API_SERVICES, DEFINITIONS } from './references/api-extensions.js';
-import { GENERATORS } from './references/owners.js';
+import { generatorKinds } from './references/owners.js';
 import { qualifiedKind } from '../../../model/resource.js';
 import { customRouteKinds } from '../../../kubernetes/custom-routes.js';
 
@@ -86,7 +86,7 @@ export const builtInKinds = lazy((): readonly Kind[] => [
   GATEWAYS,
   ...ROUTES,
   ...[...customRouteKinds().values()].map(customRoute),
-  ...GENERATORS,
+  ...generatorKinds(),
   ...healthCheckKinds(),
   ...registered('platformReader').flatMap(({ kinds = [] }) => kinds),
 

@@ -58,6 +58,12 @@ const denied = (policy: ClusterObject): Pick<Edge, 'via' | 'place' | 'problem'> 
 /** Stands in for a DNS server that the input lacks. Its labels are unknown. */
 const anyDnsServer = ({ at }: Workload): Workload => ({ name: 'coredns', namespace: 'kube-system', at });
 
+/** A rule for the port of DNS that selects a namespace shows where its author expects DNS, which may run in any namespace. */
+const allowsPortInSomeNamespace = (inventory: Inventory, workload: Workload, destination: Destination): boolean =>
+  isolatingPolicies(inventory, workload, 'egress')
+    .flatMap(({ policy }) => policy!.egress!)
+    .some((rule) => rule.ports.length > 0 && matchesPort(rule, destination) && rule.peers.some((peer) => peer.namespaceSelector));
+
 function dnsEdges(inventory: Inventory, workload: Workload, server: Workload | undefined): Edge[] {
   const from = workloadId(workload);
   const [policy] = isolatingPolicies(inventory, workload, 'egress');
@@ -66,7 +72,9 @@ function dnsEdges(inventory: Inventory, workload: Workload, server: Workload | u
     port: 53,
     name: 'dns',
   };
-  const denying = denyingPolicy(inventory, workload, server ?? anyDnsServer(workload), { ...port, protocol: 'UDP' });
+  const destination = { ...port, protocol: 'UDP' };
+  const mayRunElsewhere = !server && allowsPortInSomeNamespace(inventory, workload, destination);
+  const denying = mayRunElsewhere ? undefined : denyingPolicy(inventory, workload, server ?? anyDnsServer(workload), destination);
   const allowed = { via: 'its NetworkPolicies allow DNS', place: placeOf(policy, 'spec') };
   return [{ from, to: DNS, ...POLICY, ...(denying ? denied(denying) : allowed) }];
 }

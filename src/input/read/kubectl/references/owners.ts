@@ -2,12 +2,15 @@
 import { entityId, entityKind } from '../../../../kubernetes/dependencies/entity.js';
 import type { Reference } from '../../../../model/cluster-object.js';
 import { findResult } from '../../../../model/collections.js';
+import { linkedKinds } from '../../../../kubernetes/linked-kinds.js';
+import type { LinkedKind } from '../../../../model/links.js';
+import { recordAt } from '../../../../model/values.js';
 import { lazy } from '../../../../model/memoize.js';
 import { token } from '../../../../model/place.js';
 import { fromPlatforms } from '../../../../kubernetes/platforms/names.js';
 import { groupOf } from '../objects.js';
 import { type DetailReader, nameOnly } from './details.js';
-import { child, childAt, children, type Cursor, pointerOf, text } from '../../../../model/cursor.js';
+import { child, children, type Cursor, pointerOf, text } from '../../../../model/cursor.js';
 import type { Kind } from '../kind.js';
 import { whole } from '../../../../kubernetes/kept-fields.js';
 
@@ -86,27 +89,23 @@ const helmReleaseDetails: DetailReader = (object, namespace, name) => {
   return { references: [generates(entityId('Release', target ?? namespace, release), 'installed by Flux')] };
 };
 
-/** With another `creationPolicy` than Owner, the default, the Secret outlives it. */
-const externalSecretDetails: DetailReader = (object, namespace, name) => {
-  const target = childAt(object, 'spec.target');
-  const policy = text(target, 'creationPolicy') ?? 'Owner';
-  if (policy === 'Merge' || policy === 'None') return {};
-  const secret = generates(entityId('Secret', namespace, text(target, 'name') ?? name), 'generated Secret');
-  return { references: [policy === 'Owner' ? secret : { ...secret, optional: true }] };
-};
+const generatorDetails =
+  ({ secrets }: LinkedKind): DetailReader =>
+  ({ value }, namespace, ownName) => ({
+    references: (secrets?.(recordAt(value, 'spec'), ownName) ?? []).map(({ name, outlives }) => ({
+      ...generates(entityId('Secret', namespace, name), 'generated Secret'),
+      ...(outlives && { optional: true }),
+    })),
+  });
 
-const sealedSecretDetails: DetailReader = (_, namespace, name) => ({
-  references: [generates(entityId('Secret', namespace, name), 'generated Secret')],
-});
-
-/** By default, cert-manager leaves the Secret when its Certificate is deleted. */
-const certificateDetails: DetailReader = (object, namespace) => {
-  const name = text(child(object, 'spec'), 'secretName');
-  return name ? { references: [{ ...generates(entityId('Secret', namespace, name), 'generated Secret'), optional: true }] } : {};
-};
+function kindsOfRow(row: LinkedKind): Kind[] {
+  const { group, kind, clusterScoped, secrets } = row;
+  if (clusterScoped) return [{ group, kind, clusterScoped, details: nameOnly }];
+  return secrets ? [{ group, kind, details: generatorDetails(row) }] : [];
+}
 
 /** The custom resources that deploy or generate other objects. */
-export const GENERATORS: readonly Kind[] = [
+export const generatorKinds = (): Kind[] => [
   {
     group: 'helm.toolkit.fluxcd.io',
     kind: 'HelmRelease',
@@ -116,7 +115,5 @@ export const GENERATORS: readonly Kind[] = [
     details: helmReleaseDetails,
   },
   { group: 'argoproj.io', kind: 'Application', details: nameOnly, clusterScoped: true },
-  { group: 'external-secrets.io', kind: 'ExternalSecret', details: externalSecretDetails },
-  { group: 'bitnami.com', kind: 'SealedSecret', details: sealedSecretDetails },
-  { group: 'cert-manager.io', kind: 'Certificate', details: certificateDetails },
+  ...[...linkedKinds().values()].flatMap(kindsOfRow),
 ];
