@@ -60,7 +60,8 @@ export function changedPlace(change: RepositoryChange, cluster: ClusterChange, k
   if (!old && isWritten && files.includes(now.place.file)) return placeInNewObject(now, hint);
   const all = changedValues(old?.value, now.value);
   const decisive = all.filter(({ path }) => path.some((name) => DECISIVE_FIELD.test(name)));
-  const effects = (decisive.length > 0 ? decisive : all).slice(0, MAX_EFFECTS);
+  const faulty = all.filter(({ path }) => hint?.pointer.endsWith(`/${path.map(token).join('/')}`));
+  const effects = ([faulty, decisive].find(({ length }) => length > 0) ?? all).slice(0, MAX_EFFECTS);
   const hinted = tokens(hint?.pointer ?? '').at(-1) ?? '';
   let best: { readonly place: Place; readonly score: number } | undefined;
   for (const file of files)
@@ -82,7 +83,7 @@ const isEditedFile = ({ changedFiles, head }: RepositoryChange, file: string): b
 function sourceFilesOf(tree: Tree, object: DesiredObject): string[] {
   const files = [...new Set([object.place.file, ...object.inputs])];
   const own = files.filter((file) => isTemplate(file) && tree.text(file)?.split(/\W+/).includes(kindOf(object)));
-  return own.length === 0 ? files : files.filter((file) => own.includes(file) || !isTemplate(file));
+  return own.length === 0 ? files : [...own, ...files.filter((file) => !isTemplate(file))];
 }
 
 const deployerFilesOf = ({ delivery: { deployer } }: DeployedObject): string[] =>
@@ -119,9 +120,9 @@ function causeOfRemoval(change: RepositoryChange, old: DeployedObject, files: re
 const LISTS_FILES = /^(?:resources|bases|components)$/;
 const isBelowOrSame = (file: string, path: string): boolean => file === path || isBelow(file, path);
 
-/** The first line after the place of a removed document, in a file that stays. */
+/** The start of the document that followed a removed one, or else the whole file. */
 export function placeOfRemoval({ base, head }: RepositoryChange, { file, pointer }: Place): Place {
-  const { documents, source } = head.tree.parsed(file);
+  const { documents } = head.tree.parsed(file);
   const later = new Set(
     base.tree
       .parsed(file)
@@ -129,7 +130,7 @@ export function placeOfRemoval({ base, head }: RepositoryChange, { file, pointer
       .map(identityOf),
   );
   const next = documents.findIndex((document) => later.has(identityOf(document)));
-  return next < 0 ? linePlace(source, source.text.trimEnd().split('\n').length) : { file, pointer: `/${next}` };
+  return { file, pointer: next < 0 ? '' : `/${next}` };
 }
 
 const identityOf = (document: unknown): string =>

@@ -3,6 +3,7 @@ import { sourcesOf, isApplication } from './deployer-kinds.js';
 import { apiGroupOf, type DesiredObject, kindOf, nameOf, namespaceOf } from '../input/read/desired-object.js';
 import { changedValues } from './desired/values.js';
 import { isEqual, type Json, omit, recordAt } from '../model/values.js';
+import { plural } from '../model/list.js';
 import { fieldsOf } from './fields.js';
 
 export const isFluxSource = (object: DesiredObject): boolean => apiGroupOf(object) === 'source.toolkit.fluxcd.io';
@@ -52,6 +53,8 @@ export function externalChange(before: DesiredObject | undefined, after: Desired
   const subject = `${kindOf(before)} ${namespaceOf(before)}/${nameOf(before)}`;
   if (!after) return isFluxSource(before) ? `${subject} is deleted, so whatever is deployed from it is no longer updated` : undefined;
   const [old, now] = [externalFields(before), externalFields(withoutAddedSources(before, after))];
-  const changes = changedExternalFields(before, after).map((path) => describe(path, old.get(path), now.get(path)));
-  return changes.length === 0 ? undefined : `${subject} changes ${changes.join(' and ')}, whose effect the repository does not show`;
+  const [first, ...others] = changedExternalFields(before, after).toSorted((a, b) => Number(REVISION.test(b)) - Number(REVISION.test(a)));
+  if (first === undefined) return undefined;
+  const more = others.length === 0 ? '' : ` and ${plural(others.length, 'other field')}`;
+  return `${subject} changes ${describe(first, old.get(first), now.get(first))}${more}, whose effect the repository does not show`;
 }

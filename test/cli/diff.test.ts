@@ -42,10 +42,7 @@ test('diff of two directories summarizes the change and its effect, and exits wi
   assert.is(same.status, 0);
   assert.match(same.stdout, /^No finding has changed: \d+ findings? as before\.\n(\d+) of \1 plan steps? simulated after the change\.\n$/);
   assert.ok(json.summary.new > 0 && json.differences[0].new.some(({ rule }: { rule: string }) => rule === 'outage/dns-resolution'));
-  assert.match(
-    markdown,
-    /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: it introduces \d+ errors?.*, new or worse than before\.\n\n- \*\*New error:/,
-  );
+  assert.match(markdown, /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: [^\n]*DNS[^\n]*\.\n\n- \*\*New error:/);
 });
 
 test('a longer outage is reported as worse, with the inventory fields that changed', () => {

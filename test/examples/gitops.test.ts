@@ -44,10 +44,7 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
     assert.is(red.status, 1, red.stderr);
     assert.is(red.stderr, '');
     assert.is(check({ FAIL_ON: 'never' }).status, 0, 'as action.yml has it');
-    assert.match(
-      red.comment,
-      /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: it introduces \d+ errors, new or worse than before\.\n\n- \*\*New error:/,
-    );
+    assert.match(red.comment, /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: [^\n]+ \(and \d+ more findings?\)\.\n\n- \*\*New error:/);
     assert.match(
       red.comment,
       /\*\*patch-control-plane on prod: changes control-plane: batch: 1 -\\> 2; changes control-plane: steps\/reboot\/mode: graceful -\\> abrupt: .*a new loss of etcd quorum, \d+m to \d+m, all nodes/,

@@ -392,6 +392,13 @@ export const OF_KINDS: Record<string, Harm> = {
   ConfigMap: using(configMap('web'), { volumes: [{ name: 'a', configMap: { name: 'web' } }] }),
   Secret: mounting(secret('web')),
   'ExternalSecret.external-secrets.io': mounting(object('external-secrets.io/v1', 'ExternalSecret', 'web', { target: { name: 'web' } })),
+  'SopsSecret.isindir.github.com': mounting(
+    object('isindir.github.com/v1alpha3', 'SopsSecret', 'all', { secretTemplates: [{ name: 'web' }] }),
+  ),
+  'Certificate.cert-manager.io': {
+    ...mounting(object('cert-manager.io/v1', 'Certificate', 'site', { secretName: 'web' })),
+    fails: /no longer updated/,
+  },
   'SealedSecret.bitnami.com': mounting(object('bitnami.com/v1alpha1', 'SealedSecret', 'web', { encryptedData: { a: 'a' } })),
   PriorityClass: using(clusterScoped('scheduling.k8s.io/v1', 'PriorityClass', 'high', { value: 1 }), { priorityClassName: 'high' }),
   RuntimeClass: using(clusterScoped('node.k8s.io/v1', 'RuntimeClass', 'safe', { handler: 'safe' }), { runtimeClassName: 'safe' }),

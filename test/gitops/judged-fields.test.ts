@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { changedFields } from '../../src/gitops/desired/changed-fields.js';
 import { DELETABLE, FIELDS, patternOf, WHOLE } from '../../src/gitops/desired/judged-fields.js';
+import { linkedKinds } from '../../src/kubernetes/linked-kinds.js';
 import { AGENT, exempting, GUARDED, type Harm, OF_FIELDS, OF_KINDS, webhook } from './harmful-edits.js';
 import { CONTAINER, edited, NAMESPACE, repository, web } from './merge/repository.js';
 import { CONTROL_PLANE, diffOf, IDLE_DRILL, snapshot } from './pull-request.js';
@@ -23,7 +24,8 @@ const ENTRIES = FIELDS.flatMap(([kinds, verdict, paths]) =>
 test('each entry has a harmful edit, and only a harmless one has a reason instead', () => {
   assert.equal(Object.keys(OF_FIELDS).sort(), ENTRIES.map(({ name }) => name).sort());
   for (const { name, verdict } of ENTRIES) assert.is(typeof OF_FIELDS[name], verdict === 'harmless' ? 'string' : 'object', name);
-  assert.equal(Object.keys(OF_KINDS).sort(), [...WHOLE, ...DELETABLE].sort());
+  const generators = [...linkedKinds()].flatMap(([kind, { secrets }]) => (secrets ? kind : []));
+  assert.equal(Object.keys(OF_KINDS).sort(), [...WHOLE, ...DELETABLE, ...generators].sort());
 });
 
 for (const { name, path } of ENTRIES) {

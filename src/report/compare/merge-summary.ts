@@ -1,6 +1,7 @@
 /** The effect of a merge for the reader: a line of counts for each cluster, and a row for each object. */
 import { firstOf, plural } from '../../model/list.js';
 import { MERGE_ACTIONS, type MergeAction, type MergeEffect, type ObjectEffect, type UnknownEffect } from '../../model/merge.js';
+import { clusterInWords } from './cluster-names.js';
 
 export interface MergeSection {
   readonly heading: string;
@@ -36,7 +37,7 @@ export function describeClusters(clusters: readonly string[], most: number): str
           most,
         )}${labels}`;
   });
-  return firstOf(names, most);
+  return firstOf(names.map(clusterInWords), most);
 }
 
 /** Clusters with the same effect share a section. Those with the most drastic effect come first. */

@@ -6,6 +6,7 @@ import { firstOf, list } from '../../model/list.js';
 import type { Report } from '../../model/report.js';
 import type { ImpactKind } from '../../model/impacts/kinds.js';
 import { fractionOf, formatSpanRange } from '../text/phrases.js';
+import { clusterInWords } from './cluster-names.js';
 import type { Acceptance, Difference } from './difference.js';
 import type { Shown } from './print.js';
 import { impactsOf, sizeOf } from '../../engine/policy/impact-size.js';
@@ -15,7 +16,7 @@ const SENTENCE = 3;
 
 /** `patch on prod`. Empty for what belongs to no plan or cluster. */
 export const subjectOf = ({ plan, cluster }: Pick<Difference, 'plan' | 'cluster'>): string =>
-  [plan, cluster].filter((name) => name !== undefined).join(' on ');
+  [plan, cluster && clusterInWords(cluster)].filter((name) => name !== undefined).join(' on ');
 
 /** `patch on prod: moves drain (step 3) before reboot (step 2): a new DNS outage, 26 to 30 min, a third of the nodes`. */
 export function sentence(one: Difference, shown: Shown): string {

@@ -74,7 +74,8 @@ export function headline(differences: readonly Difference[], shown: Shown): stri
     ...(gap === undefined ? [] : ['was not judged in full']),
   ];
   const worst = harms.length + doubts.length > 0 ? describeWorst([...harms, ...doubts], differences, shown) : gap;
-  if (reservations.length > 0) return `THIS CHANGE PASSES, but it ${list(reservations)}${worst === undefined ? '' : `: ${worst}`}.`;
+  const lead = reservations.length > 1 || harms.length + doubts.length > 1 ? '. Most important:' : ':';
+  if (reservations.length > 0) return `THIS CHANGE PASSES, but it ${list(reservations)}${worst === undefined ? '' : `${lead} ${worst}`}.`;
   if (isPartial(shown)) return 'THIS CHANGE PASSES: it adds no error or warning, and only settings of applications were not judged.';
   return 'THIS CHANGE PASSES: it adds no error or warning.';
 }

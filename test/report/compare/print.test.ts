@@ -133,7 +133,7 @@ test('each rule that fails a large change is in view, and nothing else', () => {
   const failing = [...common, ...Array.from({ length: 9 }, (_, i) => finding(`b/rare${i}`, 'error', 'a rare fault'))];
   const differences = [finding('c/mild', 'warning', 'a mild fault'), ...failing].map((one) => ({ ...NOTHING, fresh: [one] }));
   const lines = inView(differenceMarkdown(differences, { ...PASSED, status: 1, failing }));
-  assert.is(lines[0], 'THIS CHANGE FAILS: it introduces 409 errors, new or worse than before.');
+  assert.is(lines[0], 'THIS CHANGE FAILS: fault 0 (and 408 more findings).');
   assert.match(lines[1]!, /^New error: fault 0 \(c0 and c200; .*; a\/common\)$/);
   for (const { rule } of failing) assert.match(lines.join(), rule);
   assert.equal([lines.length, lines.join().includes('mild')], [8, false]);
@@ -148,9 +148,9 @@ test('a missing fact that fails a change is named as the cause', () => {
 test('a doubt that fails a change is not called an error', () => {
   const doubt = { ...finding('input/unjudged', 'error', 'an edit was not judged'), doubt: {}, isRaised: true };
   const linesOf = (...failing: object[]) => inView(differenceMarkdown([{ ...NOTHING, fresh: failing }], { ...PASSED, status: 1, failing }));
-  assert.is(linesOf(doubt)[0], 'THIS CHANGE FAILS: it leaves 1 doubt for a person to review.');
+  assert.is(linesOf(doubt)[0], 'THIS CHANGE FAILS: an edit was not judged.');
   assert.match(linesOf(doubt).slice(1).join('\n'), /^Questions for the reviewer:\nNew doubt: an edit was not judged/);
-  assert.match(linesOf(doubt, finding('a/b', 'error', 'a fault'))[0], /introduces 1 error, .* and it leaves 1 doubt/);
+  assert.is(linesOf(doubt, finding('a/b', 'warning', 'a fault'))[0], 'THIS CHANGE FAILS: a fault (and 1 more finding).');
 });
 
 test('the effect of the merge is in view, and a long one begins there', () => {
@@ -172,7 +172,10 @@ test('a pass names its warnings, accepted findings and limits', () => {
   const accepted = [{ after, how: [], known: false, suppression: { by: 'comment', reason: 'by hand', place: after.evidence[0].place } }];
   const differences = [{ ...NOTHING, accepted, fresh: [finding('c/d', 'warning', 'a mild fault')] }];
   const lines = inView(differenceMarkdown(differences, { ...PASSED, unjudged: [{ file: 'a.yaml', reason: 'encrypted' }] }));
-  assert.is(lines[0], 'THIS CHANGE PASSES, but it introduces 1 warning, has 1 accepted finding and was not judged in full.');
+  assert.is(
+    lines[0],
+    'THIS CHANGE PASSES, but it introduces 1 warning, has 1 accepted finding and was not judged in full. Most important: a mild fault.',
+  );
   assert.match(lines[1]!, /^Accepted error: an intended fault.*by hand/);
   assert.match(lines[2]!, /^New warning: a mild fault/);
   assert.is(inView(differenceMarkdown([], PASSED))[0], 'THIS CHANGE PASSES: it adds no error or warning.');
