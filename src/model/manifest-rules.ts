@@ -50,7 +50,7 @@ export const MANIFEST_RULES: readonly Description[] = [
   rule('project-denied', 'error', {
     meaning: 'harm',
     what: 'An AppProject does not permit one of its Applications',
-    why: 'Argo CD does not sync an Application whose repository, destination or objects its project does not permit. This is a warning if a global project, or a repository or cluster that is scoped to the project, may extend it.',
+    why: 'Argo CD does not sync an Application whose repository, destination or objects its project does not permit. This is a doubt if a global project, or a repository or cluster that is scoped to the project, may extend it.',
     fix: 'Add the repository, destination or kind to the AppProject, or move the Application to another project.',
   }),
   rule('volume-conflict', 'warning', {
@@ -97,7 +97,7 @@ export const MANIFEST_RULES: readonly Description[] = [
   }),
   rule('path-missing', 'error', {
     meaning: 'harm',
-    what: 'A Kustomization or Application refers to a path that its repository does not have, or that Argo CD refuses',
+    what: 'A Kustomization or Application refers to a path that its repository does not have, that holds no manifest, or that Argo CD refuses',
     why: 'The controller stops at a missing path or values file, and Argo CD also at a path that is absolute or names a file. What it deployed keeps running, but is no longer updated or pruned. A missing path of a new object is a warning.',
     fix: 'Correct the path, or delete the Kustomization or Application together with its folder.',
   }),

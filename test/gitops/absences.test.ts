@@ -72,6 +72,16 @@ test('a policy may allow DNS in any namespace, but must allow it somewhere', () 
   assert.equal(rulesOf({ to }), ['manifest/dependency-broken']);
 });
 
+test('a new workload with its own policy against all egress may not need DNS', () => {
+  const isolating = (podSelector: object) => object('networking.k8s.io/v1', 'NetworkPolicy', 'web', { podSelector, policyTypes: ['Egress'] });
+  const own = isolating({ matchLabels: { app: 'web' } });
+  const client = web({ [`${CONTAINER}.env`]: [{ name: 'API', value: 'http://api.shop.svc' }] });
+  assert.is(diffOf(repository({}), { 'apps/web.yaml': [web(), own] }).status, 0);
+  assert.is(diffOf(repository({}), { 'apps/web.yaml': [client, own] }).status, 1);
+  assert.is(diffOf(repository({}), { 'apps/web.yaml': [web(), isolating({})] }).status, 1);
+  assert.is(diffOf(repository({ web: web() }), { 'apps/policy.yaml': own }).status, 1);
+});
+
 test('DNS that moves to another namespace is a doubt, and no outage', () => {
   const dns = (namespace: string): Files => ({
     'apps/dns.yaml': [deployment(2, {}, 'coredns', namespace), configMap('coredns', {}, namespace)],

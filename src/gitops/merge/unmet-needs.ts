@@ -10,6 +10,7 @@ import type { ClusterChange } from '../clusters.js';
 import { deletionsOf, isContainment } from './deletions.js';
 import { dnsNeeds } from './dns-needs.js';
 import { HEALTH_CHECKS, linkNeeds } from './link-needs.js';
+import { withDoubtOfSandbox } from './sandboxes.js';
 import { podNeeds } from './pod-needs.js';
 import { manifestNeeds, type Need } from './manifest-needs.js';
 import { probeNeeds } from '../validation/rollout/probes.js';
@@ -134,7 +135,7 @@ export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
   const stranded = old.filter(
     (need) => need.anyOf && need.type !== 'selection' && gone.has(need.to) && !alternatives.has(alternativesOf(need)),
   );
-  const usersOf = (need: Need): Need[] => (need.from.startsWith('Address ') ? needsThroughAddress(need, now) : [need]);
+  const usersOf = (need: Need): Need[] => (need.from.startsWith('Address ') ? needsThroughAddress(need, now) : [withDoubtOfSandbox(need, after, before)]);
   const unresolvedOn = (side: MergeSide, needs: readonly Need[]): Need[] =>
     needs.filter((need) => need.basis === 'stated' && failureOn(side, need) === 'unknown');
   const unresolved = { before: unresolvedOn(before, old), after: unresolvedOn(after, now) };
