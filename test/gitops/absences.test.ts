@@ -73,7 +73,8 @@ test('a policy may allow DNS in any namespace, but must allow it somewhere', () 
 });
 
 test('a new workload with its own policy against all egress may not need DNS', () => {
-  const isolating = (podSelector: object) => object('networking.k8s.io/v1', 'NetworkPolicy', 'web', { podSelector, policyTypes: ['Egress'] });
+  const isolating = (podSelector: object) =>
+    object('networking.k8s.io/v1', 'NetworkPolicy', 'web', { podSelector, policyTypes: ['Egress'] });
   const own = isolating({ matchLabels: { app: 'web' } });
   const client = web({ [`${CONTAINER}.env`]: [{ name: 'API', value: 'http://api.shop.svc' }] });
   assert.is(diffOf(repository({}), { 'apps/web.yaml': [web(), own] }).status, 0);

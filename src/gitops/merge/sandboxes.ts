@@ -12,7 +12,7 @@ function isSandbox(id: string, { inventory }: MergeSide, before: MergeSide): boo
   const workload = inventory && workloadsById(inventory).get(id);
   if (!workload || before.providers.has(id)) return false;
   const policies = isolatingPolicies(inventory, workload, 'egress').map(({ policy }) => policy!);
-  const hasOwnPolicy = policies.some(({ podSelector = {} }) => requirementsOf(podSelector).length > 0);
+  const hasOwnPolicy = policies.some(({ podSelector }) => requirementsOf(podSelector).length > 0);
   const needs = graphOf(inventory).needs.get(id) ?? [];
   return hasOwnPolicy && policies.every(({ egress }) => egress!.length === 0) && !needs.some(({ type }) => type === 'address');
 }

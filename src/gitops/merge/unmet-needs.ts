@@ -135,7 +135,8 @@ export const unmetNeedsOf = memoize((cluster: ClusterChange): UnmetNeed[] => {
   const stranded = old.filter(
     (need) => need.anyOf && need.type !== 'selection' && gone.has(need.to) && !alternatives.has(alternativesOf(need)),
   );
-  const usersOf = (need: Need): Need[] => (need.from.startsWith('Address ') ? needsThroughAddress(need, now) : [withDoubtOfSandbox(need, after, before)]);
+  const usersOf = (need: Need): Need[] =>
+    need.from.startsWith('Address ') ? needsThroughAddress(need, now) : [withDoubtOfSandbox(need, after, before)];
   const unresolvedOn = (side: MergeSide, needs: readonly Need[]): Need[] =>
     needs.filter((need) => need.basis === 'stated' && failureOn(side, need) === 'unknown');
   const unresolved = { before: unresolvedOn(before, old), after: unresolvedOn(after, now) };
