@@ -230,8 +230,8 @@ function* hiddenHarms(pair: Pair, result: FollowedPair, rules: readonly Rule[], 
   const afterFailures = yield* harmfulRecoveries(pair, asLinted(result), function* (changed) {
     return asLinted(yield* judgeVariation(changed, rules.filter(reportsHarms), options));
   });
-  const ofBranches = yield* findingsOfOtherBranches(pair, asLinted(result), function* (changed) {
-    const work = judgeWithoutGuesses(changed, rules, { ...options, podLocations: undefined, answers: false });
+  const ofBranches = yield* findingsOfOtherBranches(pair, asLinted(result), function* (changed, share) {
+    const work = judgeWithoutGuesses(changed, rules, { ...options, share, podLocations: undefined, answers: false });
     return asLinted(yield* withRunOptions(work, { purpose: 'verification' }));
   });
   return [...assumed, ...findingsBehindBlock(pair.inventory, result, rules), ...afterFailures, ...ofBranches];

@@ -47,17 +47,25 @@ function addedFindings(branch: Linted, known: readonly Finding[], timeline: Time
   });
 }
 
+/** All other branches together get the runs of this many plans. The project's own limit, stated in docs/reference/runbooks.md. */
+const FULL_EXPLORATIONS = 2;
+
+/** `lint` gets the share of the usual runs. A branch that adds something with a share is explored in full, to find the worst of it. */
 export function* findingsOfOtherBranches(
   { plan, inventory }: Pair,
   written: Linted,
-  lint: (changed: Pair) => SimulationTask<Linted>,
+  lint: (changed: Pair, share: number) => SimulationTask<Linted>,
 ): SimulationTask<Finding[]> {
   const { recoveries = [], ...planned } = omit(plan, ['course', 'endsEarly', 'outline', 'commands', 'typed']);
+  const branches = recoveries.filter(({ condition }) => condition.isBranch && !condition.isOptional);
+  const share = Math.min(1, FULL_EXPLORATIONS / branches.length);
   const found: Finding[] = [];
-  for (const { condition, steps, endsEarly = false } of recoveries.filter((one) => one.condition.isBranch && !one.condition.isOptional)) {
-    const branch = yield* lint({ plan: { ...planned, steps, ...(endsEarly && { endsEarly }) }, inventory });
-    const known = [...written.findings, ...found];
-    found.push(...addedFindings(branch, known, written.timeline, endsEarly).map((finding) => withCondition(finding, condition)));
+  for (const { condition, steps, endsEarly = false } of branches) {
+    const pair = { plan: { ...planned, steps, ...(endsEarly && { endsEarly }) }, inventory };
+    const addedBy = (branch: Linted): Finding[] => addedFindings(branch, [...written.findings, ...found], written.timeline, endsEarly);
+    const sampled = addedBy(yield* lint(pair, share));
+    const added = sampled.length > 0 && share < 1 ? addedBy(yield* lint(pair, 1)) : sampled;
+    found.push(...added.map((finding) => withCondition(finding, condition)));
   }
   return found;
 }

@@ -37,12 +37,16 @@ const MAX_EXECUTIONS = 4000;
 const MIN_RUNS = 6;
 
 /** Longer plans get fewer runs. */
-const defaultRunLimit = (inventory: Inventory, plan: Plan): number =>
-  Math.min(MAX_RUNS, Math.max(MIN_RUNS, Math.floor(MAX_EXECUTIONS / Math.max(1, leafExecutions(executionsOf(inventory, plan)).length))));
+function defaultRunLimit(inventory: Inventory, plan: Plan, share: number): number {
+  const executions = Math.max(1, leafExecutions(executionsOf(inventory, plan)).length);
+  return Math.max(MIN_RUNS, Math.floor(share * Math.min(MAX_RUNS, MAX_EXECUTIONS / executions)));
+}
 
 export interface SimulationOptions {
   /** The most scenarios to simulate. The report states what this leaves out. */
   readonly runs?: number | undefined;
+  /** The part of the default limit of runs that this plan gets, if it is one of many alike. */
+  readonly share?: number | undefined;
   /** Chooses the sample if not all scenarios are simulated. */
   readonly seed?: number | undefined;
   /** Simulates only the likely scenario and these. */
@@ -64,11 +68,11 @@ export interface Simulation {
 export function* simulatePlan(
   inventory: Inventory,
   plan: Plan,
-  { runs: maxRuns, answers, seed, scenarios }: SimulationOptions = {},
+  { runs: maxRuns, answers, seed, scenarios, share = 1 }: SimulationOptions = {},
 ): SimulationTask<Simulation> {
   const population = buildPopulation(inventory, plan);
   // Bisecting durations and searching around the worst case may each add a quarter, and an explicit limit includes them.
-  const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan) : Math.max(1, Math.floor((maxRuns * 2) / 3));
+  const limit = maxRuns === undefined ? defaultRunLimit(inventory, plan, share) : Math.max(1, Math.floor((maxRuns * 2) / 3));
   const screened =
     maxRuns === undefined && !scenarios && isWorthScreening(population, plan)
       ? yield* screenScenarios(searchScenarios(inventory, plan, limit, { seed, always: 'factorised' }), inventory, plan, limit)
