@@ -49,13 +49,21 @@ export function lazy<V extends object | string>(make: () => V): () => V {
   return () => (made ??= make());
 }
 
+/** What one cache of `memoizeRecent` may hold, so that a process that serves an editor does not grow. The project's own limit. */
+const MAX_CHARACTERS = 4_000_000;
+
 /** Caches the results for the last few strings. Suits values that thousands of nodes repeat. */
 export function memoizeRecent<V>(compute: (text: string) => V, limit = 64): (text: string) => V {
   const known = new Map<string, V>();
+  let characters = 0;
   return (text) => {
     let value = known.get(text);
     if (value === undefined) {
-      if (known.size >= limit) known.clear();
+      if (known.size >= limit || characters > MAX_CHARACTERS) {
+        known.clear();
+        characters = 0;
+      }
+      characters += text.length;
       known.set(text, (value = compute(text)));
     }
     return value;

@@ -2,6 +2,7 @@
 const SLOW_FOLDERS = [
   'advice/',
   'approval/',
+  'cli/lsp/',
   'engine/judge/fixes/',
   'gitops/bumps/',
   'pairs/',

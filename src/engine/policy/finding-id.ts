@@ -8,7 +8,7 @@ import { isAboutStep } from '../../model/coverage.js';
 import { type DoubtContent, type Doubt, isGeneral } from '../../model/doubt.js';
 import { type ReportedFinding, placesOf } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
-import { memoize, cached } from '../../model/memoize.js';
+import { memoize, memoizePerKey } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { Timeline } from '../../model/timeline.js';
 import { widestUse } from '../../model/use.js';
@@ -84,6 +84,9 @@ function contentOf(finding: ReportedFinding, origin: FindingOrigin): DoubtConten
   return finding.doubt?.content ?? contentOfRule(finding, origin);
 }
 
+/** Many doubts are bound to the same files. */
+const hiddenText = memoizePerKey((sources: MaskedLines, text: string) => significantText(sources.mask(text)));
+
 const WORD = /[\p{L}\d]+/gu;
 
 /** The words of a text that its masked form has less often. */
@@ -96,8 +99,7 @@ function maskedWords(text: string, masked: string): string[] {
 export function idOfFinding(finding: ReportedFinding, origin: FindingOrigin): { readonly id: string } & Pick<Concern, 'inWords'> {
   const { rule, plan, doubt, severity, ruled = severity } = finding;
   const { subject, texts, inWords, origins = [], use = widestUse([]) } = contentOf(finding, origin);
-  const hidden = new Map<string, string>([[ERROR_MARK, ERROR_MARK]]);
-  const hide = (text: string): string => cached(hidden, text, () => significantText(origin.sources.mask(text)));
+  const hide = (text: string): string => (text === ERROR_MARK ? text : hiddenText(origin.sources, text));
   const ownPlan = doubt && isInPlan(finding) ? plan : undefined;
   const marks = doubt !== undefined && ruled === 'error' ? [ERROR_MARK] : [];
   const shared = [...origins.map((text) => `from ${text}`), ...marks];

@@ -140,11 +140,14 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       const files = new Map([file, ...included.keys()].map((path) => [path, sourceOf(path).text]));
       context.report({ ...idleProblem(at, unjudgedTexts(files, leaves, runbook), runbook, context), hidesNoNodeWork: options.length > 0 });
     }
-    const problems = withAllVariables(context.problems, { text, given: runbook.variables, inventory }, (variables) => {
+    const problemsWith = (variables: Runbook['variables']): RunbookProblem[] | undefined => {
       const trial = createContext({ ...runbook, inventory, variables, answerTo }, TRIAL_OPERATIONS);
       const found = unlessRefused(() => reader.read({ file, text }, trial));
       return found && [...trial.problems, ...caveatsOf(found)];
-    });
+    };
+    const problems = runbook.skipsHiddenVariables
+      ? context.problems
+      : withAllVariables(context.problems, { text, given: runbook.variables, inventory }, problemsWith);
     const named = withIds(steps);
     const guesses = context.guesses.map((guess) => ({
       ...summaryOf(guess),

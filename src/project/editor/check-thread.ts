@@ -20,7 +20,7 @@ function onWorker(chunk: string): Checker {
       return result;
     } catch (error) {
       worker = startThread(chunk, undefined);
-      return { ...failedCheck(request.file, String(error)), dependencies: [] };
+      return { ...failedCheck(request.file, String(error)), dependencies: new Map() };
     }
   };
 }

@@ -49,10 +49,10 @@ export function createChecker(): Checker {
     try {
       const result = await withFileView(files, () => check(request, files.parse));
       files.finish();
-      return { ...result, dependencies: files.dependencies() };
+      return { ...result, dependencies: files.dependencies };
     } catch (error) {
       if (error instanceof Cancelled) return undefined;
-      return { ...failedCheck(request.file, describeFailure(error)), dependencies: files.dependencies() };
+      return { ...failedCheck(request.file, describeFailure(error)), dependencies: files.dependencies };
     }
   };
 }

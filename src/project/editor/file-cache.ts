@@ -1,11 +1,10 @@
 /** Keeps what the open documents have read, so that a cluster is parsed again only when its file changes. */
-import { statSync } from 'node:fs';
 import type { Parser } from '../../gitops/parser.js';
 import { parseInput } from '../../input/read/parse.js';
 import { cached } from '../../model/memoize.js';
-import { unlessThrows } from '../../model/values.js';
 import type { FileView } from '../discovery/file-view.js';
 import { canonicalPath } from '../discovery/files.js';
+import { versionOnDisk } from './disk-version.js';
 
 interface Entry {
   /** The value holds while this stays the same. */
@@ -18,16 +17,10 @@ type Entries = Map<string, Entry>;
 /** The files as one check sees them. */
 export interface CheckedFiles extends FileView {
   readonly parse: Parser;
-  /** The canonical paths that have been asked for. */
-  readonly dependencies: () => string[];
+  /** The canonical paths that have been asked for, with their versions on disk at that time. */
+  readonly dependencies: ReadonlyMap<string, string>;
   /** Forgets what only earlier checks of the document have used. */
   readonly finish: () => void;
-}
-
-/** The change time also shows a copy that keeps the modification time. */
-function versionOnDisk(file: string): string {
-  const stats = unlessThrows(() => statSync(file, { bigint: true }));
-  return stats ? `${stats.ino} ${stats.size} ${stats.ctimeNs}` : 'missing';
 }
 
 /** Returns the function that starts a check of a document. `texts` are the open files, by canonical path. */
@@ -38,7 +31,13 @@ export function createFileCache(): (document: string, texts: ReadonlyMap<string,
     const own = cached(byDocument, canonicalPath(document), (): Entries => new Map());
     const used = new Set<string>();
     const paths = new Map<string, string>();
-    const pathOf = (file: string): string => cached(paths, file, () => canonicalPath(file));
+    const dependencies = new Map<string, string>();
+
+    function pathOf(file: string): string {
+      const path = cached(paths, file, () => canonicalPath(file));
+      cached(dependencies, path, () => versionOnDisk(path));
+      return path;
+    }
 
     function kept<T>(key: string, version: string, compute: () => T): T {
       const candidates = byDocument.values().map((entries) => entries.get(key));
@@ -50,9 +49,9 @@ export function createFileCache(): (document: string, texts: ReadonlyMap<string,
 
     return {
       unsaved: (file) => texts.get(pathOf(file)),
-      remember: (file, form, read) => kept(`${form} ${file}`, versionOnDisk(pathOf(file)), read),
+      remember: (file, form, read) => kept(`${form} ${file}`, dependencies.get(pathOf(file))!, read),
       parse: (input) => kept(`parsed ${input.file}`, input.text, () => parseInput(input)),
-      dependencies: () => [...new Set(paths.values())],
+      dependencies,
       finish() {
         for (const key of own.keys().filter((one) => !used.has(one))) own.delete(key);
       },

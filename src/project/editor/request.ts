@@ -29,8 +29,8 @@ export interface DocumentCheck {
 }
 
 export interface CheckResult extends DocumentCheck {
-  /** The canonical paths of the files that were read. */
-  readonly dependencies: readonly string[];
+  /** The canonical paths of the files that were read, with their versions on disk. */
+  readonly dependencies: ReadonlyMap<string, string>;
 }
 
 export const NO_PLAN: DocumentCheck = { annotations: [], hovers: [] };

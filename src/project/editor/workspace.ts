@@ -4,6 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { type Annotation, isSyntaxError } from '../../report/editor/annotations.js';
 import { canonicalPath, hasRunbookName, isInputOrConfigName, isSkippedName, relativeToCwd } from '../discovery/files.js';
 import { openCheckThread } from './check-thread.js';
+import { versionOnDisk } from './disk-version.js';
 import { watchFolders } from './folder-watch.js';
 import { interimAnnotations, type Settled } from './interim.js';
 import { type CheckResult, type DocumentCheck, type EditorOptions, NO_PLAN, type Stage } from './request.js';
@@ -22,7 +23,7 @@ export interface Workspace {
   /** Opens a document, or gives it a new text. */
   readonly update: (path: string, text: string) => void;
   readonly close: (path: string) => void;
-  /** The checks of the plans that use a file, once they have reached a stage. One that an edit cancels is empty. */
+  /** The checks of the plans that use a file, once they have reached a stage. There are none if the file is edited meanwhile. */
   readonly checksOf: (path: string, stage: Exclude<Stage, 'text'>) => Promise<DocumentCheck[]>;
 }
 
@@ -38,8 +39,7 @@ interface OpenDocument {
   text: string;
   isPlan: boolean;
   isBusy: boolean;
-  /** Canonical paths. */
-  dependencies: ReadonlySet<string>;
+  dependencies: CheckResult['dependencies'];
   shown: readonly Annotation[];
   settled?: Settled;
   run?: Run;
@@ -55,14 +55,18 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
   const users = (path: string): OpenDocument[] => [...documents.values()].filter(({ dependencies }) => dependencies.has(path));
 
   /** A configuration may appear in the working directory. */
-  const foldersOf = ({ dependencies }: OpenDocument): Set<string> => new Set([canonicalPath('.'), ...dependencies.values().map(dirname)]);
+  const foldersOf = ({ dependencies }: OpenDocument): Set<string> => new Set([canonicalPath('.'), ...dependencies.keys().map(dirname)]);
+
+  /** The text of an open file comes from the editor. */
+  const hasChanged = ({ dependencies }: OpenDocument, path: string): boolean =>
+    !documents.has(path) && dependencies.get(path) !== versionOnDisk(path);
 
   function onDiskChange(paths: ReadonlySet<string>): void {
-    const saved = [...paths].filter((path) => !documents.has(path));
     for (const document of documents.values()) {
       const folders = foldersOf(document);
-      const isNewInput = (path: string): boolean => document.isPlan && folders.has(dirname(path)) && mayBeInput(basename(path));
-      if (saved.some((path) => document.dependencies.has(path) || isNewInput(path))) start(document);
+      const mayBeNewInput = (path: string): boolean => document.isPlan && folders.has(dirname(path)) && mayBeInput(basename(path));
+      const relevant = paths.values().filter((path) => document.dependencies.has(path) || mayBeNewInput(path));
+      if (relevant.some((path) => hasChanged(document, path))) start(document);
     }
   }
 
@@ -93,7 +97,7 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     const first = await check(document, 'text', signal);
     if (!first) return NO_PLAN;
     document.isPlan = first.format !== undefined;
-    document.dependencies = document.dependencies.union(new Set(first.dependencies));
+    document.dependencies = new Map([...document.dependencies, ...first.dependencies]);
     if (!document.isPlan || first.annotations.some(isSyntaxError)) {
       show(document, first.annotations, false);
       return first;
@@ -102,9 +106,11 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     await setTimeout(PAUSE_MS);
     const result = await check(document, 'simulation', signal);
     if (!result) return NO_PLAN;
-    document.dependencies = new Set([canonicalPath(file), ...first.dependencies, ...result.dependencies]);
+    document.dependencies = new Map([[canonicalPath(file), ''], ...first.dependencies, ...result.dependencies]);
     document.settled = { text, inText: first.annotations, simulated: result.annotations };
     show(document, result.annotations, false);
+    // A file may have changed before its folder was watched.
+    if (document.dependencies.keys().some((path) => hasChanged(document, path))) start(document);
     return result;
   }
 
@@ -122,12 +128,24 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     document.run = { controller, simulation, edits };
   }
 
+  /** A change on disk starts the checks again, and leaves the lines of the document where they are. */
+  async function checksOf(path: string, stage: Exclude<Stage, 'text'>): Promise<DocumentCheck[]> {
+    const id = canonicalPath(path);
+    const text = documents.get(id)?.text;
+    const runs = users(id).flatMap(({ run }) => run ?? []);
+    const checks = await Promise.all(runs.map((run) => run[stage]));
+    if (documents.get(id)?.text !== text) return [];
+    return runs.some(({ controller }) => controller.signal.aborted) ? checksOf(path, stage) : checks;
+  }
+
   return {
+    checksOf,
     update(path, text) {
       const id = canonicalPath(path);
       const known = documents.get(id);
       if (known) known.text = text;
-      else documents.set(id, { file: relativeToCwd(path), text, isPlan: false, isBusy: false, dependencies: new Set([id]), shown: [] });
+      else
+        documents.set(id, { file: relativeToCwd(path), text, isPlan: false, isBusy: false, dependencies: new Map([[id, '']]), shown: [] });
       for (const document of users(id)) start(document);
     },
     close(path) {
@@ -138,11 +156,6 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
       documents.delete(id);
       publish(closed.file);
       for (const document of users(id)) start(document);
-    },
-    async checksOf(path, stage) {
-      const runs = users(canonicalPath(path)).flatMap(({ run }) => run ?? []);
-      const checks = await Promise.all(runs.map((run) => run[stage]));
-      return checks.filter((_, index) => !runs[index]!.controller.signal.aborted);
     },
   };
 }

@@ -185,8 +185,10 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
     readOnDraft(parsed, { ...runbook, variables: withGiven(filled) }, inventoryFor(parsed, outlineOf(found)));
 
   const first = settle(cluesAtStart(parsed), readerWith(new Map()));
+  const lacksValues = first.trial.findings.some(({ asks = [] }) => asks.length > 0);
+  const asking = lacksValues ? readOnDraft(parsed, runbook, inventoryFor(parsed, outlineOf(first.found)), false) : first.trial;
   const variablesFor = (found: Clues): Variables => {
-    const nodes = nodeVariables(first.trial, outlineOf(found).hosts, (filled) => readerWith(filled)(found));
+    const nodes = nodeVariables(asking, outlineOf(found).hosts, (filled) => readerWith(filled)(found));
     return new Map([...nodes].filter(([name]) => !runbook.variables.has(name)));
   };
   let filled = variablesFor(first.found);

@@ -63,12 +63,13 @@ function upgradesIn(steps: readonly Step[]): Upgrade[] {
     .map((step) => ({ to: step.to, hosts: (targets.get(step) ?? []).map(({ name }) => name) }));
 }
 
-export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed): Trial {
+export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed, skipsHiddenVariables = true): Trial {
   const inventory = joinFragments(readFile(draft).fragments).inventories[0]!;
   const inventories = new Map<string, readonly ListedHost[]>();
   const own: Runbook = {
     ...runbook,
     isTrial: true,
+    skipsHiddenVariables,
     included: new Map(),
     aliases: new Map(),
     listHosts: (file, hosts) => inventories.set(file, hosts),

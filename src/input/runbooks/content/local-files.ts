@@ -63,6 +63,11 @@ function pathsIn(text: string, isFile: boolean): { readonly path: string; readon
   });
 }
 
+const distinctPaths = (text: string, isFile: boolean): ReturnType<typeof pathsIn> => uniqueBy(pathsIn(text, isFile), ({ path }) => path);
+
+/** Many commands lead to the same files, such as a Makefile and all that it names. */
+const pathsInFile = memoizePerKey((_files: RepositoryFiles, text: string) => distinctPaths(text, true));
+
 /** Few words of a command name a file, so each folder is listed once instead of being asked for each word. A file system may ignore case. */
 const entryNamesIn = memoizePerKey(
   (files: RepositoryFiles, folder: string): ReadonlySet<string> =>
@@ -101,7 +106,7 @@ export function usedFiles(texts: readonly string[], folders: readonly string[], 
   const pending = [{ text: texts.join('\n'), homes: folders, isFile: false }];
   for (const { text, homes, isFile } of pending) {
     const find = searchIn(search.files, search.planFile, [...new Set(homes)]);
-    for (const { path, option } of uniqueBy(pathsIn(text, isFile), (one) => one.path))
+    for (const { path, option } of isFile ? pathsInFile(search.files, text) : distinctPaths(text, false))
       for (const file of find(path)) {
         if (found.has(file) || search.inputs.has(file) || OWN_FILES.test(baseName(file))) continue;
         const written = search.files.read(file);
