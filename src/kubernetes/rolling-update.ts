@@ -42,6 +42,13 @@ export function startsBeforeStopping(workload: Rolled, replicas: number): boolea
   return (workload.kind ?? 'Deployment') === 'Deployment' && surge > 0 && unavailable < replicas;
 }
 
+/** In seconds (https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#progress-deadline-seconds). */
+export const DEFAULT_PROGRESS_DEADLINE = 600;
+
+/** How long a new pod needs to become Ready, as far as the input shows it. */
+export const podStartSeconds = ({ minStartSeconds = 0, observedStart }: Workload): number =>
+  Math.max(minStartSeconds, (observedStart?.longest ?? 0) / 1000);
+
 /** The project's own lower limit on the wait for a rollout. */
 const LEAST_TIMEOUT_MINUTES = 10;
 
@@ -50,8 +57,7 @@ const LEAST_TIMEOUT_MINUTES = 10;
  * `minReadySeconds` too (kubectl `pkg/polymorphichelpers/rollout_status.go`).
  */
 export function rolloutTimeoutMinutes(workload: Workload, replicas = workload.replicas ?? 1): number {
-  const { minReadySeconds = 0, minStartSeconds = 0, observedStart } = workload;
   const { surge, unavailable } = rolloutPace(workload, replicas);
-  const round = Math.max(minStartSeconds, (observedStart?.longest ?? 0) / 1000) + minReadySeconds;
+  const round = podStartSeconds(workload) + (workload.minReadySeconds ?? 0);
   return Math.max(LEAST_TIMEOUT_MINUTES, Math.ceil((2 * round * Math.ceil(replicas / Math.max(1, surge + unavailable))) / 60));
 }

@@ -15,8 +15,11 @@ export interface WorkController {
   readonly mayRunElsewhere?: true;
   /** Whether a command only asks this controller for its work, which is not simulated. */
   readonly isAskedBy?: (step: ActionStep) => boolean;
-  /** What keeps the controller from working on these nodes, although it runs. `earlier` are the steps that have started before. */
-  readonly lockOn?: (inventory: Inventory, nodes: readonly string[], earlier: readonly ActionStep[]) => Lock | undefined;
+  /**
+   * What keeps the controller from working on these nodes, although it runs. `earlier` are the steps that have started before.
+   * `start` is the time at which the plan begins, in milliseconds, or NaN.
+   */
+  readonly lockOn?: (inventory: Inventory, nodes: readonly string[], earlier: readonly ActionStep[], start: number) => Lock | undefined;
 }
 
 export interface Lock {

@@ -145,7 +145,10 @@ export interface NetworkPolicy {
 }
 
 /** The fields of a workload that are read from its object after pods and workloads are joined. */
-export type WorkloadState = Pick<Workload, 'job' | 'mounts' | 'revision' | 'partition' | 'paused' | 'minReadySeconds'>;
+export type WorkloadState = Pick<
+  Workload,
+  'job' | 'mounts' | 'revision' | 'partition' | 'paused' | 'minReadySeconds' | 'progressDeadlineSeconds'
+>;
 
 export interface ClusterObject extends EntityName, Located {
   readonly id: EntityId;

@@ -34,6 +34,8 @@ export interface Awaited {
   readonly isStated: boolean;
   /** How to state the real value, as a sentence. */
   readonly howToState?: string;
+  /** The field of an object that sets the deadline, if the step does not. */
+  readonly setBy?: string;
   /** The longest time that it is expected to take, in milliseconds. */
   readonly longest: number;
 }

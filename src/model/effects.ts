@@ -170,6 +170,8 @@ export interface Call extends CallContent {
   readonly description?: string;
   /** The duration after which a waiting call fails. */
   readonly timeout?: string | undefined;
+  /** It also fails at the progress deadline of the Deployment that it waits for. */
+  readonly endsWithoutProgress?: true;
   /** Where ssh or kubectl runs it. */
   readonly host?: string | undefined;
   readonly tags?: readonly EffectTag[];
@@ -226,6 +228,8 @@ export interface Call extends CallContent {
   readonly copiesWithNode?: true;
   /** The network plugin that it changes. */
   readonly networkPlugin?: string | undefined;
+  /** The copies that it leaves among the static Pod manifests. */
+  readonly strayManifests?: readonly string[];
   /** The control plane components that its arguments name. */
   readonly staticPods?: readonly string[];
   /** What stands for the target version of an upgrade that is simulated without it; empty if the program chooses the version. */

@@ -73,6 +73,8 @@ export type Workload = Omit<documents.WorkloadDocument, 'pods' | 'budget' | 'rol
   /** Its pods come from a dump that cannot show whether a PodDisruptionBudget selects them. */
   hasUnseenBudget?: true;
   minReadySeconds?: number;
+  /** Absent if it is the default, or unknown. */
+  progressDeadlineSeconds?: number;
   awsCredentials?: AwsCredentials;
   /** Of its template or, if the input lacks that, of one of its pods. */
   admission?: PodManifest;

@@ -120,6 +120,8 @@ export interface InstallerOptions {
   /** The option that names settings which cannot be read, such as `--patches`. */
   readonly unread?: string | undefined;
   readonly skippedPhases: readonly string[];
+  /** The certificates that it renews on a node whose version changes. */
+  readonly renews?: readonly string[];
 }
 
 /**
@@ -207,6 +209,8 @@ export interface ActionStep extends StepBase {
   readonly forcedWorkloads?: readonly string[];
   /** `drain`: it is run again until it succeeds. */
   readonly repeats?: boolean;
+  /** `drain`: Ansible's k8s_drain carries it out. Its limits are in milliseconds. */
+  readonly module?: { readonly retriesFor: number; readonly waitTimeout?: number };
   /** `drain`: advice that lacks --delete-emptydir-data until the volumes are given up. Its effect is simulated with that flag. */
   readonly awaitsConsent?: true;
   readonly pool?: PoolRollout;

@@ -26,8 +26,8 @@ fix:
   - when: has(cluster.installer) && !(cluster.installer in ["kubeadm", "kubespray", "k3s", "rke2"])
     say: Renew the certificate first, with the procedure of your platform.
 unless: |
-  The plan runs kubeadm certs renew, or restarts k3s or RKE2 on that node. The kubelet rotates the certificate, or it
-  expires after a plan that touches no control-plane node.
+  The plan runs kubeadm certs renew, or renews it by a kubeadm upgrade or a restart of k3s or RKE2 on that node. The kubelet
+  rotates the certificate, or it expires after a plan that touches no control-plane node.
 sources:
   - https://github.com/kubernetes-monitoring/kubernetes-mixin/blob/master/alerts/kube_apiserver.libsonnet # the week: certExpirationWarningSeconds
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/

@@ -30,6 +30,7 @@ fix:
   - causes: [own-endpoint]
     say: Point the client at a load balancer before the change.
   - causes: [no-backend]
+    when: cluster.controlPlaneNodes != 1
     say: Keep the load balancer and one of its members in service.
 unless: |
   Clients with the HTTP/2 health check recover within a minute, which is informational. Clients with an unknown

@@ -47,6 +47,7 @@ fix:
   - causes: [own-endpoint]
     say: Point the kubelets at a load balancer before the change.
   - causes: [no-backend]
+    when: cluster.controlPlaneNodes != 1
     say: 'Keep the load balancer and one of its members in service: fail over a load balancer before stopping it.'
   - causes: [process-stopped]
     when: '"local-api-server" in outage.causes'

@@ -43,6 +43,7 @@ fix:
   - causes: [own-endpoint]
     say: Point the Service proxy at a load balancer before the change.
   - causes: [no-backend]
+    when: cluster.controlPlaneNodes != 1
     say: Keep the load balancer and one of its members in service.
   - causes: [stale-conntrack]
     say: In an earlier change, upgrade kube-proxy to a release that clears the stale entries.

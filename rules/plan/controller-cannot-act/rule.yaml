@@ -23,8 +23,8 @@ fix:
     say: Find out who has locked or paused the controller, and release it before this step.
 unless: |
   The input does not show the controller, and is no snapshot of all workloads. Karpenter and Cluster API may run outside
-  the cluster, so their absence is never reported. Only the start of the work is checked. The expiry of a lock is not
-  evaluated. A controller without a Ready pod is only a warning after a step that may have repaired it.
+  the cluster, so their absence is never reported. Only the start of the work is checked. A lock of kured has expired
+  when the plan begins. A controller without a Ready pod is only a warning after a step that may have repaired it.
 sources:
   - https://github.com/vitobotta/hetzner-k3s/issues/769
   - https://github.com/rancher/system-upgrade-controller/blob/master/pkg/upgrade/plan/plan.go

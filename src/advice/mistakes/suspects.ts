@@ -6,7 +6,7 @@ import { isBlamed, withFinding } from './evidence/blame.js';
 import { faultyCommands } from './evidence/commands.js';
 import { shortDeadlines, shortDrainTimeouts, unretriedCalls } from './evidence/early-ends.js';
 import { evictedPodWaits, rolloutWaits, storageWaits } from './evidence/pod-waits.js';
-import { refusedDrains } from './evidence/refused-drains.js';
+import { refusedDrains, unretriedEvictions } from './evidence/refused-drains.js';
 import type { EvidenceRule, Situation } from './evidence/situation.js';
 import { unreadStarts } from './evidence/unread-starts.js';
 import { unreadWaits } from './evidence/unread-waits.js';
@@ -18,6 +18,7 @@ import { keyOf, oneForEachLine, type Suspect, withRepairs } from './suspect.js';
 /** What ends a plan early comes first, because its repair lets the other steps run. */
 const RULES: readonly EvidenceRule[] = [
   refusedDrains,
+  unretriedEvictions,
   shortDrainTimeouts,
   shortDeadlines,
   unretriedCalls,

@@ -59,6 +59,7 @@ export function stepDocument(step: Step): Readonly<Record<string, unknown>> {
         field === 'operation' ? operationField(step) : field,
         field === 'operation' ? operationValue(step) : step[field],
       ]),
+      ['module', step.module && Object.fromEntries(Object.entries(step.module).map(([limit, ms]) => [limit, formatDuration(ms)]))],
       ['duration', step.duration && time(step.duration)],
       ['continueAfter', step.continueAfter === undefined ? undefined : formatDuration(step.continueAfter)],
       ['deadlines', step.deadlines?.map(deadlineDocument)],

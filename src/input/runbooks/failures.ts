@@ -79,11 +79,11 @@ export function consequenceOf(step: RunbookStep): Consequence | undefined {
 
 /** Nothing unless the limit is known, and its end keeps the further steps on the node from running. */
 function deadlineFields(step: RunbookStep, after: string, consequence: Consequence): Pick<StepDocument, 'deadlines' | 'cleansUp'> {
-  const { kind, isRetried, hasUnknownLength, cleansUp } = consequence;
+  const { kind, isRetried, hasUnknownLength, cleansUp, mayStop } = consequence;
   const { isSingleCheck, isSettled } = step[FAILURE]!;
   const isKnown = !hasUnknownLength && (milliseconds(after) !== 0 || (isSingleCheck && !isRetried));
-  const skipsNode = kind === 'skip-node';
-  if (!isKnown || isSettled || !(endsPlan(kind) || skipsNode)) return {};
+  const skipsNode = kind === 'skip-node' && !mayStop;
+  if (!isKnown || isSettled || !(endsPlan(kind) || skipsNode || mayStop)) return {};
   return { deadlines: [{ after, ...(skipsNode && { skipsNode }) }], ...(cleansUp && { cleansUp }) };
 }
 

@@ -1,4 +1,4 @@
-import type { Finding } from '../../model/finding.js';
+import type { Finding, Severity } from '../../model/finding.js';
 import { INVALID_COMMAND } from '../../model/mistake-rules.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
@@ -30,11 +30,11 @@ export function asksOf({ severity, missingVariables = [], lacksInventory }: Omit
 }
 
 /** A mistake that a reader sees in a single command. */
-export function invalidCommand(message: string, repair: string, place: Place): Finding {
-  const consequences = [{ text: 'the command fails, or does only a part of its work', severity: 'warning' }] as const;
+export function invalidCommand(message: string, repair: string, place: Place, severity: Severity): Finding {
+  const consequences = [{ text: 'the command fails, or does only a part of its work', severity }] as const;
   const fault = 'cannot work as it is written';
   return {
-    ...findingAt(INVALID_COMMAND, place, identified(showUnknown(message), INVALID_COMMAND), '', 'warning'),
+    ...findingAt(INVALID_COMMAND, place, identified(showUnknown(message), INVALID_COMMAND), '', severity),
     meaning: 'harm',
     remediation: repair,
     mistake: {
@@ -51,7 +51,7 @@ export function invalidCommand(message: string, repair: string, place: Place): F
 }
 
 export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place): Finding {
-  if (problem.repair !== undefined) return invalidCommand(problem.message, problem.repair, place);
+  if (problem.repair !== undefined) return invalidCommand(problem.message, problem.repair, place, problem.severity);
   const message = identified(showUnknown(problem.message), 'runbook-problem', problem.severity);
   const unused = unusedInput('input/plan', place, message, showUnknown(problem.advice), accountOfProblem(problem));
   const finding: Finding = problem.guessesHosts ? { ...unused, guessesHosts: true } : unused;

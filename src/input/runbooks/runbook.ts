@@ -17,6 +17,8 @@ export interface FileSpan extends Span {
 export interface Consequence {
   /** `retry`: it is repeated until it succeeds. */
   readonly kind: OnFailure | 'retry';
+  /** Another release of its program stops the runbook instead. */
+  readonly mayStop?: boolean;
   /** Whether its script then ends with a failure. */
   readonly fails?: boolean;
   /** For a drain: its nodes are known not to stop afterwards, even if the drains of its handler fail too. */

@@ -51,6 +51,7 @@ export const CAUSE_CODES = [
   'circular-dependency',
   'eviction-refused',
   'eviction-denied',
+  'eviction-not-retried',
   'long-termination',
   'unschedulable',
   'local-volume',

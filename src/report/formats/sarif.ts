@@ -38,6 +38,10 @@ export function sarifLog(
   const cut = message(
     `${more} results of lowest severity are omitted: GitHub accepts ${MAX_RESULTS}. premortem lint -f json prints all of them.`,
   );
+  const notifications = [
+    ...(more > 0 ? [{ level: 'warning', message: cut }] : []),
+    ...(lacksCluster(report) ? [{ level: 'warning', message: message('No cluster was given, so only the procedure was checked.') }] : []),
+  ];
   return printJson({
     $schema: SCHEMA,
     version: '2.1.0',
@@ -54,8 +58,9 @@ export function sarifLog(
         automationDetails: { id: 'premortem/' },
         invocations: [
           {
-            executionSuccessful: !report.invalid && !lacksCluster(report),
-            ...(more > 0 && { toolExecutionNotifications: [{ level: 'warning', message: cut }] }),
+            // Code scanning discards the results of an unsuccessful run (github/codeql-action#1393).
+            executionSuccessful: !report.invalid,
+            ...(notifications.length > 0 && { toolExecutionNotifications: notifications }),
           },
         ],
         columnKind: 'utf16CodeUnits',

@@ -56,10 +56,12 @@ test('an empty or truncated snapshot does not give way to the assumed cluster', 
   }
 });
 
-test('JUnit and SARIF show no success either', () => {
+test('JUnit shows no success either, and SARIF has a warning with which code scanning still takes its results', () => {
   assert.match(run(SOUND, '-f', 'junit').stdout, 'failures="0" errors="1" skipped="0"');
   assert.match(run(SOUND, '-f', 'junit', '--assume-cluster').stdout, 'failures="0" errors="0" skipped="1"');
-  assert.is(JSON.parse(run(SOUND, '-f', 'sarif').stdout).runs[0].invocations[0].executionSuccessful, false);
+  const [invocation] = JSON.parse(run(SOUND, '-f', 'sarif').stdout).runs[0].invocations;
+  assert.is(invocation.executionSuccessful, true);
+  assert.match(invocation.toolExecutionNotifications[0].message.text, 'No cluster was given');
 });
 
 test('a change that deletes the snapshot cannot itself ask for the assumed cluster', () => {

@@ -46,8 +46,10 @@ function raisedDeadline({ plan }: Situation, finding: Finding, { deadline, await
     repair: isOnce ? `repeat the check for up to ${time}` : `wait for up to ${time}`,
     ...(awaited.howToState !== undefined && { alternative: awaited.howToState }),
   };
-  const option = { limit: deadline.after, raisedTo: after };
-  return steps.map((step) => ({ ...asSuspected(finding), ...words, step, option, edits: [[step.id, raise]] }));
+  const change = awaited.setBy
+    ? { repair: `raise ${awaited.setBy} to ${after / 1000}, and wait for up to ${time}` }
+    : { option: { limit: deadline.after, raisedTo: after } };
+  return steps.map((step) => ({ ...asSuspected(finding), ...words, step, ...change, edits: [[step.id, raise]] }));
 }
 
 export const shortDeadlines: EvidenceRule = (situation) =>

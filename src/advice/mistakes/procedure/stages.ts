@@ -2,6 +2,7 @@
 import type { Suspect } from '../suspect.js';
 import { check } from './stage.js';
 import { DRAIN } from './stages/drain.js';
+import { MODULE_WAIT } from './stages/drain-module.js';
 import { DRAIN_FAILURE, DRAIN_OPTIONS } from './stages/drain-options.js';
 import { MEMBER_HEALTH, NODE_HEALTH } from './stages/health.js';
 import { ONE_AT_A_TIME } from './stages/one-at-a-time.js';
@@ -15,6 +16,7 @@ import { ALL_SERVERS, APPLY_ON_SERVER, INSTALLER_FAILURE, INSTALLER_FIRST, SERVE
 /** Each row sees the plan with the repairs of those before it. If either of two repairs removes a harm, the earlier one is reported. */
 export const STAGES: readonly ((procedure: Procedure) => Suspect[])[] = [
   ...DRAIN_OPTIONS.map(check),
+  check(MODULE_WAIT),
   check(DRAIN_FAILURE),
   check(OWN_ROLE),
   check(APPLY_ON_SERVER),

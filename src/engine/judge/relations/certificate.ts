@@ -1,9 +1,10 @@
 import { distributionOn } from '../../../kubernetes/platforms/components.js';
-import { type Certificate, findNode, isCertificateAuthority } from '../../../model/inventory.js';
+import { type Certificate, findNode, isCertificateAuthority, isControlPlane } from '../../../model/inventory.js';
 import { placeOf } from '../../../model/place.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { instantOf } from '../../../model/time-zone.js';
 import { platformOf } from '../../../kubernetes/platforms/detect.js';
+import { compareVersions, parseVersion } from '../../../kubernetes/versions.js';
 import { coversName } from '../facts/targets.js';
 import { unknownRow, relation, type Row, type World } from '../relation.js';
 
@@ -22,7 +23,7 @@ const fields = {
   },
   renewed: {
     type: 'bool',
-    what: 'whether it is renewed automatically: by kubelet rotation, or because the plan restarts k3s or RKE2 on its node',
+    what: 'whether it is renewed automatically: by kubelet rotation, by an upgrade, or because the plan restarts k3s or RKE2 on its node',
     fact: 'certificates',
   },
 } as const;
@@ -51,6 +52,18 @@ function isRenewed(one: Certificate, world: World): boolean {
   return name === 'kubelet-client' && hasTime && findNode(inventory, node)?.kubelet?.rotateCertificates !== false;
 }
 
+/** An upgrade to the running version changes no manifest. A certificate without a node needs the upgrade of the whole control plane. */
+function isRenewedByUpgrade({ name, node }: Certificate, world: World): boolean {
+  const { inventory, timeline } = world.whole ?? world;
+  const running = parseVersion(inventory.kubernetesVersion ?? '');
+  const upgrades = timeline.steps.filter(({ step }) => {
+    const target = parseVersion(step.to ?? '');
+    return step.installerOptions?.renews?.includes(name) && running && target && compareVersions(target, running) !== 0;
+  });
+  const nodes = node === undefined ? inventory.nodes.filter(isControlPlane).map((one) => one.name) : [node];
+  return upgrades.length > 0 && nodes.every((one) => upgrades.some((execution) => coversName(execution, inventory)(one)));
+}
+
 const startsNode = ({ action, component, operation }: ActionStep): boolean =>
   ['reboot', 'replace', 'start'].includes(action) ||
   (action === 'upgrade' && [undefined, 'kubernetes', 'kubelet', 'control-plane'].includes(component)) ||
@@ -68,7 +81,7 @@ function rowOf(one: Certificate, world: World): Row<typeof fields> {
       node: one.node ?? '',
       notAfter: one.notAfter,
       days: Number.isFinite(days) ? days : undefined,
-      renewed: days < RENEWAL_DAYS && isRenewed(one, world),
+      renewed: days < RENEWAL_DAYS && (isRenewed(one, world) || (days >= 0 && isRenewedByUpgrade(one, world))),
     },
     place: placeOf(one, 'notAfter'),
     places: { name: placeOf(one, 'name') },

@@ -3,6 +3,7 @@ import { isOpaque } from '../../../model/effects.js';
 import { placeOf } from '../../../model/place.js';
 import type { Action } from '../../../model/plan.js';
 import { qualifiedName } from '../../../model/resource.js';
+import { instantOf } from '../../../model/time-zone.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { writtenStepKey } from '../../../input/runbooks/plan/gaps.js';
 import { isRunningAt } from '../facts/running-workloads.js';
@@ -50,6 +51,7 @@ export const controller = relation({
         inventory,
         nodes,
         earlier.map((one) => one.step),
+        instantOf(timeline.window?.start ?? '', timeline.window?.zone) ?? instantOf(world.today ?? '') ?? Number.NaN,
       );
       function stateOf(): (typeof STATES)[number] {
         if (workload && !workloads.some((one) => isRunningAt(world, one, execution, earlier))) return 'not-ready';

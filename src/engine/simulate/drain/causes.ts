@@ -89,6 +89,22 @@ export function reportBlocked(drain: Drain, refused: readonly SelectedPod[]): vo
   report(drain, 'drain-blocked', labelsOf(bySet.keys()), causes, isExpected ? { onlyIfEndless: true } : {});
 }
 
+/** k8s_drain gives up at a refused eviction. */
+export function reportUnretried(drain: Drain, { set }: SelectedPod): void {
+  const { world, id, step, reason } = drain;
+  const retriesFor = step.module!.retriesFor;
+  const label = retriesFor === 0 ? 'does not retry a refused eviction' : `has no retries left after ${describeDuration(retriesFor)}`;
+  const failure: Cause = {
+    at: world.clock.now,
+    code: 'eviction-not-retried',
+    event: `${id} fails: k8s_drain ${label}`,
+    label,
+    place: reason.place,
+  };
+  world.ledger.state('drain-blocked', id, null, failure);
+  report(drain, 'drain-failed', [set.facts.label], [budgetRefusal(set, world.clock.now), failure], { refused: set.facts.label });
+}
+
 const targetsOf = (holds: readonly Hold[]): string[] => [...new Set(holds.map(({ target }) => target))];
 const causesOf = (holds: readonly Hold[]): Cause[] => uniqueBy(holds, ({ cause }) => cause.event).map(({ cause }) => cause);
 

@@ -33,11 +33,16 @@ function isDrained({ batch: { hosts, classes }, flags }: Drain, daemon: Workload
   return hosts.some((host) => nodesOfUnfinished(pods).has(host));
 }
 
-/** The DaemonSet pods that kubectl evicts, if it begins at all. */
-export function evictedDaemonPods({ world, batch }: Drain): SelectedPod[] {
-  if (!hasEvictedDaemons(workloadFacts(world.before))) return [];
+/** k8s_drain looks for an emptyDir before it looks at the owner of a pod (kubernetes.core `plugins/modules/k8s_drain.py`, filter_pods). */
+const isEvictedByModule = (facts: WorkloadFacts): boolean =>
+  isEvictedDaemon(facts) || (facts.kind === 'DaemonSet' && facts.volumes?.some(({ type }) => type === 'emptyDir') === true);
+
+/** The DaemonSet pods that a drain evicts, if it begins at all. */
+export function evictedDaemonPods({ world, batch, step }: Drain): SelectedPod[] {
+  if (!step.module && !hasEvictedDaemons(workloadFacts(world.before))) return [];
+  const isEvicted = step.module ? isEvictedByModule : isEvictedDaemon;
   return batch.hosts.flatMap((host) =>
-    world.workloads.on(host).flatMap((set) => (isEvictedDaemon(set.facts) ? set.podsOn(host).map((pod) => ({ set, pod })) : [])),
+    world.workloads.on(host).flatMap((set) => (isEvicted(set.facts) ? set.podsOn(host).map((pod) => ({ set, pod })) : [])),
   );
 }
 

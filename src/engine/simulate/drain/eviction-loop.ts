@@ -8,7 +8,7 @@ import { EVICTION_RETRY_DELAY } from '../engine/timing.js';
 import { isKubeletStopped } from '../nodes/stopped-kubelets.js';
 import type { PodSet, RunningPod, SelectedPod } from '../workload/pod-set.js';
 import { hasStableIdentity } from '../workload/pods.js';
-import { reportBlocked, reportHeld, reportTimeout } from './causes.js';
+import { reportBlocked, reportHeld, reportTimeout, reportUnretried } from './causes.js';
 import { finishedPodHolds, type Hold, initialHold, lateHold, stoppedHostHold } from './holds.js';
 import { evictWithSurge } from './surge.js';
 import type { Drain } from './types.js';
@@ -36,7 +36,10 @@ export function inApiOrder(pods: readonly SelectedPod[]): readonly SelectedPod[]
   return namespaces.flatMap((namespace) => byNamespace.get(namespace)!.toSorted(byName));
 }
 
-/** Evicts all pods at once, retries refused evictions every 5 s, and waits until the pods are deleted or the timeout expires. */
+/**
+ * Evicts all pods at once, retries refused evictions every 5 s, and waits until the pods are deleted or the timeout expires.
+ * Ansible's k8s_drain stops at the first refusal, and succeeds at its timeout (kubernetes.core `plugins/modules/k8s_drain.py`).
+ */
 export class EvictionLoop {
   /** When the drain failed, if that stops the plan. */
   abortedAt: number | undefined;
@@ -79,6 +82,8 @@ export class EvictionLoop {
     const { clock } = this.#drain.world;
     this.#podsInLaterRounds -= pods.length;
     this.#evict([...this.#refused, ...pods]);
+    const retriesFor = this.#drain.step.module?.retriesFor;
+    if (retriesFor !== undefined) clock.schedule(clock.now + retriesFor, EVENT_RANK.control, () => this.#endRetries());
     // This rank makes a pod whose grace period equals the timeout miss it.
     if (this.#timeout > 0) clock.schedule(clock.now + this.#timeout, EVENT_RANK.world, () => this.#timeOut(new Set(pods)));
   }
@@ -88,7 +93,8 @@ export class EvictionLoop {
     const { clock } = world;
     if (this.#holds.size > 0) this.#releaseHolds();
     if (this.hasFailed || this.#nextRetry > clock.now) return;
-    const canProceed = this.#refused.some(({ set, pod: { name } }) => {
+    const next = this.#drain.step.module ? this.#refused.slice(0, 1) : this.#refused;
+    const canProceed = next.some(({ set, pod: { name } }) => {
       const pod = set.named(name);
       return !pod || this.#isAllowed(set, pod);
     });
@@ -141,11 +147,12 @@ export class EvictionLoop {
     const refused: SelectedPod[] = [];
     // Until the loop ends, the drain must not look finished.
     this.#refused = pods;
+    const { module } = this.#drain.step;
     for (const selected of pods) {
       const { set } = selected;
       const pod = set.named(selected.pod.name);
       if (!pod || pod.terminating) continue;
-      if (!isOverdue(selected) && !this.#isAllowed(set, pod)) {
+      if ((module && refused.length > 0) || (!isOverdue(selected) && !this.#isAllowed(set, pod))) {
         refused.push(selected);
         continue;
       }
@@ -153,8 +160,27 @@ export class EvictionLoop {
     }
     this.#refused = refused;
     this.finishIfEmpty();
-    reportBlocked(this.#drain, refused);
+    reportBlocked(this.#drain, module ? refused.slice(0, 1) : refused);
     this.#reportHolds();
+    const { clock } = this.#drain.world;
+    if (module?.waitTimeout !== undefined && refused.length === 0 && this.#terminating.size + this.#holds.size > 0)
+      clock.schedule(clock.now + module.waitTimeout, EVENT_RANK.control, () => this.#endWait());
+  }
+
+  #endRetries(): void {
+    const [first] = this.#refused;
+    if (this.hasFailed || !first) return;
+    reportUnretried(this.#drain, first);
+    this.#refused = [];
+    this.fail();
+  }
+
+  #endWait(): void {
+    if (this.hasFailed || this.#terminating.size + this.#holds.size === 0) return;
+    this.#terminating.clear();
+    this.#holds.clear();
+    this.#reportHolds();
+    this.finishIfEmpty();
   }
 
   #delete(selected: SelectedPod, pod: RunningPod): void {

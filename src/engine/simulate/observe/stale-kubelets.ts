@@ -120,7 +120,8 @@ export function watchStaleKubelets(
     recovered(episode, why) {
       const missing = clock.now - episode.at;
       if (episode.component !== 'kubelet' || missing > grace || missing < grace - NODE_MONITOR_PERIOD) return;
-      if (lifecycle.from() === undefined) return;
+      // A controller that has restarted since then counts the grace period anew.
+      if ((lifecycle.from() ?? Infinity) > episode.at) return;
       // The health check and the grace period both count from the last heartbeat, which is why 1.32 lengthened the latter
       // (kubernetes#121793, #126287). A kubelet that recovers at the very end was NotReady, as measured on 1.23 to 1.34 with a period of
       // 40 s. One that recovers slightly earlier may have been.

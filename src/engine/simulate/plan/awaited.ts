@@ -1,5 +1,6 @@
 /** What a plan is waiting for when a deadline expires, and how its duration is known. */
 import { ASSUMED_REBOOT_DURATION } from '../../../kubernetes/reboot-duration.js';
+import { DEFAULT_PROGRESS_DEADLINE } from '../../../kubernetes/rolling-update.js';
 import type { Awaited } from '../../../model/deadline.js';
 import { describeDuration, describeDurationRange, type Range } from '../../../model/duration.js';
 import { conditionOf } from '../../../model/gate-words.js';
@@ -70,7 +71,9 @@ function awaitedPods({ pods, workloads }: World, { step, limit, lasted }: LongWa
   const slow = named?.find(({ facts }) => (facts.minStartSeconds ?? 0) * 1000 > limit)?.facts;
   if (slow) {
     const clause = `a new pod of ${slow.label} is not Ready for at least ${describeDuration(slow.minStartSeconds! * 1000)}`;
-    return { clause, isShown: true, isStated: false, longest };
+    const isProgressDeadline = slow.kind === 'Deployment' && limit === (slow.progressDeadlineSeconds ?? DEFAULT_PROGRESS_DEADLINE) * 1000;
+    const setBy = isProgressDeadline ? { setBy: `progressDeadlineSeconds of ${slow.label}` } : {};
+    return { clause, isShown: true, isStated: false, longest, ...setBy };
   }
   return {
     clause: `the pods are assumed to need at least ${describeDuration(lasted)} to become Ready`,

@@ -33,6 +33,7 @@ const COPIED_FIELDS = [
   'strategy',
   'partition',
   'paused',
+  'progressDeadlineSeconds',
   'podManagementPolicy',
   'managedBy',
   'deleted',

@@ -76,7 +76,7 @@ const caveatProblems = (step: Step): Kinded[] =>
     const { key, severity, message, advice, incomplete } = caveat;
     const wording = identified(`${step.id}: ${message}`, 'step-caveat', step.id, key);
     const place = placeOf(step, 'command');
-    if (caveat.isMistake) return { finding: invalidCommand(message, advice, place), kind: key };
+    if (caveat.isMistake) return { finding: invalidCommand(message, advice, place, severity), kind: key };
     const finding =
       severity === 'error' && !incomplete
         ? { ...problem('input/plan', place, wording, advice), ...asksOf(caveat) }

@@ -41,6 +41,7 @@ const STATE_FIELDS = {
   partition: 'spec/updateStrategy/rollingUpdate/partition',
   paused: 'spec/paused',
   minReadySeconds: 'spec/minReadySeconds',
+  progressDeadlineSeconds: 'spec/progressDeadlineSeconds',
   mounts: 'spec/template/spec/volumes',
 } as const;
 

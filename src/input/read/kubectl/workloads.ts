@@ -144,7 +144,7 @@ export const workloadKinds = lazy(() =>
       plural: `${kind.toLowerCase()}s`,
       fields: {
         spec: {
-          ...whole('replicas selector strategy updateStrategy podManagementPolicy minReadySeconds ordinals paused'),
+          ...whole('replicas selector strategy updateStrategy podManagementPolicy minReadySeconds progressDeadlineSeconds ordinals paused'),
           template: templateFields(),
           volumeClaimTemplates: { metadata: whole('name'), spec: CLAIM_SPEC },
         },

@@ -10,6 +10,7 @@ import { lookUpFootprint } from '../footprints/table.js';
 import { suggestsOtherHosts } from './disruptive.js';
 import { type Reading, tagged } from './program.js';
 import { programReaders, traitsOf } from './programs.js';
+import { strayManifestsOf } from './stray-manifests.js';
 
 /** The effects that only the footprint decides. */
 const UNSIMULATED: ReadonlySet<Effect['kind']> = new Set(['unknown', 'read-only', 'inert']);
@@ -34,7 +35,8 @@ function withFileTags(reading: Reading, footprint: Footprint): Reading {
 export function judged(reading: Reading, footprint: Footprint): Reading {
   // The cluster and the hosts decide later whether a log overwrites something.
   const risks = reading.effect.kind === 'log' ? [] : judgeFootprint(footprint, ON_SOME_NODE);
-  const own = { ...withFileTags(reading, footprint), footprint, risks };
+  const strayManifests = strayManifestsOf(footprint);
+  const own = { ...withFileTags(reading, footprint), footprint, risks, ...(strayManifests.length > 0 && { strayManifests }) };
   if (!UNSIMULATED.has(reading.effect.kind)) return own;
   if (risks.length > 0) return { ...own, effect: { kind: 'unknown' } };
   const isQuery = onlyReads(footprint) && reading.effect.kind !== 'inert' && !own.tags?.length;

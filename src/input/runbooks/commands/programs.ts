@@ -29,7 +29,7 @@ import { flux } from './programs/flux.js';
 import { ciliumUpgrade, helm } from './programs/helm.js';
 import { govc, hcloud, incus, multipass, proxmox, vagrant, virsh } from './programs/hypervisors.js';
 import { ipmitool } from './programs/ipmitool.js';
-import { kubectl } from './programs/kubectl/kubectl.js';
+import { embeddedKubectl, kubectl } from './programs/kubectl/kubectl.js';
 import { conntrack, firewallCmd, iptables, iptablesRestore, ipvsadm, nft } from './programs/netfilter.js';
 import { nixosRebuild, releaseUpgrade, rpmOstree, transactionalUpdate } from './programs/os-updates.js';
 import { apk, apt, automaticUpgrade, dnf, zypper } from './programs/packages.js';
@@ -63,7 +63,7 @@ const programTable = lazy(
     new Map([
       ...registered('platformPrograms').flatMap(entriesOf),
       ...registered('addonCommands').flatMap(({ programs = {} }) => group({}, programs)),
-      ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { 'kubectl oc': kubectl }),
+      ...group({ actsRemotely: true, callsApi: true, isKubectl: true, namesNodes: true }, { kubectl, oc: embeddedKubectl }),
       ...group(
         { actsRemotely: true, callsApi: true },
         {

@@ -93,7 +93,8 @@ function onHost(document: StepDraft, calls: readonly Call[], flow: CommandEffect
   if (flow === 'complex' || (flow === 'unchecked' && !stopsHost)) return undefined;
   // An edit is applied once the inventory is known, and a manifest is followed from one move to the next.
   const last = calls.at(-1);
-  const own = last?.edit || (last?.effect.kind === 'manifests' && step?.operation !== undefined) ? document : withoutCommand(document);
+  const isFollowed = last?.effect.kind === 'manifests' && step?.operation !== undefined;
+  const own = last?.edit || isFollowed || calls.some(({ strayManifests }) => strayManifests) ? document : withoutCommand(document);
   if (step) return { ...own, ...step, ...definedFields({ mode: document.mode, async: document.async }) };
   const needsHost = ({ effect, installs }: Call): boolean =>
     installs !== undefined || NEEDS_HOST.has(effect.kind) || (effect.kind === 'install-packages' && effect.kubelet !== undefined);

@@ -6,6 +6,7 @@ import { hasUnknown } from '../../../source/shell.js';
 import { type Arguments, parseArguments } from '../commands/flags.js';
 import { declaredFlags } from '../commands/program.js';
 import { traitsOf } from '../commands/programs.js';
+import { usualSpelling } from '../commands/programs/kubectl/options.js';
 import { KUBECTL_FLAGS } from '../commands/programs/kubectl/kubectl.js';
 import { objectsOf } from '../commands/programs/kubectl/objects.js';
 import { patchChange, patchesOnlySelector, pauseChange, selectorChange, setChange } from './changes.js';
@@ -81,7 +82,7 @@ function selectorRequest(operands: readonly string[], namespace: string | undefi
 export function editRequestOf(call: Call, words: readonly string[], source: ManifestSource): EditRequest | undefined {
   const [verb = '', subcommand = ''] = call.subcommand!.split(' ');
   if (verb === 'create' && subcommand !== '') return call.policy && budgetRequest(words);
-  const args = parseArguments(words, `${declaredFlags(KUBECTL_FLAGS)} ${flagsOf(call.subcommand!)}`);
+  const args = parseArguments(usualSpelling(words), `${declaredFlags(KUBECTL_FLAGS)} ${flagsOf(call.subcommand!)}`);
   const namespace = args.value('namespace');
   const operands = args.operands.slice(subcommand === '' ? 1 : 2);
   if (args.unknown.length > 0 || [...operands, ...args.all('namespace', 'env', 'limits', 'requests')].some(hasUnknown)) return undefined;

@@ -178,6 +178,10 @@ export function stepsOf(
         operation: operation === undefined ? undefined : typeof operation === 'string' ? operation : JSON.stringify(operation),
         flags: filled.flags,
         repeats: filled.repeats,
+        module: filled.module && {
+          retriesFor: range(filled.module.retriesFor)?.likely ?? 0,
+          ...definedFields({ waitTimeout: range(filled.module.waitTimeout)?.likely }),
+        },
         command: filled.command,
         effects: filled.command === undefined ? undefined : effects,
         caveats: caveats.length > 0 ? caveats : undefined,

@@ -150,6 +150,13 @@ function hostFor(call: Call, caller: State): Host {
     mayHideCommand: (text) => /[\n;&|`]|\$\(/.test(text) || looksDisruptive(text.slice(0, 10_000)),
     note: (at, message, advice) => report(call.state, 'info', message, advice, at),
     run: (command) => runCommand(call, command),
+    ignoringFailure(run) {
+      if (call.failure) return run();
+      const { status } = call;
+      run();
+      delete call.failure;
+      call.status = status;
+    },
     test: (command) => (call.failure ? undefined : succeeded(start(call.state, command, { isTested: false }).status)),
     output(command) {
       const { stdout } = start(call.state, command);

@@ -45,6 +45,8 @@ export interface Host {
   readonly note: (at: FileSpan, message: string, advice: string) => void;
   /** After a command that is certain to fail, the following ones are not run. */
   readonly run: (command: Command) => void;
+  /** Runs commands that end at their first failure, after which the caller goes on. */
+  readonly ignoringFailure: (run: () => void) => void;
   /** Whether a command succeeds; undefined if that is known only at run time. */
   readonly test: (command: Command) => boolean | undefined;
   /** What a command prints, without the final newline. */

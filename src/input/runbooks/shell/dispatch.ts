@@ -2,10 +2,11 @@
 import { registered } from '../../../model/registry.js';
 import { lookUp } from '../../../model/values.js';
 import { baseName } from '../../../source/paths.js';
-import { hasUnknown, type SimpleCommand } from '../../../source/shell.js';
+import { formatCommand, hasUnknown, type SimpleCommand } from '../../../source/shell.js';
 import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { statedFootprint } from '../commands/call.js';
 import { readOwnScript } from '../commands/own-scripts.js';
+import { isRefused } from '../commands/steps.js';
 import { isKnownProgram, isTool, programOf, traitsOf, unwrapLocally } from '../commands/programs.js';
 import { listInventory } from '../ansible/command.js';
 import { runRecipes } from '../recipes/call.js';
@@ -86,6 +87,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   const directory = playbook === undefined ? state.directory : folderInRepository(state, playbook);
   const located = withFullPaths(state, command);
   if (lookUp(FILTERS, program) && hasSideEffect(state, located)) return runProgram(state, located);
+  if (traitsOf(program).isKubectl && isRefused(formatCommand({ ...command, writes: [] }))) return runProgram(state, located);
   if (!attemptRead(state, program, args)) return 1;
   const awaited = awaitStaticPods(state, program, args) ?? answerNextWave(state, program, command);
   if (awaited !== undefined) return awaited;

@@ -1,6 +1,6 @@
 /** Places where Bash ends a script or a loop earlier than its author meant. The rules follow bash(1). */
 import { showUnknown, type Syntax } from '../../../source/shell.js';
-import { looksDisruptive } from '../commands/steps.js';
+import { isRefused, looksDisruptive } from '../commands/steps.js';
 import { leavesOf } from '../groups.js';
 import { splitLines } from '../text/evaluation.js';
 import { type Executable, report, spanOf, spender, type State } from './state.js';
@@ -22,7 +22,8 @@ export function severityOfLoss(state: State, lines: string): 'error' | 'warning'
 }
 
 /** Undefined if a command that fails under `set -e` needs no explanation. */
-function causeOfFailure({ options }: State, node: Executable): Cause | undefined {
+function causeOfFailure({ options, producer = '' }: State, node: Executable): Cause | undefined {
+  if (node.type === 'Command' && isRefused(producer)) return { clause: 'the program refuses this command', advice: 'correct the command' };
   if (node.type === 'ArithmeticCommand' || (node.type === 'Command' && node.name?.value === 'let'))
     return { clause: 'an arithmetic command whose value is 0 fails under set -e', advice: 'assign the value instead, as in n=$((n + 1))' };
   if (node.type !== 'Pipeline') return undefined;

@@ -7,6 +7,7 @@ import { parseArguments } from '../commands/flags.js';
 import { declaredFlags } from '../commands/program.js';
 import { traitsOf } from '../commands/programs.js';
 import { KUBECTL_FLAGS } from '../commands/programs/kubectl/kubectl.js';
+import { usualSpelling } from '../commands/programs/kubectl/options.js';
 import { DEFAULT_WAIT_TIMEOUT } from '../commands/programs/kubectl/wait.js';
 import { objectsOf } from '../commands/programs/kubectl/objects.js';
 import { kubectlGet, kubectlOptions } from '../cluster/kubectl-get.js';
@@ -54,7 +55,7 @@ function staticPodsOf(names: readonly string[], selector: string | undefined, in
 export function awaitStaticPods(state: State, program: string, args: readonly string[]): Status {
   const { inventory } = state.session.context;
   if (!traitsOf(program).isKubectl || !inventory || !args.includes('wait') || state.listsCommands) return undefined;
-  const { operands, value } = parseArguments(args, `${declaredFlags(KUBECTL_FLAGS)} for= timeout= l|selector=`);
+  const { operands, value } = parseArguments(usualSpelling(args), `${declaredFlags(KUBECTL_FLAGS)} for= timeout= l|selector=`);
   const { kinds, named } = objectsOf(operands.slice(1));
   if (kinds.join() !== 'Pod' || value('namespace') !== 'kube-system' || !/^condition=ready(?:=true)?$/i.test(value('for') ?? ''))
     return undefined;

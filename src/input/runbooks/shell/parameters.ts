@@ -6,6 +6,7 @@ import { attempt, giveUp, known } from '../text/evaluation.js';
 import { fromGlob, regexFor } from '../text/patterns.js';
 import { calculateText } from './arithmetic.js';
 import { expandsUnset } from './early-ends.js';
+import { staysBehind } from './remote-variables.js';
 import { addressInTable } from './lookups.js';
 import { isRecordLine } from './records.js';
 import { spender, type State, UNKNOWN_OUTPUT } from './state.js';
@@ -61,7 +62,7 @@ export function expandParameter(state: State, part: Parameter, expand: Expander)
     if (!isSet && kind === '=') setVariable(state, name, items[0]!);
   } else if (value === undefined) {
     if (!isList) expandsUnset(state, name);
-    items = [unsetValue(state, name)].filter(Boolean);
+    items = [staysBehind(state, name) ? '' : unsetValue(state, name)].filter(Boolean);
   }
   if (prefix === '#') return items.find(hasUnknown) ?? `${isList ? items.length : (items[0]?.length ?? 0)}`;
   if (operation && operation.type !== 'Default') {

@@ -46,6 +46,7 @@ export function onHost(state: State, destination: string, run: (remote: State) =
     startDirectory: undefined,
     written,
     variables: new Map(),
+    callerVariables: state.variables,
     args: [],
     options: new Set(),
     caller: undefined,

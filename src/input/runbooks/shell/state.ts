@@ -129,6 +129,8 @@ export interface State {
   startDirectory?: string | undefined;
 
   variables: Map<string, Value>;
+  /** In a remote shell: the variables of the shell that has started it, which it does not inherit. */
+  callerVariables?: ReadonlyMap<string, Value>;
   /** The values that `local` hides until the function returns. */
   shadowed: ReadonlyMap<string, Value | undefined>;
   associative: ReadonlySet<string>;

@@ -1,5 +1,5 @@
 /** The limits of waits: those of `timeout`, and those that a command has as an option. */
-import { DURATION } from '../../../model/duration.js';
+import { DURATION, milliseconds } from '../../../model/duration.js';
 import { hasUnknown, type Syntax } from '../../../source/shell.js';
 import { parseCommand } from '../commands/parse.js';
 import { gateTimeout } from '../commands/steps.js';
@@ -8,6 +8,7 @@ import { asSingleCheck, withTimeout } from '../failures.js';
 import { onlyWaits } from '../groups.js';
 import type { RunbookStep } from '../runbook.js';
 import type { StepDocument } from '../../../model/step-document.js';
+import { withProgressDeadline } from './progress-deadline.js';
 import { report, scoped, type State, type Status, textOf } from './state.js';
 import { variableAdvice } from './unknowns.js';
 import { secondsOf } from './waiting.js';
@@ -47,17 +48,24 @@ export function withTimeLimit(state: State, limit: string, run: () => Status): S
 
 /** The duration after which a command that stands for a gate gives up. */
 function timeoutOf(state: State, text: string, document: StepDocument): string | undefined {
-  const { timeout, effect } = parseCommand(text).calls[0] ?? {};
+  const { timeout, effect, endsWithoutProgress } = parseCommand(text).calls[0] ?? {};
+  if (endsWithoutProgress && effect?.kind === 'workloads')
+    return withProgressDeadline(timeout && asLimit(state, timeout), effect.query, state.session.context.inventory);
   const waits = document.action === 'gate' || (effect?.kind === 'workloads' && effect.action === 'gate');
   return waits && timeout !== undefined ? asLimit(state, timeout) : gateTimeout(text, document);
 }
 
-/** The step of the current command, with the limit of its wait. etcdctl asks only once. */
+/** etcdctl asks only once, and so does `kubectl wait` with a limit of zero (`kubectl wait --help`). */
+function checksOnce(text: string, document: StepDocument): boolean {
+  const { subcommand, timeout = '' } = parseCommand(text).calls[0] ?? {};
+  return (subcommand === 'wait' && milliseconds(timeout) === 0) || (document.gate === 'etcd-healthy' && !hasUnknown(text));
+}
+
+/** The step of the current command, with the limit of its wait. */
 export function withOwnLimit(state: State, text: string, document: StepDocument): RunbookStep {
   const step = { at: state.at, document };
   const timeout = timeoutOf(state, text, document);
-  const isOnce = timeout === '0s' && document.gate === 'etcd-healthy' && !hasUnknown(text);
-  return isOnce ? asSingleCheck(step) : withTimeout(step, timeout);
+  return milliseconds(timeout ?? '') === 0 && checksOnce(text, document) ? asSingleCheck(step) : withTimeout(step, timeout);
 }
 
 /** The value of `--timeout` as a duration. Undefined if it is negative, which `kubectl wait --help` gives as a week. */

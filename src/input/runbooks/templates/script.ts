@@ -3,6 +3,7 @@ import { unknownValue } from '../../../source/shell.js';
 import type { Span } from '../../../source/source.js';
 import { type RunbookContext, RunbookError } from '../runbook.js';
 import { type Tag, variableOf } from './tags.js';
+import { joiningTag } from './trimming.js';
 
 export interface Rendered {
   readonly text: string;
@@ -52,6 +53,12 @@ function translate(file: string, text: string, tags: readonly Tag[], variables: 
 }
 
 export function renderScript(file: string, text: string, tags: readonly Tag[], variables: RunbookContext['variables']): Rendered {
+  const joining = joiningTag(text, tags);
+  if (joining)
+    throw new RunbookError(
+      { file, start: joining.start, end: joining.end },
+      'the trimming of white space at this tag can join two lines or words: render the template, and lint the result',
+    );
   const translations = translate(file, text, tags, variables);
   const replaced: { readonly tag: Span; readonly result: Span }[] = [];
   let rendered = '';

@@ -14,17 +14,20 @@ const ANNOTATION = 'weave.works/kured-node-lock';
 const LOCK = `metadata.annotations[${ANNOTATION}]`;
 
 /** With a concurrency above one, the annotation stays, and lists the holders and their limit (`pkg/daemonsetlock/daemonsetlock.go`). */
-function isLocked(content: Json): boolean {
+function isLocked(content: Json, now = Number.NaN): boolean {
   const lock = textAt(content, LOCK) ?? '';
-  const holders = lock.split('"nodeID"').length - 1;
+  // A TTL is in nanoseconds, and zero means none (kubereboot/kured `pkg/daemonsetlock/daemonsetlock.go`, ttlExpired).
+  const expiring = [...lock.matchAll(/"created": *"([^"]+)", *"TTL": *([1-9]\d*)/g)];
+  const expired = expiring.filter(([, created, ttl]) => Date.parse(created!) + Number(ttl) / 1e6 <= now);
+  const holders = lock.split('"nodeID"').length - 1 - expired.length;
   const limit = Number(/"maxOwners": *(\d+)/.exec(lock)?.[1] ?? 1);
   return holders > 0 && holders >= limit;
 }
 
-const LOCKED: ResourceRequest = { group: 'apps', kind: 'DaemonSet', paths: [LOCK], when: isLocked };
+const LOCKED: ResourceRequest = { group: 'apps', kind: 'DaemonSet', paths: [LOCK], when: (content) => isLocked(content) };
 
-function lockOn(inventory: Inventory, _nodes: readonly string[], earlier: readonly ActionStep[]): Lock | undefined {
-  const locked = resourcesOf(inventory, LOCKED).find(({ content }) => isLocked(content));
+function lockOn(inventory: Inventory, _nodes: readonly string[], earlier: readonly ActionStep[], start: number): Lock | undefined {
+  const locked = resourcesOf(inventory, LOCKED).find(({ content }) => isLocked(content, start));
   if (!locked || earlier.some(({ command }) => command?.includes(`${ANNOTATION}-`))) return undefined;
   return { text: `its lock is held (${ANNOTATION})`, place: placeOfPath(locked, LOCK) };
 }

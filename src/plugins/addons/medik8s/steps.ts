@@ -3,13 +3,13 @@
  * removes the taint and uncordons the node when the object is deleted.
  */
 import { significantCalls } from '../../../input/runbooks/commands/parse.js';
-import { inferredEffects, rewriteActions, simulatedAs } from '../../../input/runbooks/commands/resolve/rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs, withCaveat } from '../../../input/runbooks/commands/resolve/rewrite.js';
 import { backgroundSequence, derivedStep } from '../../../input/runbooks/plan/pool-steps.js';
 import { DURATION, NO_TIME } from '../../../model/duration.js';
 import type { MaintenanceRequest } from '../../../model/edits.js';
 import { callsOf } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { type ActionStep, actionsOf, everyStep, type Plan, type Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, type Caveat, everyStep, type Plan, type Step } from '../../../model/plan.js';
 import { resourcesOf } from '../../../model/resource.js';
 import { definedFields, omit, textAt } from '../../../model/values.js';
 import { CONTROLLER, MAINTENANCES, NODE_NAME } from './medik8s.js';
@@ -118,8 +118,36 @@ function withAwaitedDrains(steps: readonly Step[], existing: Maintenances): read
   return [...steps.slice(0, -1), { ...omit(last, ['wait']), gates: [] }, ...withOperatorAwaited(drain, objects)];
 }
 
+/** Why the operator's webhook refuses a request (`internal/webhook/v1beta1/nodemaintenance_webhook.go`, ValidateCreate and ValidateUpdate). */
+function refusalOf({ verb, objects }: MaintenanceRequest, existing: Maintenances): string | undefined {
+  const all = [...existing.values()];
+  for (const { name, node } of verb === 'create' ? objects : []) {
+    if (node === undefined) continue;
+    const other = all.find((one) => (one.name === name) !== (one.node === node));
+    if (other)
+      return other.name === name ? `${name} exists for ${other.node}, and cannot change its node` : `${node} already has ${other.name}`;
+    all.push({ name, node });
+  }
+  return undefined;
+}
+
+const refusedRequest = (reason: string): Caveat => ({
+  key: 'refused NodeMaintenance',
+  severity: 'error',
+  isMistake: true,
+  message: `the webhook refuses this NodeMaintenance: ${reason}`,
+  advice: 'keep the earlier NodeMaintenance, or delete it first',
+});
+
 function stepsOf(step: ActionStep, existing: Maintenances, isAwaited: boolean): readonly Step[] {
   const request = requestOf(step);
+  const refusal = request && refusalOf(request, existing);
+  if (refusal !== undefined) {
+    const caveat = refusedRequest(refusal);
+    // The later steps are simulated as they would run after the repair.
+    for (const { name, node } of request!.objects) if (node !== undefined) existing.set(name, { name, node });
+    return [withCaveat(ofRequest(step, { action: 'gate' }), caveat)];
+  }
   const objects = request && objectsOf(request, existing);
   if (!request || !objects) return [step];
   if (request.verb === 'create') return creation(step, objects, existing, isAwaited);

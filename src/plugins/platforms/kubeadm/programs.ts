@@ -1,6 +1,7 @@
 /** Flags follow `kubeadm SUBCOMMAND --help` of 1.34. */
 import { hasUnknown } from '../../../source/shell.js';
 import type { Arguments } from '../../../input/runbooks/commands/flags.js';
+import { withOptions } from '../../../input/runbooks/commands/options.js';
 import {
   always,
   defineProgram,
@@ -17,12 +18,27 @@ import {
 } from '../../../input/runbooks/commands/program.js';
 import { versionIn } from '../../../input/runbooks/commands/versions.js';
 import { ETCD_PHASE } from './commands.js';
+import { KUBEADM_OPTIONS } from './options.js';
 
 const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(INERT, { 'renews-certificates': true }) };
 const patchesOf = ({ has }: Arguments): Pick<Reading, 'unreadContent'> => (has('patches') ? { unreadContent: 'the patches' } : {});
 
 /** The simulation restarts etcd with the API server in any case, and skips no phase. */
-const UPGRADE_FLAGS = 'config= patches= skip-phases= etcd-upgrade';
+const UPGRADE_FLAGS = 'config= patches= skip-phases= etcd-upgrade certificate-renewal';
+
+/**
+ * An upgrade renews the certificates of each component whose manifest it changes (kubernetes `cmd/kubeadm/app/phases/upgrade/staticpods.go`,
+ * renewCertsByComponent). That of etcd often stays as it is.
+ */
+const RENEWED = [
+  'apiserver',
+  'apiserver-kubelet-client',
+  'apiserver-etcd-client',
+  'front-proxy-client',
+  'admin.conf',
+  'controller-manager.conf',
+  'scheduler.conf',
+];
 
 function readUpgrade(args: Arguments, applies: boolean, version?: string): Reading {
   const { all, has, value } = args;
@@ -31,7 +47,9 @@ function readUpgrade(args: Arguments, applies: boolean, version?: string): Readi
     ...(value('etcd-upgrade') === 'false' ? [ETCD_PHASE] : []),
   ];
   const unread = ['patches', 'config'].find((flag) => has(flag));
-  const options = { unread: unread && `--${unread}`, skippedPhases };
+  const mayKeepCertificates =
+    (value('certificate-renewal') ?? 'true') !== 'true' || has('config') || skippedPhases.includes('control-plane');
+  const options = { unread: unread && `--${unread}`, skippedPhases, ...(!mayKeepCertificates && { renews: RENEWED }) };
   return {
     effect: { kind: 'installer-upgrade', applies, options, ...(version !== undefined && { version }) },
     unknownFlags: ['config', 'skip-phases'].flatMap((flag) => (has(flag) ? `--${flag}` : [])),
@@ -48,7 +66,7 @@ const kubeadm: Program = defineProgram({
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'upgrade apply': {
-      irrelevant: 'certificate-renewal y|yes f|force print-config allow-experimental-upgrades allow-release-candidate-upgrades',
+      irrelevant: 'y|yes f|force print-config allow-experimental-upgrades allow-release-candidate-upgrades',
       modelled: UPGRADE_FLAGS,
       read(args) {
         const { operands, has } = args;
@@ -62,7 +80,7 @@ const kubeadm: Program = defineProgram({
     },
     'upgrade node phase kubelet-config': { modelled: 'patches=', read: (args) => ({ ...INERT, ...patchesOf(args) }) },
     'upgrade node config': { irrelevant: 'kubelet-version=', read: () => INERT },
-    'upgrade node': { modelled: UPGRADE_FLAGS, irrelevant: 'certificate-renewal', read: (args) => readUpgrade(args, false) },
+    'upgrade node': { modelled: UPGRADE_FLAGS, read: (args) => readUpgrade(args, false) },
     reset: {
       irrelevant: 'f|force cert-dir= cleanup-tmp-dir cri-socket=',
       read: ({ operands }) =>
@@ -89,4 +107,6 @@ const kubeadm: Program = defineProgram({
   },
 });
 
-export const programs: readonly ProgramGroup[] = [programGroup({ actsOnHost: true, succeeds: true }, { kubeadm })];
+export const programs: readonly ProgramGroup[] = [
+  programGroup({ actsOnHost: true, succeeds: true }, { kubeadm: withOptions(KUBEADM_OPTIONS, kubeadm) }),
+];

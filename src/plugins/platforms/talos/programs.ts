@@ -33,7 +33,7 @@ function disruptionsOf(verb: string, flags: NodeApiCall['flags']): NodeApiCall['
 }
 
 /** A repeated flag adds to these lists (siderolabs/talos `cmd/talosctl/cmd/talos/reset.go`). */
-const LIST_FLAGS: ReadonlySet<string> = new Set(['system-labels-to-wipe']);
+const LIST_FLAGS: ReadonlySet<string> = new Set(['system-labels-to-wipe', 'endpoints']);
 
 /** The default of `--wait-timeout` (`talosctl health --help`). */
 const HEALTH_TIMEOUT = '20m';

@@ -14,6 +14,7 @@ import { selectNodes } from '../../../input/read/pools/groups.js';
 import { backgroundSequence, derivedStep, platformDrain } from '../../../input/runbooks/plan/pool-steps.js';
 import { TALOS_SERVICES } from './commands.js';
 import { DRAIN_TIMEOUT } from './platform.js';
+import { withSharedAddresses } from './shared-address.js';
 
 /**
  * Before this version, Talos drains the node itself, and refuses to upgrade a control-plane node while an etcd member is unhealthy
@@ -35,7 +36,7 @@ export function steps(plan: Plan, inventory: Inventory): Plan {
     const known = inventory.nodes.find(({ internalIP }) => internalIP !== undefined && canonical(internalIP) === canonical(node));
     return known?.name ?? node;
   };
-  return rewriteActions(plan, (step, batch) => {
+  return rewriteActions(withSharedAddresses(plan, inventory), (step, batch) => {
     const call = soleEffect(inferredEffects(step));
     if (call?.kind !== 'node-api') return undefined;
     const isCurrentNode = call.nodes.length === 1 && isNodeVariable(call.nodes[0]!);

@@ -23,7 +23,7 @@ interface Weakness extends Omit<Fault, 'place' | 'message' | 'edits'> {
 }
 
 /** In seconds (https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination). */
-const DEFAULT_GRACE_PERIOD = 30;
+export const DEFAULT_GRACE_PERIOD = 30;
 
 const isBetween = (value: number | undefined, least: number, most: number): boolean =>
   value !== undefined && value >= least && value <= most;
@@ -90,7 +90,7 @@ export const DRAIN_OPTIONS: readonly Stage<Turn>[] = WEAKNESSES.map((weakness) =
 }));
 
 /** The work on the first of its nodes, up to the next drain or uncordon. */
-function protectedWork({ turnsOn, work }: Visit): Turn[] {
+export function protectedWork({ turnsOn, work }: Visit): Turn[] {
   const later = turnsOn(work.nodes[0] ?? '').filter(({ index }) => index > work.index);
   const end = later.findIndex(({ step }) => step.action === 'drain' || step.action === 'uncordon');
   return later.slice(0, end < 0 ? undefined : end).filter(({ step }) => !hasTrait(step.action, 'preparatory'));

@@ -107,7 +107,7 @@ function heldWork(visit: Visit): Turn[] {
 
 function needsUndo(visit: Visit): boolean {
   const { step, nodes } = visit.work;
-  if (!holdOf(visit.work) || nodes.length === 0 || step.unwritten) return false;
+  if (!holdOf(visit.work) || nodes.length === 0 || step.unwritten || visit.plan.endsEarly) return false;
   const { stretch, next } = turnOfHost(visit);
   const work = heldWork(visit);
   const isOnlyPrepared = work.length === 0 && step.action !== 'restart';

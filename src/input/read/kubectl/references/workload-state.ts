@@ -8,6 +8,7 @@ import { electsLeader, leaderElectionOf } from '../../../../kubernetes/leader-el
 import { type Json, recordsOf, valueAt } from '../../../../model/values.js';
 import { isOwnedByDeployment } from '../owner.js';
 import { proportionalTargetsOf } from '../../../../kubernetes/addons/proportional-autoscaler.js';
+import { DEFAULT_PROGRESS_DEADLINE } from '../../../../kubernetes/rolling-update.js';
 import { containerFactsOf } from './containers.js';
 import { cachePathsOf } from './cache-paths.js';
 import type { DetailReader, Details } from './details.js';
@@ -62,12 +63,14 @@ export function isHistory(object: Json, kind: string): boolean {
 function workloadState(kind: string, object: Cursor | undefined, podSpec: Cursor): WorkloadState | undefined {
   const mounts = mountsOf(kind, podSpec, object);
   const spec = child(object, 'spec');
+  const deadline = integer(spec, 'progressDeadlineSeconds');
   const state = known<WorkloadState>({
     mounts: mounts.length > 0 ? mounts : undefined,
     job: kind === 'Job' ? jobOf(object, podSpec) : undefined,
     revision: kind === 'StatefulSet' ? text(child(object, 'status'), 'updateRevision') : undefined,
     partition: integer(childAt(spec, 'updateStrategy.rollingUpdate'), 'partition') || undefined,
     minReadySeconds: integer(spec, 'minReadySeconds') || undefined,
+    progressDeadlineSeconds: deadline === DEFAULT_PROGRESS_DEADLINE ? undefined : deadline,
     paused: spec?.value.paused === true || undefined,
   });
   return Object.keys(state).length > 0 ? state : undefined;

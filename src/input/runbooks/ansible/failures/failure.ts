@@ -31,6 +31,8 @@ export interface Failure extends FailureSite {
   host: 'active' | 'failing' | 'failed' | 'ended' | 'play-ended';
   /** Why a failure of the host ends the playbook, if it does: no host of the batch is left, or the play has a limit. */
   fatalBy: 'last-host' | 'limit' | undefined;
+  /** `any_errors_fatal` applies. ansible-core 2.20 then ends the play even after `always` or forced handlers, where 2.14 goes on. */
+  readonly isFatalInNewReleases: boolean;
   /** The host has failed for good only after the others had run steps that it left out. */
   isLate?: boolean;
   /** The number of tasks that have changed something so far, on any host. */
@@ -82,5 +84,6 @@ export function concludeFailure(failure: Failure): void {
   const isAtEnd = kind === 'stop' && batch.hosts.length === 1 && batch.run.failures.lastChanged === batch;
   // A host that leaves nothing out is not followed to its end.
   const sparesNodes = !findings.has('disrupts-node') && (host !== 'active' || findings.has('omits'));
-  failure.consequence = { ...retries, kind, isAtEnd, sparesNodes, cleansUp: findings.has('restores') };
+  const mayStop = host === 'failed' && failure.isFatalInNewReleases;
+  failure.consequence = { ...retries, kind, mayStop, isAtEnd, sparesNodes, cleansUp: findings.has('restores') };
 }

@@ -39,6 +39,9 @@ function retriedSeconds(call: Call, attempt: number): number {
   return attempt + (retries * (delay + attempt) || 0);
 }
 
+/** How long a task that fails at once is repeated. Unknown retries count as none. */
+export const secondsOfRetries = (call: Call): number => (resultAfter(call, true).isExhausted ? retriedSeconds(call, 0) : 0);
+
 const hasUnknownRetries = (call: Call): boolean => ['retries', 'delay'].some((keyword) => isUnknown(keywordOf(call, keyword)));
 
 /** `inner` is what follows within the command of the task, whose later steps are `rest`. */
@@ -66,6 +69,7 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     variables: new Map(name && inner.fails ? [[name, partlyKnown(name, result)]] : []),
     host: result['failed'] && !isYes(ignoresErrors) ? 'failing' : 'active',
     fatalBy: whyFatal(call),
+    isFatalInNewReleases: call.scope.batch.isLinear && isYes(keywordOf(call, 'any_errors_fatal')),
   };
   const mayFail = result['failed'] === undefined && !isYes(ignoresErrors);
   if (inner.kind === 'unknown' || mayFail || isUnknown(ignoresErrors)) failure.findings.add('unknown');

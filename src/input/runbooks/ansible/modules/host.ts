@@ -25,6 +25,7 @@ import { commandLine, noteCommand, runEquivalent, runShell, runMinorTask } from 
 import { limitedReboot } from './waits.js';
 import { noteFootprint } from '../minor-tasks.js';
 import { changing, type Footprint } from '../../../../model/footprint.js';
+import { strayManifest } from '../../commands/stray-manifests.js';
 import { footprintOf } from '../../commands/steps.js';
 import { FIREWALL_UNIT } from '../../../../kubernetes/boot/units.js';
 import { writingText } from '../../commands/programs/kernel.js';
@@ -56,15 +57,17 @@ export function reboot(call: Call): Outcome {
       : runShell({ ...call, task: { ...task, fields: { retries: 1 } } }, textOf(test)).steps;
   if (checks.length === 0 && isServer(call, node)) call.run.shell.interruptServer(node);
   const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
-  // The delay before is rounded down to minutes, and the delay after counts from the reboot command (plugins/action/reboot.py).
+  // The delay before is an argument of the default command, in whole minutes. The delay after counts from that command (plugins/action/reboot.py).
+  const minutes = command === undefined ? Math.max(0, Math.floor(Number(textOf(before)) / 60) || 0) : 0;
+  const rest = Number(textOf(after)) - minutes * 60;
   const rebooting = inParallel(
     [
-      staysOff ? [{ at, document: { action: 'shutdown', nodes: [node] } }] : limitedReboot(call, node),
-      waitSteps(call, Number(textOf(after)) > LONGEST_IGNORED_DELAY ? after : 0),
+      staysOff ? [{ at, document: { action: 'shutdown', nodes: [node] } }] : limitedReboot(call, node, minutes * 60),
+      waitSteps(call, rest > LONGEST_IGNORED_DELAY ? rest : 0),
     ],
     at,
   );
-  return { steps: [...waitSteps(call, Math.floor(Number(textOf(before)) / 60), 'm'), ...rebooting, ...checks], result: { rebooted: true } };
+  return { steps: [...waitSteps(call, minutes, 'm'), ...rebooting, ...checks], result: { rebooted: true } };
 }
 
 /** Follows `enabled` and `masked`. Enabling a unit changes something only if an earlier task has disabled it. */
@@ -178,6 +181,13 @@ function noteWriting(call: Call, path: string, source: string): Outcome {
   return NOTHING;
 }
 
+/** The backup of a file is written beside it. */
+function reportBackup(call: Call, path: string): void {
+  if (!isYes(call.args()['backup'])) return noteFootprint(call, { writes: [`${path}.*~`] });
+  const { severity, message } = strayManifest(`the backup of ${baseName(path)}`);
+  call.run.context.report({ at: call.at, severity, message, advice: '', repair: 'remove "backup", and copy the file elsewhere first' });
+}
+
 /** A static Pod manifest, the configuration or state of a component, and the binary of the kubelet give steps. */
 export function file(call: Call): Outcome {
   const args = call.args();
@@ -188,8 +198,7 @@ export function file(call: Call): Outcome {
   if (applied) return applied;
   const installation = source === '' ? [] : placeFile(call, path.endsWith('/') ? path + baseName(source) : path, source);
   if (call.node === undefined) return call.task.module === 'file' ? setFileState(call, path) : noteWriting(call, path, source);
-  // The kubelet also reads the copy that `backup` leaves beside a manifest.
-  if (mayBeOn(args['backup']) && IN_MANIFESTS.test(path)) noteFootprint(call, { writes: [`${path}.*~`] });
+  if (mayBeOn(args['backup']) && IN_MANIFESTS.test(path)) reportBackup(call, path);
   const edited = editConfiguration(call, path, source);
   if (edited) return edited;
   if (/^\/etc\/kubernetes\/manifests\/(?!(?:kube-[\w-]+|etcd)\.ya?ml$)[\w.-]+$/.test(path)) {

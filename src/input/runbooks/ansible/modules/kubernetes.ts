@@ -1,10 +1,13 @@
 /** The kubernetes.core modules, as the equivalent kubectl and helm commands. */
 import type { Service } from '../../../../model/inventory.js';
+import { MAX_DURATION } from '../../../../model/duration.js';
 import { isEqual, jsonOrUndefined } from '../../../../model/values.js';
 import { hasUnknown } from '../../../../source/shell.js';
 import { isWorkloadKind } from '../../commands/programs/kubectl/objects.js';
 import { MERGING_MANAGER } from '../../objects/kubectl.js';
 import { documentsIn } from '../../objects/manifests.js';
+import type { RunbookStep } from '../../runbook.js';
+import { secondsOfRetries } from '../failures/tasks.js';
 import { fromYaml } from '../jinja/filters.js';
 import { isUnknown, isYes, listOf, type Mapping, mappingOf, textOf } from '../jinja/values.js';
 import { report } from '../state.js';
@@ -66,10 +69,20 @@ export function drain(call: Call): Outcome {
   const switches = DRAIN_SWITCHES.filter((option) => isYes(options[option]));
   const flags = [
     ...switches.map((option) => `--${option.replaceAll('_', '-')}`),
-    ...flag('grace-period', options['terminate_grace_period']),
+    // The module takes zero for no value.
+    ...flag('grace-period', textOf(options['terminate_grace_period']) === '0' ? undefined : options['terminate_grace_period']),
     ...flag('pod-selector', selectors),
   ];
-  return kubectl(call, 'drain', name, flags);
+  const module = { ...durationField('retriesFor', secondsOfRetries(call)), ...durationField('waitTimeout', options['wait_timeout']) };
+  const asModule = (step: RunbookStep): RunbookStep =>
+    step.document.action === 'drain' ? { ...step, document: { ...step.document, module } } : step;
+  return { steps: kubectl(call, 'drain', name, flags).steps.map(asModule) };
+}
+
+/** Nothing for zero, or for an unknown value. */
+function durationField(name: string, value: unknown): Record<string, string> {
+  const seconds = Math.ceil(Number(textOf(value)));
+  return seconds > 0 ? { [name]: `${Math.min(seconds, MAX_DURATION / 1000)}s` } : {};
 }
 
 export function scale(call: Call): Outcome {

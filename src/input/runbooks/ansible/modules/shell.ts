@@ -94,6 +94,7 @@ function isRelevant(call: Call, step: RunbookStep): boolean {
   if (editsObjects && call.run.context.inventory?.objects?.size) return true;
   const risks = risksOfStep(call, step);
   if (risks.some(({ harm }) => harm) || destroysData(risks)) return true;
+  if (parseCommand(command).calls.some(({ fails, strayManifests }) => fails ?? strayManifests)) return true;
   const upgradesNode = upgradesPackages(command) && !isOutside(call, step);
   return looksDisruptive(command) || isKnownCommand(document, true) || upgradesNode || CHECKED_BY_RULES.test(command);
 }

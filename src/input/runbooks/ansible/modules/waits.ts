@@ -62,11 +62,14 @@ function hostGate(call: Call, gate: GateName, node: string, defaultSeconds: numb
   return gateSteps(call, gate, node).map((step) => withTimeout(step, `${seconds}s`));
 }
 
-/** The reboot module gives up `reboot_timeout` after its `post_reboot_delay` (plugins/action/reboot.py). An unknown limit is not checked. */
-export function limitedReboot(call: Call, node: string): RunbookStep[] {
+/**
+ * The reboot module gives up `reboot_timeout` after its `post_reboot_delay`, counted from its command, which is `early` seconds before
+ * the host stops (plugins/action/reboot.py). An unknown limit is not checked.
+ */
+export function limitedReboot(call: Call, node: string, early: number): RunbookStep[] {
   const { at, run, scope } = call;
   const { reboot_timeout: timeout = REBOOT_SECONDS, post_reboot_delay: delay = 0 } = call.args();
-  const seconds = Number(textOf(timeout)) + Number(textOf(delay));
+  const seconds = Math.max(1, Number(textOf(timeout)) + Number(textOf(delay)) - early);
   const document = { action: 'reboot', nodes: [node] } as const;
   if (!mayExpireDuringReboot(seconds * 1000, run.context.inventory?.rebootDuration)) return [{ at, document }];
   const goesOn = isYes(keywordOf(call, 'ignore_errors')) || call.task.fields['failed_when'] === false;

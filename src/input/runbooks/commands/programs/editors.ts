@@ -1,4 +1,5 @@
 /** Programs that edit text, and whose scripts can write files or run commands. */
+import { findResult } from '../../../../model/collections.js';
 import { changing, joinFootprints } from '../../../../model/footprint.js';
 import { parseArguments } from '../flags.js';
 import { type Program, READ_ONLY, RUNS_TEXT, touching, UNKNOWN } from '../program.js';
@@ -56,5 +57,9 @@ export const awk: Program = (words) => {
 };
 
 /** The program may do anything, but with `-i` some of its files are known. */
-export const perl: Program = (words) =>
-  words.some((word) => /^-[a-z0]*i/.test(word)) ? touching({ writes: parseArguments(words, 'e|E= *').operands, isUnknown: true }) : UNKNOWN;
+export const perl: Program = (words) => {
+  const suffix = findResult(words, (word) => /^-[a-z0]*?i(.*)/.exec(word)?.[1]);
+  if (suffix === undefined) return UNKNOWN;
+  const files = parseArguments(words, 'e|E= *').operands;
+  return touching({ writes: [...new Set([...files, ...files.map((file) => file + suffix)])], isUnknown: true });
+};

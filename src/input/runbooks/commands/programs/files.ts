@@ -45,7 +45,7 @@ export function editing(paths: readonly string[], args: Arguments): Reading {
 }
 
 const TRANSFER_FLAGS = `t|target-directory= f|force v|verbose i a|archive p preserve r|R|recursive T m|mode= o|owner= g|group= D d|directory
-  n|no-clobber u|update L|dereference P|no-dereference x|one-file-system sparse= reflink`;
+  n|no-clobber u|update L|dereference P|no-dereference x|one-file-system sparse= reflink b|backup S|suffix=`;
 
 function transfer(words: readonly string[], command: SimpleCommand): { args: Arguments; sources: string[]; target: string } {
   const args = parseArguments(words, TRANSFER_FLAGS);
@@ -68,7 +68,9 @@ function createdBy(args: Arguments, sources: readonly string[], target: string):
   const mayBeFolder =
     sources.length === 1 && (sources[0]!.endsWith('/') || (args.has('archive', 'recursive') && !baseName(names[0]!).includes('.')));
   const mayBeNew = mayBeFolder && !args.has('target-directory') && !names[0]!.endsWith('.');
-  return args.has('T') ? [target] : targetsOf(names, mayBeNew ? target.replace(/(?<=[^/])\/$/, '') : target);
+  const created = args.has('T') ? [target] : targetsOf(names, mayBeNew ? target.replace(/(?<=[^/])\/$/, '') : target);
+  const backups = args.has('backup', 'suffix') ? created.map((path) => path + (args.value('suffix') ?? '~')) : [];
+  return [...created, ...backups];
 }
 
 function moveEffect(sources: readonly string[], target: string): Effect {

@@ -20,6 +20,7 @@ import { withPoolSizes } from './pool-sizes.js';
 import { withPowerCommands } from './power.js';
 import { rewriteActions, simulatedAs } from './rewrite.js';
 import { withManifests, withUnsupervisedPods } from './static-pods.js';
+import { withStrayManifests } from './stray-manifests.js';
 import { withReleases, withSelectedWorkloads } from './workloads.js';
 import { withClusterUpgrades, withRolloutTargets } from './rollout-targets.js';
 import { withAddonWaits, withRollouts } from './rollouts.js';
@@ -91,6 +92,7 @@ const withRemoteNodes = (plan: Plan, inventory: Inventory): Plan =>
   });
 
 const planRewrites = lazy((): readonly PlanRewrite[] => [
+  withStrayManifests,
   ...registered('platformSteps'),
   withOwnResumptions,
   withPowerCommands,

@@ -47,7 +47,7 @@ export const runTask: Runner = (args, host) => {
   const goals = operands.length > assignments.length ? operands.filter((word) => !word.includes('=')) : ['default'];
   let isDefined = true;
   const calls = goals.map((goal, index) => () => {
-    isDefined &&= callTask(run, goal, new Map(), { ignoresFailure: false, isLast: index === goals.length - 1 });
+    isDefined &&= callTask(run, goal, new Map(), { isLast: index === goals.length - 1 });
   });
   if (has('parallel')) host.parallel(calls);
   else for (const call of calls) call();

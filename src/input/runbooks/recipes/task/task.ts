@@ -13,7 +13,6 @@ const COMMAND_FIELDS = /^(?:cmd|task|vars|for|if|defer|silent|ignore_error|platf
 
 /** How a command or task is called. */
 interface Manner {
-  readonly ignoresFailure: boolean;
   readonly isLast: boolean;
 }
 
@@ -50,15 +49,22 @@ function callFrom({ run, task, scope }: Frame, entry: Entry, manner: Manner): vo
   if (!callTask(run, name, given, manner)) run.host.refuse(spanOf(entry), `the task ${name} is not defined`);
 }
 
-function runCommand(frame: Frame, entry: Entry, { ignoresFailure, isLast }: Manner): void {
+function runCommand(frame: Frame, entry: Entry, manner: Manner, ignoresErrors: boolean): void {
   const { run, task, scope } = frame;
   checkKeys(run.host, entry, COMMAND_FIELDS);
   if (!applies(scope, entry)) return;
-  const manner = { ignoresFailure: ignoresFailure || child(entry, 'ignore_error').value === true, isLast };
-  if (isPresent(child(entry, 'task'))) return callFrom(frame, entry, manner);
+  const ignoresFailure = ignoresErrors || child(entry, 'ignore_error').value === true;
+  // The called task still ends at its first failure.
+  const call = (): void => callFrom(frame, entry, manner);
+  if (isPresent(child(entry, 'task'))) return ignoresFailure ? run.host.ignoringFailure(call) : call();
   const command = commandOf(scope, isMapping(entry.value) ? child(entry, 'cmd') : entry);
   const options = [run.taskfile.root, task.entry, entry].flatMap((owner) => itemsOf(child(owner, 'set')));
-  run.host.run({ ...command, ...manner, options: [...command.options, ...options.map((option) => textOf(run.host, option))] });
+  run.host.run({
+    ...command,
+    ...manner,
+    ignoresFailure,
+    options: [...command.options, ...options.map((option) => textOf(run.host, option))],
+  });
 }
 
 function runCommands(frame: Frame, manner: Manner): void {
@@ -66,14 +72,14 @@ function runCommands(frame: Frame, manner: Manner): void {
   const all = isMapping(entry.value) ? [...itemsOf(child(entry, 'cmd')), ...itemsOf(child(entry, 'cmds'))] : itemsOf(entry);
   const deferred = all.map((item) => child(item, 'defer')).filter(isPresent);
   const immediate = all.filter((item) => !isPresent(child(item, 'defer')));
-  const ignoresFailure = manner.ignoresFailure || child(entry, 'ignore_error').value === true;
+  const ignoresErrors = child(entry, 'ignore_error').value === true;
   for (const item of immediate) {
     const isLast = manner.isLast && deferred.length === 0 && item === immediate.at(-1) && !isPresent(child(item, 'for'));
     frame.run.host.loop(
-      iterationsOf(frame.scope, item).map((scope) => () => runCommand({ ...frame, scope }, item, { ignoresFailure, isLast })),
+      iterationsOf(frame.scope, item).map((scope) => () => runCommand({ ...frame, scope }, item, { isLast }, ignoresErrors)),
     );
   }
-  for (const item of deferred.reverse()) runCommand(frame, item, { ignoresFailure: true, isLast: false });
+  for (const item of deferred.reverse()) runCommand(frame, item, { isLast: false }, true);
 }
 
 /** A required variable that is missing is unknown, since the task cannot run without it. */
@@ -122,11 +128,11 @@ export function callTask(run: Run, name: string, given: ReadonlyMap<string, unkn
     if (!applies(scope, task.entry) || hasRun(frame)) return;
     const dependencies = itemsOf(child(task.entry, 'deps')).flatMap((entry) => {
       checkKeys(host, entry, /^(?:task|vars|for|silent|timeout)$/);
-      return iterationsOf(scope, entry).map((own) => () => callFrom({ ...frame, scope: own }, entry, { ...manner, isLast: false }));
+      return iterationsOf(scope, entry).map((own) => () => callFrom({ ...frame, scope: own }, entry, { isLast: false }));
     });
     host.parallel(dependencies);
     for (const item of itemsOf(child(task.entry, 'preconditions')))
-      host.run({ ...commandOf(scope, isMapping(item.value) ? child(item, 'sh') : item), ignoresFailure: manner.ignoresFailure });
+      host.run(commandOf(scope, isMapping(item.value) ? child(item, 'sh') : item));
     if (!isUpToDate(frame)) runCommands(frame, manner);
   });
   return true;

@@ -22,10 +22,12 @@ import {
   touching,
   UNKNOWN,
 } from '../../program.js';
+import { withOptions } from '../../options.js';
 import { withWaitGates } from '../node-pools.js';
 import { deleteObjects } from './delete.js';
 import { cordon, drain, labelOrTaint, onNodes } from './nodes.js';
 import { editedObjects, queryOf, objectsOf, isWorkloadKind } from './objects.js';
+import { EMBEDDED_OPTIONS, KUBECTL_OPTIONS } from './options.js';
 import { annotationToggles, cronJobToggles } from './pauses.js';
 import { createBudget, patchedPolicy } from './policies.js';
 import { run } from './run.js';
@@ -201,6 +203,9 @@ const kubectlReader = lazy(() =>
 
 const SELECTOR_FLAGS = `${declaredFlags(KUBECTL_FLAGS)} A l|selector= pod-selector= field-selector=`;
 
-export const kubectl: Program = withWaitGates(
+const read: Program = withWaitGates(
   (args, command) => refuseSelector(parseArguments(args, SELECTOR_FLAGS)) ?? kubectlReader()(args, command),
 );
+
+export const kubectl: Program = withOptions(KUBECTL_OPTIONS, read);
+export const embeddedKubectl: Program = withOptions(EMBEDDED_OPTIONS, read);

@@ -16,7 +16,6 @@ export function onNodes(operands: readonly string[], args: Arguments, document: 
 
 export const drain: Subcommand = {
   modelled: `l|selector= ${DRAIN_SWITCHES.join(' ')} ${DRAIN_VALUES.map((name) => `${name}=`).join(' ')}`,
-  irrelevant: 'ignore-errors',
   read(args) {
     const flags: Record<string, unknown> = {};
     const invalid = DRAIN_NUMBERS.filter((name) => args.has(name) && Number.isNaN(Number(args.value(name))));
@@ -25,6 +24,8 @@ export const drain: Subcommand = {
       if (DRAIN_SWITCHES.includes(name) && args.has(name)) flags[field] = true;
       if (DRAIN_VALUES.includes(name)) flags[field] = DRAIN_NUMBERS.includes(name) ? Number(args.value(name)) : args.value(name);
     }
+    // A negative limit has expired before the first eviction.
+    if (args.value('timeout')?.startsWith('-')) flags['timeout'] = '1ms';
     const reading = onNodes(['node', ...args.operands], args, { action: 'drain', flags });
     return invalid.length > 0 ? { ...reading, unknownFlags: invalid.map((name) => `--${name}=${args.value(name)}`) } : reading;
   },

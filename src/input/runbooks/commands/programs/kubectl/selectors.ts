@@ -2,7 +2,8 @@
 import { isValidSelector } from '../../../../../kubernetes/selector.js';
 import { hasUnknown } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
-import { INERT, type Reading } from '../../program.js';
+import { refused } from '../../options.js';
+import type { Reading } from '../../program.js';
 import { objectsOf } from './objects.js';
 
 /** In other subcommands and in plugins, `-l` can have another meaning. */
@@ -30,11 +31,11 @@ export function refuseSelector({ operands: [verb = '', ...operands], value }: Ar
     if (selector === undefined || hasUnknown(selector)) continue;
     const isField = flag === 'field-selector';
     if (isField ? isValidFieldSelector(selector, objectsOf(operands).kinds.join()) : isValidSelector(selector)) continue;
-    const message = `this command fails and has no effect: the value of --${flag} is not a valid ${isField ? 'field' : 'label'} selector`;
-    const advice = isField
+    const reason = `the value of --${flag} is not a valid ${isField ? 'field' : 'label'} selector`;
+    const repair = isField
       ? 'write FIELD=VALUE or FIELD!=VALUE with a field that this kind supports, such as metadata.name'
       : "write a label selector, such as 'app=web', 'tier notin (batch)' or '!job-name'";
-    return { ...INERT, fails: true, caveat: { key: `invalid --${flag}`, severity: 'error', message, advice } };
+    return refused({ key: `invalid --${flag}`, reason, repair });
   }
   return undefined;
 }

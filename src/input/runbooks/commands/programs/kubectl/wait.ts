@@ -11,8 +11,6 @@ import type { GateName } from '../../../../../model/step-document.js';
 
 /** `kubectl wait --help` */
 export const DEFAULT_WAIT_TIMEOUT = '30s';
-/** The default `progressDeadlineSeconds` of a Deployment, after which its rollout has failed. */
-const PROGRESS_DEADLINE = '600s';
 const OTHER_WAIT: Reading = { ...READ_ONLY, immediate: false };
 const NODE_GATES: ReadonlyMap<string, GateName> = new Map([
   ['condition=ready', 'node-ready'],
@@ -66,11 +64,14 @@ export const rolloutStatus: Subcommand = {
   irrelevant: 'revision=',
   read(args) {
     if (args.value('watch') === 'false') return READ_ONLY;
-    // Zero, the default, waits until the rollout has ended or failed.
+    // Zero, the default, or less waits until the rollout has ended or failed.
     const given = args.value('timeout') ?? '0';
     const objects = objectsOf(args.operands);
-    const deadline = objects.kinds.includes('Deployment') ? PROGRESS_DEADLINE : undefined;
-    const timeout = /[1-9]/.test(given) || hasUnknown(given) ? given : deadline;
-    return { ...podsReady(queryOf(objects, args, true)), ...(timeout && { timeout }) };
+    const hasLimit = /^[^-]*[1-9]/.test(given) || hasUnknown(given);
+    return {
+      ...podsReady(queryOf(objects, args, true)),
+      ...(hasLimit && { timeout: given }),
+      ...(objects.kinds.includes('Deployment') && { endsWithoutProgress: true }),
+    };
   },
 };

@@ -1,0 +1,169 @@
+/** Reads the options of a program that is built on spf13/cobra, and tells whether that program refuses the call. */
+import { list } from '../../../model/list.js';
+import { memoize } from '../../../model/memoize.js';
+import { hasUnknown } from '../../../source/shell.js';
+import { BOOLEAN, GO_DURATION, TEXT, type ValueType, WHOLE_NUMBER } from './option-values.js';
+import { INERT, type Program, type Reading } from './program.js';
+
+export interface CommandOptions {
+  /** As in `force l|selector= timeout=duration`: a switch, an option with any value, and one with a value of that type. */
+  readonly options: string;
+  /** A call with operands needs one of these options. */
+  readonly needs?: readonly string[];
+  /** The only option that can replace its operands. */
+  readonly needsOperandOr?: string;
+  /** Options that exclude each other. */
+  readonly conflicts?: readonly (readonly [string, string])[];
+}
+
+export interface OptionTable {
+  readonly program: string;
+  /** The releases whose options are listed together, such as `1.18 to 1.34`. Without them, the lists are taken to be incomplete. */
+  readonly releases?: string;
+  readonly global: string;
+  /** Keyed by the words of the subcommand. */
+  readonly commands: Readonly<Record<string, CommandOptions>>;
+  /** Matches an operand that begins a further subcommand, which has other options. */
+  readonly nested: RegExp;
+  readonly types?: Readonly<Record<string, ValueType>>;
+}
+
+export interface Refusal {
+  /** Identifies the finding. */
+  readonly key: string;
+  readonly reason: string;
+  readonly repair: string;
+}
+
+interface Option {
+  readonly name: string;
+  readonly type: ValueType;
+}
+
+interface ScannedCall {
+  /** With the usual spelling of each option and value. */
+  readonly words: string[];
+  readonly operands: string[];
+  readonly given: Map<string, string>;
+  readonly refusals: Refusal[];
+}
+
+const TYPES: Readonly<Record<string, ValueType>> = { '': TEXT, int: WHOLE_NUMBER, duration: GO_DURATION };
+
+/** By `--name` and `-n`. */
+function declare(declared: string, { types }: OptionTable): Map<string, Option> {
+  const entries = (declared.match(/\S+/g) ?? []).flatMap((declaration) => {
+    const [names, type] = declaration.split('=');
+    const [name, letter] = names!.split('|').reverse();
+    const option = { name: name!, type: type === undefined ? BOOLEAN : (types?.[type] ?? TYPES[type]!) };
+    return [`--${name}`, ...(letter ? [`-${letter}`] : [])].map((spelling) => [spelling, option] as const);
+  });
+  return new Map(entries);
+}
+
+const subcommandsOf = memoize((table: OptionTable) =>
+  Object.entries(table.commands).map(([name, command]) => ({
+    ...command,
+    path: name.split(' '),
+    title: `${table.program} ${name}`,
+    global: declare(`h|help ${table.global}`, table),
+    all: declare(`h|help ${table.global} ${command.options}`, table),
+  })),
+);
+type Subcommand = ReturnType<typeof subcommandsOf>[number];
+
+/** The options in one word, each with the value that is attached to it. A word with one dash may hold several. */
+function optionsIn(word: string, all: ReadonlyMap<string, Option>): [spelling: string, attached: string | undefined][] {
+  const [, long, attached] = /^(--[^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+  // Both programs read an underscore as a dash (kubernetes/component-base `cli/flag/flags.go`, WordSepNormalizeFunc).
+  if (long !== undefined) return [[long.replaceAll('_', '-'), attached]];
+  const spelling = word.slice(0, 2);
+  const rest = word.slice(2);
+  if (rest === '') return [[spelling, undefined]];
+  if (/^=./s.test(rest)) return [[spelling, rest.slice(1)]];
+  if (!all.get(spelling)?.type.isOptional) return [[spelling, rest]];
+  return [[spelling, undefined], ...optionsIn(`-${rest}`, all)];
+}
+
+function scan(words: readonly string[], subcommand: Subcommand, { releases }: OptionTable): ScannedCall {
+  const { all, global, path, title } = subcommand;
+  const call: ScannedCall = { words: [], operands: [], given: new Map(), refusals: [] };
+  const pending = words.toReversed();
+  const refuse = (key: string, reason: string, repair: string): number => call.refusals.push({ key, reason, repair });
+
+  /** The words of one option. Undefined if it is not in the table. */
+  function read(spelling: string, attached: string | undefined): string[] | undefined {
+    const option = all.get(spelling);
+    if (!option && releases && !hasUnknown(spelling))
+      refuse(`unknown ${spelling}`, `${title} has no option ${spelling} in ${releases}`, `correct the option, as ${title} --help lists it`);
+    if (!option) return undefined;
+    const { name, type } = option;
+    if (type.isOptional && attached === undefined) {
+      // While it looks for the subcommand, cobra takes the next word for the value of an option that it does not know yet.
+      if (!global.has(spelling) && pending.at(-1) === path[call.operands.length] && pending.length > 0)
+        refuse(`early --${name}`, `${spelling} comes before its subcommand`, `move ${spelling} behind ${path.join(' ')}`);
+      call.given.set(name, 'true');
+      return [spelling];
+    }
+    const text = attached ?? pending.pop();
+    const value = text === undefined || hasUnknown(text) ? text : type.read(text);
+    if (text === undefined) refuse(`empty --${name}`, `${spelling} has no value`, `write ${type.expected} after ${spelling}`);
+    else if (value === undefined) refuse(`invalid --${name}`, `"${text}" is not valid for --${name}`, `write ${type.expected}`);
+    call.given.set(name, value ?? '');
+    return attached === undefined || value === '' ? [spelling, value ?? ''] : [`${spelling}=${value}`];
+  }
+
+  for (let word = pending.pop(); word !== undefined; word = pending.pop()) {
+    if (word === '--') return { ...call, words: [...call.words, word, ...pending.toReversed()] };
+    const isOperand = !word.startsWith('-') || word === '-';
+    const options = isOperand ? [undefined] : optionsIn(word, all).map(([spelling, attached]) => read(spelling, attached));
+    if (isOperand) call.operands.push(word);
+    call.words.push(...(options.includes(undefined) ? [word] : options.flatMap((one) => one!)));
+  }
+  return call;
+}
+
+/** What a program checks once it has parsed its options. An unknown operand may hold further options. */
+function refusedCombination(
+  { operands, given }: ScannedCall,
+  { needs, needsOperandOr, conflicts = [], path, title }: Subcommand,
+): Refusal | undefined {
+  if (given.has('help')) return undefined;
+  const isSet = (name: string): boolean => !/^(?:false|)$/.test(given.get(name) ?? '') && !hasUnknown(given.get(name)!);
+  const conflict = conflicts.find((pair) => pair.every(isSet))?.map((name) => `--${name}`);
+  if (conflict) return { key: conflict.join(' '), reason: `${list(conflict)} exclude each other`, repair: 'remove one of the two options' };
+  const hasOperands = operands.length > path.length;
+  if (needsOperandOr && hasOperands && isSet(needsOperandOr) && !operands.every((word) => path.includes(word) || hasUnknown(word)))
+    return { key: 'two targets', reason: `${title} takes a name or --${needsOperandOr}, and not both`, repair: 'remove one of the two' };
+  if (needsOperandOr && !hasOperands && !given.has(needsOperandOr) && given.size > 0)
+    return { key: 'no target', reason: `${title} has no name to act on`, repair: 'add the name, or check the variable that holds it' };
+  if (!needs || needs.some((name) => given.has(name)) || !hasOperands || operands.some(hasUnknown)) return undefined;
+  return { key: `missing --${needs[0]}`, reason: `${title} needs --${needs[0]}`, repair: `add --${needs[0]}` };
+}
+
+/** The arguments in their usual spelling, and why the program refuses them. Those of a subcommand that is not in the table stay as they are. */
+export function readOptions(words: readonly string[], table: OptionTable): { words: readonly string[]; refusal?: Refusal | undefined } {
+  for (const subcommand of subcommandsOf(table)) {
+    const { path } = subcommand;
+    if (!path.every((word) => words.includes(word))) continue;
+    const call = scan(words, subcommand, table);
+    if (path.some((word, index) => call.operands[index] !== word) || table.nested.test(call.operands[path.length] ?? '')) continue;
+    return { words: call.words, refusal: call.refusals[0] ?? refusedCombination(call, subcommand) };
+  }
+  return { words };
+}
+
+/** A call that ends with an error before it changes anything. */
+export const refused = ({ key, reason, repair }: Refusal): Reading => ({
+  ...INERT,
+  fails: true,
+  caveat: { key, severity: 'error', isMistake: true, message: `this command fails and has no effect: ${reason}`, advice: repair },
+});
+
+/** The reader gets only the calls that the program accepts. */
+export const withOptions =
+  (table: OptionTable, read: Program): Program =>
+  (given, command) => {
+    const { words, refusal } = readOptions(given, table);
+    return refusal ? refused(refusal) : read(words, command);
+  };
