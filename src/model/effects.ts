@@ -78,6 +78,8 @@ export interface Install {
   readonly version: string | undefined;
   /** Whether the command also starts the service. */
   readonly starts: boolean;
+  /** On a host without data, it founds a cluster instead of joining one. */
+  readonly foundsCluster?: true;
   /** The role of a new host. */
   readonly role: 'control-plane' | 'worker';
 }
@@ -154,10 +156,12 @@ export interface NodeApiCall {
   readonly isPlainReboot: boolean;
 }
 
-/** A part of the replacement of an etcd member. `endpoints` are the hosts that etcdctl is told to call. */
+/** A part of the replacement or the restore of an etcd member. `endpoints` are the hosts that etcdctl is told to call. */
 export type MemberChange =
   | { readonly kind: 'remove'; readonly member: string }
   | { readonly kind: 'add'; readonly member: string; readonly endpoints: readonly string[]; readonly peer: string }
+  /** `members` are the names in its new cluster. */
+  | { readonly kind: 'restore'; readonly file: string; readonly dataFolder: string | undefined; readonly name: string | undefined; readonly members: readonly string[] }
   /** `wipe` discards the data of the host's member, and `join-existing` makes its next start join the cluster. */
   | { readonly kind: 'wipe' | 'join-existing' };
 
@@ -279,6 +283,10 @@ export const risksOf = (calls: readonly Call[]): WorkRisk[] =>
 /** The options of the setup tool's upgrade command. Undefined if a step neither runs nor stands for such a command. */
 export const installerOptionsOf = (step: Pick<ActionStep, 'effects' | 'installerOptions'>): InstallerOptions | undefined =>
   step.installerOptions ?? callsOf(step).flatMap(({ effect }) => (effect.kind === 'installer-upgrade' ? effect.options : []))[0];
+
+/** Whether a step restores etcd, whether or not that is simulated. */
+export const restoresEtcd = (step: ActionStep): boolean =>
+  step.action === 'restore' || callsOf(step).some(({ memberChange }) => memberChange?.kind === 'restore');
 
 export const isReadOnly = (step: WithEffects): boolean => everyCall(step, isReadOnlyCall);
 export const returnsImmediately = (step: WithEffects): boolean => everyCall(step, ({ immediate }) => immediate === true);

@@ -45,7 +45,7 @@ test('a mistake in any kind of runbook stops the commit', () => {
   const runbooks = {
     'ops/patch.sh': script,
     'bin/patch': script,
-    'patch.sh.j2': script.replace('set -e', 'set -e {# stop at an error #}'),
+    'patch.sh.j2': script.replace('set -e', '{# stop at an error #}\nset -e'),
     'patch.md': `\`\`\`sh\n${script}\`\`\`\n`,
     'patch.yml': '- hosts: k8s_workers\n  tasks:\n    - reboot:\n',
   };

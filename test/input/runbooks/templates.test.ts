@@ -56,7 +56,7 @@ test('a tag that stands for a whole command is a question', () => {
 });
 
 test('comments and raw text are no values', () => {
-  const text = "{# kubectl drain w-2 #}\n{% raw %}docker ps --format '{{.ID}}'{% endraw %}\nkubectl cordon w-1\n";
+  const text = "{# kubectl drain w-2 #}\ndocker ps --format '{% raw %}{{.ID}}{% endraw %}'\nkubectl cordon w-1\n";
   const plan = imported({ 'plan.sh.j2': text });
   assert.match(plan, /action: cordon/);
   assert.not.match(plan, /action: drain|unresolved/);

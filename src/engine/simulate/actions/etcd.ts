@@ -174,10 +174,11 @@ export const restore: ActionHandler = {
     }
     return () => {
       for (const host of hosts) {
+        if (isHostMissing(world, host)) continue;
         if (!isPartial) etcd.hostReady(host);
         if (isStacked(host) && world.machines.get(host)?.up) startApiserver(world, host);
       }
-      if (isPartial) etcd.rejoinMembers();
+      if (isPartial) etcd.rejoinMembers((host) => !isHostMissing(world, host));
       scheduleRejoinCheck(world);
     };
   },

@@ -69,11 +69,11 @@ export function createEtcd(
       if (members.has(host)) members.get(host)!.isDetached = true;
     },
     isDivided: () => [...members.values()].some(({ isDetached }) => isDetached),
-    rejoinMembers() {
+    rejoinMembers(runs) {
       if ([...members.values()].some(({ isDetached }) => !isDetached)) return;
       for (const member of members.values()) {
         delete member.isDetached;
-        hostReady(member.host);
+        if (runs(member.host)) hostReady(member.host);
       }
     },
     transferLeadership(host) {

@@ -12,8 +12,8 @@ export interface Etcd {
   readonly detachMember: (host: string, cause: Cause) => void;
   /** Whether any member is detached. */
   readonly isDivided: () => boolean;
-  /** Once every member is detached, they form one cluster again. */
-  readonly rejoinMembers: () => void;
+  /** Once every member is detached, they form one cluster again. A member that does not run waits for its start. */
+  readonly rejoinMembers: (runs: (host: string) => boolean) => void;
   /** Members that vote but serve no requests, and the API servers that hang because of them. */
   readonly blocked: Set<string>;
   readonly hangingApiservers: Set<string>;

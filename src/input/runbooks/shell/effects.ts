@@ -65,7 +65,9 @@ function onUnknownHost(state: State, { action, command }: StepDocument): StepDoc
 }
 
 /** Local work on files, and a message, need no step unless they have a risk or a later step installs their download. */
-function needsNoStep({ session }: State, document: StepDocument, program: string): boolean {
+function needsNoStep({ session, script }: State, document: StepDocument, program: string): boolean {
+  // A copy decides which snapshot a member of etcd restores.
+  if (/^(?:scp|rsync)$/.test(program) && script.text.includes('snapshot restore')) return false;
   const text = String(document.command);
   const hosts = hasTarget(document) ? [] : undefined;
   const isMinor = program === 'curl' ? footprintOf(text).calls?.includes('notice') : !hosts && traitsOf(program).changesFiles;

@@ -31,7 +31,7 @@ import {
   withSettings,
   withWaitGates,
 } from '../../../input/runbooks/commands/programs/node-pools.js';
-import { onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../../input/runbooks/commands/programs/power.js';
+import { DELETE, onMachines, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN } from '../../../input/runbooks/commands/programs/power.js';
 import { NODE_GROUPS } from './platform.js';
 
 export const DEFAULT_NODE_GROUP_SIZE = 2;
@@ -100,13 +100,10 @@ const waitForGroup: Subcommand = { read: ({ value }) => awaitPool(value('nodegro
 
 const INSTANCES = { modelled: 'instance-ids= dry-run', irrelevant: 'force' };
 const instancesOf = ({ value }: Arguments): string[] => value('instance-ids')?.split(' ') ?? [];
-/** Nothing drains the node, unless a lifecycle hook does. */
-const TERMINATE = { action: 'remove', mode: 'abrupt' } as const;
-
 const terminate: Subcommand = {
   ...INSTANCES,
   read(args) {
-    const reading = onMachines(instancesOf(args), TERMINATE);
+    const reading = onMachines(instancesOf(args), DELETE);
     return reading.effect.kind === 'power' ? { ...reading, effect: { ...reading.effect, pooled: true } } : reading;
   },
 };
@@ -115,7 +112,7 @@ const terminateInGroup: Subcommand = {
   modelled: 'instance-id= should-decrement-desired-capacity',
   irrelevant: 'no-should-decrement-desired-capacity',
   read: ({ all, has }) =>
-    onMachines(all('instance-id'), has('should-decrement-desired-capacity') ? TERMINATE : { ...TERMINATE, action: 'replace', async: true }),
+    onMachines(all('instance-id'), has('should-decrement-desired-capacity') ? DELETE : { ...DELETE, action: 'replace', async: true }),
 };
 
 export const updateAddon = (name: string | undefined, version: string | undefined, waits: boolean): Reading => ({

@@ -48,12 +48,15 @@ function readRun(name: string, { words, environment }: SimpleCommand): Reading {
   const isServer = args.some((word) => /^(?:server$|--cluster-init|--server)/.test(word));
   const isAgent = args.includes('agent') || ('K3S_URL' in environment && !isServer);
   const starts = name === 'k3s' && setting('SKIP_START') !== 'true' && setting('SKIP_ENABLE') !== 'true';
+  // https://docs.k3s.io/datastore/ha-embedded
+  const joins = 'K3S_URL' in environment || args.some((word) => /^--(?:server|datastore-endpoint)/.test(word));
+  const founds = !joins && (args.some((word) => /^--cluster-init(?:=true)?$/.test(word)) || environment['K3S_CLUSTER_INIT'] === 'true');
   const requested = setting('VERSION');
   const version = requested === '' ? /^v\d+\.\d+$/.exec(setting('CHANNEL'))?.[0] : /^v\d[\w.+-]+$/.exec(requested)?.[0];
   const settings = [...(name === 'k3s' ? serviceSettings(args, environment) : []), ...unreadSettings(name, environment)];
   return {
     ...(settings.length > 0 && { unreadContent: `the installer's settings (${settings.join(', ')})` }),
-    effect: { kind: 'install', version, starts, role: isAgent ? 'worker' : 'control-plane' },
+    effect: { kind: 'install', version, starts, role: isAgent ? 'worker' : 'control-plane', ...(founds && { foundsCluster: true }) },
     looksDisruptive: starts,
     immediate: !starts,
     ...(version === undefined && { unknownVersion: hasUnknown(requested) ? requested : '' }),

@@ -19,6 +19,14 @@ export const distribution: Program = defineProgram({
   inert: 'token create',
   simulatesDespiteUnknownFlags: true,
   subcommands: {
+    // https://docs.k3s.io/cli/etcd-snapshot#restoring-snapshots. It is not simulated, but all servers must be stopped for it.
+    server: {
+      modelled: 'cluster-reset-restore-path=',
+      read({ value }) {
+        const file = value('cluster-reset-restore-path');
+        return file === undefined ? UNKNOWN : { ...UNKNOWN, memberChange: { kind: 'restore', file, dataFolder: undefined, name: undefined, members: [] } };
+      },
+    },
     'certificate check': { read: () => READ_ONLY },
     // The service creates the new certificates at its next start (k3s-io/k3s#4632).
     'certificate rotate': { irrelevant: 's|service= d|data-dir=', read: () => ({ ...INERT, longestRun: ROTATION_TIME }) },

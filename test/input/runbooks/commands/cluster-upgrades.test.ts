@@ -119,10 +119,10 @@ test('kubeadm takes its version from a configuration file', () => {
 test('an instance of a scale set is the node whose name ends in its ID', () =>
   assert.is(on([{ name: 'aks-a-vmss00000b' }], 'az vmss restart -g rg -n aks-a-vmss --instance-ids 11').steps, 'reboot aks-a-vmss00000b'));
 
-test('a drain with a value that is no number is simulated and reported', () => {
+test('a drain with a value that is no number is refused', () => {
   const { lines, findings } = readSteps(run('kubectl drain w-1 --ignore-daemonsets --grace-period=30s'));
-  assert.equal(lines, ['drain w-1']);
-  assert.match(findings.join(), /^warning: .*--grace-period=30s/);
+  assert.equal(lines, ['run']);
+  assert.match(findings.join(), /^error: .*"30s" is not valid for --grace-period/);
 });
 
 test('oc rsh runs etcdctl in the Pod of a member', () =>

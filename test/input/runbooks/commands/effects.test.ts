@@ -45,7 +45,7 @@ test('wrappers such as sudo do not change the effect of a command', () => {
 
 test('an undeclared flag is reported by name', () => {
   for (const [command, flag, action] of [
-    ['kubectl drain w-1 --frobnicate', '--frobnicate', 'run'],
+    ['oc adm drain w-1 --frobnicate', '--frobnicate', 'run'],
     ['systemctl --host=other restart kubelet', '--host', 'run'],
     ['kubeadm upgrade apply v1.32.1 --skip-phases addon', '--skip-phases', 'upgrade'],
     ['az aks upgrade -n c -k 1.32.1 --control-plane-only --no-wait', '--no-wait', 'upgrade'],

@@ -31,7 +31,7 @@ test('sed and yq change the flags of a static Pod, which restarts', () => {
   const added = `${FLAGS}/goaway-chance=0.001`;
   for (const [command, set] of [
     [`sudo sed -i 's#- --service-account-issuer=api#- --service-account-issuer=new#' ${MANIFEST}`, `${FLAGS}/service-account-issuer=new`],
-    [`sed -i.bak -E 's/(--secure-port)=.*/\\1=8443/' ${MANIFEST}`, `${FLAGS}/secure-port=8443`],
+    [`sed -i -E 's/(--secure-port)=.*/\\1=8443/' ${MANIFEST}`, `${FLAGS}/secure-port=8443`],
     [`sed -i '/- kube-apiserver$/a\\    - --goaway-chance=0.001' ${MANIFEST}`, added],
     [
       `sed -i '/--service-account-issuer/i \\ \\ \\ \\ - --service-account-issuer=new' ${MANIFEST}`,

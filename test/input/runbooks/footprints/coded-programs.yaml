@@ -7,7 +7,8 @@ cp, install:
     cp -a dir/ new/: { reads: [dir/], writes: [new] }
     cp -r dir/. empty/: { reads: [dir/.], writes: [empty/**] }
     cp -t empty a.txt b.txt: { reads: [a.txt, b.txt], writes: [empty] }
-    cp --backup a.txt b.txt: unknown
+    cp -b a.txt b.txt: { reads: [a.txt], writes: [b.txt, b.txt~] }
+    cp --parents a.txt empty: unknown
     install -m 600 a.txt empty/: { reads: [a.txt], writes: [empty/a.txt] }
     install -d -m 700 new: { writes: [new] }
 mv, rm, ln:

@@ -3,6 +3,7 @@ import { interruptsMember, isMemberHost } from '../../../../engine/judge/facts/i
 import { stopsPods, upgradesKubelet } from '../../../../engine/judge/facts/drain-protection.js';
 import { hasTrait } from '../../../../model/actions.js';
 import { sumOf } from '../../../../model/collections.js';
+import { restoresEtcd } from '../../../../model/effects.js';
 import { findNode, isControlPlane } from '../../../../model/inventory.js';
 import { isBalancerMachine } from '../../../../model/machines.js';
 import { TOO_MANY } from '../../../../model/mistake-rules.js';
@@ -54,11 +55,11 @@ function batchOf(visit: Visit): Batch | undefined {
 }
 
 /** Nodes that never come back are being retired. Those that are shut down together are meant to be, unless a play has no `serial`. A restore of etcd needs all members stopped. */
-function areMaintained({ turns, turnsOn, work }: Visit, lacksSerial: boolean): boolean {
+function areMaintained({ plan, turnsOn, work }: Visit, lacksSerial: boolean): boolean {
   const returns = ({ step: { action } }: Turn): boolean => hasTrait(action, 'bootsHost') || hasTrait(action, 'hostReturns');
   const leaves = ({ step: { action } }: Turn): boolean => hasTrait(action, 'stopsHost') && !hasTrait(action, 'hostReturns');
   const own = turnsOn(work.nodes[0]!).filter(({ index }) => index >= work.index);
-  if (turns.some(({ step }) => step.action === 'restore')) return false;
+  if (actionsOf(plan.steps).some(restoresEtcd)) return false;
   if (own.some(leaves)) return lacksSerial && own.some(returns);
   return work.step.action !== 'drain' || own.some(({ step }) => hasTrait(step.action, 'mayBreakNode') || step.action === 'uncordon');
 }

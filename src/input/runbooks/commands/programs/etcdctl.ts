@@ -14,6 +14,7 @@ import {
   type Program,
   READ_ONLY,
   type Reading,
+  type Subcommand,
   tagged,
   UNKNOWN,
 } from '../program.js';
@@ -41,6 +42,17 @@ function addMember(args: Arguments): Reading {
   return { ...UNKNOWN, memberChange: { kind: 'add', member, peer: splitEndpoint(url).host, endpoints: endpointHosts(args) } };
 }
 
+/** Flags follow `etcdctl snapshot restore --help` of 3.4, and https://etcd.io/docs/v3.6/op-guide/recovery/. */
+const restore: Subcommand = {
+  modelled: 'data-dir= name= initial-cluster=',
+  irrelevant: 'initial-advertise-peer-urls= initial-cluster-token= skip-hash-check bump-revision= mark-compacted',
+  read({ operands: [file = ''], value, unknown }) {
+    const members = (value('initial-cluster')?.split(',') ?? []).map((member) => member.split('=', 1)[0]!);
+    const dataFolder = unknown.length > 0 ? undefined : value('data-dir');
+    return { ...UNKNOWN, memberChange: { kind: 'restore', file, dataFolder, name: value('name'), members } };
+  },
+};
+
 const read = defineProgram({
   modelled: 'endpoints= cluster h|help',
   irrelevant: `cacert= cert= key= user= password= command-timeout= dial-timeout= keepalive-time= keepalive-timeout= debug hex
@@ -64,6 +76,7 @@ const read = defineProgram({
       read: ({ operands }) =>
         tagged({ ...SLOW_INERT, footprint: { writes: operands.slice(0, 1), calls: ['query'] } }, { 'backs-up-etcd': true }),
     },
+    'snapshot restore': restore,
     ...aliases('del, put, txn, lease revoke', always(described('changes the data in etcd', true))),
     ...aliases('check perf, check datascale', always(described('load-tests etcd with writes', true))),
     ...aliases(

@@ -1,6 +1,6 @@
 /** The power commands of virtual machines. */
 import { always, defineProgram, INERT, type Program, READ_ONLY, type Subcommand, UNKNOWN } from '../program.js';
-import { onMachines, POWER_OFF, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from './power.js';
+import { DELETE, onMachines, POWER_OFF, POWER_ON, powerCommand, REBOOT, REQUEST_SHUTDOWN, RESET, SHUT_DOWN } from './power.js';
 
 /** qm and pct (proxmox/pve-docs `qm.1-synopsis.adoc`). They take a numeric ID, for which `--var` can supply a node's name. */
 export const proxmox: Program = defineProgram({
@@ -77,17 +77,18 @@ export const hcloud: Program = defineProgram({
     'server reset': powerCommand(RESET),
     'server shutdown': powerCommand(REQUEST_SHUTDOWN),
     'server poweroff': powerCommand(POWER_OFF),
+    'server delete': powerCommand(DELETE),
     'server poweron': powerCommand(POWER_ON),
   },
 });
 
 const restart: Subcommand = { modelled: 'f|force', read: ({ operands, has }) => onMachines(operands, has('force') ? RESET : REBOOT) };
 
-/** https://developer.hashicorp.com/vagrant/docs/cli/reload and halt. `up` may also create a machine. */
+/** https://developer.hashicorp.com/vagrant/docs/cli/reload, halt and destroy. `up` may also create a machine. */
 export const vagrant: Program = defineProgram({
   irrelevant: 'no-provision',
   readOnly: 'status, global-status, ssh-config, version',
-  subcommands: { reload: restart, halt: stop, up: powerCommand(POWER_ON) },
+  subcommands: { reload: restart, halt: stop, destroy: powerCommand(DELETE, { irrelevant: 'f|force' }), up: powerCommand(POWER_ON) },
 });
 
 /** incus-restart(1) and incus-stop(1) of Incus 6.0, which took its command line from LXD */

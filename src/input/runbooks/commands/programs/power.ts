@@ -11,6 +11,8 @@ export const POWER_ON: ActionDocument = { action: 'start', async: true };
 /** These return once the machine is off. */
 export const SHUT_DOWN: ActionDocument = { action: 'shutdown', async: false };
 export const POWER_OFF: ActionDocument = { action: 'shutdown', mode: 'abrupt', async: false };
+/** Nothing drains the node, or removes its etcd member. */
+export const DELETE: ActionDocument = { action: 'remove', mode: 'abrupt' };
 
 export const onMachines = (machines: readonly string[], document: ActionDocument): Reading =>
   machines.length === 0

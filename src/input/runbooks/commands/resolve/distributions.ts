@@ -45,6 +45,7 @@ const reachesWorker = (inventory: Inventory, target: NodeTarget): boolean =>
 interface Installed {
   readonly version: string | undefined;
   readonly place: Place;
+  readonly foundsCluster: boolean;
 }
 
 /**
@@ -57,7 +58,9 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     nodes !== undefined &&
     nodes.names.length > 0 &&
     nodes.names.every((name) => uninstalled.has(name) || findNode(inventory, name) === undefined);
-  const join = (step: ActionStep, target: NodeTarget, role: Install['role'], { version }: Installed): ActionStep => {
+  const join = (written: ActionStep, target: NodeTarget, role: Install['role'], { version, foundsCluster }: Installed): ActionStep => {
+    const hasServer = inventory.nodes.some((node) => isControlPlane(node) && !uninstalled.has(node.name));
+    const step = foundsCluster && hasServer && !inventory.assumed ? withCaveat(written, FOUNDS_CLUSTER) : written;
     for (const name of target.names) uninstalled.delete(name);
     const differs = version !== undefined && differsInMinor(version, inventory.kubernetesVersion);
     return asJoin(differs ? withCaveat(step, joinsWithVersion(version)) : step, role);
@@ -82,7 +85,7 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
       return [{ ...simulatedAs(step, { action: 'restart', component: effect.component, operation: 'stop' }), stopsContainers: true }];
     const install = installOf(inferredEffects(step));
     if (install && target) {
-      const installed = { version: install.version, place: placeOf(step, 'command') };
+      const installed = { version: install.version, place: placeOf(step, 'command'), foundsCluster: install.foundsCluster === true };
       if (install.starts && isNew(target)) return [join(step, target, install.role, installed)];
       const caveats = [...(step.caveats ?? []), ...registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
       for (const host of hostsOf(target, inventory))
@@ -115,6 +118,14 @@ export const restartAtBoot = ({ id, at, nodes }: ActionStep, name: string): Acti
   duration: NO_TIME,
   ...(nodes && { nodes }),
 });
+
+const FOUNDS_CLUSTER: Caveat = {
+  key: 'founds a cluster',
+  severity: 'error',
+  isMistake: true,
+  message: 'a server without data that starts with --cluster-init founds a new cluster, and never joins this one',
+  advice: 'replace --cluster-init by --server with the URL of a running server',
+};
 
 const joinsWithVersion = (version: string): Caveat => ({
   key: 'version of a new node',

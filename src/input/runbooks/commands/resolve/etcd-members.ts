@@ -13,7 +13,7 @@ import { changing } from '../../../../model/footprint.js';
 type Member = NonNullable<Etcd['members']>[number];
 type Replacements = Map<ActionStep, ActionStep>;
 
-function changeOf(step: ActionStep): MemberChange | undefined {
+export function changeOf(step: ActionStep): MemberChange | undefined {
   const { calls, flow } = inferredEffects(step);
   const [call, ...others] = significantCalls(calls);
   return step.action === 'run' && flow === 'sequential' && others.length === 0 ? call?.memberChange : undefined;

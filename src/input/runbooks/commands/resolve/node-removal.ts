@@ -21,10 +21,15 @@ function asRemoval(step: ActionStep, nodes?: NodeTarget): ActionStep {
   return simulatedAs({ ...step, at }, { action: 'remove', mode: 'graceful', ...(nodes && { nodes }) });
 }
 
+/** The removal of the etcd members that comes with the removal of their nodes. */
+function withoutMember({ wait: _wait, caveats: _caveats, ...removal }: ActionStep): ActionStep {
+  return { ...removal, id: `${removal.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: NO_TIME, unwritten: true };
+}
+
 /**
  * `kubeadm reset` removes a host from etcd and stops its pods (https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/).
  * The pods of a deleted Node are deleted too (kubernetes `pkg/controller/podgc`). A control plane keeps running without its Node
- * objects, so deleting only those stays a command.
+ * objects, so deleting only those stays a command, unless the distribution then removes the etcd member.
  */
 export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
   /** Each step with the nodes that it names, or those of its `each`. */
@@ -61,13 +66,8 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     for (const name of nodes.names) stopped.add(name);
     const removal = asRemoval(step);
     if (!leavesEtcd || !reachesControlPlane(inventory, nodes) || inventory.etcd?.topology === 'external') return [removal];
-    const { wait: _wait, caveats: _caveats, ...member } = removal;
     const names = step.nodes?.names.filter((name) => reachesControlPlane(inventory, { names: [name] })) ?? [];
-    if (names.length > 0) member.nodes = { names };
-    return [
-      { ...member, id: `${step.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: NO_TIME, unwritten: true },
-      removal,
-    ];
+    return [withoutMember(names.length > 0 ? { ...removal, nodes: { names } } : removal), removal];
   }
 
   /** The steps from the deletion of a Node to the reset of its host and beyond; undefined unless the host does nothing else in between. */
@@ -93,6 +93,8 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     const cleanup = laterReset ?? (uses.every((use) => stopsWorker(use) && isOnlyOn(use, names)) && !onControlPlane ? uses : undefined);
     if (!cleanup && uses.some(needsNode)) return [{ ...step, affects: {}, caveats: [REUSED_NODE] }];
     const isUnknown = !isCurrentNode && names.some((name) => findNode(inventory, name) === undefined);
+    if (!isUnknown && !isCurrentNode && names.length > 0 && names.every((name) => leavesEtcdWithNode(inventory, name)))
+      return [withoutMember(asRemoval(step, target)), { ...asRemoval(step, target), deregisters: true }];
     if (isUnknown || onControlPlane) return undefined;
     for (const use of cleanup ?? []) leftovers.add(use);
     return [{ ...asRemoval(step, isCurrentNode ? undefined : target), deregisters: true }];

@@ -12,6 +12,7 @@ import { significantCalls } from '../parse.js';
 import { withAwaitedRestarts } from './awaited-restarts.js';
 import { withDistributions } from './distributions.js';
 import { withMemberChanges } from './etcd-members.js';
+import { withRestores } from './etcd-restores.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
 import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
@@ -108,6 +109,7 @@ const planRewrites = lazy((): readonly PlanRewrite[] => [
   ...registered('addonSteps'),
   withRecoveryGates,
   withAddonSettings,
+  withRestores,
   withMemberChanges,
   withRemovedNodes,
   withKubeletPackages,
