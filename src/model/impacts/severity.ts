@@ -1,3 +1,4 @@
+import { restoresEtcd } from '../effects.js';
 import type { Certainty, Severity } from '../finding.js';
 import { sumOf } from '../collections.js';
 import { countOf, type Inventory, isControlPlane, type Node } from '../inventory.js';
@@ -121,7 +122,11 @@ export function isRestored(
 ): boolean {
   if ((kind !== 'api-unavailable' && kind !== 'etcd-no-quorum') || fraction < 1) return false;
   const end = to ?? Number.POSITIVE_INFINITY;
-  if (!steps.some((move) => move.action === 'restore' && move.from < end && move.to > from)) return false;
+  const startsBefore = (time: number): boolean =>
+    steps.some((one) => one.action === 'restart' && one.step.operation !== 'stop' && one.from >= from && one.from < time);
+  // The members stop one after another, so the outage has several parts, of which the first end before the restore.
+  const isDuring = (move: TimelineStep): boolean => move.to >= from && (move.from < end || !startsBefore(move.from));
+  if (!steps.some((move) => restoresEtcd(move.step) && isDuring(move))) return false;
   return cause.every(({ place }) => {
     const by = steps.filter(({ step: { at } }) => place.file === at.file && place.pointer.startsWith(`${at.pointer}/`));
     return by.length === 0 || by.some(({ action, step }) => action === 'restore' || (action === 'restart' && step.operation === 'stop'));

@@ -1,4 +1,6 @@
 /** The checker. It compares the steps around each piece of work with one row of the table in `stages.ts`. */
+import { restoresEtcd } from '../../../model/effects.js';
+import { actionsOf } from '../../../model/plan.js';
 import { namesInventedObject } from '../../../model/assumed-cluster.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { compareReach, type Suspect } from '../suspect.js';
@@ -8,6 +10,10 @@ import { hasServer, isOnOtherNodes, type Procedure, type Turn } from './turns.js
 export interface Visit extends Procedure {
   readonly work: Turn;
 }
+
+/** A restore of etcd needs all members and API servers stopped together. */
+export const isStoppedForRestore = ({ work, plan }: Visit): boolean =>
+  work.step.operation === 'stop' && actionsOf(plan.steps).some(restoresEtcd);
 
 /** A cell of the table. Its finding is about the work, unless it names another step. */
 export type Fault = Omit<Suspect, 'step' | 'work'> & Partial<Pick<Suspect, 'step'>>;

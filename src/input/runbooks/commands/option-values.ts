@@ -51,6 +51,12 @@ export const matching = (pattern: RegExp, expected: string): ValueType => ({
   read: (text) => (pattern.test(text) ? text : undefined),
 });
 
+/** The options of klog. */
+export const LOG_TYPES: Readonly<Record<string, ValueType>> = {
+  level: matching(/^[+-]?\d{1,9}$/, 'a whole number'),
+  vmodule: matching(/^(?:[^=,]+=\+?\d{1,9}(?:,|$)|,)*$/, 'PATTERN=LEVEL'),
+};
+
 /** An option that was a switch once, and still accepts those values. */
 export const formerSwitch = (pattern: RegExp, expected: string): ValueType => ({
   expected,

@@ -2,7 +2,7 @@
 import { list } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
 import { hasUnknown } from '../../../source/shell.js';
-import { BOOLEAN, GO_DURATION, TEXT, type ValueType, WHOLE_NUMBER } from './option-values.js';
+import { BOOLEAN, GO_DURATION, LOG_TYPES, TEXT, type ValueType, WHOLE_NUMBER } from './option-values.js';
 import { INERT, type Program, type Reading } from './program.js';
 
 export interface CommandOptions {
@@ -10,8 +10,12 @@ export interface CommandOptions {
   readonly options: string;
   /** A call with operands needs one of these options. */
   readonly needs?: readonly string[];
-  /** The only option that can replace its operands. */
-  readonly needsOperandOr?: string;
+  /** Each list is an option, followed by those of which it needs one. */
+  readonly requires?: readonly (readonly string[])[];
+  /** The options that select objects, and so exclude a name. */
+  readonly selectors?: readonly string[];
+  /** Its operands are names without a kind, and it needs those or a selector. */
+  readonly takesNames?: true;
   /** Options that exclude each other. */
   readonly conflicts?: readonly (readonly [string, string])[];
 }
@@ -21,6 +25,8 @@ export interface OptionTable {
   /** The releases whose options are listed together, such as `1.18 to 1.34`. Without them, the lists are taken to be incomplete. */
   readonly releases?: string;
   readonly global: string;
+  /** It reads an underscore in an option as a dash. */
+  readonly allowsUnderscores?: true;
   /** Keyed by the words of the subcommand. */
   readonly commands: Readonly<Record<string, CommandOptions>>;
   /** Matches an operand that begins a further subcommand, which has other options. */
@@ -48,7 +54,7 @@ interface ScannedCall {
   readonly refusals: Refusal[];
 }
 
-const TYPES: Readonly<Record<string, ValueType>> = { '': TEXT, int: WHOLE_NUMBER, duration: GO_DURATION };
+const TYPES: Readonly<Record<string, ValueType>> = { ...LOG_TYPES, '': TEXT, int: WHOLE_NUMBER, duration: GO_DURATION };
 
 /** By `--name` and `-n`. */
 function declare(declared: string, { types }: OptionTable): Map<string, Option> {
@@ -75,8 +81,7 @@ type Subcommand = ReturnType<typeof subcommandsOf>[number];
 /** The options in one word, each with the value that is attached to it. A word with one dash may hold several. */
 function optionsIn(word: string, all: ReadonlyMap<string, Option>): [spelling: string, attached: string | undefined][] {
   const [, long, attached] = /^(--[^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-  // Both programs read an underscore as a dash (kubernetes/component-base `cli/flag/flags.go`, WordSepNormalizeFunc).
-  if (long !== undefined) return [[long.replaceAll('_', '-'), attached]];
+  if (long !== undefined) return [[long, attached]];
   const spelling = word.slice(0, 2);
   const rest = word.slice(2);
   if (rest === '') return [[spelling, undefined]];
@@ -85,14 +90,15 @@ function optionsIn(word: string, all: ReadonlyMap<string, Option>): [spelling: s
   return [[spelling, undefined], ...optionsIn(`-${rest}`, all)];
 }
 
-function scan(words: readonly string[], subcommand: Subcommand, { releases }: OptionTable): ScannedCall {
+function scan(words: readonly string[], subcommand: Subcommand, { releases, allowsUnderscores }: OptionTable): ScannedCall {
   const { all, global, path, title } = subcommand;
   const call: ScannedCall = { words: [], operands: [], given: new Map(), refusals: [] };
   const pending = words.toReversed();
   const refuse = (key: string, reason: string, repair: string): number => call.refusals.push({ key, reason, repair });
 
   /** The words of one option. Undefined if it is not in the table. */
-  function read(spelling: string, attached: string | undefined): string[] | undefined {
+  function read(written: string, attached: string | undefined): string[] | undefined {
+    const spelling = allowsUnderscores ? written.replaceAll('_', '-') : written;
     const option = all.get(spelling);
     if (!option && releases && !hasUnknown(spelling))
       refuse(`unknown ${spelling}`, `${title} has no option ${spelling} in ${releases}`, `correct the option, as ${title} --help lists it`);
@@ -123,21 +129,29 @@ function scan(words: readonly string[], subcommand: Subcommand, { releases }: Op
   return call;
 }
 
+/** As in `node/a` or `node a`. Changes, such as `a=b` and `a-`, may follow. */
+function namesObject(operands: readonly string[]): boolean {
+  const objects = operands.filter((word) => !/[=:]|-$/.test(word));
+  return objects.length > 1 || objects.some((word) => word.includes('/'));
+}
+
 /** What a program checks once it has parsed its options. An unknown operand may hold further options. */
-function refusedCombination(
-  { operands, given }: ScannedCall,
-  { needs, needsOperandOr, conflicts = [], path, title }: Subcommand,
-): Refusal | undefined {
+function refusedCombination({ operands, given }: ScannedCall, subcommand: Subcommand): Refusal | undefined {
+  const { needs, requires = [], conflicts = [], selectors = [], takesNames, path, title } = subcommand;
   if (given.has('help')) return undefined;
   const isSet = (name: string): boolean => !/^(?:false|)$/.test(given.get(name) ?? '') && !hasUnknown(given.get(name)!);
   const conflict = conflicts.find((pair) => pair.every(isSet))?.map((name) => `--${name}`);
   if (conflict) return { key: conflict.join(' '), reason: `${list(conflict)} exclude each other`, repair: 'remove one of the two options' };
-  const hasOperands = operands.length > path.length;
-  if (needsOperandOr && hasOperands && isSet(needsOperandOr) && !operands.every((word) => path.includes(word) || hasUnknown(word)))
-    return { key: 'two targets', reason: `${title} takes a name or --${needsOperandOr}, and not both`, repair: 'remove one of the two' };
-  if (needsOperandOr && !hasOperands && !given.has(needsOperandOr) && given.size > 0)
+  if (operands.some(hasUnknown)) return undefined;
+  const own = operands.slice(path.length);
+  const selector = selectors.find(isSet);
+  if (selector && (takesNames ? own.length > 0 : namesObject(own)))
+    return { key: 'two targets', reason: `${title} takes a name or --${selector}, and not both`, repair: 'remove one of the two' };
+  if (takesNames && own.length === 0 && given.size > 0 && !selectors.some((name) => given.has(name)))
     return { key: 'no target', reason: `${title} has no name to act on`, repair: 'add the name, or check the variable that holds it' };
-  if (!needs || needs.some((name) => given.has(name)) || !hasOperands || operands.some(hasUnknown)) return undefined;
+  const [option, needed] = requires.find(([name, ...others]) => isSet(name!) && !others.some((other) => given.has(other))) ?? [];
+  if (option) return { key: `--${option} alone`, reason: `--${option} needs --${needed}`, repair: `add --${needed}, or remove --${option}` };
+  if (!needs || needs.some((name) => given.has(name)) || own.length === 0) return undefined;
   return { key: `missing --${needs[0]}`, reason: `${title} needs --${needs[0]}`, repair: `add --${needs[0]}` };
 }
 

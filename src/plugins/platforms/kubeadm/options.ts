@@ -12,7 +12,7 @@ const VERSIONS = 'allow-experimental-upgrades allow-release-candidate-upgrades f
 export const KUBEADM_OPTIONS: OptionTable = {
   program: 'kubeadm',
   releases: '1.18 to 1.34',
-  global: `rootfs= v|v=int vmodule= add-dir-header alsologtostderr log-backtrace-at= log-dir= log-file= log-file-max-size= logtostderr
+  global: `rootfs= v|v=level vmodule=vmodule add-dir-header alsologtostderr log-backtrace-at= log-dir= log-file= log-file-max-size= logtostderr
     one-output skip-headers skip-log-headers stderrthreshold=`,
   nested: /^(?:phase|config)$/,
   commands: {

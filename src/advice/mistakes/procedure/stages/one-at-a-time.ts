@@ -11,7 +11,7 @@ import { type Place, placeOf, samePlace } from '../../../../model/place.js';
 import { actionsOf, type EachStep, type Step } from '../../../../model/plan.js';
 import { inLoop, inOrder, withBatchOfOne } from '../../../catalogue/node-order.js';
 import { errorOf, loopAround, type Stakes, type Suspect, warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
+import { type Fault, isStoppedForRestore, type Stage, type Visit } from '../stage.js';
 import { disrupts, isServer, type Turn } from '../turns.js';
 import { leavesHeld } from './undo.js';
 
@@ -88,7 +88,7 @@ function stakesOf(visit: Visit, { nodes }: Batch, lacksSerial: boolean): Stakes 
 
 function tooLarge(batch: Batch, visit: Visit): Fault | undefined {
   const { nodes, step, place, restructure } = batch;
-  if (nodes.length < 2) return undefined;
+  if (nodes.length < 2 || isStoppedForRestore(visit)) return undefined;
   const loop = loopAround(visit.plan, visit.work);
   const lacksSerial = loop?.isPlay === true && samePlace(loop.place, loop.batchPlace);
   const fault = `takes ${lacksSerial ? 'all hosts of its play' : `${nodes.length} nodes`} out of service at once`;

@@ -11,7 +11,7 @@ import { definedFields, pick } from '../../../../model/values.js';
 import { insertedStep } from '../../../catalogue/mitigation.js';
 import { awaitingReboot } from '../../../catalogue/recovery.js';
 import { type StepEdit, warningOf } from '../../suspect.js';
-import type { Fault, Stage, Visit } from '../stage.js';
+import { isStoppedForRestore, type Fault, type Stage, type Visit } from '../stage.js';
 import {
   areConcurrent,
   disrupts,
@@ -112,7 +112,7 @@ function needsUndo(visit: Visit): boolean {
   const work = heldWork(visit);
   const isOnlyPrepared = work.length === 0 && step.action !== 'restart';
   if (isOnlyPrepared || work.some((later) => !stretch.includes(later)) || (work.length > 0 && retires(work.at(-1)!))) return false;
-  if (!next && isExcerpt(visit.plan)) return false;
+  if ((!next && isExcerpt(visit.plan)) || isStoppedForRestore(visit)) return false;
   // A drain stands for the cordon before it.
   return step.action !== 'cordon' || !stretch.some((later) => later.step.action === 'drain');
 }
