@@ -161,7 +161,13 @@ export type MemberChange =
   | { readonly kind: 'remove'; readonly member: string }
   | { readonly kind: 'add'; readonly member: string; readonly endpoints: readonly string[]; readonly peer: string }
   /** `members` are the names in its new cluster. */
-  | { readonly kind: 'restore'; readonly file: string; readonly dataFolder: string | undefined; readonly name: string | undefined; readonly members: readonly string[] }
+  | {
+      readonly kind: 'restore';
+      readonly file: string;
+      readonly dataFolder: string | undefined;
+      readonly name: string | undefined;
+      readonly members: readonly string[];
+    }
   /** `wipe` discards the data of the host's member, and `join-existing` makes its next start join the cluster. */
   | { readonly kind: 'wipe' | 'join-existing' };
 

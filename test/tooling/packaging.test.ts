@@ -100,6 +100,15 @@ test("the pre-commit hook runs premortem from its clone in the user's repository
   for (const file of ['plans/plan.yaml', 'nodes.json', 'bigip.conf']) assert.match(file, new RegExp(hook!.files));
 });
 
+test('the pre-commit hook takes a file whose name begins with a dash', () => {
+  const { folder, remove } = folderWith({ '-patch.sh': '#!/bin/sh\nkubectl drain worker-1 --ignore-daemonsets --timeout=600\n' });
+  const args = ['lint', '--only-runbooks', '--assume-cluster', '-patch.sh'];
+  const { status, stdout } = spawnSync(join(root, 'src/tooling/pre-commit.mjs'), args, { cwd: folder, encoding: 'utf8' });
+  remove();
+  assert.is(status, 1);
+  assert.match(stdout, /plan\/invalid-command/);
+});
+
 test('the package contains the files that its commands need, but not the single-file build', () => {
   const inside = spawnSync('tar', ['-tzf', packing().tarball], { encoding: 'utf8' })
     .stdout.split('\n')

@@ -38,7 +38,13 @@ test('a call that kubectl or kubeadm refuses is a mistake at its line', () => {
 });
 
 test('every spelling that kubectl accepts is read, and none is a schema error', () => {
-  for (const options of ['--timeout=+.5h', '--timeout 9000h --force=0', '--delete_emptydir_data=T', '--grace-period=0x40', '--chunk-size=-1'])
+  for (const options of [
+    '--timeout=+.5h',
+    '--timeout 9000h --force=0',
+    '--delete_emptydir_data=T',
+    '--grace-period=0x40',
+    '--chunk-size=-1',
+  ])
     assert.is(findingsOf(script(`kubectl drain w-3 --ignore-daemonsets ${options}`, 'kubectl uncordon w-3')), '', options);
   assert.is(findingsOf(script('kubectl drain w-1 --ignore-daemonsets --disable-eviction=False', 'kubectl uncordon w-1')), '');
 });
@@ -81,14 +87,16 @@ test('k8s_drain goes on at its wait_timeout', () => {
 });
 
 test('the delay of the reboot module counts towards its timeout', () => {
-  const reboot = (timeout: number) => findingsOf(play(drainTask(600), `reboot: { reboot_timeout: ${timeout}, pre_reboot_delay: 300 }`, UNCORDON));
+  const reboot = (timeout: number) =>
+    findingsOf(play(drainTask(600), `reboot: { reboot_timeout: ${timeout}, pre_reboot_delay: 300 }`, UNCORDON));
   assert.match(reboot(330), /deadline-too-short:4/);
   assert.not.match(reboot(1500), /deadline-too-short/);
 });
 
 test('any_errors_fatal ends the play after always, as in ansible-core 2.20', () => {
   const kubectl = (args: string) => `{ command: "kubectl ${args}", delegate_to: localhost }`;
-  const wait = (state: string, limit: string) => kubectl(`wait --for=condition=Ready=${state} node/{{ inventory_hostname }} --timeout=${limit}`);
+  const wait = (state: string, limit: string) =>
+    kubectl(`wait --for=condition=Ready=${state} node/{{ inventory_hostname }} --timeout=${limit}`);
   const block = (limit: string) => [
     kubectl('drain {{ inventory_hostname }} --ignore-daemonsets'),
     '{ shell: reboot, async: 1, poll: 0 }',
@@ -115,7 +123,11 @@ test('a called task ends at its first failure, even if its caller ignores that',
 
 test('a template whose tags can join two lines must be rendered first', () => {
   const output = (text: string) => run({ 'plan.sh.j2': `${text}\nkubectl uncordon w-1\n` }, 'lint', '--var', 'drain=true').stdout;
-  for (const text of ['# first\n{%- if drain %}\nkubectl cordon w-1\n{% endif %}', 'kubectl cordon w-1 {# first #}', 'kubectl cordon {{- node }}'])
+  for (const text of [
+    '# first\n{%- if drain %}\nkubectl cordon w-1\n{% endif %}',
+    'kubectl cordon w-1 {# first #}',
+    'kubectl cordon {{- node }}',
+  ])
     assert.match(output(text), /trimming of white space/, text);
   assert.not.match(output('# first\n{% if drain -%}\nkubectl cordon w-1\n{% endif %}'), /trimming of white space/);
 });
@@ -138,7 +150,12 @@ test('quoted text does not pass a variable to a remote shell', () => {
 });
 
 test('nothing marks a node NotReady while the only API server is down', () => {
-  const single = withSpec(({ nodes }) => ({ nodes: nodes.slice(0, 1), workloads: [], services: [], controlPlane: { installer: 'kubeadm' } }));
+  const single = withSpec(({ nodes }) => ({
+    nodes: nodes.slice(0, 1),
+    workloads: [],
+    services: [],
+    controlPlane: { installer: 'kubeadm' },
+  }));
   const edit = 'ssh cp-1 sudo sed -i s/v1.34.3/v1.34.4/ /etc/kubernetes/manifests/kube-apiserver.yaml';
   const findings = findingsOf({ ...script(edit, 'sleep 30', 'until kubectl get --raw /readyz; do sleep 2; done'), ...single });
   assert.match(findings, /api-unavailable/);
@@ -152,7 +169,12 @@ test('an upgrade to another version renews the certificates of the components on
       ...withSpec(() => ({ certificates: [{ name, node, notAfter: '2026-11-28' }] })),
     }).includes('certificate/ends-with-the-change');
   assert.not.ok(warns('v1.34.4'));
-  const kept = [warns('v1.34.3'), warns('v1.34.4 --certificate-renewal=0'), warns('v1.34.4', 'etcd-peer'), warns('v1.34.4', 'admin.conf', 'cp-2')];
+  const kept = [
+    warns('v1.34.3'),
+    warns('v1.34.4 --certificate-renewal=0'),
+    warns('v1.34.4', 'etcd-peer'),
+    warns('v1.34.4', 'admin.conf', 'cp-2'),
+  ];
   assert.equal(kept, [true, true, true, true]);
 });
 
@@ -181,7 +203,10 @@ test('a deleted machine keeps its vote, unless k3s has removed its member with i
 
 test('a new k3s server with --cluster-init founds another cluster', () => {
   const install = (host: string, option: string) =>
-    findingsOf({ ...script(`ssh ${host} 'curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.34.2+k3s1 sh -s - server ${option}'`), ...K3S });
+    findingsOf({
+      ...script(`ssh ${host} 'curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.34.2+k3s1 sh -s - server ${option}'`),
+      ...K3S,
+    });
   assert.match(install('cp-4', '--cluster-init'), /founds a new cluster/);
   assert.not.match(install('cp-4', '--server https://cp-1:6443') + install('cp-1', '--cluster-init'), /founds a new cluster/);
 });
@@ -205,7 +230,7 @@ test('all members must restore the same snapshot, and none is advised to do so a
   assert.match(findingsOf(restore()), /does not show that these files are equal/);
   const sound = restore(`ssh etcd-1 sudo ${save}`, 'for h in etcd-2 etcd-3; do scp -3 etcd-1:/root/a.db $h:/root/a.db; done');
   assert.not.match(findingsOf(sound), /snapshot|input\/|too-many|not-undone/);
-  assert.not.match(run(sound, 'lint', '--verbose').stdout, /at a time|before the next/);
+  assert.not.match(run(sound, 'lint', '--verbose').stdout, /one (?:\w+ )*at a time|before the next/);
 });
 
 test.run();

@@ -23,7 +23,15 @@ const PROCEDURES: readonly (readonly Operation[])[] = [
   [...on(2, 'stop', 'start', 'wait'), ...on(3, 'stop', 'start', 'wait')],
   [...on(1, 'save'), ...on(3, 'stop', 'remove', 'wipe', 'existing', 'add', 'start', 'wait')],
   [...on(1, 'save'), ...on(3, 'remove', 'stop'), ...on(2, 'stop', 'start', 'wait')],
-  [...on(1, 'save'), ...on(2, 'copy'), ...on(3, 'copy'), ...onEach('stop'), ...onEach('wipe', 'restore'), ...onEach('start'), ...on(1, 'wait')],
+  [
+    ...on(1, 'save'),
+    ...on(2, 'copy'),
+    ...on(3, 'copy'),
+    ...onEach('stop'),
+    ...onEach('wipe', 'restore'),
+    ...onEach('start'),
+    ...on(1, 'wait'),
+  ],
 ];
 
 function generateOperations(seed: number): Operation[] {
@@ -31,7 +39,12 @@ function generateOperations(seed: number): Operation[] {
   const operations = [...pick(PROCEDURES)];
   for (let changes = below(3); changes > 0; changes--) {
     const [operation] = operations.splice(below(operations.length), 1);
-    const others: Operation[][] = [[], [operation!], [[operation![0], pick(MEMBERS)]], [operation!, [pick(['stop', 'wipe', 'remove', 'save'] as const), pick(MEMBERS)]]];
+    const others: Operation[][] = [
+      [],
+      [operation!],
+      [[operation![0], pick(MEMBERS)]],
+      [operation!, [pick(['stop', 'wipe', 'remove', 'save'] as const), pick(MEMBERS)]],
+    ];
     operations.splice(below(operations.length + 1), 0, ...pick(others));
   }
   return operations;
@@ -98,7 +111,8 @@ function createMembers(folder: string) {
   const listed = new Set(MEMBERS);
   const dataOf = (member: number): string => join(folder, nameOf(member));
   const snapshotOf = (member: number): string => `${dataOf(member)}.db`;
-  const running = (): number[] => [...processes].filter(([, child]) => (child.exitCode ?? child.signalCode) === null).map(([member]) => member);
+  const running = (): number[] =>
+    [...processes].filter(([, child]) => (child.exitCode ?? child.signalCode) === null).map(([member]) => member);
 
   function start(member: number): void {
     if (running().includes(member)) return;
@@ -136,11 +150,23 @@ function createMembers(folder: string) {
     else if (verb === 'stop') await stop(member);
     else if (verb === 'existing') existing.add(member);
     else if (verb === 'wipe') rmSync(dataOf(member), { recursive: true, force: true });
-    else if (verb === 'wait') return (await eventually(5, () => etcdctl([otherThan(member)], 'endpoint', 'health', '--cluster'))) !== undefined;
+    else if (verb === 'wait')
+      return (await eventually(5, () => etcdctl([otherThan(member)], 'endpoint', 'health', '--cluster'))) !== undefined;
     else if (verb === 'add') return changeMembers(member, 'add', nameOf(member), `--peer-urls=${peerOf(member)}`);
-    else if (verb === 'save') return running().includes(member) && (await etcdctl([member], 'snapshot', 'save', snapshotOf(member))) !== undefined;
+    else if (verb === 'save')
+      return running().includes(member) && (await etcdctl([member], 'snapshot', 'save', snapshotOf(member))) !== undefined;
     else if (verb === 'restore')
-      return (await etcdctl([member], 'snapshot', 'restore', snapshotOf(member), '--data-dir', dataOf(member), ...restoreFlags(member).split(' '))) !== undefined;
+      return (
+        (await etcdctl(
+          [member],
+          'snapshot',
+          'restore',
+          snapshotOf(member),
+          '--data-dir',
+          dataOf(member),
+          ...restoreFlags(member).split(' '),
+        )) !== undefined
+      );
     else if (verb === 'remove') {
       const line = (await etcdctl([otherThan(member)], 'member', 'list'))?.split('\n').find((one) => one.includes(nameOf(member)));
       return line !== undefined && changeMembers(member, 'remove', line.split(',')[0]!);
@@ -183,7 +209,10 @@ async function harmOf(operations: readonly Operation[]): Promise<string | undefi
 
 export async function compareMembers(seed: number): Promise<Comparison> {
   const operations = generateOperations(seed);
-  const { status, findings } = lintFiles({ 'plan.sh': `set -euo pipefail\n${operations.map(lineOf).join('\n')}\n`, 'cluster.json': CLUSTER });
+  const { status, findings } = lintFiles({
+    'plan.sh': `set -euo pipefail\n${operations.map(lineOf).join('\n')}\n`,
+    'cluster.json': CLUSTER,
+  });
   const alarm = status === 0 ? undefined : findings.map(({ rule }) => rule).join(', ');
   return { seed, text: operations.map((operation) => operation.join(' ')).join(', '), harm: await harmOf(operations), alarm };
 }

@@ -15,7 +15,8 @@ import { choicesOf, type Comparison, lintFiles } from './tally.js';
 export const ANSIBLE = process.env.CURRENT_ANSIBLE ?? 'ansible-playbook';
 
 export const hasDrainModule = (): boolean =>
-  spawnSync(ANSIBLE.replace(/playbook$/, 'doc'), ['kubernetes.core.k8s_drain'], { encoding: 'utf8' }).stdout?.includes('delete_options') === true;
+  spawnSync(ANSIBLE.replace(/playbook$/, 'doc'), ['kubernetes.core.k8s_drain'], { encoding: 'utf8' }).stdout?.includes('delete_options') ===
+  true;
 
 function generateCase(seed: number) {
   const { below, pick } = choicesOf(seed);
@@ -59,7 +60,12 @@ async function createCluster(plane: ControlPlane, id: string, { replicas, grace,
   await create(plane, { kind: 'Node', metadata: labelled(id, `${id}-1`), status } as never);
   await create(plane, workload('Deployment', 'web', podSpec(hasEmptyDir, grace, { lab: id }), { replicas }), id);
   if (daemon) await create(plane, workload('DaemonSet', 'agent', podSpec(daemon.hasEmptyDir, 1, { app: `${id}-1` })), id);
-  if (budget) await create(plane, { kind: 'PodDisruptionBudget', metadata: { name: 'web' }, spec: { ...budget, selector: selectorOf('web') } } as never, id);
+  if (budget)
+    await create(
+      plane,
+      { kind: 'PodDisruptionBudget', metadata: { name: 'web' }, spec: { ...budget, selector: selectorOf('web') } } as never,
+      id,
+    );
   const count = replicas + Number(daemon !== undefined);
   while ((await runKubelets(plane, id)).filter(isRunning).length < count) await pause(300);
   await create(plane, { kind: 'Node', metadata: labelled(id, `${id}-2`), status } as never);

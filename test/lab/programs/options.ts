@@ -66,11 +66,15 @@ function kindOf(shown: string): Option['kind'] {
 const listed = new Map<string, Option[]>();
 
 function optionsOf(command: string): Option[] {
-  const help = (): string => run([...command.split(' '), '--help']).stdout + (command.startsWith('kubectl') ? run(['kubectl', 'options']).stdout : '');
+  const help = (): string =>
+    run([...command.split(' '), '--help']).stdout + (command.startsWith('kubectl') ? run(['kubectl', 'options']).stdout : '');
   if (!listed.has(command)) {
     const lines = [...help().matchAll(/^ {2,6}(?:-(\w), )?--([\w-]+)(=.*:$| \w+)?/gm)];
     const options = lines.map(([, letter, name, shown = '']) => ({ letter, name: name!, kind: kindOf(shown) }));
-    listed.set(command, options.filter(({ name }) => !NEEDS_SURROUNDINGS.test(name)));
+    listed.set(
+      command,
+      options.filter(({ name }) => !NEEDS_SURROUNDINGS.test(name)),
+    );
   }
   return listed.get(command)!;
 }

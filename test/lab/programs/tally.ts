@@ -20,7 +20,9 @@ export function printTally(title: string, all: readonly Comparison[]): void {
   const harmful = all.filter(({ harm }) => harm !== undefined).length;
   for (const one of falsePasses(all)) console.log(`false pass, ${describe(one)}`);
   for (const one of falseAlarms(all)) console.log(`false alarm, ${describe(one)}`);
-  console.log(`${title}: ${falsePasses(all).length} false passes of ${harmful}, ${falseAlarms(all).length} false alarms of ${all.length - harmful}`);
+  console.log(
+    `${title}: ${falsePasses(all).length} false passes of ${harmful}, ${falseAlarms(all).length} false alarms of ${all.length - harmful}`,
+  );
   if (falsePasses(all).length > 0) process.exitCode = 1;
 }
 

@@ -93,6 +93,9 @@ test('kured reboots no node while its lock is held', () => {
   const held = cluster('{"nodeID":"manual"}');
   assert.match(findingOf(held, request), 'its lock is held');
   assert.is(findingOf(held, `kubectl -n db annotate ds kured weave.works/kured-node-lock-\n${request}`), '');
+  const lockOf = (year: number): Json[] => cluster(`{"nodeID":"n2","created":"${year}-01-01T00:00:00Z","TTL":1800000000000}`);
+  assert.is(findingOf(lockOf(2020), request), '');
+  assert.match(findingOf(lockOf(2099), request), 'its lock is held');
   assert.is(findingOf(cluster('{"maxOwners":2,"locks":[{"nodeID":"n2"}]}'), request), '');
 });
 

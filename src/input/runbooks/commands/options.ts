@@ -150,7 +150,8 @@ function refusedCombination({ operands, given }: ScannedCall, subcommand: Subcom
   if (takesNames && own.length === 0 && given.size > 0 && !selectors.some((name) => given.has(name)))
     return { key: 'no target', reason: `${title} has no name to act on`, repair: 'add the name, or check the variable that holds it' };
   const [option, needed] = requires.find(([name, ...others]) => isSet(name!) && !others.some((other) => given.has(other))) ?? [];
-  if (option) return { key: `--${option} alone`, reason: `--${option} needs --${needed}`, repair: `add --${needed}, or remove --${option}` };
+  if (option)
+    return { key: `--${option} alone`, reason: `--${option} needs --${needed}`, repair: `add --${needed}, or remove --${option}` };
   if (!needs || needs.some((name) => given.has(name)) || own.length === 0) return undefined;
   return { key: `missing --${needs[0]}`, reason: `${title} needs --${needs[0]}`, repair: `add --${needs[0]}` };
 }

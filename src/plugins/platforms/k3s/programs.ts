@@ -24,7 +24,9 @@ export const distribution: Program = defineProgram({
       modelled: 'cluster-reset-restore-path=',
       read({ value }) {
         const file = value('cluster-reset-restore-path');
-        return file === undefined ? UNKNOWN : { ...UNKNOWN, memberChange: { kind: 'restore', file, dataFolder: undefined, name: undefined, members: [] } };
+        return file === undefined
+          ? UNKNOWN
+          : { ...UNKNOWN, memberChange: { kind: 'restore', file, dataFolder: undefined, name: undefined, members: [] } };
       },
     },
     'certificate check': { read: () => READ_ONLY },

@@ -12,7 +12,12 @@ const errorsOf = (args) =>
 
 test('an invalid selector is an error in every subcommand', () => {
   assert.equal(errorsOf(`drain worker-1 --pod-selector='!owner[?(@.kind=="Job")]'`), ['invalid --pod-selector']);
-  for (const args of ['drain -l pool=a*', '-n shop delete pod -l app:web', 'get pods -Al a=b,', 'wait pod --for=delete --selector "a in b"'])
+  for (const args of [
+    'drain -l pool=a*',
+    '-n shop delete pod -l app:web',
+    'get pods -Al a=b,',
+    'wait pod --for=delete --selector "a in b"',
+  ])
     assert.equal(errorsOf(args), ['invalid --selector'], args);
   for (const args of ['get nodes --field-selector status.phase=Ready', 'delete pods --field-selector spec.nodeName'])
     assert.equal(errorsOf(args), ['invalid --field-selector'], args);

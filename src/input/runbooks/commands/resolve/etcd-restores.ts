@@ -34,7 +34,8 @@ const LOCAL = '';
 /** Follows where the content of each file comes from: a step that saves a snapshot, or a file that exists before the plan. */
 function trackFiles() {
   const origins = new Map<string, { readonly id: string; readonly isSaved: boolean }>();
-  const keyOf = (written: string, own: string): string => `${splitHost(written).host?.replace(/.*@/, '') ?? own}:${splitHost(written).path}`;
+  const keyOf = (written: string, own: string): string =>
+    `${splitHost(written).host?.replace(/.*@/, '') ?? own}:${splitHost(written).path}`;
   const originOf = (path: string, host: string) => origins.get(keyOf(path, host)) ?? { id: keyOf(path, host), isSaved: false };
   function follow({ footprint: { reads = [], writes = [] } = {}, tags, program }: Call, host: string, step: string): void {
     const isCopy = /^(?:cp|mv|scp|rsync|install)$/.test(program) && reads.length === 1;
@@ -58,7 +59,13 @@ export function withRestores(plan: Plan, inventory: Inventory): Plan {
   const files = trackFiles();
   const stopped = new Set<string>();
   const wipes = new Map<string, ActionStep>();
-  const restores: { step: ActionStep; change: Restore; host: string; wipe: ActionStep | undefined; origin: { id: string; isSaved: boolean } }[] = [];
+  const restores: {
+    step: ActionStep;
+    change: Restore;
+    host: string;
+    wipe: ActionStep | undefined;
+    origin: { id: string; isSaved: boolean };
+  }[] = [];
 
   rewriteActions(plan, (step, batch) => {
     const remote = significantCalls(callsOf(step))[0]?.host;
@@ -68,7 +75,8 @@ export function withRestores(plan: Plan, inventory: Inventory): Plan {
       if (step.action === 'restart' && step.component === 'etcd') stopped[step.operation === 'stop' ? 'add' : 'delete'](host);
       if (!stopped.has(host)) wipes.delete(host);
       else if (change?.kind === 'wipe') wipes.set(host, step);
-      if (change?.kind === 'restore') restores.push({ step, change, host, wipe: wipes.get(host), origin: files.originOf(change.file, host) });
+      if (change?.kind === 'restore')
+        restores.push({ step, change, host, wipe: wipes.get(host), origin: files.originOf(change.file, host) });
       for (const call of callsOf(step)) files.follow(call, host, step.id);
     }
     return undefined;
@@ -84,6 +92,8 @@ export function withRestores(plan: Plan, inventory: Inventory): Plan {
     const restore = restores.find((one) => one.step === written);
     if (!restore || unfit.has(written)) return step === written ? undefined : [step];
     const isRemote = significantCalls(callsOf(step))[0]?.host !== undefined;
-    return [simulatedAs(step, { action: 'restore', duration: step.duration ?? NO_TIME, ...(isRemote && { nodes: { names: [restore.host] } }) })];
+    return [
+      simulatedAs(step, { action: 'restore', duration: step.duration ?? NO_TIME, ...(isRemote && { nodes: { names: [restore.host] } }) }),
+    ];
   });
 }

@@ -23,7 +23,15 @@ function asRemoval(step: ActionStep, nodes?: NodeTarget): ActionStep {
 
 /** The removal of the etcd members that comes with the removal of their nodes. */
 function withoutMember({ wait: _wait, caveats: _caveats, ...removal }: ActionStep): ActionStep {
-  return { ...removal, id: `${removal.id}/etcd`, action: 'etcd-member', operation: 'remove', gates: [], duration: NO_TIME, unwritten: true };
+  return {
+    ...removal,
+    id: `${removal.id}/etcd`,
+    action: 'etcd-member',
+    operation: 'remove',
+    gates: [],
+    duration: NO_TIME,
+    unwritten: true,
+  };
 }
 
 /**

@@ -45,7 +45,8 @@ const ALL_OR_SELECTOR = ['all', 'selector'] as const;
 
 const NODES = `${DRY_RUN} l|selector=`;
 const CORDON: CommandOptions = { options: NODES, selectors: ['selector'], takesNames: true };
-const METADATA: CommandOptions = { ...EDITOR,
+const METADATA: CommandOptions = {
+  ...EDITOR,
   options: `${EDITS} ${SELECTS} list local overwrite record resource-version=`,
   conflicts: [ALL_OR_SELECTOR, ['all', 'field-selector']],
 };
@@ -55,24 +56,35 @@ const COMMANDS: OptionTable['commands'] = {
   drain: {
     options: `${NODES} chunk-size=int delete-emptydir-data delete-local-data disable-eviction force grace-period=int ignore-daemonsets
       pod-selector= skip-wait-for-delete-timeout=int timeout=duration`,
-    selectors: ['selector'], takesNames: true,
+    selectors: ['selector'],
+    takesNames: true,
   },
   cordon: CORDON,
   uncordon: CORDON,
   taint: { ...SELECTORS, options: `${NODES} ${PRINTS} all field-manager= overwrite validate=validate`, conflicts: [ALL_OR_SELECTOR] },
   label: METADATA,
   annotate: METADATA,
-  delete: { selectors: ['selector', 'all'],
+  delete: {
+    selectors: ['selector', 'all'],
     options: `${FILES} ${SELECTS} ${DELETES} ${DRY_RUN} ignore-not-found i|interactive now o|output=name raw=`,
     conflicts: [ALL_OR_SELECTOR, ['all', 'field-selector']],
   },
-  scale: { ...SELECTORS,
+  scale: {
+    ...SELECTORS,
     options: `${PRINTS} ${FILES} ${DRY_RUN} all current-replicas=int record replicas=count resource-version= l|selector= timeout=duration`,
     needs: ['replicas'],
   },
   'set image': { ...EDITOR, options: `${EDITS} all local record l|selector=`, conflicts: [ALL_OR_SELECTOR] },
-  'set env': { ...SELECTORS, requires: [LOCAL, ['keys', 'from']], options: `${EDITS} all c|containers= e|env= from= keys= list local overwrite prefix= resolve l|selector=` },
-  'set resources': { ...EDITOR, options: `${EDITS} all c|containers= limits=resources local record requests=resources l|selector=`, needs: ['limits', 'requests'] },
+  'set env': {
+    ...SELECTORS,
+    requires: [LOCAL, ['keys', 'from']],
+    options: `${EDITS} all c|containers= e|env= from= keys= list local overwrite prefix= resolve l|selector=`,
+  },
+  'set resources': {
+    ...EDITOR,
+    options: `${EDITS} all c|containers= limits=resources local record requests=resources l|selector=`,
+    needs: ['limits', 'requests'],
+  },
   'set selector': { options: `${PRINTS} ${DRY_RUN} all field-manager= f|filename= local record R|recursive resource-version=` },
   'rollout restart': ROLLOUT,
   'rollout pause': ROLLOUT,
@@ -80,18 +92,21 @@ const COMMANDS: OptionTable['commands'] = {
   'rollout undo': { ...SELECTORS, options: `${PRINTS} ${FILES} ${DRY_RUN} l|selector= to-revision=count` },
   'rollout status': { ...SELECTORS, options: `${FILES} revision=count l|selector= timeout=duration w|watch` },
   wait: { ...EDITOR, options: `${PRINTS} ${SELECTS} f|filename= for=condition local R|recursive timeout=duration`, needs: ['for'] },
-  patch: { requires: [LOCAL],
+  patch: {
+    requires: [LOCAL],
     options: `${EDITS} local p|patch= patch-file= record subresource= type=patch-type`,
     needs: ['patch', 'patch-file'],
     conflicts: [['patch', 'patch-file']],
   },
-  apply: { requires: [['force-conflicts', 'server-side']],
+  apply: {
+    requires: [['force-conflicts', 'server-side']],
     options: `${EDITS} ${DELETES} all force-conflicts openapi-patch overwrite prune prune-allowlist= prune-whitelist= record l|selector=
       server-dry-run server-side subresource= validate=validate applyset=`,
     conflicts: [ALL_OR_SELECTOR, ['force', 'server-side']],
   },
   replace: { options: `${EDITS} ${DELETES} raw= save-config subresource= validate=validate` },
-  get: { ...SELECTORS,
+  get: {
+    ...SELECTORS,
     options: `${FILES} ${TEMPLATES} A|all-namespaces chunk-size=int export field-selector= ignore-not-found L|label-columns= no-headers
       o|output=table output-watch-events raw= l|selector= server-print show-kind show-labels sort-by= subresource=
       use-openapi-print-columns w|watch watch-only`,
