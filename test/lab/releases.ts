@@ -6,6 +6,9 @@
  *
  * FOLDER has one folder for each release, named by its version, with `kube-apiserver`, `kube-controller-manager`, `kube-scheduler`,
  * `kube-proxy` and `kubelet` in its `bin`, as in conda-forge's `kubernetes-server`. It makes about 900 calls and takes two minutes.
+ *
+ * It checks the removed flags and feature gates against released binaries, because the documentation is often one minor version late.
+ * Versions after 1.34 were not probed.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';

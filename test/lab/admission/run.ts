@@ -10,6 +10,9 @@
  * The lab then runs `collect` with the documented role, and compares `lint` with the server twice:
  * - A scale-up is compared with a dry run of one more pod.
  * - A drain is compared with what the real controller does after the pod is deleted.
+ *
+ * It compares `lint` with what the API server does to a new pod. It does not test images, or how long a replacement waits for room in a
+ * quota.
  */
 import { compareCases, isConditional, isInvented, isMissed } from './compare.js';
 

@@ -1,8 +1,11 @@
 /**
- * Usage: npm run lab -- plans FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again. See docs/development/lab.md.
+ * Usage: npm run lab -- plans FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again.
  *
  * Each script has three nodes, whose pods take 8 seconds to become Ready. Recorded seeds are only linted again. Use an idle machine: if the
  * controllers lag, healthy scripts look stuck.
+ *
+ * It runs generated scripts of 3 to 10 kubectl commands, with and without their waits. None may pass `review-first` if a Service loses
+ * its last ready endpoint, a command fails, or nothing moves for 40 seconds.
  */
 import { generatePlan } from './generate.js';
 import { judgePlan } from './judge.js';

@@ -3,6 +3,8 @@
  *
  * Two or three hosts have random tracked scripts and preemption. The state is compared once nothing changes any more. It also prints
  * failovers that take over a second longer than predicted. A reboot only stops and starts both services.
+ *
+ * It stops and starts keepalived and HAProxy, and compares whether the virtual IP serves after each command.
  */
 import '../../../src/plugins/registry/all.js';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,11 @@
 /**
- * Usage: npm run lab -- endings FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again. See docs/development/lab.md.
+ * Usage: npm run lab -- endings FIRST COUNT FOLDER. Seeds that FOLDER has recorded are only linted again.
  *
  * It fails if a script that ends early passes, or if more than one in ten of the others fail.
+ *
+ * It runs generated scripts that reboot emulated nodes, with deadlines and with calls that are made once. premortem is told how long a
+ * reboot takes. It compares whether a script ends early, at which line, and which nodes stay cordoned. Each deadline is several seconds
+ * from every duration of the lab.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { MAX_FALSE_ALARM_SHARE, recordedSeeds } from '../seeds.js';
