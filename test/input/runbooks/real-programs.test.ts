@@ -29,6 +29,8 @@ test('a call that kubectl or kubeadm refuses is a mistake at its line', () => {
     ['kubectl drain --ignore-daemonsets', 'has no name to act on'],
     ['kubectl wait --for=Ready node/w-1', '"Ready" is not valid for --for'],
     ['kubectl wait node/w-1', 'needs --for'],
+    ['kubectl taint node w-1 a=b:Never', 'is not a valid taint'],
+    ['kubectl label node w-1 "a=b c"', 'is not a valid label'],
     ['kubectl cordon w-1 -l pool=a', 'a name or --selector'],
     ['kubectl get nodes -o table', '"table" is not valid for --output'],
     ['until kubectl wait --for=condition=Ready node/w-1 --timeout=10; do sleep 5; done', '"10" is not valid'],
@@ -160,6 +162,15 @@ test('nothing marks a node NotReady while the only API server is down', () => {
   const findings = findingsOf({ ...script(edit, 'sleep 30', 'until kubectl get --raw /readyz; do sleep 2; done'), ...single });
   assert.match(findings, /api-unavailable/);
   assert.not.match(findings, /node-not-ready/);
+});
+
+test('a call needs the API server that the script has just signalled', () => {
+  const call = (server: string) =>
+    findingsOf(
+      script('kubectl cordon cp-1', 'ssh cp-1 sudo pkill kube-apiserver', `kubectl --server https://${server}:6443 uncordon cp-1`),
+    );
+  assert.match(call('cp-1'), /plan\/call-fails:4/);
+  assert.not.match(call('cp-2'), /plan\/call-fails/);
 });
 
 test('an upgrade to another version renews the certificates of the components on its node', () => {

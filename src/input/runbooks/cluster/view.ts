@@ -83,8 +83,11 @@ function changeOf({ action, label, gate, async, operation, component }: StepDocu
 }
 
 /** Whether the plan goes on while the API server on the step's nodes may be down. A restart that blocks ends when its service runs. */
-const interruptsServer = ({ action, async, operation }: StepDocument): boolean =>
-  action === 'reboot' || action === 'shutdown' || action === 'start' || (action === 'restart' && (async === true || operation === 'stop'));
+function interruptsServer({ action, async, operation, command }: StepDocument): boolean {
+  if (action === 'run') return parseCommand(String(command)).calls.some(({ effect }) => effect.kind === 'stop-containers');
+  if (action === 'restart') return async === true || operation === 'stop';
+  return action === 'reboot' || action === 'shutdown' || action === 'start';
+}
 
 export function withInterruptedServers(changes: ClusterView['changes'], nodes: readonly string[]): ClusterView['changes'] {
   if (nodes.length === 0) return changes;

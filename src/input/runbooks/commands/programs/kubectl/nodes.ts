@@ -1,5 +1,8 @@
 /** kubectl subcommands that act on nodes. */
+import { isLabelKey, isLabelValue } from '../../../../../kubernetes/selector.js';
+import { hasUnknown } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
+import { refused } from '../../options.js';
 import { clusterStep, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
 import { editedObjects, nodesOf, objectsOf } from './objects.js';
 import { podLabelEditOf } from './pod-labels.js';
@@ -38,12 +41,27 @@ export const cordon = (action: 'cordon' | 'uncordon'): Subcommand => ({
 
 const isChange = (word: string): boolean => /[=:]|-$/.test(word);
 
+/** Whether kubectl accepts a change (`kubectl label --help`, `kubectl taint --help`). A label has no colon, and a new taint needs its effect. */
+function isValidChange(action: 'label' | 'taint', change: string): boolean {
+  const isRemoval = change.endsWith('-');
+  const [, key = '', value, effect] = /^([^=:]*)(?:=([^:]*))?(?::(.*))?$/s.exec(isRemoval ? change.slice(0, -1) : change) ?? [];
+  if (!isLabelKey(key) || !isLabelValue(value ?? '')) return false;
+  if (action === 'label') return effect === undefined && isRemoval === (value === undefined);
+  return effect === undefined ? isRemoval : /^(?:NoSchedule|PreferNoSchedule|NoExecute)$/.test(effect);
+}
+
+const FORMS = { label: 'KEY=VALUE, or KEY- to remove it', taint: 'KEY=VALUE:NoSchedule or another effect, or KEY- to remove it' };
+
 export const labelOrTaint = (action: 'label' | 'taint'): Subcommand => ({
   modelled: 'l|selector= all',
   irrelevant: 'overwrite validate',
   read(args) {
     const changes = args.operands.filter(isChange);
     const objects = args.operands.filter((word) => !isChange(word));
+    const onlyNodes = objectsOf(objects).kinds.join() === 'Node' && args.unknown.length === 0;
+    const invalid = onlyNodes ? changes.find((change) => !hasUnknown(change) && !isValidChange(action, change)) : undefined;
+    if (invalid !== undefined)
+      return refused({ key: `invalid ${action}`, reason: `"${invalid}" is not a valid ${action}`, repair: `write ${FORMS[action]}` });
     const reading =
       changes.length === 0 ? UNKNOWN : onNodes(objects, args, { action, [action]: changes.length === 1 ? changes[0] : changes });
     const edited = objectsOf(objects).kinds.includes('Namespace') && editedObjects(objects, args);
