@@ -15,9 +15,9 @@ const files = {
 
 /** The output of a query after a step, with commas between its words. Undefined if it is unknown. */
 function answerAfter(step, query) {
-  const script = `${step}\nanswer=$(${query})\nkubectl label node cp-3 "answer=$(echo $answer | tr ' ' ,)"`;
+  const script = `${step}\nanswer=$(${query})\nkubectl label node cp-3 "answer=$(echo $answer | tr ' ' _)"`;
   const { label } = stepsOf('run.sh', script, { inventory, files }).steps.at(-1) ?? {};
-  return /^answer=([\w,./-]*)$/.exec(label ?? '')?.[1];
+  return /^answer=([\w.-]*)$/.exec(label ?? '')?.[1].replaceAll('_', ',');
 }
 
 const SHOP = 'kubectl -n shop';

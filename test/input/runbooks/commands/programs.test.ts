@@ -56,7 +56,7 @@ test('harmless commands raise no finding, and similar ones do', () => {
     ['systemctl restart ssh cron', 'systemctl restart ssh iscsid'],
     ['systemctl stop unattended-upgrades', 'systemctl start unattended-upgrades'],
     ['rm -rf /tmp/upgrade', 'rm -rf /tmp/../srv'],
-    ['cp /etc/hosts /etc/hosts.bak', 'cp /tmp/etcd.yaml /etc/kubernetes/manifests/etcd.yaml.bak'],
+    ['cp /etc/hosts /etc/hosts.bak', 'cp /tmp/etcd.yaml /etc/kubernetes/manifests/backup.yaml'],
     ['sed -i s/1.31/1.32/ /etc/apt/sources.list.d/kubernetes.list', 'sed -i s/a/b/ /etc/containerd/config.toml'],
     ['curl -sLo /tmp/a https://example.com/upgrade.yaml', 'curl -o /tmp/a -X POST https://example.com/a'],
     ['apt-get install -y jq', 'apt-get install -y jq haproxy'],
