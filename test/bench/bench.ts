@@ -188,6 +188,8 @@ const SCALE_BENCHMARKS: Record<string, (size?: number) => unknown> = {
   dump: (workers = 5000) => largeDump(cli, folder, workers),
   advice: () => advising(cli, folder),
   fix: (workers = 200) => fixing(cli, folder, workers),
+  editor: async (edits) => (await import('./editor.js')).editing(cli, folder, edits),
+  interfaces: async () => (await import('./interfaces.js')).interfaces(cli, folder),
   gate,
   'next-wave': nextWave,
   screening: async (seeds = 1) => (await import('./screening.js')).screening(seeds),

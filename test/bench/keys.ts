@@ -20,7 +20,7 @@ const TERMINAL = `if (require('node:worker_threads').isMainThread) {
   setInterval(() => {
     const before = total;
     total = ms(process.cpuUsage());
-    if (!isShown || total - before > 50) return;
+    if (!isShown || total - before > 150) return;
     if (keys.length > 0) return input.write(keys.shift());
     require('node:fs').writeSync(2, 'longest=' + longest + '\\n');
     process.exit(0);

@@ -19,3 +19,23 @@ phase_${n}
 `;
   return `set -euo pipefail\n${Array.from({ length: Math.ceil(lines / 16) }, (_, n) => phase(n)).join('')}`;
 }
+
+/** The same, with a drain whose failure is ignored. */
+export const carelessScript = (lines: number): string => longScript(lines).replaceAll('--ignore-daemonsets', '$& || true');
+
+/** Reboots four workers. With conditions, each is in the list only if a test at run time says so. */
+export function branchingScript(hasConditions: boolean): string {
+  const add = (node: string): string =>
+    `${hasConditions ? `ssh ${node} test -f /var/run/reboot-required` : 'true'}; then nodes="$nodes ${node}"`;
+  return `set -euo pipefail
+nodes=
+${[1, 2, 3, 4].map((n) => `if ${add(`worker-${n}`)}; fi`).join('\n')}
+for node in $nodes; do
+  kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data
+  ssh "$node" sudo reboot || true
+  sleep 60
+  kubectl wait --for=condition=Ready "node/$node" --timeout=10m
+  kubectl uncordon "$node"
+done
+`;
+}

@@ -122,9 +122,10 @@ export function walk(path: string): WalkResult {
 
   let folder = false;
   try {
-    folder = fileView()?.unsaved(path) === undefined && statSync(path).isDirectory();
+    folder = statSync(path).isDirectory();
   } catch (error) {
-    return { candidates, unreadable: [{ file: normalizePath(path), why: describeSystemError(error) }], ignored, folder };
+    const isUnsaved = fileView()?.unsaved(path) !== undefined;
+    if (!isUnsaved) return { candidates, unreadable: [{ file: normalizePath(path), why: describeSystemError(error) }], ignored, folder };
   }
   try {
     if (folder) enter(normalizePath(path), ignoresOf(path));

@@ -16,3 +16,5 @@ export function lintedDocument(file: string, { report, sources, simulated, parse
     changesOf: (mistake) => repairChanges(mistake, { simulated }, parsed),
   };
 }
+
+export const includedBy = ({ file, ownFiles }: LintedDocument): string[] => [...ownFiles].filter((one) => one !== file);

@@ -24,6 +24,8 @@ export type EditorOptions = Pick<ProjectOptions, 'config' | 'inventory' | 'vars'
 export interface DocumentCheck {
   /** Absent if the file touches no cluster. */
   readonly format?: 'runbook' | 'plan';
+  /** The files that it includes. */
+  readonly included?: readonly string[];
   readonly annotations: readonly Annotation[];
   readonly hovers: readonly Hover[];
 }

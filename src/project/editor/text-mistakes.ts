@@ -21,7 +21,7 @@ import { discoverPlans } from '../discovery/plans.js';
 import { loadRunbook, withRunbookOptions } from '../discovery/runbooks.js';
 import { loadRuleset } from '../rules/ruleset.js';
 import { withToday } from '../system/today.js';
-import { lintedDocument } from './linted-document.js';
+import { includedBy, lintedDocument } from './linted-document.js';
 import { type CheckRequest, type DocumentCheck, NO_PLAN } from './request.js';
 
 /** A runbook is read for an assumed cluster, so that its first result does not wait for a large snapshot. */
@@ -62,7 +62,7 @@ export async function checkText(request: CheckRequest, parse: Parser): Promise<D
   const { read, parsed } = readFiles(context, inputs.parsed);
   const judged = read.pairs.map((pair) => runToCompletion(judgeText(pair)));
   const checked = buildReport(read, judged, selectRules(ruleset, undefined));
-  const all = annotationsOf(lintedDocument(file, { ...finalReport(checked, context), simulated: checked.simulated, parsed }));
-  const annotations = all.filter((one) => one.kind === 'mistake' || isSyntaxError(one));
-  return { format: opened ? 'runbook' : 'plan', annotations, hovers: [] };
+  const document = lintedDocument(file, { ...finalReport(checked, context), simulated: checked.simulated, parsed });
+  const annotations = annotationsOf(document).filter((one) => one.kind === 'mistake' || isSyntaxError(one));
+  return { format: opened ? 'runbook' : 'plan', included: includedBy(document), annotations, hovers: [] };
 }

@@ -38,6 +38,8 @@ interface OpenDocument {
   readonly file: string;
   text: string;
   isPlan: boolean;
+  /** The canonical paths of the files that it includes. */
+  included: ReadonlySet<string>;
   isBusy: boolean;
   dependencies: CheckResult['dependencies'];
   shown: readonly Annotation[];
@@ -53,6 +55,10 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
   const simulationThread = openCheckThread();
   const watch = watchFolders(onDiskChange);
   const users = (path: string): OpenDocument[] => [...documents.values()].filter(({ dependencies }) => dependencies.has(path));
+
+  /** A file that an open plan includes lacks its arguments and variables when it is read alone, so only that plan speaks for it. */
+  const isPartOfOther = ({ file, included }: OpenDocument): boolean =>
+    documents.entries().some(([path, other]) => other.included.has(canonicalPath(file)) && !included.has(path));
 
   /** A configuration may appear in the working directory. */
   const foldersOf = ({ dependencies }: OpenDocument): Set<string> => new Set([canonicalPath('.'), ...dependencies.keys().map(dirname)]);
@@ -74,7 +80,7 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     const all = [...documents.values()];
     watch(new Set(all.flatMap((document) => [...foldersOf(document)])));
     onAnnotations(
-      all.flatMap(({ shown }) => shown),
+      all.flatMap((document) => (isPartOfOther(document) ? [] : document.shown)),
       file,
     );
     onBusy(all.some(({ isBusy }) => isBusy));
@@ -97,6 +103,7 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     const first = await check(document, 'text', signal);
     if (!first) return NO_PLAN;
     document.isPlan = first.format !== undefined;
+    document.included = new Set(first.included?.map(canonicalPath));
     document.dependencies = new Map([...document.dependencies, ...first.dependencies]);
     if (!document.isPlan || first.annotations.some(isSyntaxError)) {
       show(document, first.annotations, false);
@@ -132,7 +139,7 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
   async function checksOf(path: string, stage: Exclude<Stage, 'text'>): Promise<DocumentCheck[]> {
     const id = canonicalPath(path);
     const text = documents.get(id)?.text;
-    const runs = users(id).flatMap(({ run }) => run ?? []);
+    const runs = users(id).flatMap((document) => (isPartOfOther(document) ? [] : (document.run ?? [])));
     const checks = await Promise.all(runs.map((run) => run[stage]));
     if (documents.get(id)?.text !== text) return [];
     return runs.some(({ controller }) => controller.signal.aborted) ? checksOf(path, stage) : checks;
@@ -145,7 +152,15 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
       const known = documents.get(id);
       if (known) known.text = text;
       else
-        documents.set(id, { file: relativeToCwd(path), text, isPlan: false, isBusy: false, dependencies: new Map([[id, '']]), shown: [] });
+        documents.set(id, {
+          file: relativeToCwd(path),
+          text,
+          isPlan: false,
+          included: new Set(),
+          isBusy: false,
+          dependencies: new Map([[id, '']]),
+          shown: [],
+        });
       for (const document of users(id)) start(document);
     },
     close(path) {

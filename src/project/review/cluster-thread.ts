@@ -13,6 +13,7 @@ import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Files, FixContext } from '../../maintenance/linter.js';
 import { startThread, workerChunk } from '../workers/start.js';
 import { createStepper, type Step } from './answers.js';
+import type { Edits } from './edits.js';
 import { createUnpacker, type PortableRead } from './portable-read.js';
 
 /** What a worker thread needs to read the files itself, which costs the drawing thread less than copying them. */
@@ -23,7 +24,8 @@ export interface NodeTask extends Pick<FixContext, 'paths' | 'options'> {
 /** How long work continues before keys are handled and new rows are drawn, in milliseconds. */
 export const SLICE = 50;
 
-export type NodeRequest = { readonly question: Question; readonly known: number } | { readonly unsaved: Unsaved };
+/** `edits` continues to verify those of the last reading. */
+export type NodeRequest = { readonly question: Question; readonly known: number } | { readonly unsaved: Unsaved } | 'edits';
 
 type Send = <Reply>(request: NodeRequest) => Promise<Reply>;
 
@@ -43,6 +45,8 @@ export interface ClusterThread {
   readonly ask: ReviewHost['ask'];
   /** Reads `parsed`, which are the files with the unsaved changes. Undefined if the worker cannot, so that the caller must. */
   readonly read: (unsaved: Unsaved, parsed: readonly Parsed[], signal: AbortSignal) => Promise<Read | undefined>;
+  /** The edits for a result of `read`. Undefined unless that is the worker's last reading, so that the caller must verify them. */
+  readonly edits: (read: Read, signal: AbortSignal) => Promise<Edits | undefined>;
   readonly close: () => void;
 }
 
@@ -64,10 +68,14 @@ export function openClusterThread(context: FixContext, folders: readonly string[
   const there = (question: Question, known: number): Promise<Step> => sender()({ question, known });
   const unpack = createUnpacker();
   let lastRead: Promise<unknown> = Promise.resolve();
+  /** The reading whose edits the worker has yet to give. */
+  let current: Read | undefined;
   async function readThere(unsaved: Unsaved, parsed: readonly Parsed[], signal: AbortSignal): Promise<Read | undefined> {
     signal.throwIfAborted();
+    current = undefined;
     const portable = await sender()<PortableRead | undefined>({ unsaved });
-    return portable && unpack(portable, parsed);
+    current = portable && unpack(portable, parsed);
+    return current;
   }
   return {
     async read(unsaved, parsed, signal) {
@@ -79,6 +87,16 @@ export function openClusterThread(context: FixContext, folders: readonly string[
       const read = await reading;
       signal.throwIfAborted();
       return read;
+    },
+    async edits(read, signal) {
+      let edits: Edits | undefined;
+      const isCurrent = (): boolean => current === read;
+      while (!edits && isCurrent()) {
+        signal.throwIfAborted();
+        edits = await sender()<Edits | undefined>('edits');
+      }
+      if (isCurrent()) current = undefined;
+      return edits;
     },
     async ask(question, signal, onRows) {
       const step = staysHere(question) ? here : there;

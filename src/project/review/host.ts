@@ -23,6 +23,7 @@ import { withFault } from '../../engine/simulate/plan/fault.js';
 import { podsOfSteps, withoutLongPodList } from '../../engine/simulate/pods/step-pods.js';
 import { simulationWork } from '../../advice/mitigations/simulate.js';
 import { createReplay } from '../../engine/simulate/engine/state.js';
+import { buildPopulation } from '../../engine/simulate/nodes/build-population.js';
 import { runToCompletion } from '../../engine/simulate/explore/work.js';
 import { withHtmlAssets } from '../reporting/about.js';
 import { type Background, openBackground } from '../workers/background.js';
@@ -52,9 +53,7 @@ import { declarationsUnder } from '../../engine/policy/declarations.js';
 import { type Trial, withAssumedValues } from '../../advice/repair/repair.js';
 import { cachingParser } from '../../gitops/parser.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
-import type { Diagnosis } from '../../advice/mistakes/diagnose.js';
-import type { Repair } from '../../model/mistake.js';
-import { withVerifiedEdits } from '../../maintenance/fix/verified-edits.js';
+import { type Edits, editsOf, withEdits } from './edits.js';
 import { ticketText } from '../../report/formats/ticket.js';
 import { wavesPage } from '../../report/maintenance/waves-page.js';
 
@@ -63,11 +62,6 @@ const FLEET = 4;
 /** The milliseconds in which a frame is drawn. Our own allowance. */
 const FRAME = 40;
 const NOTHING_UNSAVED: Unsaved = { names: [], changes: [] };
-
-function withEditsOf({ diagnosis: verified }: JudgedPair, diagnosis: Diagnosis): Diagnosis {
-  const changesOf = (key: string): Repair['changes'] => verified?.mistakes.find(({ mistake }) => mistake.key === key)?.changes;
-  return { ...diagnosis, mistakes: diagnosis.mistakes.map((one) => ({ ...one, changes: changesOf(one.mistake.key) })) };
-}
 
 export interface ProjectReviewHost extends ReviewHost {
   /** The texts that were read, by file. */
@@ -192,11 +186,13 @@ export function openReviewHost(
       return subjectOf(files, read, await verified(judged, waiting), trial);
     }
     const context = { paths, options: { ...options, today: day }, config, ruleset, inputs: documents };
-    let edits: readonly JudgedPair[] | undefined;
+    let edits: Edits | undefined;
     /** The search changes no mistake, so the edits are verified once. A trial is not in the text, so it has none. */
-    async function verified(judged: readonly JudgedPair[], { signal }: ProgressListener): Promise<JudgedPair[]> {
-      edits ??= trial ? judged : await runWork(withVerifiedEdits(context, { parsed, read }, judged), NO_PROGRESS, pauseUnless(signal));
-      return judged.map((one, index) => (one.diagnosis ? { ...one, diagnosis: withEditsOf(edits![index]!, one.diagnosis) } : one));
+    async function verified(judged: readonly JudgedPair[], { signal }: ProgressListener): Promise<readonly JudgedPair[]> {
+      if (trial || !judged.some(({ diagnosis }) => diagnosis?.mistakes.length)) return judged;
+      edits ??= await clusterThread?.edits(read, signal);
+      edits ??= await runWork(editsOf(context, { parsed, read }, judged), NO_PROGRESS, pauseUnless(signal));
+      return withEdits(judged, edits);
     }
     return {
       ...(read.invalid && { wrong: maskerFor(parsed, pairs)(wrong?.message ?? 'this cannot be read') }),
@@ -334,6 +330,9 @@ const replayOf = memoize((inventory: Inventory) => memoize((plan: Plan) => creat
 /** Simulates the likely scenario between key presses, so that moving through the timeline does not wait for it. */
 async function replayAhead(pair: Pair | undefined, signal: AbortSignal): Promise<void> {
   if (!pair) return;
+  // The model of a large cluster takes as long as the start of its replay, so keys are handled between the two.
+  await setImmediate();
+  if (!signal.aborted) buildPopulation(pair.inventory, pair.plan);
   do await setImmediate();
   while (!signal.aborted && replayOf(pair.inventory)(pair.plan).advance());
 }

@@ -1,11 +1,11 @@
-/** The worker thread that answers the questions of `review` about a cluster, and reads its runbooks. */
+/** The worker thread that answers the questions of `review` about a cluster, reads its runbooks and verifies their edits. */
 import { parentPort, workerData } from 'node:worker_threads';
 import '../../plugins/registry/all.js';
-import { readInputs } from '../../check.js';
-import { declarationsUnder } from '../../engine/policy/declarations.js';
+import { readFiles } from '../../maintenance/linter.js';
 import { CommandError } from '../../model/command-error.js';
 import { unlessThrows } from '../../model/values.js';
 import type { Unsaved } from '../../review/host.js';
+import { type Edits, editsInSlices } from '../review/edits.js';
 import { createPacker, type PortableRead } from '../review/portable-read.js';
 import { withUnsaved } from '../review/unsaved.js';
 import { lazy } from '../../model/memoize.js';
@@ -27,13 +27,17 @@ void loadRuleset(folders).then((ruleset) => {
   });
   const step = createStepper(context, SLICE);
   const pack = createPacker();
+  let verify: () => Edits | undefined;
   function read(unsaved: Unsaved): PortableRead {
     const { config, inputs } = withUnsaved({ ...context(), unsaved: [] }, unsaved, options.config);
-    const { parsed, inventory } = inputs;
-    const readOptions = { today: options.today, inventory, declarations: declarationsUnder(config, options) };
-    return pack(readInputs(parsed, readOptions, ruleset.rules), parsed);
+    const drafted = { ...context(), config, inputs };
+    const files = readFiles(drafted, inputs.parsed);
+    verify = editsInSlices(drafted, files, SLICE);
+    return pack(files.read, files.parsed);
   }
-  const replyTo = (request: NodeRequest): unknown =>
-    'unsaved' in request ? unlessThrows(() => read(request.unsaved), CommandError) : step(request.question, request.known);
+  function replyTo(request: NodeRequest): unknown {
+    if (request === 'edits') return verify();
+    return 'unsaved' in request ? unlessThrows(() => read(request.unsaved), CommandError) : step(request.question, request.known);
+  }
   return parentPort!.on('message', (request: NodeRequest) => parentPort!.postMessage(replyTo(request)));
 });
