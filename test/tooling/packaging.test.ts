@@ -101,7 +101,9 @@ test("the pre-commit hook runs premortem from its clone in the user's repository
 });
 
 test('the pre-commit hook takes a file whose name begins with a dash', () => {
-  const { folder, remove } = folderWith({ '-patch.sh': '#!/bin/sh\nkubectl drain worker-1 --ignore-daemonsets --timeout=600\n' });
+  const { folder, remove } = folderWith({
+    '-patch.sh': '#!/bin/sh\nkubectl drain worker-1 --ignore-daemonsets --timeout=600\nssh worker-1 sudo reboot\n',
+  });
   const args = ['lint', '--only-runbooks', '--assume-cluster', '-patch.sh'];
   const { status, stdout } = spawnSync(join(root, 'src/tooling/pre-commit.mjs'), args, { cwd: folder, encoding: 'utf8' });
   remove();
