@@ -26,7 +26,7 @@ async function inProject(files, body) {
 }
 
 /** Only the command line has arguments that a suggested command could repeat. */
-const withoutHints = (report: string) => report.replace(/^Next:.*\n(?: +.*\n)*/m, '');
+const withoutHints = (report: string) => report.replace(/^Next:.*\n(?: +.*\n)*/m, '').replaceAll(/ \(run: [^)]*\)/g, '');
 
 async function lintBoth(paths, options = {}, flags: string[] = [], formats: readonly string[] = ['json']) {
   const result = await lint(paths, { today, ...options });

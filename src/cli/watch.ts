@@ -1,7 +1,7 @@
-import { type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
+import { type FSWatcher, readdirSync, watch } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { unlessThrows } from '../model/values.js';
-import { readTextFile } from '../project/discovery/files.js';
+import { isFolder, readTextFile } from '../project/discovery/files.js';
 import { isDocument } from '../source/file-names.js';
 
 /** Editors save a file in several operations. */
@@ -60,8 +60,6 @@ function textNow(file: string): string {
   const content = readTextFile(file);
   return typeof content === 'string' ? content : '';
 }
-
-const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 
 function documentsIn(folder: string): string {
   return (unlessThrows(() => readdirSync(folder)) ?? []).filter((name) => !name.startsWith('.') && isDocument(name)).join('/');

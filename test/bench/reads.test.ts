@@ -7,6 +7,8 @@ import { parse } from '../../src/cli/arguments.js';
 import { COMMANDS } from '../../src/cli/commands.js';
 import { NO_PROGRESS } from '../../src/model/progress.js';
 import { takeReadCounts } from '../../src/model/work-counters.js';
+import { canonicalPath } from '../../src/project/discovery/files.js';
+import { createChecker } from '../../src/project/editor/checker.js';
 import { toolMetadata } from '../../src/project/reporting/about.js';
 import { openReviewHost } from '../../src/project/review/host.js';
 import { loadRuleset } from '../../src/project/rules/ruleset.js';
@@ -118,8 +120,24 @@ test('review of a drill', () =>
     }),
   ));
 
+test('the language server, over several edits, and again once the dump has changed', () =>
+  inRepository([], async () => {
+    const check = createChecker();
+    async function edit(stage, line) {
+      const texts = new Map([[canonicalPath('prod/drain.sh'), `${DRAIN}\n${line}\n`]]);
+      const result = await check({ stage, file: 'prod/drain.sh', texts, wasPlan: true, options: {}, cancelled: new Int32Array(1) });
+      assert.ok(result.dependencies.has(canonicalPath(DUMP)));
+    }
+    await expectReads({ [DUMP]: ONCE }, async () => {
+      for (const line of ['sleep 1', 'sleep 2', 'sleep 3']) await edit('simulation', line);
+      await edit('edits', 'sleep 3');
+    });
+    writeDump(DUMP, { workers: 21 });
+    await expectReads({ [DUMP]: ONCE }, () => edit('simulation', 'sleep 3'));
+  }));
+
 test('every command that reads the files of a cluster has a case', () => {
-  const covered = new Set<string>([...CASES.map(([[name]]) => name), 'review', ...WITHOUT_CLUSTER_FILES]);
+  const covered = new Set<string>([...CASES.map(([[name]]) => name), 'review', 'lsp', ...WITHOUT_CLUSTER_FILES]);
   assert.equal([...covered].sort(), COMMANDS.map(({ name }) => name).sort());
 });
 

@@ -8,6 +8,7 @@ import { takeWorkCounts } from '../../src/model/work-counters.js';
 import { folderWith, root } from '../cli/premortem.js';
 import { golden } from '../report/golden.js';
 import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
+import { branchingScript } from './runbook.js';
 
 const test = suite('work counters');
 
@@ -82,6 +83,21 @@ test('three times the workers give at most four times each count', () => {
 
 test('known failure: where screening begins, waves takes many more runs, each with a sample of the workloads', () => {
   assert.equal(excessiveCounts(clusters[0], clusters[1]), ['waves: runs for scenarios']);
+});
+
+test('four conditions that choose the nodes cost at most three times the runs of a fixed list', async () => {
+  const { folder, remove } = folderWith({ 'fixed.sh': branchingScript(false), 'branching.sh': branchingScript(true) });
+  try {
+    const runsOf = async (file) => {
+      const counts = await countsOf(['lint', join(folder, file), join(root, 'examples/shop/cluster.yaml'), '--no-mitigations'], folder);
+      return Object.entries(counts).reduce((sum, [name, count]) => sum + (name.startsWith('runs') ? count : 0), 0);
+    };
+    const fixed = await runsOf('fixed.sh');
+    const branching = await runsOf('branching.sh');
+    assert.ok(branching > fixed && branching <= 3 * fixed, `${branching} against ${fixed}`);
+  } finally {
+    remove();
+  }
 });
 
 test.run();

@@ -170,7 +170,7 @@ layers('only the registry imports the subjects', () => {
 layers('every entry point imports the registry, and nothing else does', () => {
   const commands = readFileSync(join(root, 'src/cli/commands.ts'), 'utf8').match(/commands\/\w+(?=\.js'\))/g);
   const others = sources.filter((file) =>
-    /^(?:library|cli\/run)\.ts$|^project\/.*(?:-worker|render-chart)\.ts$|^plugins\/registry\/all/.test(file),
+    /^(?:library|cli\/run)\.ts$|^project\/.*(?:-worker|render-chart|editor\/checker)\.ts$|^plugins\/registry\/all/.test(file),
   );
   assert.equal(importersOf(/^plugins\/registry\//), [...commands.map((name) => `cli/${name}.ts`), ...others].sort());
 });

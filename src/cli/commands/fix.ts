@@ -6,7 +6,7 @@ import { loadConfiguration } from '../../project/config/settings.js';
 import { configuredInventories } from '../../project/discovery/ad-hoc-plans.js';
 import { hasAdHocPlans } from '../../model/options.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
-import { STDIN } from '../../project/discovery/files.js';
+import { isFolder, STDIN } from '../../project/discovery/files.js';
 import { discoverPlans } from '../../project/discovery/plans.js';
 import { isClusterWithoutPlan } from '../../maintenance/fix/cluster.js';
 import type { Language } from '../../maintenance/fix/emit.js';
@@ -48,8 +48,12 @@ export async function run(paths: readonly string[], values: FixValues): Promise<
     runOnCluster(paths, values, inputs, progress);
   if (clusterOptionOf(values)) return onCluster();
 
-  const inputs = discoverPlans(paths, options, config, progress, { parse, assumesClusters: !isForPlan(values) });
-  if (!isForPlan(values) && isClusterWithoutPlan(inputs)) return onCluster(paths.every(isPath) ? inputs : undefined);
+  const hooks = { parse, assumesClusters: !isForPlan(values) };
+  const written = discoverPlans(paths, options, config, progress, hooks);
+  if (!isForPlan(values) && isClusterWithoutPlan(written)) return onCluster(paths.every(isPath) ? written : undefined);
+  // A script in a repository of manifests must not keep those from being patched, so runbooks are searched for only now.
+  const mayFind = !isForPlan(values) && (paths.length === 0 || paths.some(isFolder));
+  const inputs = mayFind ? discoverPlans(paths, options, config, progress, { ...hooks, findsRunbooks: true }) : written;
   refuseOverwriting(values.output, inputPaths(inputs.parsed, config));
   const ruleset = await loadRuleset(inputs.parsed.flatMap(({ file }) => config.of(file).rules));
   return runOnPlans({ paths, options, config, ruleset, inputs }, values, progress);

@@ -4,6 +4,7 @@ import { sumOf } from '../../model/collections.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { Values } from '../command.js';
 import { inputPaths } from '../../project/discovery/discover.js';
+import { hasPlan } from '../../project/discovery/named-files.js';
 import { outputCapabilities, note, printRuleProblems, refuseOverwriting, printFailureReason } from '../output.js';
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
@@ -43,6 +44,14 @@ export async function run(paths: readonly string[], values: Values): Promise<num
   return result.status;
 }
 
+/** For a folder with a cluster and no named plan, `fix` patches the cluster. The runbooks that were found in it must then be named. */
+function argumentsOf({ parsed }: LintedProject, paths: readonly string[], values: Values): ReturnType<typeof runArguments> {
+  const plans = parsed.filter(hasPlan);
+  const found = plans.every(({ isFound }) => isFound) && plans.some(({ assumed }) => !assumed) ? plans.map(({ file }) => file) : [];
+  const ofFix = found.length > 0 ? [...found, ...(paths.length > 0 ? paths : ['.'])] : paths;
+  return (command, clusterFiles) => runArguments(command.startsWith('fix') ? ofFix : paths, values)(command, clusterFiles);
+}
+
 function rendererOf(result: LintedProject, paths: readonly string[], values: Values): Renderer {
   const { published } = result;
   const local = { report: result.report, sources: withRepairs(result) };
@@ -51,7 +60,7 @@ function rendererOf(result: LintedProject, paths: readonly string[], values: Val
   return async (target, limit) => {
     const { format = defaultFormat, output } = target;
     const view = published && (format === 'partial' || isPublished(output)) ? published : local;
-    const sources = { ...view.sources, withArguments: runArguments(paths, values) };
+    const sources = { ...view.sources, withArguments: argumentsOf(result, paths, values) };
     const report = withOptionsInQuestions(view.report, values);
     if (format === 'partial') return serializePartial({ ...result, ...view, report, sources }, about);
     const display = outputCapabilities({ ...values, ...target });

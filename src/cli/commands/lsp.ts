@@ -1,3 +1,4 @@
+import '../../plugins/registry/traits.js';
 import { createConnection } from 'vscode-languageserver/node';
 import type { Values } from '../command.js';
 import { runbookOptions } from '../flags/runbook-options.js';

@@ -231,3 +231,5 @@ export const relativeToCwd = (file: string): string =>
 
 /** Paths that are already normalized. Most are, and this is called often. */
 const NORMALIZED = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;
+
+export const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;

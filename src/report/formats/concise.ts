@@ -25,9 +25,11 @@ function worstFirst(report: Report, sources: Sources): ReportedFinding[] {
   return [...new Set([...leading.filter((finding) => reported.has(finding)), ...reported])];
 }
 
+/** Without the arguments of the run, the command would edit other files. */
 function repairOf(mistake: Mistake, sources: Sources): string {
   const { repair, caveats, place } = mistake;
-  const command = hasDiff(mistake) && place.file !== '<stdin>' ? ` (run: ${suggestedCommand('fix --write', sources)})` : '';
+  const isWritable = hasDiff(mistake) && place.file !== '<stdin>' && sources.withArguments !== undefined;
+  const command = isWritable ? ` (run: ${suggestedCommand('fix --write', sources)})` : '';
   return `; fix: ${[repair, ...caveats].join('. ')}${command}`;
 }
 

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
+import { type CodeAction, createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 
 const CLI = fileURLToPath(new URL('../../../dist/cli.cjs', import.meta.url));
@@ -60,7 +60,10 @@ export async function startEditor(folder: string, { args = [], command = [proces
   /** Lines count from 1. */
   async function hover(file: string, line: number): Promise<string | undefined> {
     const position = { line: line - 1, character: 0 };
-    const result: any = await connection.sendRequest('textDocument/hover', { textDocument: { uri: uriOf(file) }, position });
+    const result = await connection.sendRequest<{ contents: { value: string } } | null>('textDocument/hover', {
+      textDocument: { uri: uriOf(file) },
+      position,
+    });
     return result?.contents.value;
   }
 
@@ -70,7 +73,7 @@ export async function startEditor(folder: string, { args = [], command = [proces
     return diagnostics(file);
   }
 
-  function actions(file: string, line: number): Promise<any[]> {
+  function actions(file: string, line: number): Promise<CodeAction[]> {
     const at = { line: line - 1, character: 0 };
     const parameters = { textDocument: { uri: uriOf(file) }, range: { start: at, end: at }, context: { diagnostics: [] } };
     return connection.sendRequest('textDocument/codeAction', parameters);

@@ -219,6 +219,28 @@ test('no credential reaches a diagnostic or a hover', () =>
     assert.not.match(JSON.stringify([editor.published, hovers]), 'hunter2');
   }));
 
+test('the single file serves the same without threads', () =>
+  withEditor(
+    {},
+    async (editor) => {
+      assert.equal(brief(await open(editor, 'patch.sh', CARELESS)), ['4 drain/failure-ignored']);
+      assert.is((await editor.actions('patch.sh', 4)).length, 1);
+    },
+    { command: [process.execPath, join(root, 'dist/premortem.mjs')] },
+  ));
+
+test('only the chunk of lsp loads the library of the protocol', () => {
+  const chunks = join(root, 'dist/cli');
+  const having = (text) =>
+    readdirSync(chunks).filter((name) => name.endsWith('.cjs') && readFileSync(join(chunks, name), 'utf8').includes(text));
+  assert.equal(having('textDocument/didOpen'), ['language-server.cjs']);
+  assert.equal(having('./language-server.cjs'), ['lsp.cjs']);
+  assert.equal(
+    having('./lsp.cjs').filter((name) => !readFileSync(join(chunks, name), 'utf8').includes('load:()=>')),
+    [],
+  );
+});
+
 test('the server ends when its input does', () => {
   assert.is(premortem(['lsp', '--stdio'], { input: '' }).stdout, '');
 });
