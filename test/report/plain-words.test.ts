@@ -100,8 +100,8 @@ test('the concise format marks causes and counts them separately from errors', (
     plain(100),
   );
   assert.equal(printed.split('\n').slice(0, 3), [
-    'plan.yaml:1:1: cause cause (a cause of outage/dns-resolution) [a/b]',
     'plan.yaml:1:1: error story [outage/dns-resolution]',
+    'plan.yaml:1:1: cause cause (a cause of outage/dns-resolution) [a/b]',
     '1 error, 0 warnings, 0 info, 1 cause of these, 0 suppressed; 2 rules checked, 0 unknown; DO NOT START: 0 of 0 plan steps simulated',
   ]);
 });

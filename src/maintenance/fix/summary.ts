@@ -1,4 +1,5 @@
 /** The text that accompanies the diff of a fix. */
+import { countBy } from '../../model/collections.js';
 import { countSteps } from '../../model/coverage.js';
 import { describeDuration } from '../../model/duration.js';
 import { type Finding, isCountedSeparately } from '../../model/finding.js';
@@ -104,12 +105,13 @@ const isNoMistake = ({ mistake, attributions = [] }: Finding): boolean =>
 function repairSummary({ file, edits, withheld, before, after }: PlanFix, sources: Sources): string[] {
   const { plan, cluster, assumed } = before.timelines[0]!;
   const inWords = after.mistakes.map(({ rule, mistake }) => withCaveat(`${mistake!.repair} (${rule})`, caveatOf(mistake!)));
+  const made = countBy(edits, ({ description, caveat }) => withCaveat(description, caveat));
   const mayMitigate = !assumed && after.problems.some((finding) => !finding.doubt && isNoMistake(finding));
   return [
     ...paragraph('', `Plan ${plan}${assumed ? '' : ` on ${cluster}`} (${file})`),
     ...section(
       'Edits, each checked by linting the edited text:',
-      bullets(edits.map(({ description, caveat }) => withCaveat(description, caveat))),
+      bullets([...made].map(([text, count]) => (count > 1 ? `${text} (${count} times)` : text))),
     ),
     ...section('Not edited, because data would be lost:', withheld.flatMap(withheldLines)),
     ...section('Edit by hand, at the lines that lint shows:', bullets([...new Set(inWords)])),

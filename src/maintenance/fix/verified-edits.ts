@@ -4,6 +4,7 @@ import { lineEnd, lineStart } from '../../advice/repair/edit.js';
 import type { Assessment } from '../../advice/plan/assessment.js';
 import { keepsMaintenance } from '../../advice/plan/maintenance.js';
 import type { Change } from '../../advice/repair/change.js';
+import { rebased } from '../../advice/repair/rebase.js';
 import { draftsOf } from '../../advice/repair/runbook/drafts.js';
 import type { JudgedPair } from '../../check.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
@@ -20,9 +21,11 @@ interface VerifiedEdit {
   readonly version: LintedVersion;
 }
 
-/** The edits that `lint` shows for one runbook, and those that `fix` makes. Each costs a lint. The project's own limits. */
+/** The edits that `lint` shows for one runbook, and the rounds of `fix`. Each costs a lint. The project's own limits. */
 const MAX_VERIFIED = 8;
-const MAX_EDITS = 64;
+const MAX_ROUNDS = 64;
+/** Fewer lines with one mistake are repaired one after the other, because an edit may make the next one shorter. */
+const MIN_REPEATS = 4;
 
 const diagnosedIn = ({ judged }: LintedVersion): readonly Diagnosed[] => judged[0]!.diagnosis?.mistakes ?? [];
 const kindsOf = (mistakes: readonly Diagnosed[]): string[] => mistakes.map(({ rule, unread }) => (unread ? 'question' : rule));
@@ -88,10 +91,45 @@ export const openRepairs = ({ assessment, repairs }: LintedVersion): Repair[] =>
     (key) => repairs[0]!.find(({ mistake }) => mistake.key === key) ?? [],
   );
 
-function* firstEdit(context: FixContext, version: LintedVersion): SimulationTask<(VerifiedEdit & { repair: Repair }) | undefined> {
+/** The changes of several drafts of one text together. Undefined if two of them touch the same lines. */
+function joined(drafts: readonly (readonly Change[])[]): Change[] | undefined {
+  const byFile = new Map<string, Change>();
+  for (const change of drafts.flat()) {
+    const { file, before = '' } = change;
+    const after = rebased(before, change.after, byFile.get(file)?.after ?? before);
+    if (after === undefined) return undefined;
+    byFile.set(file, { ...change, after });
+  }
+  return [...byFile.values()];
+}
+
+type Round = Pick<VerifiedEdit, 'version'> & { readonly repairs: readonly Repair[] };
+
+/** A long runbook may have one mistake at many lines. One lint verifies all their edits, and it must show each of them gone. */
+function* repeatedEdits(context: FixContext, version: LintedVersion, first: Repair): SimulationTask<Round | undefined> {
+  const pair = version.pairs[0]!;
+  const runbook = runbookOf(version.files, pair);
+  const isAlike = ({ rule, mistake, needsConsent }: Repair): boolean =>
+    rule === first.rule && mistake.repair === first.mistake.repair && mistake.caveats.length === 0 && !needsConsent;
+  const repairs = openRepairs(version).filter(isAlike);
+  if (!runbook || repairs.length < MIN_REPEATS) return undefined;
+  const drafts = repairs.map((repair) => draftsOf(repair, pair, runbook, version.files.read.sources)[0]);
+  const changes = drafts.every((draft) => draft !== undefined) ? joined(drafts) : undefined;
+  const edited = changes && (yield* lintChanges(context, version, changes, false));
+  if (!edited || 'trouble' in edited) return undefined;
+  const countIn = (one: LintedVersion): number => countOf(kindsOf(diagnosedIn(one)), first.rule);
+  const areGone = countIn(edited) <= countIn(version) - repairs.length;
+  return areGone && repairs.every((repair) => isRepaired(repair, version, edited)) ? { version: edited, repairs } : undefined;
+}
+
+/** `triedTogether` has the rules whose repetitions could not be repaired at once. */
+function* nextRound(context: FixContext, version: LintedVersion, triedTogether: Set<string>): SimulationTask<Round | undefined> {
   for (const repair of openRepairs(version)) {
+    const together = triedTogether.has(repair.rule) ? undefined : yield* repeatedEdits(context, version, repair);
+    if (together) return together;
+    triedTogether.add(repair.rule);
     const edit = yield* verifiedEdit(context, version, repair);
-    if (edit) return { ...edit, repair };
+    if (edit) return { version: edit.version, repairs: [repair] };
   }
   return undefined;
 }
@@ -103,11 +141,12 @@ export function* repairMistakes(
 ): SimulationTask<{ version: LintedVersion; repairs: Repair[] }> {
   const repairs: Repair[] = [];
   let version = original;
-  while (repairs.length < MAX_EDITS) {
-    const edit = yield* firstEdit(context, version);
-    if (!edit) break;
-    repairs.push(edit.repair);
-    version = edit.version;
+  const triedTogether = new Set<string>();
+  for (let rounds = 0; rounds < MAX_ROUNDS; rounds++) {
+    const round = yield* nextRound(context, version, triedTogether);
+    if (!round) break;
+    repairs.push(...round.repairs);
+    version = round.version;
   }
   return { version, repairs };
 }

@@ -43,6 +43,19 @@ test('fix --write keeps the mode, the encoding and the line ends, and a second r
   assert.match(run('fix', '--write').stdout, 'NO EDITS');
 });
 
+test('one mistake at more lines than fix has rounds is repaired at each of them', () => {
+  const textWith = (end: string) => {
+    const functions = Array.from(
+      { length: 70 },
+      (_, n) => `patch_${n}() {\n${[DRAIN + end, ...IGNORED.slice(1)].join('\n')}\n}\npatch_${n}`,
+    );
+    return loop('w-1', ...functions);
+  };
+  const { run, path } = project('patch.sh', textWith(' || true'));
+  assert.match(run('fix', '--write').stdout, 'stop if the drain fails (70 times)');
+  assert.is(readFileSync(path, 'utf8'), textWith(' || exit 1'));
+});
+
 test('lint, JSON, SARIF, the review and fix have the same edit', () => {
   const text = loop('w-1 w-2', ...IGNORED);
   const open = () => project('patch.sh', text, { 'cluster.json': clusterWith([]) });

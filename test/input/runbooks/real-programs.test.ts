@@ -25,6 +25,8 @@ test('a call that kubectl or kubeadm refuses is a mistake at its line', () => {
     ['kubectl drain w-1 --ignore-daemonsets --timeout=600', '"600" is not valid for --timeout'],
     ['kubectl drain w-1 --ignore-daemonset', 'has no option --ignore-daemonset '],
     ['kubectl drain w-1 --force=yes', '"yes" is not valid for --force'],
+    ['kubectl drain w-1 --ignore-daemonsets true', '"true" is taken for a name'],
+    ['kubectl cordon w-1 --dry-run none', '"none" is taken for a name'],
     ['kubectl --force drain w-1', '--force comes before its subcommand'],
     ['kubectl drain --ignore-daemonsets', 'has no name to act on'],
     ['kubectl wait --for=Ready node/w-1', '"Ready" is not valid for --for'],

@@ -108,6 +108,10 @@ function scan(words: readonly string[], subcommand: Subcommand, { releases, allo
       // While it looks for the subcommand, cobra takes the next word for the value of an option that it does not know yet.
       if (!global.has(spelling) && pending.at(-1) === path[call.operands.length] && pending.length > 0)
         refuse(`early --${name}`, `${spelling} comes before its subcommand`, `move ${spelling} behind ${path.join(' ')}`);
+      const next = pending.at(-1) ?? '';
+      // The value becomes an operand. A dry run changes nothing then, and neither does a command that looks up all its nodes first.
+      if ((name === 'dry-run' || subcommand.needsOperandOr) && /^(?:true|false|client|server|none)$/.test(next) && type.read(next))
+        refuse(`detached --${name}`, `"${next}" is taken for a name, and not for the value of ${spelling}`, `write ${spelling}=${next}`);
       call.given.set(name, 'true');
       return [spelling];
     }
