@@ -11,12 +11,12 @@ const test = suite('cli: the concise format');
 const MISTAKE = /^roll\.sh:4:3: warning .*; fix: stop if the drain fails \(run: premortem (.*)\) \[drain\/failure-ignored\]$/m;
 
 const RUNS = {
-  'a named script': [{}, ['roll.sh']],
-  'a script that was found': [{}, []],
-  'a script that was found beside its cluster': [{ 'cluster.yaml': INVENTORY }, []],
+  'a named script': { files: {}, paths: ['roll.sh'] },
+  'a script that was found': { files: {}, paths: [] },
+  'a script that was found beside its cluster': { files: { 'cluster.yaml': INVENTORY }, paths: [] },
 };
 
-for (const [name, [files, paths]] of Object.entries(RUNS))
+for (const [name, { files, paths }] of Object.entries(RUNS))
   test(`the command of a mistake repairs ${name}`, () => {
     const { folder: cwd, remove } = folderWith({ ...files, 'roll.sh': CARELESS });
     try {
