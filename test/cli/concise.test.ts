@@ -38,4 +38,10 @@ test('a mistake precedes its harms, and the notes come last', () => {
   assert.ok(lines.slice(3, -2).every((line) => line.includes(': info ')));
 });
 
+test('a harm that either of two repairs removes belongs to the line that is wrong on any cluster', () => {
+  const [first, second] = premortem(['lint', 'examples/runbooks/shell', '-f', 'concise']).stdout.split('\n');
+  assert.match(first, /:12:3: error .*\[plan\/wrong-wait\]$/);
+  assert.match(second, '[outage/api-unavailable]');
+});
+
 test.run();

@@ -314,3 +314,235 @@ kubean-io/kubean:
     - { kind: other, lines: [327-336], why: "The rescue copies the backup root into the pki directory, so the live certificates are not restored although it says they are." }
   minor:
     - { kind: wrong-wait, lines: [357-362], why: "cluster-info can be answered by another API server and does not show that this node's etcd member is back." }
+robynellis-zz/platformbuild:
+  minor:
+    - { kind: no-drain, lines: [3-7], why: "The nodes are powered off without a cordon or drain, which matters little in a full shutdown." }
+    - { kind: wrong-order, lines: [3-7], why: "The nodes go down in listing order, so the masters can stop before the workers." }
+    - { kind: failure-ignored, lines: [3, 6], why: "A failed node listing or SSH call is not noticed, so part of the cluster can stay up." }
+    - { kind: no-wait, lines: [6-7], why: "Nothing confirms that the nodes have really powered off." }
+    - { kind: other, lines: [5-6], why: "The message announces a reboot although the node is halted, and systemd ignores the option meant as a delay." }
+    - { kind: other, lines: [3-6], why: "The whole cluster is stopped with no confirmation, etcd backup or look at the certificate expiry." }
+sosomasox/kubernetes-the-hard-way-on-raspberry-pi:
+  serious:
+    - { kind: no-drain, lines: [4-5, 7, 9], why: "Every node is rebooted with its pods still on it." }
+    - { kind: no-wait, lines: [4-5, 7, 9], why: "No loop waits for a node to return, so all three control-plane nodes or all seven workers are down together." }
+  minor:
+    - { kind: too-many, lines: [4-5, 7, 9], why: "There is no way to reboot less than a whole group, and one mode takes both groups down at once." }
+    - { kind: failure-ignored, lines: [4-5, 7, 9, 12], why: "A failed SSH call or an unknown argument still ends in success." }
+cloudnativehero/cks-prep:
+  serious:
+    - { kind: failure-ignored, lines: [3, 6-12], why: "Without set -e or a check, the upgrade goes on after a failed drain." }
+    - { kind: failure-ignored, lines: [6-16], why: "A failed install or kubeadm step is still followed by the kubelet restart and the uncordon." }
+  minor:
+    - { kind: no-wait, lines: [12-17], why: "The node is uncordoned right after the kubelet restart, with no wait for Ready." }
+    - { kind: drain-flags, lines: [3], why: "The drain is refused if a pod uses emptyDir or has no controller." }
+    - { kind: deadline, lines: [3], why: "The drain has no timeout, so a disruption budget can block it for ever." }
+    - { kind: other, lines: [8], why: "The install has no index update, unhold or assume-yes, so it can be refused or read the following commands as its answer." }
+    - { kind: wrong-order, lines: [8-9], why: "The new kubelet is installed before kubeadm has upgraded the node's configuration." }
+flytux/kb-paas:
+  serious:
+    - { kind: failure-ignored, lines: [18-20], why: "Without set -e or a check, the kubelet is stopped and replaced after a failed drain." }
+    - { kind: failure-ignored, lines: [10, 15, 23, 26-27], why: "A failed copy, kubeadm upgrade or restart is still followed by the kubelet swap and the uncordon." }
+  minor:
+    - { kind: no-wait, lines: [27-30], why: "The node is uncordoned right after the kubelet restart, with no wait for Ready." }
+    - { kind: drain-flags, lines: [18], why: "The drain is refused if a pod uses emptyDir or has no controller." }
+    - { kind: deadline, lines: [18], why: "The drain has no timeout, so a disruption budget can block it for ever." }
+  fair:
+    - { lines: [18, 30], why: "The script runs on a worker and does not show which kubeconfig lets it drain and uncordon there." }
+alber82/doctorado-k8s:
+  minor:
+    - { kind: no-drain, lines: [3-7], why: "The nodes are powered off without a cordon or drain, which matters little in a full shutdown." }
+    - { kind: wrong-order, lines: [1-7], why: "The nodes go down in listing order, so the control plane can stop before the workers." }
+    - { kind: failure-ignored, lines: [1, 6], why: "A failed node listing or SSH call is not noticed, so part of the cluster can stay up." }
+    - { kind: no-wait, lines: [6-7], why: "Nothing confirms that the nodes have really powered off." }
+    - { kind: other, lines: [1, 3], why: "The file has no shebang but uses a Bash array expansion, which a plain sh refuses." }
+MikeJansen/learn-k8s:
+  minor:
+    - { kind: no-drain, lines: [3-4], why: "The drain is commented out, so the nodes stop with their pods, which matters little in a full shutdown." }
+    - { kind: wrong-order, lines: [4, 'kubeadm/get-vars.sh:34'], why: "The control plane and the load balancer stop together with the workers instead of after them." }
+    - { kind: failure-ignored, lines: [2, 4, 'kubeadm/get-vars.sh:1-20'], why: "If the variables cannot be loaded, the script goes on and stops only the load balancer." }
+awsandy/ekswkshp-std:
+  serious:
+    - { kind: no-drain, lines: [15-19], why: "Every worker is terminated with its pods still on it." }
+    - { kind: no-wait, lines: [15-19], why: "The loop never waits for a replacement node, so all workers are gone at the same time." }
+    - { kind: other, lines: [14, 18], why: "The filter matches the cluster name as a prefix of any tag value, so workers of another cluster can be terminated too." }
+  minor:
+    - { kind: too-many, lines: [14-19], why: "All node groups are selected in one go, with no batch size or confirmation." }
+    - { kind: failure-ignored, lines: [1-3, 12, 14, 18], why: "The workers are terminated even if the CNI change failed, and failed AWS calls are not noticed." }
+    - { kind: no-wait, lines: [12-13], why: "The rollout of the changed CNI DaemonSet is not awaited before the nodes go." }
+    - { kind: other, lines: [3, 12, 14], why: "Nothing ensures that kubectl points at the cluster whose instances are terminated." }
+    - { kind: failure-ignored, lines: [6-8], why: "A missing cluster name ends the script with a success status." }
+AyoyAB/okd-with-ansible:
+  minor:
+    - { kind: no-drain, lines: [14, 17], why: "Workers and masters are powered off without a cordon or drain, which matters little in a full shutdown." }
+    - { kind: no-wait, lines: [5-6, 14-17], why: "Only a fixed sleep, which ignores the configured shutdown delay, separates the workers from the masters." }
+    - { kind: failure-ignored, lines: [8, 14, 17], why: "The masters are shut down even if the certificate query or the shutdown of the workers failed." }
+    - { kind: other, lines: [8-14], why: "The certificate expiry is only printed, and the shutdown follows with no confirmation or etcd backup." }
+    - { kind: other, lines: [14, 17], why: "An example inventory is hard-coded, so the hosts need not belong to the cluster that oc queried." }
+klaernie/k8s-internal:
+  minor:
+    - { kind: failure-ignored, lines: [2, 9], why: "Without pipefail a failed version query yields an empty value, and the upgrade is tried anyway." }
+PeeK1e/kubeadm-upgrade:
+  serious:
+    - { kind: failure-ignored, lines: ['roles/common/tasks/upgrade-node.yaml:2-11'], why: "A failed or timed-out drain is ignored, and the node is upgraded and rebooted with its pods." }
+    - { kind: wrong-wait, lines: [43-60, 'roles/common/tasks/upgrade-node.yaml:37-61'], why: "After the reboot only the kubelet's systemd state is awaited, not node or etcd health, before the next node goes down." }
+  minor:
+    - { kind: no-wait, lines: ['roles/common/tasks/upgrade-node.yaml:37-61'], why: "The node is uncordoned without a wait for Ready, and only a ten-second pause lets the workloads recover." }
+    - { kind: failure-ignored, lines: ['roles/common/tasks/upgrade-node.yaml:49-56'], why: "A failed uncordon is swallowed, so the node can stay cordoned while the next one is drained." }
+    - { kind: drain-flags, lines: ['roles/common/tasks/upgrade-node.yaml:2-9', 'group_vars/all/global.yaml:9'], why: "The fixed grace period overrides pods that need longer, and a pod without a controller makes the drain fail." }
+    - { kind: wrong-order, lines: ['roles/upgrade-node/tasks/main.yaml:6-12'], why: "On workers the node upgrade runs with the old kubeadm, because the new one is installed only afterwards." }
+    - { kind: failure-ignored, lines: [2-13], why: "A host that fails in the first play is dropped while the upgrade goes on, even if it is the first control-plane node." }
+    - { kind: other, lines: ['roles/upgrade-cp/tasks/controlplane-plan.yaml:46-53'], why: "The confirmation of the plan continues by itself after fifteen minutes." }
+    - { kind: other, lines: ['roles/upgrade-cp/tasks/upgrade-first-cp.yaml:9-10'], why: "No etcd snapshot is taken before the control plane is upgraded." }
+cecep-91/upgrade_kubernetes:
+  serious:
+    - { kind: no-drain, lines: ['roles/upgrade/tasks/upgrade.yaml:113-132', 'roles/upgrade/tasks/upgrade.yaml:160-213', 'group_vars/all:16'], why: "With the shipped retry count of zero the worker drain is skipped, so each kubelet changes minor version and runtime under running pods." }
+    - { kind: too-many, lines: [55-63, 'roles/pre_upgrade/tasks/pre_upgrade.yaml:149-168', 'roles/pre_upgrade/tasks/pre_upgrade.yaml:196-201'], why: "The preparation play has no serial, so Docker is upgraded and restarted on all masters and workers together." }
+    - { kind: no-drain, lines: [55-63, 'roles/pre_upgrade/tasks/pre_upgrade.yaml:149-168', 'roles/pre_upgrade/tasks/pre_upgrade.yaml:196-201'], why: "The Docker upgrade restarts the containers of nodes that were not drained." }
+  minor:
+    - { kind: no-drain, lines: ['roles/upgrade/tasks/upgrade.yaml:78-98', 'roles/upgrade/tasks/upgrade.yaml:160-213', 'group_vars/all:13'], why: "By default the masters get a new minor kubelet without a drain." }
+    - { kind: drain-flags, lines: ['roles/upgrade/tasks/upgrade.yaml:99-111', 'roles/upgrade/tasks/upgrade.yaml:133-145', 'group_vars/all:14'], why: "Once drains are enabled, any failure falls back to deleting pods with no grace period and past their disruption budgets." }
+    - { kind: drain-flags, lines: ['roles/upgrade/tasks/upgrade.yaml:84-92', 'roles/upgrade/tasks/upgrade.yaml:118-126', 'group_vars/all:19-20'], why: "The graceful drain is refused for pods with emptyDir or without a controller." }
+    - { kind: failure-ignored, lines: ['roles/upgrade/tasks/upgrade.yaml:84-111', 'roles/upgrade/tasks/upgrade.yaml:118-145'], why: "With the forced drain switched off, the rescue does nothing and the upgrade goes on after a failed drain." }
+    - { kind: deadline, lines: ['roles/upgrade/tasks/upgrade.yaml:84-111', 'roles/upgrade/tasks/upgrade.yaml:118-145', 'group_vars/all:15'], why: "The configured drain timeout is never passed on, so the module does not wait for the pods to be gone." }
+    - { kind: no-wait, lines: ['roles/upgrade/tasks/upgrade.yaml:209-228'], why: "The node is uncordoned right after the kubelet restart, before any check." }
+    - { kind: wrong-wait, lines: ['roles/upgrade/tasks/upgrade.yaml:226-256'], why: "The checks accept a stale pod phase and any listed node, so Ready and etcd health are never required." }
+    - { kind: no-wait, lines: ['roles/pre_upgrade/tasks/pre_upgrade.yaml:149-201'], why: "Nothing checks that the cluster has recovered from the Docker upgrade." }
+    - { kind: failure-ignored, lines: [3-7, 11-19, 33-41, 55-63, 77-85, 99-107, 121-129, 143-151, 165-173, 186-194], why: "A host that fails in a preparation play is dropped while the others go on, even if it is the first master." }
+    - { kind: other, lines: ['roles/upgrade/tasks/upgrade.yaml:19-24'], why: "The kubelet's argument line is overwritten, so any other flags in it are lost." }
+    - { kind: other, lines: ['roles/upgrade/tasks/upgrade.yaml:230-248', 'group_vars/all:25-38'], why: "Contrary to its description, the pod check fails when a listed pod is absent, which stops the roll on clusters without Flannel." }
+    - { kind: other, lines: ['roles/first_gather_info/tasks/gather.yaml:65-73'], why: "The node name is found by an unanchored address match, which can pick another node." }
+    - { kind: other, lines: ['roles/upgrade/tasks/upgrade.yaml:50-71', 'hosts:1-7'], why: "Nine minor upgrades run with no etcd snapshot, on a two-member etcd that loses quorum at every restart." }
+SheGe/rpi-k3s-alpine:
+  serious:
+    - { kind: too-many, lines: [2-4, 17-21, 27-34], why: "The play has no serial, so the server and all agents are reimaged and rebooted together." }
+    - { kind: no-drain, lines: [17-21, 27-34], why: "The nodes are rebooted without a drain." }
+  minor:
+    - { kind: no-wait, lines: [27-34], why: "Only a login is awaited after the reboot, not k3s or the node's Ready state." }
+    - { kind: other, lines: [5-19], why: "The checksum is copied first and gates the rest, so a rerun after a failed update skips it." }
+  fair:
+    - { lines: [17-18], why: "The update program belongs to the image, so what it does to a running node cannot be seen here." }
+ryanrf/rpi-k8s-alpine:
+  serious:
+    - { kind: too-many, lines: [2-9, 'ansible/roles/upgrade_image/tasks/main.yaml:20-24', 'ansible/roles/upgrade_image/handlers/main.yaml:2-9', 'ansible/roles/provision/tasks/main.yaml:37-40', 'ansible/roles/provision/handlers/main.yaml:2-5'], why: "The play has no serial, so the server and both agents stop k3s or reboot together unless the operator remembers the limit from the README." }
+    - { kind: no-drain, lines: [5-8, 'ansible/roles/upgrade_image/tasks/main.yaml:20-24', 'ansible/roles/upgrade_image/handlers/main.yaml:2-9'], why: "The image upgrade reboots the nodes without a drain." }
+  minor:
+    - { kind: no-drain, lines: [9, 'ansible/roles/provision/tasks/main.yaml:37-40', 'ansible/roles/provision/handlers/main.yaml:2-5'], why: "A configuration change stops and restarts k3s on undrained nodes." }
+    - { kind: no-wait, lines: ['ansible/roles/upgrade_image/handlers/main.yaml:2-9', 'ansible/roles/provision/tasks/main.yaml:37-40', 'ansible/roles/provision/tasks/main.yaml:75-81', 'ansible/roles/provision/handlers/main.yaml:2-5'], why: "Nothing waits for the API server or for Ready after the restart or the reboot." }
+    - { kind: not-undone, lines: ['ansible/roles/provision/tasks/main.yaml:35-81'], why: "A failure after the stop leaves k3s down and the root writable, because nothing restores them on error." }
+    - { kind: wrong-order, lines: [5-9, 'ansible/roles/upgrade_image/tasks/main.yaml:20-24'], why: "The reboot is a handler that runs last, so the provisioning is written to the root that is being replaced." }
+    - { kind: other, lines: ['ansible/roles/upgrade_image/tasks/main.yaml:8-22'], why: "The checksum is copied first and gates the rest, so a rerun after a failed update skips it." }
+  fair:
+    - { lines: ['ansible/roles/upgrade_image/tasks/main.yaml:20-21'], why: "The update program belongs to the image, so what it does to a running node cannot be seen here." }
+jskrd/homelab:
+  minor:
+    - { kind: too-many, lines: [2-4, 10-12], why: "The play has no serial, so a bad package reaches all four nodes together, though nothing reboots them." }
+    - { kind: no-drain, lines: [10-12], why: "All packages are upgraded on undrained nodes, though k3s itself is not one of them." }
+    - { kind: no-wait, lines: [10-12], why: "Nothing checks the nodes after the upgrade." }
+    - { kind: other, lines: [10-12], why: "A needed reboot is neither done nor reported, so kernel updates stay inactive." }
+PrymalInstynct/k8s-inf-update:
+  serious:
+    - { kind: no-wait, lines: ['roles/k8s-inf-update/tasks/Debian.yml:42-47', 'roles/k8s-inf-update/tasks/RedHat.yml:42-47', 'roles/k8s-inf-update/tasks/main.yml:16-26', 'roles/k8s-inf-update/tasks/uncordon_node.yml:2-11'], why: "After the reboot only SSH and fixed pauses are awaited, not node, etcd or storage health, before the uncordon and the next node, control-plane members included." }
+  minor:
+    - { kind: drain-flags, lines: ['roles/k8s-inf-update/tasks/drain_node.yml:2-15', 'roles/k8s-inf-update/defaults/main.yml:5'], why: "The fixed grace period overrides each pod's own, and a pod without a controller makes the drain fail." }
+    - { kind: drain-flags, lines: ['roles/k8s-inf-update/tasks/drain_node.yml:12-15'], why: "The selector leaves out Longhorn's instance managers, whose budget protects the last replica of a volume." }
+    - { kind: failure-ignored, lines: ['roles/k8s-inf-update/tasks/drain_node.yml:11', 'roles/k8s-inf-update/tasks/drain_node.yml:16-19'], why: "The module only warns when its wait runs out, so the node can reboot with pods still terminating." }
+    - { kind: wrong-wait, lines: ['roles/k8s-inf-update/tasks/drain_node.yml:16-19'], why: "The retry wants a change rather than success, so a rerun fails on an already drained node." }
+    - { kind: not-undone, lines: ['roles/k8s-inf-update/tasks/main.yml:13-26', 'roles/k8s-inf-update/tasks/Debian.yml:12-40', 'roles/k8s-inf-update/tasks/RedHat.yml:12-40', 'roles/k8s-inf-update/tasks/notify_discord.yml:2-15'], why: "Any failure after the drain, even of a chat notification, ends the run with the node cordoned." }
+Anthares101/k3s-pi-cluster:
+  minor:
+    - { kind: no-drain, lines: [9-10], why: "The nodes are powered off without a drain, which matters little in a full shutdown." }
+    - { kind: wrong-order, lines: [2-3, 9-10], why: "The master goes down together with the workers instead of after them." }
+bounteous17/ansible-kubernetes-home-lab:
+  minor:
+    - { kind: failure-ignored, lines: [21-33, 51-63], why: "Failed or timed-out drains are swallowed and the shutdown goes on." }
+    - { kind: failure-ignored, lines: [80-85], why: "A failed cordon of the last server is swallowed." }
+    - { kind: drain-flags, lines: [21-29, 51-59], why: "The drains cap every grace period at 60 seconds and delete pods without a controller for good." }
+    - { kind: not-undone, lines: [21-29, 51-59, 80-82], why: "Every node stays cordoned, and no power-on step uncordons them." }
+    - { kind: no-drain, lines: [80-90], why: "The last server, which has received the evicted pods, is only cordoned before it is powered off." }
+    - { kind: wrong-order, lines: [45-73, 80-82], why: "etcd loses quorum as the other servers stop, so the remaining drains and the last cordon cannot work." }
+    - { kind: no-wait, lines: [40-43, 70-73], why: "Nothing confirms that a node is off before the next one is handled." }
+Oats87/ocp-node-by-node:
+  minor:
+    - { kind: wrong-wait, lines: [39-65], why: "Only short delays precede the SSH and Ready checks, so both can pass on the state from before the reboot." }
+    - { kind: no-wait, lines: [55-62], why: "The wait for Ready is skipped for a node that was already cordoned, although it is rebooted." }
+    - { kind: deadline, lines: [25-33], why: "The drain has no timeout, so a blocked eviction hangs and the retries never apply." }
+    - { kind: deadline, lines: [45-46], why: "The announced limit is given as the timeout of one connection attempt, not of the wait." }
+    - { kind: drain-flags, lines: [25-27], why: "The forced drain deletes pods without a controller for good, and two of its flags exist only in old clients." }
+    - { kind: failure-ignored, lines: [39-42], why: "The result of the reboot command is never read, so a node that did not reboot counts as done." }
+    - { kind: other, lines: [23, 31, 62, 72, 76], why: "Tests are written as filters, which Ansible has refused since 2.9." }
+MysteriousGoRoutine/k8s_upgrade_scripts:
+  minor:
+    - { kind: other, lines: [69, 76, 88, 97, 112, 124, 218, 241, 267, 279, 289, 298, 304, 344-345, 350], why: "The named scripts have been renamed or moved to a deprecated folder, so these commands fail at once." }
+    - { kind: no-wait, lines: [145-154], why: "The manual process uncordons without checking that the node is Ready." }
+    - { kind: no-wait, lines: [88-92, 141-142, 'k8s_upgrade_remote.sh:495-508'], why: "The promised wait for Ready is not in the current script, which uncordons and only sleeps." }
+    - { kind: no-drain, lines: [120-127], why: "The local method is shown without the drain, which only a later section adds." }
+    - { kind: no-drain, lines: [319-324], why: "The rollback downgrades and restarts the kubelet without making sure that the node is drained." }
+    - { kind: no-wait, lines: [319-329], why: "Nothing checks the node after the rollback." }
+    - { kind: not-undone, lines: [319-329], why: "The rollback neither holds the packages again nor uncordons the node." }
+    - { kind: wrong-order, lines: [322, 326-328], why: "The old repository is restored only after the downgrade that may need it." }
+    - { kind: other, lines: [328], why: "The copy is refused as soon as the pattern matches more than one backup." }
+    - { kind: drain-flags, lines: [198-199], why: "Forcing a stuck drain deletes pods without a controller and does not help with a disruption budget." }
+    - { kind: deadline, lines: [148, 199, 348], why: "The manual drains have no timeout." }
+    - { kind: other, lines: [91, 100, 'k8s_upgrade_remote.sh:489-491'], why: "The workers are given as addresses, which the script also uses as node names for the drain." }
+  fair:
+    - { lines: [69-71, 76-81, 88-92, 97-106, 112-117, 124-126, 241-244, 267-271, 279-283, 289-292, 298-306], why: "No script exists at these paths, so what they do to the nodes cannot be seen." }
+blackwoodseven/kubeaid:
+  minor:
+    - { kind: no-drain, lines: [22-37], why: "The only drain command is a dry run and the real one is left to a sentence, so a reader who copies the commands reboots an undrained node." }
+    - { kind: deadline, lines: [26], why: "The drain has no timeout, and nothing says what to do if it is blocked." }
+    - { kind: other, lines: [31-37], why: "The reboot command names no host, so pasted like the others it restarts the operator's machine." }
+adrianlzt/cerebro:
+  serious:
+    - { kind: no-drain, lines: [38-40], why: "The node is powered off and deleted without a drain, which only the optional playbook would do." }
+    - { kind: no-drain, lines: [76-79], why: "The worker is reset with its pods still on it." }
+  minor:
+    - { kind: drain-flags, lines: [8-12], why: "As written the drain is refused for DaemonSet and emptyDir pods, and the flags are left to the prose." }
+    - { kind: deadline, lines: [8], why: "The drain has no timeout." }
+    - { kind: not-undone, lines: [15-28], why: "The stopped kubelet, etcd and runtime are never started again before the uncordon." }
+    - { kind: no-wait, lines: [15-28], why: "The node is uncordoned with no check that it or its etcd member is healthy." }
+    - { kind: other, lines: [16, 53-58], why: "An etcd member is stopped or removed with no earlier check that the others keep quorum, and with no snapshot." }
+    - { kind: no-wait, lines: [78-81], why: "Nothing checks that the node is Ready after it joins again." }
+    - { kind: other, lines: [78-81], why: "The old Node object is not deleted before the join, which kubeadm can refuse." }
+mesosphere/dcos-docs-site:
+  minor:
+    - { kind: no-wait, lines: [63-74, 87-98], why: "The procedure ends when the new node has a name, without checking that it is Ready." }
+    - { kind: other, lines: [79-91], why: "If the new machine is already running, the variable stays empty and the last lookup can never succeed." }
+temitayocharles/stack-to-k8s:
+  serious:
+    - { kind: wrong-wait, lines: [232-243], why: "The match also accepts NotReady and running out of tries is not an error, so a broken node is uncordoned and the next one upgraded." }
+    - { kind: not-undone, lines: [211-221], why: "After a failed drain the node stays cordoned and the loop goes on, so one node after another can be taken out of service." }
+    - { kind: other, lines: [176, 225-228], why: "The kubelet jumps to the newest package with no kubeadm upgrade, so it can overtake the control plane." }
+    - { kind: no-wait, lines: [267-280], why: "Only sleeps separate one control-plane node or worker from the next, with no check of Ready or etcd." }
+    - { kind: failure-ignored, lines: [267-270, 275-278], why: "These loops go on to the upgrade after a failed drain." }
+    - { kind: no-drain, lines: [434-437], why: "A node that still answers is rebooted without a drain." }
+  minor:
+    - { kind: no-drain, lines: [88-100], why: "The example patches a node that is only cordoned." }
+    - { kind: no-wait, lines: [96-100, 430-437, 543-546], why: "The cordon example, the emergency restarts and the rollback do not check that the node is Ready." }
+    - { kind: drain-flags, lines: [134-138], why: "A fixed grace period of 30 seconds overrides pods that need longer." }
+    - { kind: drain-flags, lines: [147-151], why: "Forcing the drain does not skip disruption budgets as claimed, but deletes pods without a controller." }
+    - { kind: drain-flags, lines: [268, 392], why: "The control-plane drain is refused for emptyDir pods, and the dry run also for DaemonSets." }
+    - { kind: deadline, lines: [122-124, 148-151, 164-166, 268, 276], why: "These drains have no timeout." }
+    - { kind: failure-ignored, lines: [225-230], why: "The remote commands end in a sleep and have no set -e, so a failed install or restart counts as success." }
+    - { kind: wrong-order, lines: [204-207], why: "The script takes all nodes in listing order, not the control plane first." }
+    - { kind: no-wait, lines: [243-246], why: "Only a sleep waits for the evicted workloads before the next drain." }
+    - { kind: other, lines: [175-178], why: "The session is left with a command that tries to connect to another host, so the following steps run on the worker." }
+    - { kind: other, lines: [263-264], why: "The snapshot has no client certificates, so it fails, and it would stay inside the pod anyway." }
+    - { kind: other, lines: [418-419], why: "The pipeline passes the readiness column as the namespace, so the deletions fail." }
+    - { kind: other, lines: [415, 472], why: "Pods are deleted with no grace period and without fencing the node, which endangers stateful ones." }
+    - { kind: too-many, lines: [449], why: "The network pods of all nodes are deleted together to repair one node." }
+    - { kind: wrong-wait, lines: [505], why: "The check filters out exactly the pods that are still on the node." }
+  fair:
+    - { lines: [96-97, 269, 277, 510-512], why: "The maintenance itself is only a placeholder." }
+jameszhan/awesome-k8s:
+  serious:
+    - { kind: other, lines: [17, 'install-binaries/ansible/cleaner/clean-k8s-node.sh:18'], why: "The kubelet directory is removed recursively while pods still have volumes mounted under it, which erases the data on external storage." }
+  minor:
+    - { kind: no-drain, lines: [17-23, 35-37], why: "The nodes are wiped and rebooted without a drain, though the whole cluster is being torn down on purpose." }
+    - { kind: too-many, lines: [11], why: "The system update runs on all hosts together while the cluster is still live." }
+    - { kind: other, lines: [43], why: "The data of all etcd members is deleted with no snapshot or confirmation." }
+    - { kind: failure-ignored, lines: [17-18, 29, 35, 43, 'install-binaries/ansible/cleaner/clean-k8s-node.sh:5-8'], why: "The cleaning scripts have no set -e, so they delete files even if a service did not stop." }
+    - { kind: other, lines: [10-11], why: "The update script is copied to a list of hosts that does not match the inventory on which it is run." }
+    - { kind: other, lines: [62], why: "The firewall rules are flushed without resetting the policies, which can lock out SSH before the reboot." }
+  fair:
+    - { lines: [10-11], why: "The update script is not in the repository, so what it does to all hosts is unknown." }

@@ -31,7 +31,7 @@ export function checkedOutIn(folder: string): Pick<Procedure, 'repository' | 'ch
   return all.filter(({ checkout, path }) => existsSync(join(checkout, path)));
 }
 
-export function proceduresIn(folder: string, half: 'development' | 'trial', label?: 'sound' | 'harmful'): Procedure[] {
+export function proceduresIn(folder: string, half: 'development' | 'trial' | 'release', label?: 'sound' | 'harmful'): Procedure[] {
   const lists = readLists();
   const labelled = label && lists[label];
   return lists[half]

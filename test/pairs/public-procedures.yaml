@@ -1,5 +1,6 @@
 # Public maintenance procedures of different owners. Within each form, they alternate between the halves by the SHA-256 of the repository.
-# The trial half was used for the trial of 0.9.0, so another trial needs other procedures. CONTRIBUTING.md describes how to measure a half.
+# `release` has those of the trial of 0.11.0, in the order of the search. All are known now, so another trial needs other procedures.
+# CONTRIBUTING.md describes how to measure a half.
 # `sound` lists those that an SRE would approve (model-labelled), with their arguments and the names of their nodes in place of ours.
 # `harmful` lists those of the trial half that would fail or do harm on our cluster (model-labelled).
 sound:
@@ -118,3 +119,28 @@ trial:
   - { repository: ThePixelExpert/Professional-Website, commit: e266fe63e5b1960a8237ff4eafa16e161c5e58dc, path: ansible/playbooks/shutdown-cluster.yml }
   - { repository: AstreaRider/upgrade-k8s-ansible, commit: d9509175c9b53ff5b686ba7b15bce8869a15143d, path: upgrade-k8s.yml }
   - { repository: kubean-io/kubean, commit: 07f3c6c1fec63baac212ee085cde25a66641aaa6, path: playbooks/renew-certs.yml }
+release:
+  - { repository: robynellis-zz/platformbuild, commit: a6e02277f53d563a0c2397b4b6be1de4d2d3baba, path: tools/shutdown-cluster.sh }
+  - { repository: sosomasox/kubernetes-the-hard-way-on-raspberry-pi, commit: 0f6c5ca4dc6d135fde2ad31d2e78cf8b4cbd28ea, path: reboot.sh }
+  - { repository: cloudnativehero/cks-prep, commit: d2c83a6908698cae283b6bf442dc06fb341d03d3, path: 19-upgrade-scenario/upgrade/1.19.6/upgrade_worker.sh }
+  - { repository: flytux/kb-paas, commit: 6a94f8ab70e76df4117bf76f02da74bb902fb296, path: clusters/kubespray/upgrade/artifacts/kubeadm/scripts/upgrade-worker.sh }
+  - { repository: alber82/doctorado-k8s, commit: a182ea496f5d2f64da30bd4aa8d6471c3fc78cce, path: scripts/shutdown.sh }
+  - { repository: MikeJansen/learn-k8s, commit: 02a4c9ef31d6e50e8432ccbba2287aa9897af49c, path: kubeadm/shutdown.sh }
+  - { repository: awsandy/ekswkshp-std, commit: a8e63b1063506d70f86d77be8a0fb1485ddc4088, path: Beginner/VPC-add-100-64/02.sh }
+  - { repository: AyoyAB/okd-with-ansible, commit: 9ca3aeda0eb38ae92c1c379bdba8202a1d3ac388, path: shutdown.sh }
+  - { repository: klaernie/k8s-internal, commit: c28993f4084963a97846dbc5631c8b31b3ad82cc, path: _talos/upgrade.sh }
+  - { repository: PeeK1e/kubeadm-upgrade, commit: 0623969b21c566db313c3664b28becf42d790fee, path: upgrade_cluster.yaml }
+  - { repository: cecep-91/upgrade_kubernetes, commit: 24df44636f12b7f368bf7bbd5d78dce8c42ab0b2, path: upgrade_kubernetes.yaml }
+  - { repository: SheGe/rpi-k3s-alpine, commit: e33771d94f545ed6e9378aaedf826370a83c2f1f, path: ansible/upgrade_image.yaml }
+  - { repository: ryanrf/rpi-k8s-alpine, commit: 5d2ff145202c6f3a000d65371ac44c58bbf345fe, path: ansible/main.yaml }
+  - { repository: jskrd/homelab, commit: 7d574abfd6810d0d4290339a1896e3f774b0a204, path: projects/k3s-cluster/system-update.yaml }
+  - { repository: PrymalInstynct/k8s-inf-update, commit: 2941418e4a0c82233b8cb689326b60b155ab2c44, path: update-k8s-infrastructure.yml }
+  - { repository: Anthares101/k3s-pi-cluster, commit: 4a363d8464c1f2f0e62aa7d08edeef2b00f2dfde, path: shutdown-nodes.yaml }
+  - { repository: bounteous17/ansible-kubernetes-home-lab, commit: 528567f45ef38ae1d3f46c4dde23b9e5b8aac0a3, path: poweroff.yml }
+  - { repository: Oats87/ocp-node-by-node, commit: 6205bd74fb0fb71a93a7cae1f29793773b7edf0c, path: node-by-node-reboot.yaml }
+  - { repository: MysteriousGoRoutine/k8s_upgrade_scripts, commit: 23c0c12adddf265d26cc1f1260de96a40ddb02ca, path: readme.md }
+  - { repository: blackwoodseven/kubeaid, commit: 2caa300de617a378af9ea8bf1480cc9fa4447616, path: docs/operations/node-reboot.md }
+  - { repository: adrianlzt/cerebro, commit: e0f50d9af21a0808d1a39374928a5cc173ab7465, path: virtualizacion/kubernetes/admin.md }
+  - { repository: mesosphere/dcos-docs-site, commit: f15c4d9cd8c36c8a406a22b76b825b49d9fe577d, path: pages/dkp/konvoy/2.1/choose-infrastructure/aws/advanced/replace-node/index.md }
+  - { repository: temitayocharles/stack-to-k8s, commit: a950d3cdd1dbf4fd99e8e9e723be897d26e87192, path: docs/30-reference/deep-dives/node-operations.md }
+  - { repository: jameszhan/awesome-k8s, commit: e16574066f94a4c630517b55061954d442a362ca, path: install-binaries/ansible/cleaner.md }

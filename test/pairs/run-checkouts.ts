@@ -1,22 +1,28 @@
 /** Lints each public procedure in its bare checkout, without a cluster or variables, and compares its report with its labels. */
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { premortem } from '../cli/premortem.js';
 import { TODAY } from './concerns.js';
-import { runBuild } from './judge.js';
 import { printShare } from './print.js';
 import { LABELS, score } from './public-mistakes.js';
 import { type Procedure, proceduresIn } from './public-procedures.js';
 
 const { values: options, positionals } = parseArgs({
-  options: { verbose: { type: 'boolean' }, half: { type: 'string' } },
+  options: { verbose: { type: 'boolean' }, half: { type: 'string' }, cli: { type: 'string' } },
   allowPositionals: true,
 });
 const [folder, ...parts] = positionals;
-if (folder === undefined) throw new Error('usage: npm run oracle -- checkouts FOLDER [--half development|trial] [--verbose] [PART ...]');
+if (folder === undefined)
+  throw new Error(
+    'usage: npm run oracle -- checkouts FOLDER [--half development|trial|release] [--cli OTHER/dist/cli.cjs] [--verbose] [PART ...]',
+  );
+
+const run = (args: string[], cwd: string) => premortem(args, { cwd, ...(options.cli && { script: resolve(options.cli) }) });
 
 const describe = ({ rule, location, message }) => `${location.file}:${location.line} [${rule}] ${message}`;
 
 function lint({ repository, checkout, path }: Procedure) {
-  const { status, stdout, stderr } = runBuild(['lint', path, '-f', 'json', ...TODAY], { cwd: checkout });
+  const { status, stdout, stderr } = run(['lint', path, '-f', 'json', ...TODAY], checkout);
   if (stdout === '') throw new Error(`${repository}: lint exited with ${status}: ${stderr}`);
   const result = score(JSON.parse(stdout).findings, path, LABELS[repository]);
   const rows = [
@@ -27,11 +33,11 @@ function lint({ repository, checkout, path }: Procedure) {
     ...result.needlessQuestions.map((finding) => `needless  ${describe(finding)}`),
   ];
   console.log([`exit ${status}  ${repository}: ${path}`, ...rows].join('\n    '));
-  if (options.verbose) console.log(runBuild(['lint', path, ...TODAY], { cwd: checkout }).stdout);
+  if (options.verbose) console.log(run(['lint', path, ...TODAY], checkout).stdout);
   return result;
 }
 
-const halves = (['development', 'trial'] as const).filter((half) => (options.half ?? half) === half);
+const halves = (options.half ? [options.half] : ['development', 'trial']) as ('development' | 'trial' | 'release')[];
 const all = halves.flatMap((half) => proceduresIn(folder, half));
 const results = all.filter(({ repository }) => parts.length === 0 || parts.some((part) => repository.includes(part))).map(lint);
 
@@ -46,5 +52,6 @@ console.log();
 printOf('Serious mistakes that are named', 'named', 'missed');
 printOf('Reported mistakes that are false', 'falseMistakes', 'trueMistakes');
 printShare('Sound procedures with a false mistake', sound, ({ falseMistakes }) => falseMistakes.length > 0);
+printShare('Procedures with a false mistake', results, ({ falseMistakes }) => falseMistakes.length > 0);
 printOf('Questions that are needless', 'needlessQuestions', 'fairQuestions');
 console.log(`  Needless questions of the median procedure    ${needless[Math.floor(needless.length / 2)]}`);

@@ -64,10 +64,18 @@ export function* confirm(
 
   const { confirmed, repaired } = yield* judge(suspects);
   if (confirmed.length < 2) return { confirmed, repaired };
-  // If either of two repairs removes a harm, it is no gain of one of them alone. It goes to the first.
+  // If either of two repairs removes a harm, it is no gain of one of them alone. It goes to a line that is wrong on any cluster, or else to the first.
   const isGain = ({ topic }: Effect): boolean => confirmed.some(({ gains }) => gains.has(topic));
-  const mayBeShared = effects.some((effect) => !isGain(effect) && exceedsThatOf(effect, repaired));
-  const shared = mayBeShared ? effectsOf(yield* lintWith([])).filter((effect) => !isGain(effect) && exceedsThatOf(effect, repaired)) : [];
+  const isShared = (effect: Effect): boolean => !isGain(effect) && exceedsThatOf(effect, repaired);
+  if (!effects.some(isShared)) return { confirmed, repaired };
+  const shared = effectsOf(yield* lintWith([])).filter(isShared);
   const first = confirmed[0]!;
-  return { confirmed: confirmed.with(0, { ...first, gains: new Set([...first.gains, ...shared.map(({ topic }) => topic)]) }), repaired };
+  const certain = confirmed.find(({ suspect }) => suspect.reach === 'any' && !suspect.unread) ?? first;
+  const withoutCertain = certain === first ? repaired : yield* lintWith([certain.suspect]);
+  const byOwner = Map.groupBy(shared, (effect) => (exceedsThatOf(effect, withoutCertain) ? certain : first));
+  const withShared = (one: Confirmed): Confirmed => ({
+    ...one,
+    gains: one.gains.union(new Set(byOwner.get(one)?.map(({ topic }) => topic))),
+  });
+  return { confirmed: confirmed.map(withShared), repaired };
 }
