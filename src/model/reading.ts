@@ -81,8 +81,3 @@ export interface RunbookReading {
 }
 
 export const GUESS_RULE = 'input/guess';
-
-export function describeGuess({ action, nodes, pace, reason, setAside }: GuessSummary): string {
-  const reading = `${action}${nodes === undefined ? '' : ` on ${nodes}`}${pace === undefined ? '' : `, ${pace}`}`;
-  return setAside ? `guessed that this is not a step (${reason}): ${reading}` : `guessed ${reading} (${reason})`;
-}

@@ -25,7 +25,7 @@ const lint = (script, ...args) => run(script, 'lint', '--no-mitigations', ...arg
 test('a checked upgrade of packages passes with a note that states the assumption', () => {
   const { status, text } = lint(checkedLoop(UPGRADE), ...STRICT, '--verbose');
   assert.is(status, 0);
-  assert.match(text, 'It is assumed to work or to take its host down, and then the plan stops with 1 empty host down');
+  assert.match(text, 'either to succeed or to take its host down. If it fails, the plan stops there, and only that drained node is down');
 });
 
 test('turning forwarding off fails by default, whatever the plan checks', () => {

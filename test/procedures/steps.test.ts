@@ -64,13 +64,13 @@ for (const [name, text] of Object.entries(CONTAINED))
   test(`routine work is a note ${name}`, () => {
     const report = reportOf(text);
     assert.equal(doubtsOf(report), []);
-    assert.match(report.findings.find(({ rule }) => rule === 'input/plan').message, 'the plan stops with 1 empty host down');
+    assert.match(report.findings.find(({ rule }) => rule === 'input/plan').message, 'only that drained node is down');
   });
 
 const UNNOTICED = 'nothing stops the plan in time';
 const TWO = 'cp-1 cp-2';
 const UNCONTAINED = {
-  'a stale Ready': [loop(WORKERS, DRAIN, WORK, KUBELET, READY, UNCORDON), 'it loses 4 hosts'],
+  'a stale Ready': [loop(WORKERS, DRAIN, WORK, KUBELET, READY, UNCORDON), '4 hosts go down'],
   'a short pause': [loop(WORKERS, DRAIN, WORK, 'sleep 30', READY, UNCORDON), UNNOTICED],
   'an ignored wait': [loop(WORKERS, DRAIN, WORK, 'sleep 60', `${READY} || true`, UNCORDON), UNNOTICED],
   'a wait for another node': [loop(WORKERS, DRAIN, WORK, 'sleep 60', READY.replace('$n', 'cp-1'), UNCORDON), UNNOTICED],

@@ -38,10 +38,7 @@ test('a batched step is described with the nodes of all batches', () => {
 test('the description of a step mentions what the plan leaves unspecified', () => {
   assert.match(describeStepEffect(step('a', 'reboot', 0, 1)), 'gracefully or abruptly (mode is not set), no duration given');
   assert.match(describeStepEffect(step('a', 'evict', 0, 1)), 'every pod moves to an unspecified node, with an unknown IP');
-  assert.match(
-    describeStepEffect(step('a', 'run', 0, 1, [], { command: './x.sh' })),
-    'runs ./x.sh: assumed to affect nothing, as the step has no affects',
-  );
+  assert.match(describeStepEffect(step('a', 'run', 0, 1, [], { command: './x.sh' })), 'runs ./x.sh, whose effects are not simulated');
   assert.match(describeStepEffect(step('a', 'wait', 0, 1, [], { wait: exactly(35) })), /^waits 35m$/);
   const range = { least: 60_000, likely: 120_000, most: 600_000 };
   assert.match(

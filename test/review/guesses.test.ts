@@ -41,7 +41,7 @@ test('an unconfirmed guess fails the plan', () => {
   const { status, stdout } = run('lint', 'ticket.md', 'cluster.yaml');
   remove();
   assert.is(status, 1);
-  assert.match(stdout, /ticket\.md:3 [^]*Read as drain on worker-1/);
+  assert.match(stdout, /ticket\.md:3 [^]*Does this step drain worker-1\?/);
   assert.match(stdout, /^INCOMPLETE[^]*1\sunconfirmed\sguess/m);
 });
 

@@ -50,7 +50,7 @@ function questionAbout({ plan }: Procedure, { step, isAwaited }: Candidate, foll
   const place = placeOf(step, 'command');
   const consequences = following.map(
     ({ step: own, fault, consequence }): Consequence => ({
-      text: `${own.id === step.id ? 'it' : 'the plan'} ${fault}`,
+      text: `${own.id === step.id ? 'it' : 'another step'} ${fault}`,
       severity: isAwaited ? consequence!.severity : 'warning',
     }),
   );

@@ -37,6 +37,9 @@ function nounOf(finding: Finding): string {
   return finding.severity === 'info' ? 'note' : finding.severity;
 }
 
+const labelOf = (word: Row['word'], finding: Finding): string =>
+  word === 'worse' && isDoubt(finding) ? 'Doubt that has grown' : `${LABELS[word]} ${nounOf(finding)}`;
+
 function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
   const inputErrors = shown.status === 2 ? inputErrorsOf(shown) : [];
   const isInputError = findingMatcher(inputErrors);
@@ -71,7 +74,7 @@ function causesOf(differences: readonly Difference[], shown: Shown): Cause[] {
       subject: '',
     })),
     ...rows.map(({ word, finding, text, location }) => ({
-      label: `${LABELS[word]} ${nounOf(finding)}`,
+      label: labelOf(word, finding),
       rule: finding.rule,
       text,
       location,

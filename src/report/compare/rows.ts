@@ -1,6 +1,7 @@
 /** The findings of a comparison, one row for each. */
 import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
+import { messageWithLines } from '../findings/readable-names.js';
 import type { Acceptance, Difference } from './difference.js';
 import { findingMatcher } from './edits.js';
 import type { Shown, ShownSide } from './print.js';
@@ -34,7 +35,7 @@ export function rowsOf({ fresh, gone, worse, better, open, lost, accepted, unres
     word,
     finding,
     location: locationOf(finding, side),
-    text: finding.message + more,
+    text: messageWithLines(finding, side.report) + more,
   });
   return [
     [

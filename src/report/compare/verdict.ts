@@ -6,6 +6,7 @@ import { editGroupsOf, findingMatcher } from './edits.js';
 import type { Shown } from './print.js';
 import { isRegression } from './sentence.js';
 import { countAndNameSteps } from '../../model/coverage.js';
+import { messageWithLines, withReadableNames } from '../findings/readable-names.js';
 import { stepCountText } from '../sections/coverage.js';
 import { HEADLINES } from '../../model/verdict.js';
 import type { Report } from '../../model/report.js';
@@ -99,7 +100,7 @@ function describeWorst(findings: readonly ReportedFinding[], differences: readon
   const ordered = worstFirst(findings, shown);
   const first = ordered.find((finding) => !isFolded(finding) && isDoubt(finding) === isDoubt(ordered[0]!)) ?? ordered[0];
   const more = shown.status === 1 && ordered.length > 1 ? ` (and ${plural(ordered.length - 1, 'more finding')})` : '';
-  return first ? first.message.replace(/\.$/, '') + more : 'a finding reaches the threshold';
+  return first ? messageWithLines(first, shown.after.report).replace(/\.$/, '') + more : 'a finding reaches the threshold';
 }
 
 /** What was not judged beyond the settings of applications, if no doubt names it. */
@@ -145,7 +146,7 @@ const isIncomplete = (report: Report): boolean => report.timelines.length > 0 &&
 export function coverageAfter(report: Report): string[] {
   if (report.timelines.length === 0) return [];
   const mark = isIncomplete(report) ? `${HEADLINES.incomplete}: ` : '';
-  return [`${mark}${stepCountText(countAndNameSteps(report.timelines, report.suppressed))} after the change.`];
+  return [`${mark}${stepCountText(countAndNameSteps(withReadableNames(report).timelines, report.suppressed))} after the change.`];
 }
 
 export function unreadWords(before: Shown['after']['unread'], after: Shown['after']['unread']): string[] {

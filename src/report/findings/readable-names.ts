@@ -60,6 +60,12 @@ export const withReadableNames = memoize((report: Report): Report => {
   };
 });
 
+/** The message of a finding, with the steps of a runbook called by their lines. Their ids are generated, so its author has never seen them. */
+export function messageWithLines(finding: ReportedFinding, report: Report): string {
+  const plan = planOf(finding, report);
+  return plan.stepNames?.length ? stepRewriter(plan)(finding.message) : finding.message;
+}
+
 const byPlan = memoize((timelines: readonly Timeline[]) => Map.groupBy(timelines, ({ plan }): string | undefined => plan));
 
 /** The plan whose steps a finding mentions. Two runbooks may have the same ids. */

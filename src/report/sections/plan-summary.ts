@@ -50,7 +50,7 @@ export function describeStepEffect({ action, nodes, nodeCount, rounds = 1, lost,
 /** What the plan declares that a command affects. */
 function only({ nodes = [], components = [], workloads = [] }: NonNullable<ActionStep['affects']> = {}): string {
   const named = list([...nodes, ...components, ...workloads]);
-  return named === '' ? 'nothing, as the step has no affects' : `only ${named}, as listed in affects`;
+  return named === '' ? 'nothing' : `only ${named}`;
 }
 
 const gone = (workloads: readonly string[] = []): string => (workloads.length === 0 ? '' : ` (${list(workloads)})`);
@@ -112,7 +112,8 @@ export function describeAction(step: ActionStep, nodeCount: number): string {
         return `runs ${command ?? 'a command'}: ${list(affects.nodes)} stops ${mode === undefined ? 'gracefully or abruptly' : `${mode}ly`} and starts again`;
       if (deletesOf(step).affected) return `runs ${command}: what it deletes${gone(affects?.workloads)} is not recreated`;
       if (affects === undefined && isReadOnly(step)) return `runs ${command}, which is read-only`;
-      return `runs ${command ?? 'an unspecified command'}: assumed to affect ${only(affects)}`;
+      if (affects === undefined) return `runs ${command ?? 'an unspecified command'}, whose effects are not simulated`;
+      return `runs ${command ?? 'an unspecified command'}, which is assumed to affect ${only(affects)}`;
     case 'start':
       return `host starts${on}`;
     case 'add':

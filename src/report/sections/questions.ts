@@ -2,10 +2,11 @@
 import { runsUnknownProgram } from '../../model/effects.js';
 import { escape } from '../../model/escape.js';
 import { type ReportedFinding, SEVERITY_RANK } from '../../model/finding.js';
+import { guessQuestion } from '../../model/guess-wording.js';
 import { plural } from '../../model/list.js';
 import { placeOf, samePlace } from '../../model/place.js';
 import { CHANGES_NOTHING, commentOf, type LineAnswers, SEE_DRAINABLE } from '../../model/question.js';
-import { type GuessSummary, lineKey } from '../../model/reading.js';
+import { lineKey } from '../../model/reading.js';
 import type { Timeline } from '../../model/timeline.js';
 import type { Location } from '../../source/source.js';
 import type { Arrangement } from '../findings/arrangement.js';
@@ -58,11 +59,6 @@ export function textAt(location: Location, sources: Sources): string {
     .map((text) => text.replace(/\\$/, '').trim())
     .filter((text) => text !== '');
   return lines.length > MAX_LINES ? `${lines[0]} (and ${lines.length - 1} more lines)` : lines.join(' ');
-}
-
-function guessQuestion({ action, nodes, pace, reason, setAside }: GuessSummary): string {
-  const reading = [action, ...(nodes ? [`on ${nodes}`] : [])].join(' ');
-  return setAside ? `Not read as ${reading} (${reason}). Is that right?` : `Read as ${reading}${pace ? `, ${pace}` : ''}. Is that right?`;
 }
 
 /** The remediation of work that can harm says why its comment has not settled it. */

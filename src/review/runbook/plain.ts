@@ -1,6 +1,6 @@
 /** The commands of the line-based review for a runbook. They press the keys of its screen. */
 import { escape } from '../../model/escape.js';
-import { describeGuess } from '../../model/reading.js';
+import { describeGuess } from '../../model/guess-wording.js';
 import { EXPIRY_HINT } from '../expiry.js';
 import { describeAnswer, guessItems, parseCorrection } from '../guesses.js';
 import { typed } from '../prompt.js';

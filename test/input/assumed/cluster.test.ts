@@ -60,7 +60,7 @@ test('an upgrade starts from the minor version before its target', () => {
 test('a script that is given its node is linted for one, and --var overrules that', () => {
   const files = script('kubectl cordon "$NODE"', 'ssh "$NODE" sudo reboot');
   const result = lint(files);
-  assert.match(result.cluster, 'nodes for $NODE');
+  assert.match(result.cluster, 'nodes are filled in for $NODE');
   assert.equal(result.items, ['plan/no-drain:2']);
   assert.equal(nodesOf(lint(files, '--var', 'NODE=worker-7')), ['worker-7']);
 });

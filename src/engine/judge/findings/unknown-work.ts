@@ -51,7 +51,8 @@ function worstCaseOf(ids: readonly string[], pair: Pair): WorstCase | undefined 
   const { drain, wait } = isOnBalancers ? FOR_BALANCERS : FOR_NODES;
   if (isUnnoticed) {
     const damage = damageOf(work);
-    const loss = damage ? KINDS[damage].noun : `it loses ${plural(countHosts(work), 'host')}`;
+    const hosts = countHosts(work);
+    const loss = damage ? KINDS[damage].noun : `${plural(hosts, 'host')} ${hosts === 1 ? 'goes' : 'go'} down`;
     return { outcome: `nothing stops the plan in time, and ${loss}`, containment: isUndrained ? `${drain}. Then, ${wait}` : wait };
   }
   if (isUndrained)
@@ -63,7 +64,8 @@ function worstCaseOf(ids: readonly string[], pair: Pair): WorstCase | undefined 
       containment: 'work on no more hosts at once than the cluster can lose',
     };
   const most = Math.max(...stops.map((lost) => lost[0]!.batch.turn ?? countHosts(lost)));
-  return { outcome: `the plan stops with ${plural(most, isOnBalancers ? 'load balancer host' : 'empty host')} down` };
+  const noun = isOnBalancers ? 'load balancer host' : 'drained node';
+  return { outcome: `the plan stops there, and only ${most === 1 ? `that ${noun} is` : `${plural(most, noun)} are`} down` };
 }
 
 function withWorstCase(finding: Finding, { outcome, containment }: WorstCase): Finding {
@@ -72,7 +74,7 @@ function withWorstCase(finding: Finding, { outcome, containment }: WorstCase): F
   if (containment)
     return { ...finding, message, remediation: `${remediation.replace(/\.?$/, '.')} To contain the work instead, ${containment}.` };
   const [first, ...others] = evidence;
-  const assumption = `${finding.message}. It is assumed to work or to take its host down, and then ${outcome}`;
+  const assumption = `${finding.message}. The work is assumed either to succeed or to take its host down. If it fails, ${outcome}`;
   return {
     ...rest,
     message: assumption,

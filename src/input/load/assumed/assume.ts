@@ -129,7 +129,7 @@ function descriptionOf({ platform, hosts }: Outline, { listedIn, hosts: named }:
   });
   const source = listedIn ?? (named.some(({ name }) => !namesInventedObject(name)) ? 'the plan' : undefined);
   const names = [...variables.keys()].map((name) => `$${name}`);
-  const details = [...(source ? [`hosts from ${source}`] : []), ...(names.length > 0 ? [`nodes for ${list(names)}`] : [])];
+  const details = [...(source ? [`hosts from ${source}`] : []), ...(names.length > 0 ? [`nodes are filled in for ${list(names)}`] : [])];
   const cluster = `a typical ${platform ? `${platform.title} ` : ''}cluster of ${list(sizes)}`;
   return details.length > 0 ? `${cluster} (${details.join('; ')})` : cluster;
 }

@@ -1,7 +1,8 @@
 /** Links guesses to the steps that rest on them, and reports the unconfirmed ones. */
 import type { Finding } from '../../../model/finding.js';
+import { describeGuess } from '../../../model/guess-wording.js';
 import { type Place, samePlace } from '../../../model/place.js';
-import { describeGuess, GUESS_RULE, type Guess, type GuessSummary } from '../../../model/reading.js';
+import { GUESS_RULE, type Guess, type GuessSummary } from '../../../model/reading.js';
 import { releasedAction } from '../../../model/stand-ins.js';
 import { identified } from '../../../model/wording.js';
 import { offsets, unusedInput } from '../../read/explain/problem.js';

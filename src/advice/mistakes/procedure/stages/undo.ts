@@ -157,7 +157,7 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
     place: placeOf(step, 'action'),
     message: `this step ${fault}${isLate ? '' : ', and no later step undoes that'}`,
     fault,
-    repair: `${hold.repair(step)} when its work is done`,
+    repair: `${hold.repair(step)} after the work`,
     unread: unreadStep(visit, stretch.slice(stretch.indexOf(work.findLast(({ step: own }) => disrupts(own)) ?? visit.work))),
     edits: [undoingEdit(visit)],
     ...warningOf(reach, consequence),
