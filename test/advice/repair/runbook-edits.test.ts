@@ -56,6 +56,21 @@ test('one mistake at more lines than fix has rounds is repaired at each of them'
   assert.is(readFileSync(path, 'utf8'), textWith(' || exit 1'));
 });
 
+test('an instance ID is never given to kubectl as the name of a node', () => {
+  const list = 'INSTANCE_IDS=$(aws ec2 describe-instances --filters Name=tag-key,Values=eks:cluster-name --output text)';
+  const text = `${list}\nfor id in $INSTANCE_IDS; do\n  aws ec2 terminate-instances --instance-ids "$id"\ndone\n`;
+  const { mistakes, fixed } = project('replace.sh', text);
+  assert.equal(mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake.edits, []);
+  assert.is(fixed(), text);
+});
+
+test('the dry run of a document stays, because its reader wants to see it', () => {
+  const text = '# Reboot\n\n```sh\nkubectl drain w-1 --ignore-daemonsets --dry-run=server\nssh w-1 sudo reboot\n```\n';
+  const { mistakes, fixed } = project('reboot.md', text);
+  assert.is(mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake.repair, 'after the dry run, drain the node without --dry-run');
+  assert.is(fixed(), text);
+});
+
 test('lint, JSON, SARIF, the review and fix have the same edit', () => {
   const text = loop('w-1 w-2', ...IGNORED);
   const open = () => project('patch.sh', text, { 'cluster.json': clusterWith([]) });

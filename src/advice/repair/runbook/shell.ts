@@ -1,4 +1,6 @@
 /** Writes needs as lines of a shell script. */
+import { parseCommand } from '../../../input/runbooks/commands/parse.js';
+import { traitsOf } from '../../../input/runbooks/commands/programs.js';
 import { findResult } from '../../../model/collections.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
 import type { Step } from '../../../model/plan.js';
@@ -133,6 +135,12 @@ export function shellEdits(need: Need, source: Source): Edit[] {
 const mayHoldAddress = (text: string, nodes: readonly string[], inventory: Inventory): boolean =>
   /InternalIP|ExternalIP/.test(text) || nodes.some((name) => text.includes(findNode(inventory, name)?.internalIP ?? '\0'));
 
+/** A cloud or a hypervisor has its own names for machines, such as instance IDs. */
+function namesMachine({ name, pos, end }: Syntax.Command, text: string): boolean {
+  const controlsPower = parseCommand(text.slice(pos, end)).calls.some(({ effect }) => effect.kind === 'power');
+  return controlsPower || traitsOf(name?.value ?? '').managesCloud === true;
+}
+
 /** No edits where lines cannot simply be put around the command, as in a pipeline or a condition. */
 export function shellInsertion(place: InsertionPlace, source: Source, files: readonly Source[], inventory: Inventory): Edit[] {
   const { text } = source;
@@ -145,7 +153,7 @@ export function shellInsertion(place: InsertionPlace, source: Source, files: rea
   const layout = own && layoutOf(source, own);
   if (!own || !layout || own.command.name?.value === 'xargs') return [];
   const guessed = hostOf(own.command, text, inventory);
-  const isUsable = guessed && !mayHoldAddress(text, place.nodes, inventory);
+  const isUsable = guessed && !mayHoldAddress(text, place.nodes, inventory) && !namesMachine(own.command, text);
   const host = isUsable ? guessed : place.nodes.length < 2 ? { ...wordsFor(shellWord(place.nodes[0] ?? '')), usesSsh: false } : undefined;
   if (!host) return [];
   const waitsEnd = endOfWaits(text, followingStatements(text, own.statement.pos), acts, WAIT, FILLER);

@@ -110,7 +110,7 @@ function scan(words: readonly string[], subcommand: Subcommand, { releases, allo
         refuse(`early --${name}`, `${spelling} comes before its subcommand`, `move ${spelling} behind ${path.join(' ')}`);
       const next = pending.at(-1) ?? '';
       // The value becomes an operand. A dry run changes nothing then, and neither does a command that looks up all its nodes first.
-      if ((name === 'dry-run' || subcommand.needsOperandOr) && /^(?:true|false|client|server|none)$/.test(next) && type.read(next))
+      if ((name === 'dry-run' || subcommand.takesNames) && /^(?:true|false|client|server|none)$/.test(next) && type.read(next))
         refuse(`detached --${name}`, `"${next}" is taken for a name, and not for the value of ${spelling}`, `write ${spelling}=${next}`);
       call.given.set(name, 'true');
       return [spelling];

@@ -100,14 +100,17 @@ const unreadDrain = (visit: Visit): Fault['unread'] => unreadStep(visit, approac
 
 function dryRun(visit: Visit): Fault | undefined {
   const place = omittedAfter(visit, approachOf(visit), 'dry-run');
+  // A person reads the output of a dry run before the real one, so a document must keep it.
+  const change = visit.plan.isProse
+    ? { repair: 'after the dry run, drain the node without --dry-run' }
+    : { repair: 'remove --dry-run', option: { remove: '--dry-run' } };
   return (
     place && {
       rule: NO_DRAIN,
       place,
       message: 'this drain is a dry run, so the node stops with its pods',
       fault: 'is only a dry run of the drain',
-      repair: 'remove --dry-run',
-      option: { remove: '--dry-run' },
+      ...change,
       edits: drainingEdits(visit),
       ...defeated(visit),
     }
