@@ -1,4 +1,5 @@
 /** The gate's second test: `lint` of the next step on the observed state. */
+import { INVALID_COMMAND } from '../../model/mistake-rules.js';
 import { buildReport, readInputs } from '../../check.js';
 import { decide, harmsAfterPolicy } from '../../engine/decision/decide.js';
 import { reachesThreshold } from '../../engine/policy/outcome.js';
@@ -144,7 +145,8 @@ function simulateStep(
   return { ...outcome, safeFrom: isAsBefore ? previous.safeFrom : earliestSafeTime(state.time, guess, isSafeAt) };
 }
 
-const isAboutReading = ({ rule, missing }: Finding): boolean => rule.startsWith('input/') && !missing;
+/** A call that its program refuses is simulated as no step, which says nothing about the step that was meant. */
+const isAboutReading = ({ rule, missing }: Finding): boolean => rule === INVALID_COMMAND || (rule.startsWith('input/') && !missing);
 
 /** Throws a CommandError for a variable other than NODE, which the simulation could take for the node. */
 export function checkCommands(commands: readonly string[]): void {
