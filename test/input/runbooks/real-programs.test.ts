@@ -27,6 +27,7 @@ test('a call that kubectl or kubeadm refuses is a mistake at its line', () => {
     ['kubectl drain w-1 --force=yes', '"yes" is not valid for --force'],
     ['kubectl drain w-1 --ignore-daemonsets true', '"true" is taken for a name'],
     ['kubectl cordon w-1 --dry-run none', '"none" is taken for a name'],
+    ['kubectl cordon w-1 --log-flush-frequency=0s', '"0s" is not valid'],
     ['kubectl --force drain w-1', '--force comes before its subcommand'],
     ['kubectl drain --ignore-daemonsets', 'has no name to act on'],
     ['kubectl wait --for=Ready node/w-1', '"Ready" is not valid for --for'],
@@ -75,6 +76,22 @@ const play = (...tasks: string[]): Files => ({
 const drainTask = (seconds: number): string =>
   `k8s_drain: { name: w-1, delete_options: { ignore_daemonsets: true, wait_timeout: ${seconds} } }, delegate_to: localhost`;
 const UNCORDON = 'k8s_drain: { name: w-1, state: uncordon }, delegate_to: localhost';
+
+test('a wait without retries left lets the play go on if failed_when says so', () => {
+  const waiting = (more: string) => ({
+    'plan.yml': `- hosts: workers
+  serial: 1
+  tasks:
+    - { command: 'kubectl drain {{ inventory_hostname }} --ignore-daemonsets', delegate_to: localhost }
+    - reboot:
+    - { command: 'kubectl wait --for=condition=Ready node/{{ inventory_hostname }} --timeout=60s', delegate_to: localhost, register: r, until: r.rc == 0, retries: 20${more} }
+    - { command: 'kubectl uncordon {{ inventory_hostname }}', delegate_to: localhost }
+`,
+    'hosts.ini': '[workers]\nw-[1:4]\n',
+  });
+  assert.match(findingsOf(waiting(', failed_when: false')), /plan\/wrong-wait:6 .*the plan goes on/);
+  assert.not.match(findingsOf(waiting('')), 'plan/wrong-wait');
+});
 
 test('k8s_drain fails at a refused eviction, unless its task is retried', () => {
   const pods = ['a', 'b'].map((name) => ({ name, node: 'w-1' }));

@@ -21,16 +21,17 @@ export function whyFatal(iteration: Iteration): Failure['fatalBy'] {
   return isLinear && exceedsLimit && !forcesHandlers ? 'limit' : undefined;
 }
 
-/** The registered result if the module fails, and whether the task is repeated until it has no retries left. */
-function resultAfter(call: Call, fails: boolean): { result: Mapping; isExhausted: boolean } {
+/** The registered result if the module fails, whether the task is repeated until it has no retries left, and whether it then fails. */
+function resultAfter(call: Call, fails: boolean): { result: Mapping; isExhausted: boolean; failsTask: boolean | undefined } {
   const { fields, module } = call.task;
   const command = COMMAND_MODULES.has(module) && { cmd: call.args()['cmd'] ?? call.args()['_raw'] };
   const returned = { ...command, rc: Number(fails), failed: fails, skipped: false };
   const failed = 'failed_when' in fields ? holdsFor(call, 'failed_when', returned) : fails;
   const isDone = 'until' in fields ? (holdsFor(call, 'until', { ...returned, failed }) ?? !fails) : !failed;
   const isExhausted = isRetried(call) && !isDone;
-  // A task without retries left has failed, whatever `failed_when` says (executor/task_executor.py).
-  return { result: { ...returned, failed: isExhausted || failed }, isExhausted };
+  // Without retries left, the result is marked as failed, but `failed_when` still decides about the task (executor/task_result.py, is_failed).
+  const failsTask = 'failed_when' in fields ? failed : isExhausted || failed;
+  return { result: { ...returned, failed: isExhausted || failed }, isExhausted, failsTask };
 }
 
 function retriedSeconds(call: Call, attempt: number): number {
@@ -47,7 +48,7 @@ const hasUnknownRetries = (call: Call): boolean => ['retries', 'delay'].some((ke
 /** `inner` is what follows within the command of the task, whose later steps are `rest`. */
 function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: readonly RunbookStep[]): Failure {
   const { task, scope, run } = call;
-  const { result, isExhausted } = resultAfter(call, inner.fails ?? false);
+  const { result, isExhausted, failsTask } = resultAfter(call, inner.fails ?? false);
   const name = textOf(task.fields['register']);
   const ignoresErrors = keywordOf(call, 'ignore_errors');
   const attempt = inner.seconds ?? timeoutSeconds(step);
@@ -55,7 +56,7 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     step,
     task,
     assumptions: call.target.assumptions,
-    failsTask: result['failed'] === true,
+    failsTask: failsTask === true,
     batch: scope.batch,
     position: run.failures.changes,
     retries: {
@@ -67,11 +68,11 @@ function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: read
     postponed: new Set(),
     missedTopics: new Set(),
     variables: new Map(name && inner.fails ? [[name, partlyKnown(name, result)]] : []),
-    host: result['failed'] && !isYes(ignoresErrors) ? 'failing' : 'active',
+    host: failsTask && !isYes(ignoresErrors) ? 'failing' : 'active',
     fatalBy: whyFatal(call),
     isFatalInNewReleases: call.scope.batch.isLinear && isYes(keywordOf(call, 'any_errors_fatal')),
   };
-  const mayFail = result['failed'] === undefined && !isYes(ignoresErrors);
+  const mayFail = failsTask === undefined && !isYes(ignoresErrors);
   if (inner.kind === 'unknown' || mayFail || isUnknown(ignoresErrors)) failure.findings.add('unknown');
   if (inner.kind === 'unknown' && !inner.sparesNodes) failure.findings.add('disrupts-node');
   for (const later of rest) {

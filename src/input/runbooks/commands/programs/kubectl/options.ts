@@ -11,6 +11,7 @@ const FORMATS = `|json|k?yaml|name|${TEMPLATE_FORMATS}`;
 
 const TYPES: Readonly<Record<string, ValueType>> = {
   count: COUNT,
+  interval: { expected: 'a duration above zero, such as 5s', read: (text) => GO_DURATION.read(text)?.match(/^[^-]*[1-9].*/)?.[0] },
   'dry-run': formerSwitch(/^(?:none|server|client|unchanged)$/, 'client, server or none'),
   cascade: formerSwitch(/^(?:background|foreground|orphan)$/, 'background, foreground or orphan'),
   validate: formerSwitch(/^(?:strict|warn|ignore)$/, 'strict, warn or ignore'),
@@ -26,7 +27,7 @@ const TYPES: Readonly<Record<string, ValueType>> = {
 };
 
 const GLOBAL = `as= as-group= as-uid= as-user-extra= cache-dir= certificate-authority= client-certificate= client-key= cluster= context=
-  disable-compression insecure-skip-tls-verify kubeconfig= kuberc=optional log-flush-frequency=duration match-server-version n|namespace=
+  disable-compression insecure-skip-tls-verify kubeconfig= kuberc=optional log-flush-frequency=interval match-server-version n|namespace=
   password= profile=profile profile-output= request-timeout=seconds s|server= tls-server-name= token= user= username= v|v=level vmodule=vmodule
   warnings-as-errors add-dir-header alsologtostderr log-backtrace-at= log-dir= log-file= log-file-max-size= logtostderr one-output
   skip-headers skip-log-headers stderrthreshold=`;
@@ -61,7 +62,7 @@ const COMMANDS: OptionTable['commands'] = {
   },
   cordon: CORDON,
   uncordon: CORDON,
-  taint: { ...SELECTORS, options: `${NODES} ${PRINTS} all field-manager= overwrite validate=validate`, conflicts: [ALL_OR_SELECTOR] },
+  taint: { options: `${NODES} ${PRINTS} all field-manager= overwrite validate=validate`, conflicts: [ALL_OR_SELECTOR] },
   label: METADATA,
   annotate: METADATA,
   delete: {
