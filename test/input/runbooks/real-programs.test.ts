@@ -54,6 +54,15 @@ test('every spelling that kubectl accepts is read, and none is a schema error', 
   assert.is(findingsOf(script('kubectl drain w-1 --ignore-daemonsets --disable-eviction=False', 'kubectl uncordon w-1')), '');
 });
 
+test('a dry run with a stray word behind --dry-run does not pass', () => {
+  const passes = (line: string) =>
+    lint({ ...script(line), 'cluster.json': clusterWith() }).findings.every(({ severity }) => severity === 'info');
+  for (const line of ['kubectl cordon w-1 --dry-run 30', 'kubectl -n shop set image deploy/web web=x:2 --dry-run 30'])
+    assert.not.ok(passes(line), line);
+  for (const line of ['kubectl cordon --dry-run w-1', 'kubectl delete pod --dry-run web-1', 'kubectl label node w-1 --dry-run a=b'])
+    assert.ok(passes(line), line);
+});
+
 test('a wait with a limit of zero checks once', () => {
   const wait = 'kubectl -n shop wait --for=condition=Ready pod -l app=web --timeout=0';
   assert.match(findingsOf(script('kubectl -n shop delete pod web-1', wait)), /deadline-too-short:3 this check is made once/);
@@ -91,6 +100,28 @@ test('a wait without retries left lets the play go on if failed_when says so', (
   });
   assert.match(findingsOf(waiting(', failed_when: false')), /plan\/wrong-wait:6 .*the plan goes on/);
   assert.not.match(findingsOf(waiting('')), 'plan/wrong-wait');
+});
+
+test('failed_when is judged on the last attempt of a wait, whose command may have succeeded', () => {
+  const GET = 'kubectl get node {{ inventory_hostname }} --no-headers';
+  const goesOn = (shell: string, until: string, failed_when: string | false, check = 'false') =>
+    findingsOf({
+      'plan.yml': `- hosts: workers
+  serial: 1
+  tasks:
+    - { command: 'kubectl drain {{ inventory_hostname }} --ignore-daemonsets', delegate_to: localhost }
+    - reboot:
+    - ${JSON.stringify({ shell, delegate_to: 'localhost', register: 'r', until, retries: 200, failed_when })}
+    - ${JSON.stringify({ fail: { msg: 'down' }, when: check })}
+    - { command: 'kubectl uncordon {{ inventory_hostname }}', delegate_to: localhost }
+`,
+      'hosts.ini': '[workers]\nw-[1:4]\n',
+    }).includes('and the plan goes on');
+  assert.ok(goesOn(GET, "' Ready' in r.stdout", 'r.rc != 0'));
+  assert.ok(goesOn(GET, "' Ready' in r.stdout", false, 'r.rc != 0'));
+  assert.not.ok(goesOn(GET, "' Ready' in r.stdout", "' Ready' not in r.stdout"));
+  assert.not.ok(goesOn(GET, "' Ready' in r.stdout", false, "' Ready' not in r.stdout"));
+  assert.not.ok(goesOn(`${GET} | grep -w Ready`, "r.stdout != ''", 'r.rc != 0'));
 });
 
 test('k8s_drain fails at a refused eviction, unless its task is retried', () => {

@@ -126,7 +126,7 @@ function perform(call: Call, failures: Failure[]): Outcome {
   if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
   const poll = keywordOf(call, 'poll');
   const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
-  const steps = withFailures(call, withinTaskLimit(call, withoutOtherHosts(call, outcome.steps)), failures);
+  const steps = withFailures(call, withinTaskLimit(call, withoutOtherHosts(call, outcome.steps)), failures, outcome.retried);
   for (const step of leavesOf(steps)) recordNodeState(run, step);
   if (!isDetached) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);

@@ -3,7 +3,7 @@ import { list } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { BOOLEAN, GO_DURATION, LOG_TYPES, TEXT, type ValueType, WHOLE_NUMBER } from './option-values.js';
-import { INERT, type Program, type Reading } from './program.js';
+import { INERT, type Program, type Reading, UNKNOWN } from './program.js';
 
 export interface CommandOptions {
   /** As in `force l|selector= timeout=duration`: a switch, an option with any value, and one with a value of that type. */
@@ -52,6 +52,14 @@ interface ScannedCall {
   readonly operands: string[];
   readonly given: Map<string, string>;
   readonly refusals: Refusal[];
+  /** A dry run has a word that may be meant as the value of `--dry-run`. It is taken for a further name, which may not exist. */
+  hasStrayName?: boolean;
+}
+
+interface CheckedCall {
+  readonly words: readonly string[];
+  readonly refusal?: Refusal | undefined;
+  readonly hasStrayName?: boolean | undefined;
 }
 
 const TYPES: Readonly<Record<string, ValueType>> = { ...LOG_TYPES, '': TEXT, int: WHOLE_NUMBER, duration: GO_DURATION };
@@ -112,6 +120,7 @@ function scan(words: readonly string[], subcommand: Subcommand, { releases, allo
       // The value becomes an operand. A dry run changes nothing then, and neither does a command that looks up all its nodes first.
       if ((name === 'dry-run' || subcommand.takesNames) && /^(?:true|false|client|server|none)$/.test(next) && type.read(next))
         refuse(`detached --${name}`, `"${next}" is taken for a name, and not for the value of ${spelling}`, `write ${spelling}=${next}`);
+      if (name === 'dry-run') call.hasStrayName = /^\w[^=:/]*(?<!-)$/.test(next) && hasName(call.operands, subcommand);
       call.given.set(name, 'true');
       return [spelling];
     }
@@ -139,6 +148,9 @@ function namesObject(operands: readonly string[]): boolean {
   return objects.length > 1 || objects.some((word) => word.includes('/'));
 }
 
+const hasName = (operands: readonly string[], { path, takesNames }: Subcommand): boolean =>
+  takesNames ? operands.length > path.length : namesObject(operands.slice(path.length));
+
 /** What a program checks once it has parsed its options. An unknown operand may hold further options. */
 function refusedCombination({ operands, given }: ScannedCall, subcommand: Subcommand): Refusal | undefined {
   const { needs, requires = [], conflicts = [], selectors = [], takesNames, path, title } = subcommand;
@@ -149,7 +161,7 @@ function refusedCombination({ operands, given }: ScannedCall, subcommand: Subcom
   if (operands.some(hasUnknown)) return undefined;
   const own = operands.slice(path.length);
   const selector = selectors.find(isSet);
-  if (selector && (takesNames ? own.length > 0 : namesObject(own)))
+  if (selector && hasName(operands, subcommand))
     return { key: 'two targets', reason: `${title} takes a name or --${selector}, and not both`, repair: 'remove one of the two' };
   if (takesNames && own.length === 0 && given.size > 0 && !selectors.some((name) => given.has(name)))
     return { key: 'no target', reason: `${title} has no name to act on`, repair: 'add the name, or check the variable that holds it' };
@@ -161,13 +173,13 @@ function refusedCombination({ operands, given }: ScannedCall, subcommand: Subcom
 }
 
 /** The arguments in their usual spelling, and why the program refuses them. Those of a subcommand that is not in the table stay as they are. */
-export function readOptions(words: readonly string[], table: OptionTable): { words: readonly string[]; refusal?: Refusal | undefined } {
+export function readOptions(words: readonly string[], table: OptionTable): CheckedCall {
   for (const subcommand of subcommandsOf(table)) {
     const { path } = subcommand;
     if (!path.every((word) => words.includes(word))) continue;
     const call = scan(words, subcommand, table);
     if (path.some((word, index) => call.operands[index] !== word) || table.nested.test(call.operands[path.length] ?? '')) continue;
-    return { words: call.words, refusal: call.refusals[0] ?? refusedCombination(call, subcommand) };
+    return { words: call.words, refusal: call.refusals[0] ?? refusedCombination(call, subcommand), hasStrayName: call.hasStrayName };
   }
   return { words };
 }
@@ -183,6 +195,7 @@ export const refused = ({ key, reason, repair }: Refusal): Reading => ({
 export const withOptions =
   (table: OptionTable, read: Program): Program =>
   (given, command) => {
-    const { words, refusal } = readOptions(given, table);
-    return refusal ? refused(refusal) : read(words, command);
+    const { words, refusal, hasStrayName } = readOptions(given, table);
+    if (refusal) return refused(refusal);
+    return hasStrayName ? UNKNOWN : read(words, command);
   };

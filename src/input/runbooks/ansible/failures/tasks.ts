@@ -21,11 +21,22 @@ export function whyFatal(iteration: Iteration): Failure['fatalBy'] {
   return isLinear && exceedsLimit && !forcesHandlers ? 'limit' : undefined;
 }
 
+/** The last result of a wait whose retries run out. Its command may have succeeded, and `failed_when` then need not hold. */
+function lastAttempt(call: Call, retried: readonly Mapping[]): Mapping | undefined {
+  if (!('failed_when' in call.task.fields)) return undefined;
+  const tolerated = retried.filter((result) => holdsFor(call, 'failed_when', result) !== true);
+  return tolerated.find((result) => result['failed'] === false) ?? tolerated[0] ?? retried[0];
+}
+
 /** The registered result if the module fails, whether the task is repeated until it has no retries left, and whether it then fails. */
-function resultAfter(call: Call, fails: boolean): { result: Mapping; isExhausted: boolean; failsTask: boolean | undefined } {
+function resultAfter(
+  call: Call,
+  fails: boolean,
+  last?: Mapping,
+): { result: Mapping; isExhausted: boolean; failsTask: boolean | undefined } {
   const { fields, module } = call.task;
   const command = COMMAND_MODULES.has(module) && { cmd: call.args()['cmd'] ?? call.args()['_raw'] };
-  const returned = { ...command, rc: Number(fails), failed: fails, skipped: false };
+  const returned = { ...command, rc: Number(fails), failed: fails, skipped: false, ...last };
   const failed = 'failed_when' in fields ? holdsFor(call, 'failed_when', returned) : fails;
   const isDone = 'until' in fields ? (holdsFor(call, 'until', { ...returned, failed }) ?? !fails) : !failed;
   const isExhausted = isRetried(call) && !isDone;
@@ -46,9 +57,9 @@ export const secondsOfRetries = (call: Call): number => (resultAfter(call, true)
 const hasUnknownRetries = (call: Call): boolean => ['retries', 'delay'].some((keyword) => isUnknown(keywordOf(call, keyword)));
 
 /** `inner` is what follows within the command of the task, whose later steps are `rest`. */
-function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: readonly RunbookStep[]): Failure {
+function failureOf(call: Call, step: RunbookStep, inner: Consequence, rest: readonly RunbookStep[], last?: Mapping): Failure {
   const { task, scope, run } = call;
-  const { result, isExhausted, failsTask } = resultAfter(call, inner.fails ?? false);
+  const { result, isExhausted, failsTask } = resultAfter(call, inner.fails ?? false, last);
   const name = textOf(task.fields['register']);
   const ignoresErrors = keywordOf(call, 'ignore_errors');
   const attempt = inner.seconds ?? timeoutSeconds(step);
@@ -88,8 +99,14 @@ const checksStatusInNextItem = ({ task, target }: Call): boolean =>
   textOf(target.loopVariables['item']).startsWith('host retry ');
 
 /** Links the steps of a task that can fail to new failures, which the caller then follows. */
-export function withFailures(call: Call, steps: readonly RunbookStep[], failures: Failure[]): RunbookStep[] {
+export function withFailures(
+  call: Call,
+  steps: readonly RunbookStep[],
+  failures: Failure[],
+  retried: readonly Mapping[] = [],
+): RunbookStep[] {
   const leaves = leavesOf(steps);
+  const last = lastAttempt(call, retried);
   return mapLeaves(steps, (given) => {
     const inner = consequenceOf(given);
     const isPolled = isRetried(call) && typeof given.document.gate === 'string' && !canTimeOut(given);
@@ -97,7 +114,13 @@ export function withFailures(call: Call, steps: readonly RunbookStep[], failures
     const isDeclared = call.task.directive !== undefined && writesToApi(step.document);
     if (inner ? inner.kind === 'retry' : !canTimeOut(step) && !isDeclared) return step;
     if (inner?.fails && checksStatusInNextItem(call)) return withSite(step, { consequence: { ...inner, kind: 'stop' } });
-    const failure = failureOf(call, step, inner ?? { kind: 'stop', fails: true }, leaves.slice(leaves.indexOf(given) + 1));
+    const failure = failureOf(
+      call,
+      step,
+      inner ?? { kind: 'stop', fails: true },
+      leaves.slice(leaves.indexOf(given) + 1),
+      inner ? undefined : last,
+    );
     failures.push(failure);
     return withSite(step, failure);
   });

@@ -30,6 +30,8 @@ export interface Outcome {
   readonly steps: readonly RunbookStep[];
   /** The known fields of the registered result. */
   readonly result?: Mapping;
+  /** The results with which a polling task is tried again. One of them is its last if the retries run out. */
+  readonly retried?: readonly Mapping[];
   readonly facts?: Mapping;
 }
 

@@ -166,6 +166,7 @@ export function command(call: Call): Outcome {
   );
   const lines = outcome.result?.['stdout_lines'] ?? nodeSelection(call.run, text, textOf(call.task.fields['register']));
   return {
+    ...outcome,
     result: { ...outcome.result, stdout_lines: lines },
     steps: [...installation, ...impliedGates(call, text, outcome.steps), ...outcome.steps],
   };

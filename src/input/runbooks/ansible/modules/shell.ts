@@ -184,6 +184,13 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     );
     return NOTHING;
   }
+  const retried: Mapping[] = [];
+  const until = (attempt: Pick<ShellResult, 'stdout' | 'status'>): boolean | undefined => {
+    const result = toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) });
+    const isLast = isLastAttempt(call, result);
+    if (isLast === false) retried.push(result);
+    return isLast;
+  };
   const output = run.shell.run({
     text,
     at,
@@ -198,9 +205,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
     variables: readsEnvironmentPattern().test(text) || run.host(call.host).scripts.size > 0 ? variablesOf(call) : undefined,
     polled,
     condition: textOf(task.fields['until'] ?? ''),
-    ...(('until' in task.fields || 'failed_when' in task.fields || task.module === 'uri') && {
-      until: (attempt) => isLastAttempt(call, toResult({ ...attempt, stdout: withoutUnknownColumns(attempt.stdout) })),
-    }),
+    ...(('until' in task.fields || 'failed_when' in task.fields || task.module === 'uri') && { until }),
   });
   for (const step of leavesOf(output.steps)) recordStops(run, step);
   for (const { record } of registered('platformAnsible')) record?.(call, text);
@@ -215,6 +220,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
   return {
     steps: steps.filter((step) => !isIgnoredCheck(call, step)),
     result: toResult(reliableOutput(call, text, output, polled)),
+    retried,
   };
 }
 
