@@ -11,6 +11,7 @@ import { redirected } from './redirections.js';
 import { print, spanOf, type State, type Status, textOf, UNKNOWN_OUTPUT } from './state.js';
 import { scalarOf } from './variables.js';
 import { inputOf } from './streams.js';
+import { reportTruncation } from './truncation.js';
 import { isSystemPath } from '../footprints/node-paths.js';
 
 /** A command that a function received as its arguments is reported where the function is called. */
@@ -40,6 +41,7 @@ export function runCommand(state: State, node: Syntax.Command): Status {
   // Without a command name, the status is that of the last substitution (bash(1), SIMPLE COMMAND EXPANSION).
   if (words.length === 0 && SUBSTITUTES.test(node.name.text)) return state.status;
   state.commandText = textOf(state, node);
+  if (node.redirects.length > 0) reportTruncation(state, node);
   const before = assignments.map(({ name }) => [name, state.variables.get(name)] as const);
   const run = (opened: readonly string[], replaced: readonly string[]): Status => {
     const writes = opened.filter(isSystemPath);

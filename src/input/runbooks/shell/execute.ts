@@ -27,6 +27,7 @@ import {
   textOf,
   UNKNOWN_OUTPUT,
 } from './state.js';
+import { reportTruncation } from './truncation.js';
 import { handleError } from './failures/errexit.js';
 import type { Frame } from './failures/history.js';
 import { reachableTexts } from './reachable-text.js';
@@ -192,7 +193,8 @@ function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
   let producer: string | undefined;
   let status: Status = 0;
   const statuses: string[] = [];
-  for (const command of commands) {
+  for (const [index, command] of commands.entries()) {
+    if (index > 0) reportTruncation(state, command, commands.slice(0, index));
     const input = piped === undefined ? { descriptors: state.descriptors } : withInput(state, piped);
     const isLast = command === commands.at(-1);
     const pipedFrom = state.script.text.slice(commands[0]!.pos, command.pos);
