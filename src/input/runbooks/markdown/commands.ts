@@ -81,7 +81,8 @@ function runFilled(session: Session, written: readonly Excerpt[], binding: Bindi
   const destination = LOGIN.exec(text)?.[1];
   if (destination || LOGOUT.test(text)) {
     const name = destination && shell.run({ text: `echo ${destination}`, at }).stdout.trim();
-    session.login = name && (nodeNamed(inventory, name) ?? name);
+    const alias = name && session.context.variables.get(name);
+    session.login = name && (nodeNamed(inventory, name) ?? (alias && nodeNamed(inventory, alias)) ?? name);
     return [];
   }
   // kubectl does the same wherever it is typed.
