@@ -13,6 +13,7 @@ export const EFFECT_TAGS = [
   'backs-up-etcd',
   'may-remove-etcd-member',
   'renews-certificates',
+  'generates-credentials',
   'replaces-ca',
   'restarts-static-pods',
   'upgrades-packages',

@@ -16,6 +16,7 @@ export const INVALID_COMMAND = 'plan/invalid-command';
 export const FAILURE_IGNORED = 'drain/failure-ignored';
 export const IGNORES_BUDGETS = 'drain/ignores-budgets';
 export const GRACE_CUT_SHORT = 'drain/grace-cut-short';
+export const CERTIFICATES_NOT_LOADED = 'certificate/renewed-not-loaded';
 export const UNCORDONED_EARLY = 'plan/uncordoned-too-early';
 
 const rule = (id: string, what: string, why: string, fix: string): Description => ({
@@ -81,8 +82,8 @@ export const MISTAKE_RULES: readonly Description[] = [
   ),
   rule(
     WORK_FAILURE_IGNORED,
-    'The plan goes on after a failed upgrade of a node',
-    'The kubelet gets its new version although the setup tool has failed. It can then be newer than the API server, or lack its configuration.',
+    'The plan goes on after a failed upgrade of a node, or without its new credentials',
+    'A component is upgraded or restarted although the setup tool has failed. It can then be newer than the API server, or lack its configuration or credentials.',
     'Stop if the command fails: use set -e in a script, and remove ignore_errors from a task.',
   ),
   rule(

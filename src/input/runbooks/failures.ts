@@ -18,9 +18,12 @@ export function writesToApi({ action, command }: StepDocument): boolean {
   );
 }
 
-/** Whether a step is the setup tool's upgrade of a node. It takes an `onFailure` only if its failure is ignored. */
+/** Whether the setup tool upgrades a node, or generates credentials. Such a step takes an `onFailure` only if its failure is ignored. */
 export const runsSetupTool = ({ action, command }: StepDocument): boolean =>
-  action === 'run' && parseCommand(String(command)).calls.some(({ effect }) => effect.kind === 'installer-upgrade');
+  action === 'run' &&
+  parseCommand(String(command)).calls.some(
+    ({ effect, tags }) => effect.kind === 'installer-upgrade' || tags?.includes('generates-credentials'),
+  );
 
 /** Whether a step is a gate that can give up. */
 export const canTimeOut = (step: RunbookStep): boolean => step[FAILURE]?.timeout !== undefined;

@@ -56,6 +56,10 @@ const ON_ANY_CLUSTER = {
   'a wait for another node': [onWorkers(DRAIN, REBOOT, PAUSE, READY.replace('$node', 'cp-1'), UNCORDON), 'plan/wrong-wait:7'],
   'an uncordon before the reboot': [onWorkers(DRAIN, UNCORDON, REBOOT, PAUSE, READY), 'plan/uncordoned-too-early:5'],
   'a node that stays cordoned': [onWorkers(DRAIN, REBOOT, PAUSE, READY), 'plan/not-undone:4'],
+  'an uncordon of another node': [
+    script('kubectl drain w-1 --ignore-daemonsets', 'ssh w-1 sudo systemctl restart containerd', 'kubectl uncordon w-2'),
+    'plan/not-undone:4',
+  ],
   'a pipe in the command module': [play('workers', 'serial: 1', 'command: "echo a | tee /etc/motd"'), 'plan/invalid-command:4'],
 };
 
@@ -69,8 +73,14 @@ for (const [name, [files, item]] of Object.entries(ON_ANY_CLUSTER))
 const SOUND = {
   'a careful reboot': onWorkers(DRAIN, REBOOT, PAUSE, READY, UNCORDON),
   'a check between members': onServers(RESTART_ETCD, `until ${ETCD_HEALTH}; do sleep 5; done`),
-  'an upgrade that stops if kubeadm fails': onWorkers(DRAIN, 'ssh "$node" sudo kubeadm upgrade node', ...KUBELET, UNCORDON),
+  'an upgrade that stops if kubeadm fails': onWorkers(DRAIN, 'ssh "$node" sudo kubeadm upgrade node', ...KUBELET, PAUSE, READY, UNCORDON),
   'a node that is retired': script('kubectl drain w-1 --ignore-daemonsets', 'ssh w-1 sudo kubeadm reset -f', 'kubectl delete node w-1'),
+  'an uncordon of all nodes after the drain of one': script(
+    'kubectl drain w-2 --ignore-daemonsets',
+    'ssh w-2 sudo systemctl restart containerd',
+    'kubectl uncordon w-1',
+    'kubectl uncordon w-2',
+  ),
   'a machine that is rebooted by its address': script(
     'kubectl drain w-1 --ignore-daemonsets',
     'ssh 10.0.0.21 sudo reboot',
@@ -85,6 +95,33 @@ for (const [name, files] of Object.entries(SOUND))
     assert.equal(lintAlone(files).items, []);
     assert.match(oneLine(files), 'no mistake was found');
   });
+
+test('a loop that upgrades kubelets must see each node Ready, after the time for which a dead kubelet still seems so', () => {
+  const files = onWorkers(DRAIN, 'ssh "$node" sudo kubeadm upgrade node', ...KUBELET, UNCORDON);
+  assert.equal(lintAlone(files).items, ['plan/no-wait:7']);
+  assert.match(onFiles(files, 'fix', 'plan.sh').stdout, /restart kubelet\n\+ +sleep 60\n[^]*\+ .*condition=Ready[^]*uncordon/);
+});
+
+test('an upgrade of all packages is one of the kubelet only after its hold was released', () => {
+  const upgrade = ['ssh w-1 sudo apt-get -y dist-upgrade', 'ssh w-1 sudo systemctl restart kubelet'];
+  const drain = 'kubectl drain w-1 --ignore-daemonsets';
+  const itemsAfter = (line: string) => lintAlone(script(drain, line, ...upgrade, 'kubectl uncordon w-1')).items;
+  assert.equal(itemsAfter('ssh w-1 sudo apt-mark unhold kubelet kubeadm'), ['plan/wrong-order:4']);
+  assert.equal(itemsAfter('ssh w-1 sudo apt-mark hold kubelet kubeadm'), []);
+});
+
+test('a login by address between the drain and the uncordon of a node is one on that node', () => {
+  const lines = (options: string) => [
+    'kubectl drain worker-1 --ignore-daemonsets',
+    'ssh root@10.0.0.21',
+    `curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.35.0+k3s1 ${options}sh -`,
+    'exit',
+    'kubectl uncordon worker-1',
+  ];
+  const itemsWith = (options: string) => lintAlone({ 'plan.md': ['# Upgrade', '```bash', ...lines(options), '```', ''].join('\n') }).items;
+  assert.equal(itemsWith(''), ['plan/invalid-command:5']);
+  assert.equal(itemsWith('K3S_URL=https://api.example:6443 '), []);
+});
 
 test('a mistake in a branch that the default arguments skip is reported with its condition', () => {
   const files = play('masters', 'vars: { restart: false }', 'systemd: { name: etcd, state: restarted }, when: restart');

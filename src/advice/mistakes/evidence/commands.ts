@@ -1,12 +1,12 @@
 /** Mistakes that the text of a command shows. Rule files report them, and they need no simulation. */
 import { uniqueBy } from '../../../model/collections.js';
 import type { Finding } from '../../../model/finding.js';
+import { CERTIFICATES_NOT_LOADED } from '../../../model/mistake-rules.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
+import { NOT_LOADED } from '../procedure/credentials.js';
 import { type Suspect } from '../suspect.js';
 import type { EvidenceRule } from './situation.js';
-
-const CERTIFICATES_NOT_LOADED = 'certificate/renewed-not-loaded';
 
 const REPAIRS: Readonly<Record<string, Pick<Suspect, 'fault' | 'repair' | 'option'>>> = {
   'plan/helm-values-dropped': {
@@ -14,10 +14,7 @@ const REPAIRS: Readonly<Record<string, Pick<Suspect, 'fault' | 'repair' | 'optio
     repair: 'add --reset-then-reuse-values, which needs Helm 3.14',
     option: { add: '--reset-then-reuse-values', after: 'upgrade' },
   },
-  [CERTIFICATES_NOT_LOADED]: {
-    fault: 'leaves the control plane with its old certificates',
-    repair: 'restart the static Pods of the control plane, one node at a time',
-  },
+  [CERTIFICATES_NOT_LOADED]: NOT_LOADED,
 };
 
 /** A restart of the kubelet is what the author meant to load the certificates with. */

@@ -1,5 +1,6 @@
 /** The table of stages that the work on a node needs. docs/reference/mistakes.md shows it. */
 import type { Suspect } from '../suspect.js';
+import { CREDENTIALS_FAILURE, CREDENTIALS_LOADED } from './credentials.js';
 import { check } from './stage.js';
 import { DRAIN } from './stages/drain.js';
 import { MODULE_WAIT } from './stages/drain-module.js';
@@ -32,4 +33,6 @@ export const STAGES: readonly ((procedure: Procedure) => Suspect[])[] = [
   check(STORE_HEALTH),
   check(INSTALLER_FIRST),
   check(INSTALLER_FAILURE),
+  check(CREDENTIALS_FAILURE),
+  check(CREDENTIALS_LOADED),
 ];

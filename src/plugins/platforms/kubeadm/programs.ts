@@ -3,6 +3,7 @@ import { hasUnknown } from '../../../source/shell.js';
 import type { Arguments } from '../../../input/runbooks/commands/flags.js';
 import { withOptions } from '../../../input/runbooks/commands/options.js';
 import {
+  aliases,
   always,
   defineProgram,
   described,
@@ -21,6 +22,9 @@ import { ETCD_PHASE } from './commands.js';
 import { KUBEADM_OPTIONS } from './options.js';
 
 const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(INERT, { 'renews-certificates': true }) };
+/** These phases keep the files that exist (https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/). */
+const generate: Subcommand = { read: () => tagged(UNKNOWN, { 'generates-credentials': true }) };
+const KUBECONFIG_PHASES = ['all', 'kubelet', 'controller-manager', 'scheduler'].map((phase) => `init phase kubeconfig ${phase}`).join(', ');
 const patchesOf = ({ has }: Arguments): Pick<Reading, 'unreadContent'> => (has('patches') ? { unreadContent: 'the patches' } : {});
 
 /** The simulation restarts etcd with the API server in any case, and skips no phase. */
@@ -102,6 +106,8 @@ const kubeadm: Program = defineProgram({
     'certs renew': renew,
     'alpha certs renew': renew,
     'init phase certs ca': { read: () => tagged(UNKNOWN, { 'replaces-ca': true }) },
+    'init phase certs all': generate,
+    ...aliases(KUBECONFIG_PHASES, generate),
     'init phase upload-certs': always(INERT),
     init: { read: ({ operands }) => (operands[0] === 'phase' ? UNKNOWN : described('creates a new control plane', true)) },
   },

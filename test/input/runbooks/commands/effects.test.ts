@@ -12,6 +12,7 @@ const EXAMPLES: Record<EffectTag, [string, string]> = {
   'backs-up-etcd': ['etcdctl $CERTS snapshot save a.db', 'ls /var/backups/etcd-snapshots'],
   'may-remove-etcd-member': ['etcdctl member remove 1', 'etcdctl member list'],
   'renews-certificates': ['kubeadm -v 5 certs  renew all', 'kubeadm certs renew --help'],
+  'generates-credentials': ['kubeadm init phase kubeconfig all', 'kubeadm init phase kubeconfig admin'],
   'replaces-ca': ['cd /etc/kubernetes/pki && rm -f ca.key', 'cp /etc/kubernetes/pki/ca.key /root'],
   'restarts-static-pods': ['pkill kube-apiserver', 'crictl ps; ls /etc/kubernetes/manifests'],
   'upgrades-packages': ['pdsh -a apt-get -y upgrade', 'apt-get -s upgrade'],

@@ -3,7 +3,10 @@ import { upgradesKubelet } from '../../../../engine/judge/facts/drain-protection
 import { notReadyDelay } from '../../../../engine/simulate/nodes/eviction-policy.js';
 import { isRuntime, isSameService } from '../../../../kubernetes/platforms/components.js';
 import { hasTrait } from '../../../../model/actions.js';
+import { namesInventedObject } from '../../../../model/assumed-cluster.js';
 import { callsOf } from '../../../../model/effects.js';
+import { findNode } from '../../../../model/inventory.js';
+import { firstOf } from '../../../../model/list.js';
 import { NOT_UNDONE, UNCORDONED_EARLY } from '../../../../model/mistake-rules.js';
 import { placeOf } from '../../../../model/place.js';
 import { type ActionStep, isExcerpt, type Step } from '../../../../model/plan.js';
@@ -164,12 +167,40 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
   };
 }
 
+/** The uncordon of a node that was never cordoned, if the held node gets none before the next drain. */
+function strayUncordon(visit: Visit): Turn | undefined {
+  const { inventory, turnsOn, work } = visit;
+  if (!hasTrait(work.step.action, 'cordons')) return undefined;
+  const uncordons = stretchFrom(visit, work, ({ step }) => step.action === 'drain').stretch.filter(isUncordon);
+  const wasCordoned = (node: string, { index }: Turn): boolean =>
+    findNode(inventory, node)?.unschedulable === true ||
+    turnsOn(node).some((turn) => turn.index < index && hasTrait(turn.step.action, 'cordons'));
+  const isStray = (turn: Turn): boolean =>
+    turn.nodes.length === 1 && !wasCordoned(turn.nodes[0]!, turn) && ![...turn.nodes, ...work.nodes].some(namesInventedObject);
+  return uncordons.every(isStray) ? uncordons[0] : undefined;
+}
+
+function ofOtherNode({ step, nodes }: Turn, visit: Visit): Fault {
+  const held = firstOf(visit.work.nodes, 2);
+  const fault = `uncordons ${nodes[0]} and not ${held}`;
+  return {
+    ...notUndone(visit, false),
+    place: placeOf(step, 'action'),
+    message: `this command ${fault}, which stays cordoned`,
+    fault,
+    repair: 'uncordon the node that was drained',
+    unread: undefined,
+    edits: [undoingEdit(visit), [step.id, () => []]],
+  };
+}
+
 export const UNDO: Stage<Turn> = {
   isNeeded: needsUndo,
-  attempts: (visit) => [undoOf(visit) ?? []].flat(),
+  attempts: (visit) => [strayUncordon(visit) ?? undoOf(visit) ?? []].flat(),
   isInPlace: (undo, visit) => turnOfHost(visit).stretch.includes(undo),
   missing: (visit) => notUndone(visit, false),
   misplaced: (_, visit) => notUndone(visit, true),
+  onOtherNodes: ofOtherNode,
 };
 
 const isUncordon = ({ step }: Turn): boolean => step.action === 'uncordon' && !step.unwritten;

@@ -9,6 +9,7 @@ import { reachesControlPlane } from '../../../../model/targets.js';
 import { hostStepOf } from '../idioms.js';
 import { significantCalls } from '../parse.js';
 import { traitsOf } from '../programs.js';
+import { upgradesOfUnheldKubelets } from './package-holds.js';
 import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
 
 interface Upgrade {
@@ -91,7 +92,8 @@ const targetKeys = (target: NodeTarget | undefined): readonly string[] =>
   target?.names.length ? target.names : [JSON.stringify(target ?? null)];
 
 /** A restart of the kubelet is an upgrade if an earlier step installed a kubelet package on the same nodes. */
-export function withKubeletPackages(plan: Plan): Plan {
+export function withKubeletPackages(plan: Plan, inventory: Inventory): Plan {
+  const unheld = upgradesOfUnheldKubelets(plan, inventory);
   const pending = new Map<string, { step: ActionStep; to: string }>();
   const used = new Set<ActionStep>();
   const upgraded = rewriteActions(plan, (step, batch) => {
@@ -99,6 +101,7 @@ export function withKubeletPackages(plan: Plan): Plan {
     const { installedKubelet, startedKubelet } = readUpgrade(inferredEffects(step)) ?? {};
     if (installedKubelet !== undefined && startedKubelet === undefined)
       for (const key of keys) pending.set(key, { step, to: installedKubelet });
+    if (unheld.has(step)) for (const key of keys.filter((one) => !pending.has(one))) pending.set(key, { step, to: '' });
     const installed = pending.get(keys[0]!);
     if (!installed || step.action !== 'restart' || step.component !== 'kubelet' || step.operation !== undefined) return undefined;
     if (keys.some((key) => pending.get(key)?.to !== installed.to)) return undefined;
@@ -109,5 +112,9 @@ export function withKubeletPackages(plan: Plan): Plan {
     const at = { ...step.at, fields: { ...step.at.fields, to: placeOf(installed.step, 'command') } };
     return [{ ...step, at, action: 'upgrade', ...(installed.to && { to: installed.to }), onlyRestarts: true }];
   });
-  return rewriteActions(upgraded, (step) => (used.has(step) && !isSimulatedUpgrade(step, true) ? [{ ...step, affects: {} }] : undefined));
+  // An upgrade of all packages does more than that.
+  const replaced = used.difference(unheld);
+  return rewriteActions(upgraded, (step) =>
+    replaced.has(step) && !isSimulatedUpgrade(step, true) ? [{ ...step, affects: {} }] : undefined,
+  );
 }

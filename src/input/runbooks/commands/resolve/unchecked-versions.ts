@@ -5,6 +5,7 @@ import { isRoutine } from '../../../../model/footprint.js';
 import { findNode, type Inventory } from '../../../../model/inventory.js';
 import type { ActionStep, Caveat, Plan } from '../../../../model/plan.js';
 import { differsInMinor } from '../versions.js';
+import { upgradesOfUnheldKubelets } from './package-holds.js';
 import { UNKNOWN_VERSION } from './installations.js';
 import { hostsOf, rewriteActions, withCaveat } from './rewrite.js';
 
@@ -32,20 +33,13 @@ function installedVersion({ effect, installs }: Call): string | undefined {
 const replacesUnknownBinary = (call: Call): boolean =>
   isRoutine(risksOf([call])) && (call.installs?.components ?? []).some(({ source, version }) => source !== undefined && !version);
 
-/** The packages of Kubernetes are held or excluded (https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/). */
-const HOLD = /\b(?:apt-mark (un)?hold|versionlock (?:add|(delete))) [^;&|]*\bkube(?:let|\*)/g;
-const IGNORES_EXCLUDES = /--disableexcludes|disable_excludes=/;
-
-const upgradesAll = ({ effect, tags = [] }: Call): boolean => tags.includes('upgrades-packages') && effect.kind !== 'install-packages';
-
 export function withUncheckedVersions(plan: Plan, inventory: Inventory): Plan {
   const caveats = new Map<ActionStep, Caveat>();
   /** By host. */
   const unstarted = new Map<string, Installation>();
   /** The versions that upgrades have given to hosts. */
   const upgraded = new Map<string, string>();
-  /** The hosts whose kubelet a full upgrade would replace. */
-  const released = new Set<string>();
+  const unheld = upgradesOfUnheldKubelets(plan, inventory);
   let clusterVersion = inventory.kubernetesVersion;
   const versionOf = (host: string): string | undefined =>
     upgraded.get(host) ?? findNode(inventory, host)?.kubeletVersion ?? inventory.kubernetesVersion;
@@ -56,15 +50,6 @@ export function withUncheckedVersions(plan: Plan, inventory: Inventory): Plan {
     const isDeclared = step.affects !== undefined && Object.keys(step.affects).length > 0;
     if (version === undefined || isDeclared) return;
     for (const host of hosts().filter((name) => findNode(inventory, name))) unstarted.set(host, { step, version });
-  }
-
-  function recordHolds(step: ActionStep, hosts: () => string[]): void {
-    const { command = '' } = step;
-    const changes = [...command.matchAll(HOLD)].map(([, unhold, deletion]) => (unhold ?? deletion) !== undefined);
-    const isReleased = (): boolean =>
-      changes.includes(true) || IGNORES_EXCLUDES.test(command) || hosts().some((host) => released.has(host));
-    if (callsOf(step).some(upgradesAll) && isReleased()) caveats.set(step, UNKNOWN_VERSION);
-    for (const host of changes.length > 0 ? hosts() : []) released[changes.at(-1) ? 'add' : 'delete'](host);
   }
 
   function recordUpgrade(step: ActionStep, hosts: readonly string[]): void {
@@ -79,7 +64,7 @@ export function withUncheckedVersions(plan: Plan, inventory: Inventory): Plan {
 
   rewriteActions(plan, (step, batch) => {
     const hosts = (): string[] => hostsOf(step.nodes ?? batch, inventory);
-    if (step.action === 'run') recordHolds(step, hosts);
+    if (unheld.has(step)) caveats.set(step, UNKNOWN_VERSION);
     if (step.action === 'run') recordCommand(step, hosts);
     if (step.action === 'upgrade') recordUpgrade(step, hosts());
     if (step.action === 'remove' || step.action === 'add') for (const host of hosts()) unstarted.delete(host);
