@@ -245,6 +245,10 @@ export interface Call extends CallContent {
   readonly staticPods?: readonly string[];
   /** What stands for the target version of an upgrade that is simulated without it; empty if the program chooses the version. */
   readonly unknownVersion?: string;
+  /** The kubelet package that it installs restarts the kubelet. */
+  readonly startsKubelet?: true;
+  /** It creates the control plane of a new cluster. */
+  readonly foundsCluster?: true;
   /** The program refuses its arguments, and exits with an error. */
   readonly fails?: true;
   /** The call is only the name of a subcommand that does nothing without a target, such as `qm shutdown`. */

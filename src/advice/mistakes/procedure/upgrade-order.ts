@@ -9,7 +9,7 @@ import { findNode } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
 import { memoize } from '../../../model/memoize.js';
 import { WORK_FAILURE_IGNORED, WRONG_ORDER } from '../../../model/mistake-rules.js';
-import { placeOf } from '../../../model/place.js';
+import { placeOf, samePlace } from '../../../model/place.js';
 import { type ActionStep, actionsOf } from '../../../model/plan.js';
 import { registered } from '../../../model/registry.js';
 import { mapSequences } from '../../catalogue/fresh-checks.js';
@@ -103,12 +103,20 @@ function lastServerUpgrade(visit: Visit): Turn[] {
   return relevant.filter(isFirstOnItsNodes).slice(-1);
 }
 
+/** Whether the line of the work takes that server too, ahead of its upgrade. No other order of the hosts then repairs it. */
+function includesServer(late: Turn, { turnsOn, work }: Visit): boolean {
+  const isInSameLoop = work.groups.length > 0 && work.groups[0] === late.groups[0];
+  return !isInSameLoop && turnsOn(late.nodes[0] ?? '').some(({ step, index }) => index < late.index && samePlace(step.at, work.step.at));
+}
+
 function tooLate(late: Turn, visit: Visit): Fault {
   const { work } = visit;
-  if (isOfServers(visit) && work.groups[0] === late.groups[0]) {
+  const isInOneTurn = isOfServers(visit) && work.groups[0] === late.groups[0];
+  if (isInOneTurn || (!isOfServers(visit) && includesServer(late, visit))) {
     const fault = "upgrades the kubelet before its node's API server";
     const words = { message: `this step ${fault}`, fault, repair: 'upgrade the API server first' };
-    return { rule: WRONG_ORDER, place: placeOf(work.step, 'action'), ...words, restructure: afterOwnServer(work, late), ...NEWER };
+    const restructure = isInOneTurn ? afterOwnServer(work, late) : serversFirst(visit, work, late);
+    return { rule: WRONG_ORDER, place: placeOf(work.step, 'action'), ...words, restructure, ...NEWER };
   }
   const fault = `upgrades ${isOfServers(visit) ? 'kubelets' : 'workers'} before the control plane`;
   const words = { message: `this ${fault}`, fault, repair: 'upgrade the control-plane nodes first' };

@@ -25,6 +25,7 @@ const renew: Subcommand = { irrelevant: 'cert-dir= config=', read: () => tagged(
 /** These phases keep the files that exist (https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/). */
 const generate: Subcommand = { read: () => tagged(UNKNOWN, { 'generates-credentials': true }) };
 const KUBECONFIG_PHASES = ['all', 'kubelet', 'controller-manager', 'scheduler'].map((phase) => `init phase kubeconfig ${phase}`).join(', ');
+const FOUNDS_CLUSTER: Reading = { ...described('creates a new control plane', true), foundsCluster: true };
 const patchesOf = ({ has }: Arguments): Pick<Reading, 'unreadContent'> => (has('patches') ? { unreadContent: 'the patches' } : {});
 
 /** The simulation restarts etcd with the API server in any case, and skips no phase. */
@@ -109,7 +110,7 @@ const kubeadm: Program = defineProgram({
     'init phase certs all': generate,
     ...aliases(KUBECONFIG_PHASES, generate),
     'init phase upload-certs': always(INERT),
-    init: { read: ({ operands }) => (operands[0] === 'phase' ? UNKNOWN : described('creates a new control plane', true)) },
+    init: { read: ({ operands }) => (operands[0] === 'phase' ? UNKNOWN : FOUNDS_CLUSTER) },
   },
 });
 

@@ -24,6 +24,11 @@ export const AUTOMATIC_UPGRADES = /^(?:apt-daily|unattended-upgrades|dnf-automat
 /** Packages that have no service. */
 const clientToolPattern = lazyRegex`^(?:${setupTools}|kubectl)(?:$|[=-])|^(?:apt-transport-https|bash-completion|ca-certificates|conntrack|cri-tools|curl|(?:dnf|yum)-utils|etcd-client|ethtool|git|gnupg2?|gpg|htop|jq|socat|software-properties-common|unzip|vim|wget)$`;
 const withVersionPattern = lazyRegex`^${kubeletPackages}[=-]\d`;
+/**
+ * The Debian packages of apt.kubernetes.io have the revision 00, and restart the kubelet (`dh_systemd_start` in kubernetes/release v0.15.0,
+ * `packages/deb/bionic/kubelet/debian/rules`). Those of pkgs.k8s.io do not (`cmd/krel/templates/latest/kubelet/kubelet.spec`).
+ */
+const RESTARTING_KUBELET = /^kubelet=.*-00$/;
 /** The packages of container runtimes, with an optional epoch and version. */
 const RUNTIME =
   /^(?:(containerd)(?:\.io)?|(cri-o)|(cri-dockerd)|(docker)(?:-ce|\.io|-engine)?)(?:$|=|-(?=[\d\uFDD0]))(?:\d+:)?(\d+\.\d+(?:\.\d+)?)?/;
@@ -62,10 +67,16 @@ const install: Subcommand = {
     if (operands.length > 0 && operands.every((name) => clientToolPattern().test(name))) return SLOW_INERT;
     const [kubelet] = operands.flatMap((name) => (/^kubelet[=-]/.test(name) && versionIn(name.slice('kubelet='.length))) || []);
     const system = operands.some((name) => /^(?:containerd|docker|cri-o|kernel|linux-image)/.test(name));
+    const startsKubelet = operands.some((name) => RESTARTING_KUBELET.test(name));
     // Installing systemd has the side effects of a full upgrade.
     const upgradesSystemd = operands.some((name) => /^systemd(?:$|[=-]\d)/.test(name));
     return tagged(
-      { effect: { kind: 'install-packages', kubelet, system }, footprint, ...runtimesIn(operands) },
+      {
+        effect: { kind: 'install-packages', kubelet, system },
+        footprint,
+        ...runtimesIn(operands),
+        ...(startsKubelet && { startsKubelet }),
+      },
       { 'upgrades-packages': upgradesSystemd },
     );
   },

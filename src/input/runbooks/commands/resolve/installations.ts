@@ -25,7 +25,7 @@ function soleCall(step: ActionStep): Call | undefined {
 }
 
 /** Empty if the target has a host that is not yet a node. */
-const nodesOf = (target: NodeTarget | undefined, inventory: Inventory): Node[] =>
+export const nodesOf = (target: NodeTarget | undefined, inventory: Inventory): Node[] =>
   target?.names.every((name) => name.includes('*') || findNode(inventory, name)) ? selectNodes(inventory, target) : [];
 
 /** Installing another runtime is a migration, which starts when the kubelet is pointed at it. Docker runs on containerd. */
@@ -56,7 +56,8 @@ export const withRuntimePackages = (plan: Plan, inventory: Inventory): Plan =>
     if (!isPartial) return upgrades.with(-1, { ...upgrades.at(-1)!, gates, ...(wait && { wait }) });
     // The command stays for its other packages. With the runtime taken out, a kubelet among them is followed to its restart.
     const { effect } = call;
-    const rest = effect.kind === 'install-packages' && effect.kubelet ? { ...call, effect: { ...effect, system: false } } : call;
+    const hasKubelet = effect.kind === 'install-packages' && (effect.kubelet ?? call.unknownVersion) !== undefined;
+    const rest = hasKubelet ? { ...call, effect: { ...effect, system: false } } : call;
     return [...upgrades, { ...step, effects: { ...step.effects!, calls: [rest] } }];
   });
 

@@ -48,6 +48,12 @@ export function upgradeOf(effects: CommandEffects): Upgrade | undefined {
   return upgrade?.options || upgrade?.startedKubelet !== undefined ? upgrade : undefined;
 }
 
+/** Whether a step installs a kubelet package, and no command of it restarts the kubelet. */
+export function onlyInstallsKubelet(step: ActionStep): boolean {
+  const { installedKubelet, startedKubelet } = readUpgrade(inferredEffects(step)) ?? {};
+  return installedKubelet !== undefined && startedKubelet === undefined;
+}
+
 /** Only `kubeadm upgrade apply` is simulated without nodes. */
 export function isSimulatedUpgrade(step: ActionStep, hasNodes: boolean): boolean {
   const upgrade = upgradeOf(inferredEffects(step));

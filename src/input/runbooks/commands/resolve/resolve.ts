@@ -14,6 +14,7 @@ import { withDistributions } from './distributions.js';
 import { withMemberChanges } from './etcd-members.js';
 import { withRestores } from './etcd-restores.js';
 import { withReplacedBinaries, withRuntimePackages } from './installations.js';
+import { withPackageRestarts } from './package-restarts.js';
 import { withKubeletPackages } from './package-upgrades.js';
 import { withRemovedNodes } from './node-removal.js';
 import { withPolicyChanges } from './policies.js';
@@ -102,6 +103,7 @@ const planRewrites = lazy((): readonly PlanRewrite[] => [
   withPoolSizes,
   withRolloutTargets,
   withRuntimePackages,
+  withPackageRestarts,
   withReplacedBinaries,
   withDistributions,
   withManifests,
