@@ -1,6 +1,12 @@
 /** What the text of a runbook has beside its steps. A mistake can be in such a line, or such a line can make up for one. */
 import type { Place } from './place.js';
 
+/** Marks a play of another project, whose order and waits the user cannot change. */
+export interface Upstream {
+  /** What to do about its batches, its drains and its order, as an imperative. */
+  readonly repair?: string;
+}
+
 /** A loop of a script, or a play. */
 export interface Loop {
   readonly isPlay: boolean;
@@ -11,6 +17,7 @@ export interface Loop {
   readonly nodes: readonly string[];
   /** The distinct places of its steps. */
   readonly steps: readonly Place[];
+  readonly upstream?: Upstream | undefined;
 }
 
 /** A line that the simulation leaves out, wholly or in part. */

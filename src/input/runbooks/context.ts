@@ -46,6 +46,7 @@ export function createContext(
       | 'trace'
       | 'listHosts'
       | 'isTrial'
+      | 'readsAsMeant'
       | 'invocations'
       | 'noteWork'
       | 'environment'
@@ -67,6 +68,7 @@ export function createContext(
   return {
     inventory: given.inventory,
     isTrial: given.isTrial,
+    readsAsMeant: given.readsAsMeant,
     files: given.files ?? NO_FILES,
     variables: given.variables ?? new Map(),
     args: given.args ?? [],

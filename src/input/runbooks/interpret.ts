@@ -18,7 +18,7 @@ import { leavesOf } from './groups.js';
 import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
-import { optionalBranches } from './options.js';
+import { optionalBranches, type Read, repairedBranches } from './options.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -130,11 +130,13 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     if (leaves.length > LIMITS.steps)
       throw new RunbookError(leaves[LIMITS.steps]!.at, `the runbook expands to more than ${LIMITS.steps} steps`);
     checkDepth(steps);
-    const options = optionalBranches(runbook.isTrial ? [] : context.problems, runbook.variables, (variables) => {
-      const other = createContext({ ...given, variables });
+    const readAgain: Read = (changes) => {
+      const other = createContext({ ...given, ...changes });
       const found = unlessRefused(() => reader.read({ file, text }, { ...other, spend }));
       return found && { steps: found, invocations: other.invocations, loops: other.loops };
-    });
+    };
+    const noted = runbook.isTrial ? [] : context.problems;
+    const options = [...optionalBranches(noted, runbook.variables, readAgain), ...repairedBranches(noted, readAgain)];
     const isComplete = context.problems.length === 0 && leaves.some(isOwnPurpose);
     if (leaves.every(changesNothing) && !isComplete && !context.problems.some(({ severity }) => severity === 'error')) {
       const files = new Map([file, ...included.keys()].map((path) => [path, sourceOf(path).text]));

@@ -1,4 +1,5 @@
 /** What every runbook format implements: text in, ChangePlan step documents with source positions out. */
+import type { Upstream } from '../../model/outline.js';
 import type { Severity } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import type { Answer, GuessSummary } from '../../model/reading.js';
@@ -116,6 +117,8 @@ export interface RunbookProblem {
   readonly hidesNoNodeWork?: boolean;
   /** The command cannot work as it is written. This is the repair, as an imperative. */
   readonly repair?: string;
+  /** With `readsAsMeant`, the reader gives the steps of the repaired command. */
+  readonly hasEvidentMeaning?: true;
   /** The task is skipped unless the operator sets `missingVariables`. */
   readonly isOptional?: boolean;
   /** The tasks for which it stands, if it merges several. */
@@ -206,6 +209,7 @@ export interface Invocation {
 
 /** A loop or a play, with the steps of all its iterations. */
 export interface RunbookLoop {
+  readonly upstream?: Upstream | undefined;
   readonly at: FileSpan;
   /** Of a play: its `serial`, or else its `hosts`. */
   readonly batchAt?: FileSpan;
@@ -269,6 +273,8 @@ export interface RunbookContext {
   readonly listHosts?: ((file: string, hosts: readonly ListedHost[]) => void) | undefined;
   /** The reading only shows which hosts the runbook names, so what follows a failure does not matter. */
   readonly isTrial?: true | undefined;
+  /** Invalid commands are read as if they were repaired. Such a reading is only checked for mistakes. */
+  readonly readsAsMeant?: true | undefined;
   /** Absent for the commands of a ChangePlan that is not yet paired with a cluster. */
   readonly inventory: Inventory | undefined;
   readonly files: RepositoryFiles;

@@ -5,6 +5,7 @@ import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { runAction } from './action.js';
 import { child, children, type Located, spanOf } from './documents.js';
 import { notifiedHandlers } from './handlers.js';
+import { reportIncludeKeywords } from './include-keywords.js';
 import { type Iteration, iterationsOf, matchesTags } from './iterations.js';
 import { isYes, type Mapping, mappingOf, textOf } from './jinja/values.js';
 import { ALTERNATIVE } from './lookups.js';
@@ -77,6 +78,7 @@ function runTask(task: Task, outer: TaskScope, targets: readonly Target[]): void
   const scope = enter(outer, task.fields);
   run.context.spend(task.at);
   traceTask(task, scope);
+  reportIncludeKeywords(task, run.context);
   run.context.noteRole(task.at, IMPORTS.has(task.module) ? 'call' : 'written');
   if (IMPORTS.has(task.module) && !task.directive)
     return runIncluded(task, argumentsOf(task, scope, environmentOf(scope, targets[0]!, task.at)), scope, targets);

@@ -30,6 +30,7 @@ import {
   pythonProbe,
 } from './probes.js';
 import { runShell, variablesOf } from './shell.js';
+import { withoutShell } from './shell-syntax.js';
 import { etcdVersionProbe, versionProbe } from './versions.js';
 import { noteFootprint } from '../minor-tasks.js';
 
@@ -121,14 +122,6 @@ function impliedGates(call: Call, text: string, steps: readonly RunbookStep[]): 
   return !isFound && endsWithEtcdCheck(text) ? gateSteps(call, 'etcd-healthy') : [];
 }
 
-/** `text` has its operators escaped. A program that starts a shell, such as ssh, gives them their meaning. */
-function reportOperator({ run, at }: Call, text: string): void {
-  const operator = /(?<=\s)(?:\\&\\&|\\\|(?:\\\|)?)(?=\s)/.exec(text)?.[0].replaceAll('\\', '');
-  if (operator === undefined || /(?:^|[\s/])(?:ssh|watch|xargs|su) /.test(text)) return;
-  const message = `the command module has no shell, so it passes ${operator} to the program as an argument`;
-  run.context.report({ at, severity: 'warning', message, advice: '', repair: 'use the shell module' });
-}
-
 export function command(call: Call): Outcome {
   const { stdin, creates, chdir, executable = 'sh' } = call.args();
   const line = commandTextOf(call);
@@ -144,10 +137,7 @@ export function command(call: Call): Outcome {
   if (/^\S+ --version$/.test(written) && hasUnknown(written)) return NOTHING;
   if (written === '') return NOTHING;
   if (isWhollyUnknown(written)) return notSimulated(call, written);
-  // The command module has no shell: outside quotes, line breaks are spaces and operators are text.
-  const literal = (part: string): string => (/^\\?\n$/.test(part) ? ' ' : part.length === 1 ? `\\${part}` : part);
-  const text = call.task.module === 'command' ? written.replaceAll(/'[^']*'|"(?:\\.|[^"\\])*"|\\.|[\n;&|<>()#`]/gs, literal) : written;
-  if (call.task.module === 'command') reportOperator(call, text);
+  const text = call.task.module === 'command' ? withoutShell(call, written) : written;
   const recognized =
     pythonProbe(call, text) ??
     kubeletProbe(call, text) ??
