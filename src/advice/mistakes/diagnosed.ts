@@ -103,7 +103,7 @@ export function diagnosed(confirmed: Confirmed, subject: Subject, all: readonly 
   const repeats = all.filter((other) => isRepeat(suspect, other));
   // Without these, a new drain would empty all nodes at once.
   const first = rule === NO_DRAIN ? all.filter((other) => other.rule === TOO_MANY) : [];
-  const repair = first.length > 0 ? `${first[0]!.repair}, and ${suspect.repair}` : suspect.repair;
+  const repair = [...new Set([first[0]?.repair ?? suspect.repair, suspect.repair])].join(', and ');
   const { caveats, needsConsent, keepsEmptyDirs } = sideEffectsOf(confirmed, subject, withRepairs(plan, [...first, suspect, ...repeats]));
   const mayDelete = !keepsEmptyDirs && hasEmptyDir(subject.inventory);
   const repairing = (some: readonly Suspect[]): Plan =>

@@ -9,11 +9,12 @@ import { leavesOf, namedNodes } from './groups.js';
 import { placeAt } from './problems.js';
 import type { Invocation, RunbookLoop } from './runbook.js';
 
-function loopOf({ at, batchAt, steps }: RunbookLoop): Loop {
+function loopOf({ at, batchAt, steps, upstream }: RunbookLoop): Loop {
   const inner = [...steps, ...leavesOf(steps)];
   return {
     place: placeAt(at),
     isPlay: batchAt !== undefined,
+    ...(upstream && { upstream }),
     batchPlace: placeAt(batchAt ?? at),
     nodes: [...new Set(inner.flatMap(({ document }) => namedNodes(document.each ?? document)))],
     steps: uniqueBy(

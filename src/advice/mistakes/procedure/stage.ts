@@ -4,7 +4,9 @@ import { actionsOf } from '../../../model/plan.js';
 import { namesInventedObject } from '../../../model/assumed-cluster.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { compareReach, type Suspect } from '../suspect.js';
+import { isFirstSetup } from './first-setup.js';
 import { hasServer, isOnOtherNodes, type Procedure, type Turn } from './turns.js';
+import { asCallersFault } from './upstream.js';
 
 /** A piece of work in its procedure. */
 export interface Visit extends Procedure {
@@ -64,8 +66,9 @@ export function check<A extends Attempt>(stage: Stage<A>): (procedure: Procedure
       const earlier = found.get(work.step);
       // An unread line may make up for the first iteration alone.
       const isSettled = earlier !== undefined && !earlier.unread;
-      if (work.step.pool || work.step.fault || isSettled || !stage.isNeeded(visit)) continue;
-      const fault = faultOf(stage, visit);
+      if (work.step.pool || work.step.fault || isSettled || isFirstSetup(procedure, work) || !stage.isNeeded(visit)) continue;
+      const own = faultOf(stage, visit);
+      const fault = own && asCallersFault(own, visit);
       if (fault && !(earlier && fault.unread)) found.set(work.step, { step: work.step, work: work.step, ...fault });
     }
     return [...ofServers.values(), ...ofOthers.values()];

@@ -27,6 +27,18 @@ interface Caller {
 const exists = ({ files }: RunbookContext, path: string): boolean =>
   !hasUnknown(path) && (files.read(path) !== undefined || files.list(path).length > 0);
 
+/** Quotes that are part of a pattern spoil its first and its last term. With no other term, Ansible finds no host and exits with an error. */
+const QUOTED_PATTERN = /^(["'])[^:,]*(?:[:,][^:,]*)?\1$/;
+
+const withoutQuotes = (word: string): string => word.replace(/^(--[\w-]+=|)(["'])(.*)\2$/, '$1$3');
+
+function refuseQuotedLimit(at: FileSpan, context: RunbookContext): RunbookStep[] {
+  const message = 'the quotes are part of the value of --limit, so Ansible finds no host';
+  const repair = 'remove the quotes, which the shell keeps if they come from a variable';
+  context.report({ at, severity: 'warning', message, advice: '', repair, hasEvidentMeaning: true });
+  return [];
+}
+
 function runAdHoc(run: Run, folder: string, at: FileSpan): RunbookStep[] {
   const { last, operands } = run.options;
   const hosts = selectHosts(run, operands, at);
@@ -49,15 +61,16 @@ export function ansibleCommand(
   context: RunbookContext,
   { openShell, directory }: Caller,
 ): RunbookStep[] | undefined {
-  const options = parseOptions(words, at, context);
+  const options = parseOptions(context.readsAsMeant ? words.map(withoutQuotes) : words, at, context);
   if (runsNothing(options)) return [];
+  if (QUOTED_PATTERN.test(options.last('limit') ?? '')) return refuseQuotedLimit(at, context);
   const folder = directory || '.';
   const locate = (name: string): string | undefined =>
     [folder, '.'].map((parent) => joinPath(parent, name)).find((path) => exists(context, path));
   if (!context.inventory || options.operands.length === 0) return undefined;
   const isAdHoc = baseName(program) === 'ansible';
   const files = isAdHoc ? [] : options.operands.map((name) => locate(name) ?? joinPath(folder, name));
-  if (files.some((file) => context.files.read(file) === undefined && !isModelledPlaybook(file))) return undefined;
+  if (files.some((file) => context.files.read(file) === undefined && !isModelledPlaybook(file, options))) return undefined;
   context.spend(at, 100);
   const folders = [...new Set([folder, ...files.map(dirName), '.', ...files.flatMap((file) => projectFolders(dirName(file)))])];
   const project = openProject({ options, directory: folder, folders, isInScript: true }, at, context);

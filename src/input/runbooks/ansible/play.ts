@@ -5,6 +5,7 @@ import { independentSteps, joinBatches, linearSteps, serialBatches } from './bat
 import { chooseBranches } from './branches.js';
 import { requireOperands } from './checks.js';
 import { child, children, type Located, spanOf } from './documents.js';
+import { modelOf } from './galaxy/galaxy.js';
 import { selectHosts } from './host-selection.js';
 import { render } from './jinja/evaluate.js';
 import { containsUnknown, isYes, listOf, type Mapping, mappingOf, textOf, wordSet, Selection, numberOf } from './jinja/values.js';
@@ -140,6 +141,6 @@ export function runPlay(run: Run, play: Located, imports: readonly Mapping[]): R
     run.completed.push(...batches.at(-1)!);
     if (batch.endsPlay) break;
   }
-  run.context.loops.push({ at, batchAt: placeOf('serial'), steps: batches.flat() });
+  run.context.loops.push({ at, batchAt: placeOf('serial'), steps: batches.flat(), upstream: modelOf(play)?.upstream });
   return joinBatches(batches, at, placeOf('serial'));
 }

@@ -5,6 +5,7 @@ import { RunbookError } from '../runbook.js';
 import type { Cell, Row } from '../tables/columns.js';
 import { type Excerpt, slice } from './session.js';
 import tokenize from './micromark.js';
+import { withSnippetCalls } from './snippets.js';
 import { withUnfencedCommands } from './unfenced.js';
 
 export interface ListItem {
@@ -126,5 +127,5 @@ export function blocksOf({ file, text: written }: Input): Block[] {
   const body = slice({ ...source, text: text.replaceAll(SITE_MARKUP, blank) }, frontMatterOf(text).length);
   const blocks = parseBlocks(body, [], true);
   const parsed = blocks.flatMap((block) => (isIndentedMarkdown(block) ? parseBlocks(block, block.items, false) : block));
-  return withUnfencedCommands(parsed);
+  return withUnfencedCommands(parsed.map(withSnippetCalls));
 }

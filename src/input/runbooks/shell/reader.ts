@@ -140,6 +140,7 @@ export function readScript({ file, text }: Input, locate: Script['locate'], cont
   const run = withFixedBranches(mostCompleteRun(context, start), context, start);
   reportDefaults(run.state, context);
   for (const [at, role] of run.roles) context.noteRole(at, role);
+  for (const play of run.state.session.context.loops) if (play.batchAt) context.loops.push(play);
   noteCommands(script, run.unreached, context);
   for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
   reportAddedArguments(run, context);

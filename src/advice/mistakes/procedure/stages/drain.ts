@@ -84,7 +84,8 @@ function stakesOf(visit: Visit): Stakes {
   const { inventory, work } = visit;
   const { step, nodes } = work;
   const takesPods = nodes.some((node) => !findNode(inventory, node)?.taints?.some(({ effect }) => effect === 'NoSchedule'));
-  if (upgradesKubelet(step) && !platformOf(inventory)?.services && (takesPods || !visit.plan.isProse))
+  const isInProse = visit.plan.isProse && step.at.file === visit.plan.at.file;
+  if (upgradesKubelet(step) && !platformOf(inventory)?.services && (takesPods || !isInProse))
     return warningOf('typical', 'containers can restart all at once if the minor version changes');
   return stopsPods(work) && takesPods && !stopsWholeCluster(visit, work) ? errorOf('typical', PODS_STOP) : { reach: 'some' };
 }

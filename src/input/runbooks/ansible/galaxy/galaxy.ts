@@ -7,6 +7,7 @@ import type { FileSpan } from '../../runbook.js';
 import type { Located } from '../documents.js';
 import { render } from '../jinja/evaluate.js';
 import { containsUnknown, listOf, type Mapping } from '../jinja/values.js';
+import type { Options } from '../options.js';
 import type { Role } from '../roles.js';
 import { report, type Run, type TaskScope, targetOf } from '../state.js';
 import { environmentOf, unknownConditions } from '../variables.js';
@@ -50,13 +51,21 @@ export function modelledRole(name: string, outer: TaskScope, at: FileSpan): Role
   return { folder, scope, tasks: [locatedAt([...model.tasks, ...rolling], at)], identity: undefined };
 }
 
-const playbookModel = (path: string): PlaybookModel | undefined =>
-  findResult(registered('platformGalaxy'), ({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, '')));
+const playbookModel = (path: string, options: Options): PlaybookModel | undefined =>
+  findResult(registered('platformGalaxy'), ({ playbook }) => playbook?.(path.replace(/\.ya?ml$/, ''), options.all('extra-vars')));
 
-export const isModelledPlaybook = (path: string): boolean => playbookModel(path) !== undefined;
+export const isModelledPlaybook = (path: string, options: Options): boolean => playbookModel(path, options) !== undefined;
+
+const playbookModels = new WeakMap<Located['source'], PlaybookModel>();
+
+/** Undefined for a play of the repository. */
+export const modelOf = (play: Located): PlaybookModel | undefined => playbookModels.get(play.source);
 
 export function modelledPlaybook(run: Run, path: string, at: FileSpan): Located | undefined {
-  const model = playbookModel(path);
-  if (model) noteModel(run, model, at);
-  return model && locatedAt(model.plays, at);
+  const model = playbookModel(path, run.options);
+  if (!model) return undefined;
+  noteModel(run, model, at);
+  const playbook = locatedAt(model.plays, at);
+  playbookModels.set(playbook.source, model);
+  return playbook;
 }

@@ -1,3 +1,4 @@
+import type { Upstream } from '../../../../model/outline.js';
 import type { Mapping } from '../jinja/values.js';
 
 /** The disruptive tasks of a public role and the waits between them, for a run that changes the version of an existing cluster. */
@@ -16,14 +17,15 @@ export interface PlaybookModel {
   readonly origin: string;
   /** What could affect the result but is left out. */
   readonly omits?: string;
+  readonly upstream?: Upstream;
   readonly plays: readonly Mapping[];
 }
 
 /** What a platform's `galaxy.ts` exports. */
 export interface GalaxyModels {
   readonly roles?: Readonly<Record<string, RoleModel>>;
-  /** By its name in a collection, or by its path in a submodule, without the extension. */
-  readonly playbook?: (name: string) => PlaybookModel | undefined;
+  /** By its name in a collection, or by its path in a submodule, without the extension. `extraVariables` are the values of `-e`. */
+  readonly playbook?: (name: string, extraVariables: readonly string[]) => PlaybookModel | undefined;
   /** Groups that its roles expect, other than the conventional ones. */
   readonly groups?: readonly string[];
 }
