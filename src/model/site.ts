@@ -36,6 +36,8 @@ export interface Site {
   readonly refusesAnonymous?: true;
   /** `pods`: static Pods named `etcd-NODE`. `external`: services on `etcdHosts`. `embedded`: reached only through each API server. */
   readonly etcd: 'pods' | 'external' | 'embedded';
+  /** Nothing shows whether etcd runs in Pods or as a service, or where its certificates are. */
+  readonly isEtcdAssumed?: true;
   readonly etcdHosts: readonly string[];
   /** The machines that are not nodes: those of etcd and of load balancers. */
   readonly otherHosts: readonly string[];

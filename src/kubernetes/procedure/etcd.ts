@@ -35,13 +35,15 @@ function throughNodeApi(site: Site, host: string | undefined, command: keyof Nod
 /** Without etcdctl, each member is checked by the service or API server beside it. `isGone`: the step has removed or stopped `node`. */
 export function etcdHealth(site: Site, node: string, isGone: boolean): Command[] {
   const title = 'Wait until etcd is healthy';
-  const whole = etcdctl(site, hostFor(site, node, isGone ? node : ''), 'endpoint health --cluster');
+  const whole = site.isEtcdAssumed ? undefined : etcdctl(site, hostFor(site, node, isGone ? node : ''), 'endpoint health --cluster');
   if (whole) return [{ title, ...whole }];
   const hosts = site.servers.includes(node) && !isGone ? [NODE] : site.servers.filter((name) => name !== node);
   if (hosts.length === 0) return [{ title, ...readyz(site, undefined, '/etcd') }];
+  // The whole of `/readyz` includes etcd, and needs no credentials (https://kubernetes.io/docs/reference/using-api/health-checks/).
+  const check = site.isEtcdAssumed ? '' : '/etcd';
   return hosts.map((host) => ({
     title: `${title} on ${host}`,
-    ...(throughNodeApi(site, host, 'health') ?? readyz(site, host, '/etcd')),
+    ...(throughNodeApi(site, host, 'health') ?? readyz(site, host, check)),
   }));
 }
 

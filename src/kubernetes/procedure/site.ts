@@ -88,6 +88,7 @@ const clusterFacts = memoize((inventory: Inventory): Omit<Site, 'workloads' | 'l
     apiPort: /^\d+$/.exec(controlPlane?.apiserver?.flags?.['secure-port'] ?? '')?.[0] ?? '6443',
     ...(refusesAnonymous(controlPlane?.apiserver?.flags) && { refusesAnonymous: true }),
     etcd: etcdHosts.length > 0 ? 'external' : platform.hasEtcdPods && etcd?.topology !== 'external' ? 'pods' : 'embedded',
+    ...(inventory.assumed && platform.hasAnonymousReadyz && { isEtcdAssumed: true }),
     etcdHosts,
     otherHosts: [...etcdHosts, ...inventory.loadBalancers.flatMap(({ hosts = [] }) => hosts)].filter((host) => !findNode(inventory, host)),
     addresses: nodes.flatMap((node) =>

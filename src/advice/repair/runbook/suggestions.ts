@@ -17,6 +17,7 @@ import type { Change } from '../change.js';
 import { applyEdits, type Edit } from '../edit.js';
 import { filesOf, withAccess } from './access/access.js';
 import { isUnclear } from './access/calls.js';
+import { unclearEtcdCheck } from './access/etcd-service.js';
 import { ansibleEdits, ansibleInsertion, followsInPlaybook, type HostAliases, isAtDrainModule, taskOf } from './ansible.js';
 import { drainModuleEdits } from './drain-module.js';
 import { scriptMove } from './moves.js';
@@ -186,7 +187,10 @@ export function suggest(
     add(lineEdits(need, diffFormat(source), source, plan, sourceOf(plan)), [need], () => []);
   }
   const reaching = withAccess(plan, sources, format);
-  const places = insertionPlaces(needs, [plan, fixed], inventory, site, offsetOf).map((bare) => ({ bare, place: reaching(bare) }));
+  const places = insertionPlaces(needs, [plan, fixed], inventory, site, offsetOf).map((bare) => ({
+    bare,
+    place: unclearEtcdCheck(bare, plan, site) ?? reaching(bare),
+  }));
   for (const { bare, place } of places) {
     if (isUnclear(place)) {
       instructions.push({ text: `${describeAll(bare.needs)}. No lines are given, because ${place.unclear}`, lines: [] });
