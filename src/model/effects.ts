@@ -270,8 +270,12 @@ type WithEffects = Pick<ActionStep, 'effects'>;
 export const callsOf = ({ effects }: WithEffects): readonly Call[] => effects?.calls ?? [];
 const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean => callsOf(step).length > 0 && callsOf(step).every(test);
 
-const isUnknownProgram = ({ effect, footprint, description, balancer }: Call): boolean =>
-  effect.kind === 'unknown' && (!footprint || footprint.isUnknown === true) && !description && !balancer;
+const isUnknownProgram = ({ effect, footprint, description, balancer, memberChange }: Call): boolean =>
+  effect.kind === 'unknown' &&
+  (!footprint || footprint.isUnknown === true) &&
+  !description &&
+  !balancer &&
+  memberChange?.kind !== 'restore';
 
 /** Whether nothing is known about a program that a step runs. */
 export const runsUnknownProgram = (step: ActionStep): boolean =>

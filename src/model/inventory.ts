@@ -176,6 +176,10 @@ export interface Inventory extends Located {
   readonly files: readonly string[];
 }
 
+/** The default is that of kubeadm (`etcd.local.dataDir` of its ClusterConfiguration). */
+export const etcdDataFolder = ({ etcd }: Pick<Inventory, 'etcd'>): string =>
+  String(etcd?.flags?.['data-dir'] ?? '/var/lib/etcd').replace(/\/$/, '');
+
 /** The host of an etcd member that is not on a node: the one that it names, or for an external etcd its own name. */
 export function etcdHost(
   { topology }: Pick<Etcd, 'topology'>,

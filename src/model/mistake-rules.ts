@@ -18,6 +18,7 @@ export const IGNORES_BUDGETS = 'drain/ignores-budgets';
 export const GRACE_CUT_SHORT = 'drain/grace-cut-short';
 export const CERTIFICATES_NOT_LOADED = 'certificate/renewed-not-loaded';
 export const UNCORDONED_EARLY = 'plan/uncordoned-too-early';
+export const DEAD_MEMBER = 'etcd/dead-member-listed';
 
 const rule = (id: string, what: string, why: string, fix: string): Description => ({
   id,
@@ -71,8 +72,8 @@ export const MISTAKE_RULES: readonly Description[] = [
   rule(
     WRONG_ORDER,
     'A step has the wrong order or hosts',
-    'Kubelets are upgraded before the API servers, or the steps for workers also select control-plane nodes.',
-    'Change the list, the selector or the hosts of the play.',
+    'Kubelets are upgraded before the API servers, or the steps for workers also select control-plane nodes. In a restore of etcd, the data of a running member is removed, or the snapshot is restored into a directory that is not empty.',
+    'Change the list, the selector or the hosts of the play. For a restore, stop the API servers and etcd, and then move the old data away.',
   ),
   rule(
     NOT_UNDONE,

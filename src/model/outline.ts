@@ -20,15 +20,23 @@ export interface Loop {
   readonly upstream?: Upstream | undefined;
 }
 
+/** What the words of a line suggest: that it stops a process, deletes files, or takes a member out of etcd. */
+export type Hint = 'stop' | 'delete' | 'leave-etcd';
+
 /** A line that the simulation leaves out, wholly or in part. */
 export interface OmittedLine {
-  /** `unread`: it may do anything. `wait`: it waits for something unknown. `dry-run`: it is a drain that evicts nothing. */
-  readonly kind: 'unread' | 'wait' | 'dry-run';
+  /**
+   * `unread`: it may do anything. `wait`: it waits for something unknown. `dry-run`: it is a drain that evicts nothing.
+   * `words`: it is an instruction without a command.
+   */
+  readonly kind: 'unread' | 'wait' | 'dry-run' | 'words';
   readonly place: Place;
   /** The place of the step before it. Undefined before the first step. */
   readonly after: Place | undefined;
   /** That step runs several times, and the line follows only its last run. */
   readonly isAfterLoop?: boolean;
+  /** Only the lines of a document for people have them. */
+  readonly hints?: readonly Hint[];
 }
 
 export interface Outline {

@@ -26,7 +26,7 @@ export interface Recovery {
   readonly contained: readonly string[];
   /** For another branch: it exits before its last steps. */
   readonly endsEarly?: boolean;
-  /** For an optional branch: its own loops and plays. */
+  /** For an optional branch: its own loops and plays. After a failure: its own omitted lines. */
   readonly outline?: Outline | undefined;
   /** Is reported if the recovery does more harm than the plan. */
   readonly doubt: Finding;

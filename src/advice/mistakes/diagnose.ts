@@ -13,6 +13,7 @@ import { suspectsInBranches } from './branches.js';
 import { evidenceOf, type Situation, type Unexplained } from './evidence/situation.js';
 import { rebootQuestions } from './possible-reboots.js';
 import { procedureOf } from './procedure/turns.js';
+import { suspectsInRollbacks } from './rollbacks.js';
 import { keyOf, type Suspect } from './suspect.js';
 import { standsAlone, suspectsOf, unreadWaitsOf } from './suspects.js';
 import { uniqueBy } from '../../model/collections.js';
@@ -119,7 +120,11 @@ export function* diagnose(pair: Pair, written: Linted, linters: Linters | undefi
   const suspects = suspectsOf(situation);
   const causes = lint ? yield* simulatedCauses(situation, suspects, open, subject, lint) : [];
   const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
-  const inText = [...suspects.filter((suspect) => standsAlone(suspect, situation)), ...suspectsInBranches(pair)];
+  const inText = [
+    ...suspects.filter((suspect) => standsAlone(suspect, situation)),
+    ...suspectsInBranches(pair),
+    ...suspectsInRollbacks(pair),
+  ];
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));
   const mistakes = [
     ...causes.map(({ found }) => found),

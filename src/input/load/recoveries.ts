@@ -115,7 +115,8 @@ export function prepareRecoveries(
     const found = [...withWorkContent(one.findings, variant, source), ...resolved.findings.filter(counts), ...(isSimulated ? [] : [doubt])];
     for (const finding of found)
       if (!isReported(finding)) findings.push(withCondition({ ...withoutStepId(finding, stepIds), plan: plan.name }, condition));
-    if (isSimulated && stepIds.length > 0) recoveries.push({ condition, steps: resolved.expanded.steps, stepIds, contained, doubt });
+    const { steps, outline } = resolved.expanded;
+    if (isSimulated && stepIds.length > 0) recoveries.push({ condition, steps, stepIds, contained, doubt, outline });
   }
   return { recoveries, findings };
 }

@@ -79,6 +79,7 @@ export function createContext(
     noteWork: given.noteWork,
     listHosts: given.listHosts,
     invocations: given.invocations ?? [],
+    inWords: [],
     otherInvocations: [],
     loops: [],
     defaults: new Set(),

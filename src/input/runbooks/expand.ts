@@ -74,7 +74,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
       ...(plan && {
         plan: {
           ...plan,
-          outline: outlineOf(plan, found, interpreted),
+          outline: outlineOf(plan, found, interpreted, isProse ? parsed.source : undefined),
           ...(isProse && { isProse }),
           ...(endsEarly && { endsEarly }),
           ...(defaults.length > 0 && { defaults }),

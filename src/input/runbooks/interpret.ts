@@ -24,6 +24,7 @@ import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
 import { lineReadings } from './readings/lines.js';
 import {
+  type FileSpan,
   type RunbookContext,
   RunbookError,
   type RunbookGuess,
@@ -41,6 +42,7 @@ export interface Interpreted {
   readonly problems: readonly RunbookProblem[];
   readonly reading: RunbookReading;
   readonly invocations: readonly Invocation[];
+  readonly inWords: readonly FileSpan[];
   readonly otherInvocations: readonly Invocation[];
   readonly loops: readonly RunbookLoop[];
   readonly defaults: readonly string[];
@@ -166,6 +168,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       problems: withConditionDoubts(withoutJoinedHosts(problems, leaves), leaves),
       reading,
       invocations: context.invocations,
+      inWords: context.inWords,
       otherInvocations: context.otherInvocations,
       loops: context.loops,
       options,

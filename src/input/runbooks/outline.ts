@@ -1,13 +1,14 @@
 /** Finds the lines of a runbook that are no simulated steps, and their positions among the steps. */
 import { uniqueBy } from '../../model/collections.js';
 import type { Finding } from '../../model/finding.js';
-import type { Loop, OmittedLine, Outline } from '../../model/outline.js';
+import type { Hint, Loop, OmittedLine, Outline } from '../../model/outline.js';
 import { type Place, placeKey, samePlace } from '../../model/place.js';
 import { actionsOf, type Plan } from '../../model/plan.js';
+import type { Source } from '../../source/source.js';
 import { offsetsOf, overlaps } from '../read/explain/problem.js';
 import { leavesOf, namedNodes } from './groups.js';
 import { placeAt } from './problems.js';
-import type { Invocation, RunbookLoop } from './runbook.js';
+import type { Invocation, RecoverySteps, RunbookLoop } from './runbook.js';
 
 function loopOf({ at, batchAt, steps, upstream }: RunbookLoop): Loop {
   const inner = [...steps, ...leavesOf(steps)];
@@ -69,11 +70,26 @@ const isUnread = ({ doubt, guess, guessesHosts, severity }: Finding): boolean =>
 const isAtLine = (place: Place, invocations: readonly Invocation[]): boolean =>
   Boolean(offsetsOf(place)?.start) || invocations.some(({ at }) => samePlace(placeAt(at), place));
 
-/** `findings` are those of the runbook's reader. */
+const HINTS: readonly (readonly [Hint, RegExp])[] = [
+  ['stop', /\bstop|\bshut|kill|manifest/i],
+  ['delete', /\b(?:rm|mv)\b|\b(?:mov|delet|remov|clea[rn]|wip|empt|renam|purg)/i],
+  ['leave-etcd', /etcd|member|\breset|remove.node/i],
+];
+
+/** Words in another script than the Latin one may mean anything. Of another file, only the name is at hand. */
+function withHints(line: OmittedLine, { file, text }: Source): OmittedLine {
+  const { start = 0, end = 0 } = offsetsOf(line.place) ?? {};
+  const words = line.place.file === file ? text.slice(start, end) : line.place.file;
+  const isForeign = /(?!\p{Script=Latin})\p{Letter}/u.test(words);
+  return { ...line, hints: HINTS.filter(([, pattern]) => isForeign || pattern.test(words)).map(([hint]) => hint) };
+}
+
+/** `findings` are those of the runbook's reader. `prose` is its text, if that is a document for people. */
 export function outlineOf(
   plan: Plan,
   findings: readonly Finding[],
-  { invocations, loops = [] }: { readonly invocations: readonly Invocation[]; readonly loops?: readonly RunbookLoop[] },
+  { invocations, loops = [], inWords = [] }: Pick<RecoverySteps, 'invocations' | 'loops' | 'inWords'>,
+  prose: Source | undefined,
 ): Outline {
   const steps = uniqueBy(
     actionsOf(plan.steps).map(({ at: { file, pointer } }) => ({ file, pointer })),
@@ -83,5 +99,7 @@ export function outlineOf(
   const unread = doubted.filter((place) => isAtLine(place, invocations) && !steps.some((step) => overlaps(step, place)));
   const run = inRunOrder(invocations, steps, unread);
   const others = unread.filter((place) => !run.some((line) => line.place === place));
-  return { loops: loops.map(loopOf), omitted: [...run, ...others.map((place) => inTextOrder(place, steps))] };
+  const instructions = inWords.map((at): OmittedLine => ({ ...inTextOrder(placeAt(at), steps), kind: 'words' }));
+  const omitted = [...run, ...others.map((place) => inTextOrder(place, steps)), ...instructions];
+  return { loops: loops.map(loopOf), omitted: prose ? omitted.map((line) => withHints(line, prose)) : omitted };
 }

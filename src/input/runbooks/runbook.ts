@@ -80,6 +80,8 @@ export interface RecoverySteps {
   readonly steps: readonly RunbookStep[];
   /** What was not understood in it. */
   readonly problems: readonly RunbookProblem[];
+  /** Its instructions that have no command. */
+  readonly inWords?: readonly FileSpan[];
   readonly invocations: readonly Invocation[];
   readonly loops?: readonly RunbookLoop[];
   /** The runbook goes on afterwards, so the same can happen on every node. */
@@ -261,6 +263,8 @@ export interface RunbookContext {
   readonly loops: RunbookLoop[];
   /** Readers add each command and task, so that an acceptance can be bound to what is really run. */
   readonly invocations: Invocation[];
+  /** The instructions of a document that have no command. */
+  readonly inWords: FileSpan[];
   /** Readers add the defaults on which a step depends, each as `NAME=VALUE`. */
   readonly defaults: Set<string>;
   /** The same for the branches that are simulated apart from the plan. */

@@ -1,6 +1,8 @@
 /** The table of stages that the work on a node needs. docs/reference/mistakes.md shows it. */
 import type { Suspect } from '../suspect.js';
 import { CREDENTIALS_FAILURE, CREDENTIALS_LOADED } from './credentials.js';
+import { LEAVE_ETCD } from './leave-etcd.js';
+import { RESTORE_ORDER } from './restore-order.js';
 import { check } from './stage.js';
 import { DRAIN } from './stages/drain.js';
 import { MODULE_WAIT } from './stages/drain-module.js';
@@ -35,4 +37,6 @@ export const STAGES: readonly ((procedure: Procedure) => Suspect[])[] = [
   check(INSTALLER_FAILURE),
   check(CREDENTIALS_FAILURE),
   check(CREDENTIALS_LOADED),
+  ...RESTORE_ORDER.map(check),
+  check(LEAVE_ETCD),
 ];

@@ -2,23 +2,34 @@
 import { isSimulatedGate } from '../../../kubernetes/addons/recovery.js';
 import { runsUnknownProgram } from '../../../model/effects.js';
 import { isEarlyPoll, pollsApi } from '../../../model/gate-command.js';
-import type { OmittedLine } from '../../../model/outline.js';
+import type { Hint, OmittedLine } from '../../../model/outline.js';
 import { type Place, placeOf, samePlace } from '../../../model/place.js';
 import { type Procedure, sharesNode, type Turn } from './turns.js';
 
 const placeOfCommand = (turn: Turn | undefined): Place | undefined => turn && placeOf(turn.step, 'command');
 
-/** The first omitted line of these kinds that directly follows one of the turns. Undefined among them stands for the start of the plan. */
-export function omittedAfter(
-  procedure: Procedure,
-  turns: readonly (Turn | undefined)[],
-  ...kinds: OmittedLine['kind'][]
-): Place | undefined {
+/** The omitted lines that directly follow one of the turns. Undefined among them stands for the start of the plan. */
+function linesAfter(procedure: Procedure, turns: readonly (Turn | undefined)[], accepts: (line: OmittedLine) => boolean): OmittedLine[] {
   const isLastRun = (turn: Turn): boolean => sharesNode(turn, procedure.turns.findLast(({ step }) => samePlace(step.at, turn.step.at))!);
   const follows = ({ after, isAfterLoop }: OmittedLine, turn: Turn | undefined): boolean =>
     after && turn ? samePlace(after, turn.step.at) && (!isAfterLoop || isLastRun(turn)) : !after && !turn;
-  return procedure.plan.outline?.omitted.find((line) => kinds.includes(line.kind) && turns.some((turn) => follows(line, turn)))?.place;
+  return procedure.plan.outline?.omitted.filter((line) => accepts(line) && turns.some((turn) => follows(line, turn))) ?? [];
 }
+
+/** The first such line of these kinds. */
+export const omittedAfter = (
+  procedure: Procedure,
+  turns: readonly (Turn | undefined)[],
+  ...kinds: OmittedLine['kind'][]
+): Place | undefined => linesAfter(procedure, turns, ({ kind }) => kinds.includes(kind))[0]?.place;
+
+/** The first such line of one kind whose words, if they are known, fit a step. */
+export const hintedAfter = (
+  procedure: Procedure,
+  turns: readonly (Turn | undefined)[],
+  kind: OmittedLine['kind'],
+  hint: Hint,
+): Place | undefined => linesAfter(procedure, turns, (line) => line.kind === kind && (line.hints?.includes(hint) ?? true))[0]?.place;
 
 /** A line after the first of the turns that may do anything. */
 export const unreadStep = (

@@ -121,7 +121,7 @@ export function readBlocks(outline: Outline, blocks: readonly Block[]): void {
         setAside(session, at, 'not understood', { problem: BROKEN_TABLE });
       else if (isProse) {
         const around = surroundingsOf(blocks, index, survey, frame, (other) => !isRead(other));
-        if (!session.isRecovery) noteRequests(session, block, around.introduced ?? [], frame, around.isSummary);
+        noteRequests(session, block, around.introduced ?? [], frame, around.isSummary);
         for (const [position, sentence] of sentences.entries()) {
           const line = sentences[position + 1];
           if (isFailureSentence(session, sentence)) addFailureSentence(outline, block, sentence);

@@ -72,7 +72,10 @@ function conditionOf({ title, isSection }: FailurePassage): string {
 }
 
 /** What a passage does. `problems` are those that are reported while it is read. */
-export type PassageReader = (outline: Outline, blocks: readonly Block[]) => { steps: RunbookStep[]; problems: RunbookProblem[] };
+export type PassageReader = (
+  outline: Outline,
+  blocks: readonly Block[],
+) => { steps: RunbookStep[]; problems: RunbookProblem[]; inWords: FileSpan[] };
 
 /** Call it once the plan has been read, because a passage uses the variables of its shell. */
 export function readRecovery(main: Session, plan: readonly RunbookStep[], passage: FailurePassage, read: PassageReader): RunbookProblem[] {
@@ -93,15 +96,16 @@ export function readRecovery(main: Session, plan: readonly RunbookStep[], passag
     labels: new Map(),
     inferred: new Map(),
     decisions: new Map(),
+    requests: [],
   };
   const scope = nodes && ({ nodes, kind: 'each', isOnlyMeant: true, at: { file: at.file, start: 0, end: 0 } } as const);
   const outline = { session, frames: [{ level: 0, start: 0, scope }], instructions: [], visited: [], deferred: [], failurePassages: [] };
   const { length } = context.invocations;
-  const { steps, problems } = read(outline, passage.blocks);
+  const { steps, problems, inWords } = read(outline, passage.blocks);
   const invocations = context.invocations.splice(length);
   const isOnNodes = nodesOfSteps(session, leavesOf(steps)).length > 0;
   const before = (): readonly RunbookStep[] => (isOnNodes ? untilUncordon(above, node) : above);
-  return recoveryNotes({ at, condition: conditionOf(passage), steps, problems, invocations, before });
+  return recoveryNotes({ at, condition: conditionOf(passage), steps, problems, inWords, invocations, before });
 }
 
 /** For the notes of the shell: adds the steps that are written above their commands. */

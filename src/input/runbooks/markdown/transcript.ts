@@ -48,7 +48,7 @@ export const isUnknownDisruption = (text: string): boolean =>
 
 /** A link, a rule, a bullet or a symbol, which names no program even in a script. */
 const DECORATION = /^\s*(?:https?:\/\/\S+\s*$|--|- |[^\s -~])/;
-const SENTENCE = /^\s*[A-Z][a-z]+ [a-z][\w ]*(?:[.:]\s*)?$/;
+const SENTENCE = /^\s*[A-Z][a-z]+ [a-z][\w ,'()-]*(?:[.:]\s*)?$/;
 
 export const isComment = ({ text }: Excerpt): boolean => /^\s*#/.test(text);
 /** kubectl does the same wherever it is typed. */

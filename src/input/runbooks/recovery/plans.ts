@@ -46,6 +46,7 @@ const isWorker = (node: ReturnType<typeof findNode>): boolean => node !== undefi
 export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, inventory: Inventory): WrittenRecovery[] {
   const about = { plan: planName(parsed.file), cluster: inventory.name };
   const prepared = (steps: readonly RunbookStep[]): RunbookStep[] => simplify(withBalancerSteps(steps, inventory), inventory);
+  const prose = parsed.runbook?.reader.isProse ? parsed.source : undefined;
   const distinct = uniqueBy(notes, ({ recovery }) => recovery && shapeOf(recovery, inventory));
   return distinct.flatMap(({ at, recovery }): WrittenRecovery | [] => {
     if (!recovery) return [];
@@ -63,7 +64,7 @@ export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, i
       continues: recovery.continues === true,
       plan: (plan && {
         ...plan,
-        ...(recovery.loops && { outline: outlineOf(plan, [], recovery) }),
+        ...((recovery.loops || !recovery.variant) && { outline: outlineOf(plan, recovery.variant ? [] : found, recovery, prose) }),
         ...(recovery.variant?.endsEarly && { endsEarly: true }),
       }) ?? {
         kind: 'ChangePlan',

@@ -44,6 +44,12 @@ function takesLocalIds(command: SimpleCommand): boolean {
   return !actsOnHost && !changesFiles && !leavesHost(risksOf(parseCommand(formatCommand(command)).calls));
 }
 
+/** What it does to the member does not depend on the name of the snapshot, or on where the old data goes. */
+function replacesEtcdData(command: SimpleCommand): boolean {
+  const change = parseCommand(formatCommand(command)).calls[0]?.memberChange;
+  return change?.kind === 'wipe' || (change?.kind === 'restore' && !hasUnknown(change.dataFolder ?? ''));
+}
+
 const namesNodePattern = lazyRegex`\b(?:drain|(?:un)?cordon|delete nodes?|${nodeApiClients}|instances?|vm|qm|virsh)\b`;
 
 /** Why the steps of a command cannot be simulated, and what to do about it. */
@@ -66,7 +72,7 @@ export function missingInput(
   const isFutile =
     documents.every(isUnrecognized) &&
     !hasUnknown(state.hosts?.join() ?? '') &&
-    (isForeign(command) || (state.hosts !== undefined && takesLocalIds(command)));
+    (isForeign(command) || replacesEtcdData(command) || (state.hosts !== undefined && takesLocalIds(command)));
   if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && !isFutile && documents.some(isAffected)))
     return [
       'this command depends on an unknown value',

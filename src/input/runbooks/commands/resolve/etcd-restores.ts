@@ -4,7 +4,7 @@
  */
 import { NO_TIME } from '../../../../model/duration.js';
 import { type Call, callsOf, type MemberChange } from '../../../../model/effects.js';
-import type { Inventory } from '../../../../model/inventory.js';
+import { etcdDataFolder, type Inventory } from '../../../../model/inventory.js';
 import { type ActionStep, actionsOf, type Caveat, type Plan } from '../../../../model/plan.js';
 import { splitHost } from '../../footprints/paths.js';
 import { significantCalls } from '../parse.js';
@@ -48,10 +48,9 @@ function trackFiles() {
 }
 
 /** Whether a restore writes the data of the member, and lists all the members that the plan restores. */
-function fitsMember({ dataFolder, name, members }: Restore, restored: number, { etcd }: Inventory): boolean {
-  const folder = String(etcd?.flags?.['data-dir'] ?? '/var/lib/etcd');
+function fitsMember({ dataFolder, name, members }: Restore, restored: number, inventory: Inventory): boolean {
   const isListed = members.length === 0 ? restored === 1 : members.length === restored && members.includes(name ?? '');
-  return dataFolder?.replace(/\/$/, '') === folder && isListed;
+  return dataFolder?.replace(/\/$/, '') === etcdDataFolder(inventory) && isListed;
 }
 
 export function withRestores(plan: Plan, inventory: Inventory): Plan {

@@ -20,6 +20,7 @@ import { type Decision, decisionOf, guessOf } from './guesses.js';
 import type { Label } from './labels.js';
 import { type Ledger, openLedger } from './ledger.js';
 import { reportLeftover } from './leftovers.js';
+import { ordersWithoutSteps } from './requests.js';
 import { LINE, scanLine, type Scanned } from './scan.js';
 import { simulatedBy } from './simulated.js';
 import { askAboutUnmet } from './unmet.js';
@@ -125,7 +126,7 @@ function passageReader(ledger: Ledger, source: Excerpt, read: BlockReader): Pass
     outline.session.context.spend(source.at, source.text.length / 500);
     account(outline.session, source, steps, [...outside, ...ledger.claims.slice(claimed)], ledger);
     ledger.skipped.length = skipped;
-    return { steps, problems: ledger.problems.splice(reported) };
+    return { steps, problems: ledger.problems.splice(reported), inWords: ordersWithoutSteps(outline.session.requests, steps) };
   };
 }
 
@@ -150,6 +151,7 @@ export function readAccounted(
     if (decisions.size > size) continue;
     for (const problem of ledger.problems.splice(0)) context.report(withEarlierSteps(problem, steps));
     for (const { at, reason } of ledger.skipped) context.skip(at, reason);
+    context.inWords.push(...ordersWithoutSteps(session.requests, steps));
     if (!readPassage || !session.hasCommands) return steps;
     const open = outline.failurePassages.filter(({ blocks }) => !answered.some((at) => overlaps(at, spanOf(blocks))));
     const reader = passageReader(ledger, source, readPassage);

@@ -1,7 +1,9 @@
 /** Records the text that may ask for work, so that the accounting can compare it with the steps. */
 import { upTo } from '../../../../model/collections.js';
 import { memoize } from '../../../../model/memoize.js';
-import type { FileSpan } from '../../runbook.js';
+import { leavesOf } from '../../groups.js';
+import { overlaps } from '../../readings/guesses.js';
+import type { FileSpan, RunbookStep } from '../../runbook.js';
 import type { Block } from '../blocks.js';
 import { typedIn } from '../code.js';
 import type { Frame } from '../outline.js';
@@ -75,6 +77,19 @@ export function noteRequests(session: Session, block: Block, introduced: readonl
       scope: frame.scope?.nodes ?? [],
     });
   }
+}
+
+/** As in "Stop the control plane" above commands that stop nothing, and in "Make sure that etcd is stopped". */
+function asksForStop({ orders, permitted, commands }: Request): boolean {
+  const isAsked = orders.some((order) => says(order, 'stop')) || permitted.some((clause) => /\bstopped\b/i.test(clause));
+  return isAsked && !commands.some(({ text }) => says(text, 'stop'));
+}
+
+/** The sentences that ask for something, and for which no command or step stands. */
+export function ordersWithoutSteps(requests: readonly Request[], steps: readonly RunbookStep[]): FileSpan[] {
+  const written = leavesOf(steps);
+  const open = requests.filter((request) => request.orders.length > Number(request.introduces) || asksForStop(request));
+  return open.map(({ sentence }) => sentence.at).filter((sentence) => !written.some(({ at }) => overlaps(at, sentence)));
 }
 
 /** Records the comments below the last command of a block, since no command stands for them. */
