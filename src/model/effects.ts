@@ -270,12 +270,12 @@ type WithEffects = Pick<ActionStep, 'effects'>;
 export const callsOf = ({ effects }: WithEffects): readonly Call[] => effects?.calls ?? [];
 const everyCall = (step: WithEffects, test: (call: Call) => boolean): boolean => callsOf(step).length > 0 && callsOf(step).every(test);
 
-const isUnknownProgram = ({ effect, footprint, description, balancer, memberChange }: Call): boolean =>
-  effect.kind === 'unknown' &&
-  (!footprint || footprint.isUnknown === true) &&
-  !description &&
-  !balancer &&
-  memberChange?.kind !== 'restore';
+const changesMembers = ({ memberChange, subcommand }: Call): boolean => memberChange?.kind === 'restore' || subcommand === 'member remove';
+
+function isUnknownProgram(call: Call): boolean {
+  const { effect, footprint, description, balancer } = call;
+  return effect.kind === 'unknown' && (!footprint || footprint.isUnknown === true) && !description && !balancer && !changesMembers(call);
+}
 
 /** Whether nothing is known about a program that a step runs. */
 export const runsUnknownProgram = (step: ActionStep): boolean =>

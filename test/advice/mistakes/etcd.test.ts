@@ -152,6 +152,8 @@ const SOUND = {
   'a rollback in several passages': rollback(code(PARK, MOVE), 'If that fails, use this:', code(RESTORE)),
   'a removal of the member first': script(REMOVE, DELETE, JOIN),
   'a removal of the member in its Pod': script(DELETE, `kubectl -n kube-system exec etcd-cp-1 -- ${REMOVE}`, JOIN),
+  'a removal by an unknown ID': script('etcdctl member remove "$ID"', DELETE, JOIN),
+  'a removal by a placeholder': document('# Replace cp-3', code('etcdctl member remove <member-id>', DELETE)),
   'a reset before the deletion': script('ssh cp-3 sudo kubeadm reset -f', DELETE, JOIN),
   'a reset after the deletion': script(DELETE, 'ssh cp-3 sudo kubeadm reset -f', JOIN),
   'a removal in words': document('# Replace cp-3', '1. Remove its member from etcd.\n2. Delete the Node:', code(DELETE)),

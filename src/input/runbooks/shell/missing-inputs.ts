@@ -44,9 +44,10 @@ function takesLocalIds(command: SimpleCommand): boolean {
   return !actsOnHost && !changesFiles && !leavesHost(risksOf(parseCommand(formatCommand(command)).calls));
 }
 
-/** What it does to the member does not depend on the name of the snapshot, or on where the old data goes. */
-function replacesEtcdData(command: SimpleCommand): boolean {
-  const change = parseCommand(formatCommand(command)).calls[0]?.memberChange;
+/** The name of a snapshot and the place of the old data do not matter. Nor does the ID of a member, unless a cluster is given. */
+function isEtcdWork({ session }: State, command: SimpleCommand): boolean {
+  const { memberChange: change, subcommand } = parseCommand(formatCommand(command)).calls[0] ?? {};
+  if (subcommand === 'member remove') return session.context.inventory?.assumed !== undefined;
   return change?.kind === 'wipe' || (change?.kind === 'restore' && !hasUnknown(change.dataFolder ?? ''));
 }
 
@@ -72,7 +73,7 @@ export function missingInput(
   const isFutile =
     documents.every(isUnrecognized) &&
     !hasUnknown(state.hosts?.join() ?? '') &&
-    (isForeign(command) || replacesEtcdData(command) || (state.hosts !== undefined && takesLocalIds(command)));
+    (isForeign(command) || isEtcdWork(state, command) || (state.hosts !== undefined && takesLocalIds(command)));
   if (hasUnknown(command.words[0]!) || (hasUnknown(needed) && !isFutile && documents.some(isAffected)))
     return [
       'this command depends on an unknown value',
