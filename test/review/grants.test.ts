@@ -29,11 +29,15 @@ const words = (text: string) => text.replaceAll(/\s+/g, ' ');
 async function savedBy(file: string, review: (host: ReturnType<typeof hostOf>) => Promise<void>) {
   const plan = file === 'patch.sh' ? { [file]: JOB_SCRIPT } : file === 'plan.yaml' ? { [file]: PLAN } : {};
   const { folder, remove } = folderWith({ 'cluster.yaml': JOB_CLUSTER, ...plan });
+  // The review of a cluster writes its script to the working directory.
+  const home = process.cwd();
+  process.chdir(folder);
   const host = hostOf(join(folder, file), file === 'patch.sh' ? { inventory: [join(folder, 'cluster.yaml')] } : {});
   try {
     await review(host);
     return words(readFileSync(join(folder, 'premortem.yaml'), 'utf8'));
   } finally {
+    process.chdir(home);
     host.close();
     remove();
   }
