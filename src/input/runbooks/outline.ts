@@ -96,7 +96,9 @@ export function outlineOf(
     placeKey,
   );
   const doubted = findings.filter(isUnread).map(({ evidence }) => evidence[0].place);
-  const unread = doubted.filter((place) => isAtLine(place, invocations) && !steps.some((step) => overlaps(step, place)));
+  // A task that only loads variables is no step, whatever they are.
+  const known = [...steps, ...invocations.flatMap(({ module, at }) => (module === 'include_vars' ? placeAt(at) : []))];
+  const unread = doubted.filter((place) => isAtLine(place, invocations) && !known.some((other) => overlaps(other, place)));
   const run = inRunOrder(invocations, steps, unread);
   const others = unread.filter((place) => !run.some((line) => line.place === place));
   const instructions = inWords.map((at): OmittedLine => ({ ...inTextOrder(placeAt(at), steps), kind: 'words' }));

@@ -150,4 +150,21 @@ test('quotes from a variable reach --limit', () => {
   assert.equal(mistakesOf(files), ['plan/invalid-command plan.sh:3', ...OF_UNSAFE]);
 });
 
+const UPGRADE = ['command: kubeadm upgrade node', 'apt: name=kubelet=1.34.4-1.1', RESTART];
+
+test('a playbook stops at a failure of kubeadm, even if the script that calls it goes on', () => {
+  const mistakesWith = (...tasks: string[]) =>
+    mistakesOf({
+      'plan.sh': 'ansible-playbook plan.yml\nssh cp-1 sudo apt-get update\n',
+      ...playbook(play('workers', 'serial: 1', DRAIN, ...tasks, UNCORDON)),
+    }).filter((mistake) => mistake.startsWith('plan/failure-ignored'));
+  assert.equal(mistakesWith(...UPGRADE), []);
+  assert.equal(mistakesWith(...UPGRADE.with(0, `${UPGRADE[0]}, ignore_errors: true`)), ['plan/failure-ignored plan.yml:5']);
+});
+
+test('a missing file of variables cannot be the missing wait', () => {
+  const files = playbook(play('workers', 'serial: 1', 'include_vars: missing.yml', DRAIN, ...UPGRADE, UNCORDON));
+  assert.equal(mistakesOf(files), ['plan/no-wait plan.yml:8']);
+});
+
 test.run();

@@ -3,7 +3,7 @@ import { milliseconds } from '../../../../model/duration.js';
 import { cached } from '../../../../model/memoize.js';
 import { canTimeOut, runsSetupTool, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
 import { leavesOf } from '../../groups.js';
-import type { Consequence, FailureSite, RunbookStep } from '../../runbook.js';
+import { type Consequence, FAILURE, type FailureSite, type RunbookStep } from '../../runbook.js';
 import type { State } from '../state.js';
 import { addSteps } from '../steps.js';
 import { signatureOf } from './comparison.js';
@@ -55,15 +55,19 @@ export function withinTimeLimit({ timeLimit }: State, step: RunbookStep): Runboo
 /** Adds the steps of the current command. False if it fails. */
 export function attemptSteps(state: State, given: readonly RunbookStep[]): boolean {
   const steps = mapLeaves(given, (step) => withinTimeLimit(state, step));
+  const leaves = leavesOf(steps);
+  // In a playbook, the play decides whether the kubelet follows a failure of the setup tool.
+  const hasOwnKubelet = leaves.some(({ document }) => document.component === 'kubelet');
+  const isOpenSetup = (step: RunbookStep): boolean => !(step[FAILURE]?.isSettled && hasOwnKubelet) && runsSetupTool(step.document);
   const canFail = (step: RunbookStep): boolean =>
-    canTimeOut(step) || (!isSupervised(state) && (writesToApi(step.document) || runsSetupTool(step.document)));
-  const first = leavesOf(steps).find(canFail);
+    canTimeOut(step) || (!isSupervised(state) && (writesToApi(step.document) || isOpenSetup(step)));
+  const first = leaves.find(canFail);
   if (!first) {
     addSteps(state, steps);
     return true;
   }
   // A playbook has handled the failure of its own drain, so it matters what exactly follows the playbook.
-  const isHandled = leavesOf(steps).some(({ document }) => document.action === 'drain' && document.onFailure !== undefined);
+  const isHandled = leaves.some(({ document }) => document.action === 'drain' && document.onFailure !== undefined);
   const site = siteOf(state, String(first.document.action), () => (isHandled ? undefined : evidentConsequence(state)));
   const linked = mapLeaves(steps, (step) => (canFail(step) ? withSite(step, site) : step));
   addSteps(state, linked, site);
