@@ -102,6 +102,18 @@ test('a loop that upgrades kubelets must see each node Ready, after the time for
   assert.match(onFiles(files, 'fix', 'plan.sh').stdout, /restart kubelet\n\+ +sleep 60\n[^]*\+ .*condition=Ready[^]*uncordon/);
 });
 
+test('a failure of kubeadm counts before a restart of the kubelet, if its package has already started it once', () => {
+  const [install, restart] = KUBELET;
+  const files = onWorkers(
+    DRAIN,
+    install.replace('1.34.4-1.1', '1.27.4-00'),
+    'ssh "$node" sudo kubeadm upgrade node || true',
+    restart,
+    UNCORDON,
+  );
+  assert.ok(lintAlone(files).items.includes('plan/failure-ignored:6'));
+});
+
 test('an upgrade of all packages is one of the kubelet only after its hold was released', () => {
   const upgrade = ['ssh w-1 sudo apt-get -y dist-upgrade', 'ssh w-1 sudo systemctl restart kubelet'];
   const drain = 'kubectl drain w-1 --ignore-daemonsets';

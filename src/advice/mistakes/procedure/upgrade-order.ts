@@ -17,7 +17,7 @@ import { insertedStep } from '../../catalogue/mitigation.js';
 import type { Restructure } from '../../catalogue/node-order.js';
 import { errorOf, placeOfHosts, warningOf } from '../suspect.js';
 import type { Fault, Stage, Visit } from './stage.js';
-import { hasServer, isOnOtherNodes, isServer, type Procedure, sharesNode, stretchFrom, type Turn } from './turns.js';
+import { hasServer, isOnOtherNodes, isServer, type Procedure, sharesNode, stretchBefore, stretchFrom, type Turn } from './turns.js';
 import { unreadStep } from './unread-lines.js';
 
 const SERVER_COMPONENTS: readonly unknown[] = ['control-plane', 'kube-apiserver', 'kubernetes'];
@@ -234,11 +234,20 @@ export const INSTALLER_FIRST: Stage<Turn> = {
   missing: installerOmitted,
 };
 
-function ignoredFailure({ work: { step } }: Visit): Fault {
+/** The later start of a new kubelet on the node. Its package may have been installed, and have started it once, before the work. */
+function kubeletStartAfter(visit: Visit): Turn | undefined {
+  const { stretch } = stretchFrom(visit, visit.work);
+  const isInstalled = stretchBefore(visit, visit.work).stretch.some(isKubeletPackage);
+  const restarts = ({ step }: Turn): boolean => step.component === 'kubelet' && step.action === 'restart' && step.operation !== 'stop';
+  return stretch.find(isKubeletPackage) ?? (isInstalled ? stretch.find(restarts) : undefined);
+}
+
+function ignoredFailure(visit: Visit): Fault {
+  const { step } = visit.work;
   return {
     rule: WORK_FAILURE_IGNORED,
     place: placeOf(step, 'command'),
-    message: 'the kubelet is upgraded even if this command fails',
+    message: `the kubelet is ${isKubeletPackage(kubeletStartAfter(visit)!) ? 'upgraded' : 'restarted'} even if this command fails`,
     fault: 'ignores a failed upgrade',
     repair: 'stop if the command fails',
     isSimulated: false,
@@ -247,7 +256,7 @@ function ignoredFailure({ work: { step } }: Visit): Fault {
 }
 
 export const INSTALLER_FAILURE: Stage<Turn> = {
-  isNeeded: (visit) => runsInstaller(visit.work) && stretchFrom(visit, visit.work).stretch.some(isKubeletPackage),
+  isNeeded: (visit) => runsInstaller(visit.work) && kubeletStartAfter(visit) !== undefined,
   attempts: ({ work }) => [work],
   tooWeak: ({ step }, visit) => (step.onFailure === 'continue' ? ignoredFailure(visit) : undefined),
 };
