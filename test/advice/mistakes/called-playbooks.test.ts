@@ -163,8 +163,8 @@ test('a playbook stops at a failure of kubeadm, even if the script that calls it
 });
 
 test('a missing file of variables cannot be the missing wait', () => {
-  const files = playbook(play('workers', 'serial: 1', 'include_vars: missing.yml', DRAIN, ...UPGRADE, UNCORDON));
-  assert.equal(mistakesOf(files), ['plan/no-wait plan.yml:8']);
+  const files = playbook(play('workers', 'serial: 1', 'include_vars: missing.yml', DRAIN, 'reboot: {}', UNCORDON));
+  assert.equal(mistakesOf(files), ['plan/no-wait plan.yml:6']);
 });
 
 test.run();

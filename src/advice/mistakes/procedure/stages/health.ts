@@ -173,26 +173,16 @@ function nodeChecks(visit: Visit): Wait[] {
   return known.some(({ gate }) => gate === 'node-ready') ? known : all;
 }
 
-/**
- * systemd reports the start of a kubelet that then fails, and its Node stays Ready for a while, so a pause comes first.
- * The upgrade of a distribution counts only if a simulation shows a harm.
- */
-function missingNodeCheck(visit: Visit): Fault {
-  const { step } = visit.work;
-  const { stretch } = stretchFrom(visit, visit.work);
-  const isOfKubelet = step.component === 'kubelet';
-  const reach = upgradesKubelet(step) && !isOfKubelet ? 'some' : 'typical';
-  const fault = withNodeCheck(visit, missingWait(visit, stretch, 'the node to be Ready'), reach);
-  if (!isOfKubelet) return fault;
-  const following = stretch.slice(1).map((later) => later.step);
-  const repair = `wait ${describeDuration(PAUSE)}, and then until the node is Ready`;
-  return { ...fault, repair, edits: [[step.id, (own) => pausedAndChecked(own, ['node-ready'], following)]] };
-}
-
+/** The documented upgrade of a kubelet has no wait, so only a faulty one is a mistake there. */
 export const NODE_HEALTH: Stage<Wait> = {
   isNeeded: needsNodeCheck,
   attempts: nodeChecks,
-  missing: missingNodeCheck,
+  missing: (visit) =>
+    withNodeCheck(
+      visit,
+      missingWait(visit, stretchFrom(visit, visit.work).stretch, 'the node to be Ready'),
+      upgradesKubelet(visit.work.step) ? 'some' : 'typical',
+    ),
   tooWeak: (wait, visit) => (whyEarly(wait) ? wrongNodeCheck(wait, visit, whyEarly(wait)!) : undefined),
   onOtherNodes: (wait, visit) =>
     wait.gate === 'node-ready'
