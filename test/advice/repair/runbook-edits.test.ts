@@ -192,14 +192,19 @@ test('fix counts as lint does', () => {
 requiresPrograms(test, 'ansible-lint')('new tasks pass ansible-lint, and no line is longer than 160 characters', () => {
   const text =
     '---\n- name: Patch\n  hosts: masters\n  tasks:\n    - name: Reboot\n      ansible.builtin.command: shutdown -r now\n      changed_when: true\n';
-  const { path, fixed } = project('patch.yml', text, { 'hosts.ini': '[masters]\ncp-[1:3]\n' });
-  assert.match(fixed(), 'etcdctl');
-  const { status, stdout } = spawnSync('ansible-lint', ['--offline', '-p', 'patch.yml'], {
-    cwd: join(path, '..'),
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
-  assert.is(status, 0, stdout);
+  for (const [cluster, check] of [
+    [{}, '/readyz'],
+    [{ 'cluster.json': clusterWith([]) }, 'etcdctl'],
+  ]) {
+    const { path, fixed } = project('patch.yml', text, { 'hosts.ini': '[masters]\ncp-[1:3]\n', ...cluster });
+    assert.match(fixed(), check);
+    const { status, stdout } = spawnSync('ansible-lint', ['--offline', '-p', 'patch.yml'], {
+      cwd: join(path, '..'),
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    assert.is(status, 0, stdout);
+  }
 });
 
 test.run();

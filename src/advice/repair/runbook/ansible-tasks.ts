@@ -98,6 +98,10 @@ const fieldLines = ([key, value]: [string, unknown]): string[] =>
       ]
     : foldedLines(key, value);
 
+/** ansible-lint asks for the uri module in place of curl, but a task runs the same command as a script. */
+const withLintException = ({ text }: Command, lines: readonly string[]): readonly string[] =>
+  text.startsWith('curl ') ? lines.with(0, `${lines[0]} # noqa: command-instead-of-module`) : lines;
+
 /** A placeholder for the playbook's own call of a program, whose templates must stay templates. */
 const CLIENT = '\uFDE5';
 
@@ -159,7 +163,7 @@ export function taskLines(
   return [
     ...(awaitsHost(command) ? listItem(yamlLines({ ...connection, ...(command.mayTimeOut && { ignore_errors: true }) })) : []),
     ...(declares ? [directive(declares, declaredNodes)] : command.isPrecaution ? [SKIP] : []),
-    ...listItem(Object.entries(fields).flatMap(fieldLines)),
+    ...listItem(withLintException(command, Object.entries(fields).flatMap(fieldLines))),
     ...(isChecked && !command.mayTimeOut ? listItem(yamlLines(reachedCheck(command, isOnce || loop !== undefined))) : []),
   ];
 }
