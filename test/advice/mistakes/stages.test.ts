@@ -108,6 +108,11 @@ test('a failure of kubeadm counts before a restart of the kubelet, if its packag
   assert.ok(lintAlone(files).items.includes('plan/failure-ignored:6'));
 });
 
+test('a new cluster on one host does not excuse the reboots of others', () => {
+  const files = script('for node in w-1 w-2 w-3; do ssh "$node" sudo reboot; done', 'ssh lab-1 sudo kubeadm init');
+  assert.ok(lintAlone(files).items.includes('plan/no-drain:2'));
+});
+
 test('an upgrade of all packages is one of the kubelet only after its hold was released', () => {
   const upgrade = ['ssh w-1 sudo apt-get -y dist-upgrade', 'ssh w-1 sudo systemctl restart kubelet'];
   const drain = 'kubectl drain w-1 --ignore-daemonsets';

@@ -20,6 +20,7 @@ const COMMANDS = [
   'sed s/a/b/ "$file" > "${file%.yaml}"',
   'echo "$(sed s/a/b/ "$file")" > "$file"',
   'echo "$file" > "$file"',
+  'echo "$file" | grep "$file" > "$file"',
   'cat "$file" | head -1 | tee -a "$file"',
   'cat "$file" | tee "$file.old"',
 ];

@@ -2,6 +2,7 @@
 import { hasTrait } from '../../../model/actions.js';
 import { callsOf } from '../../../model/effects.js';
 import { memoize } from '../../../model/memoize.js';
+import { samePlace } from '../../../model/place.js';
 import type { Procedure, Turn } from './turns.js';
 
 const founds = ({ step }: Turn): boolean => callsOf(step).some(({ foundsCluster }) => foundsCluster);
@@ -11,12 +12,15 @@ const showsRunningCluster = ({ step }: Turn): boolean =>
   step.installer !== undefined ||
   callsOf(step).some(({ effect }) => effect.kind === 'installer-upgrade' || effect.kind === 'reset-node');
 
-/** The index of the turn that creates the control plane, or -1 if the plan works on a cluster before that. */
-const foundingOf = memoize((turns: readonly Turn[]): number => {
+/** The turn that creates the control plane. Empty if the plan works on a cluster before that. */
+const foundingOf = memoize((turns: readonly Turn[]): Turn[] => {
   const first = turns.find((turn) => founds(turn) || showsRunningCluster(turn));
-  return first && founds(first) ? first.index : -1;
+  return first && founds(first) ? [first] : [];
 });
 
-/** Whether the work prepares hosts for a cluster that a later step creates. */
-export const isFirstSetup = ({ inventory, turns }: Procedure, work: Turn): boolean =>
-  inventory.assumed !== undefined && work.index < foundingOf(turns);
+/** Whether the line of the work also prepares the host on which a later step creates a cluster. Other hosts may be nodes of another one. */
+export function isFirstSetup({ inventory, turns, turnsOn }: Procedure, work: Turn): boolean {
+  const [founding] = inventory.assumed ? foundingOf(turns) : [];
+  if (!founding || work.index >= founding.index) return false;
+  return founding.nodes.some((node) => turnsOn(node).some(({ step }) => samePlace(step.at, work.step.at)));
+}

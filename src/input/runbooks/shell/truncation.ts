@@ -26,10 +26,18 @@ const callOf = ({ name, args }: Syntax.Command): SimpleCommand | undefined =>
 const redirectedFiles = ({ redirects }: Syntax.Command, selects: (redirect: Syntax.Redirect) => boolean): string[] =>
   redirects.flatMap((one) => (one.type === 'Redirect' && one.target && selects(one) ? unquoted(one.target) : []));
 
+/** The first operand of these is a pattern or a program. */
+const TAKES_EXPRESSION = /^(?:[ef]?grep|sed|g?awk|[jy]q)$/;
+
+function inputFiles(call: SimpleCommand): string[] {
+  const operands = call.words.slice(1).filter((word) => !word.startsWith('-'));
+  return operands.slice(TAKES_EXPRESSION.test(programOf(call)) ? 1 : 0);
+}
+
 function filesRead(command: Syntax.Command): string[] {
   const call = callOf(command);
   const isFilter = call !== undefined && programOf(call) !== 'tee' && Object.hasOwn(FILTERS, programOf(call));
-  return [...(isFilter ? call.words.slice(1) : []), ...redirectedFiles(command, ({ operator }) => operator === '<')];
+  return [...(isFilter ? inputFiles(call) : []), ...redirectedFiles(command, ({ operator }) => operator === '<')];
 }
 
 function filesReplaced(command: Syntax.Command): string[] {
