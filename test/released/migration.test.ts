@@ -207,4 +207,16 @@ test('the short comments and the entries of 0.10.0 need no migration', () => {
   assert.match(stdout, 'ONLY ACCEPTED RISKS: 1 outage and 2 steps');
 });
 
+test('the entries, the toleration, the baseline and the comments of 0.11.0 still accept what they showed', () => {
+  const { run } = project('0.11.0/stored');
+  const accepted = run('lint');
+  assert.is(accepted.status, 0, accepted.stdout);
+  assert.match(accepted.text, /ONLY ACCEPTED RISKS.*2 of 2 plans have this verdict/);
+  const { findings } = JSON.parse(run('lint', 'patch.sh', '--no-ignores', '-f', 'json').stdout);
+  const messages = findings.map(({ message }) => message).join('\n');
+  assert.match(messages, 'harden');
+  assert.match(messages, 'orders-db');
+  assert.not.match(messages, /notify|wait-for-node/);
+});
+
 test.run();
