@@ -227,7 +227,7 @@ export interface Fragment {
   readonly budgets?: readonly ListedBudget[];
   /** The document answers a request for the list of PodDisruptionBudgets. */
   readonly listsBudgets?: true;
-  /** Their absence is no doubt of its own: a person has written the document, or it reports that it could not list them. */
+  /** Their absence is no doubt of its own, because the snapshot reports whether it could list them. */
   readonly canShowBudgets?: true;
   readonly attachedVolumes?: readonly AttachedVolume[];
   readonly boundVolumes?: readonly BoundVolume[];

@@ -1,5 +1,6 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { NO_BUDGETS } from '../../input/read/no-budgets.js';
 import { app, drainable, type Files, filesOf, gateDrain, json, run, snapshotOf } from './cluster.js';
 
 const test = suite('decision: unknown');
@@ -60,10 +61,10 @@ test('every node is unknown if objects may be missing', () => {
   assert.equal(resultsOf(listOf(items)), all('safe'));
 });
 
-test('a written List without a budget says so once, and makes no node unknown', () => {
+test('a List without a budget makes each node unknown that has a pod to evict, until a list of budgets is added', () => {
   const files = listOf(itemsOf(WEB).filter(({ kind }) => kind !== 'PodDisruptionBudget'));
-  assert.equal(resultsOf(files), all('safe'));
-  assert.match(run(files, 'drainable', 'cluster.json').stdout, 'Not checked: the input has no PodDisruptionBudgets');
+  assert.equal(resultsOf(files), all('unknown'));
+  assert.equal(resultsOf({ 'cluster.json': `${files['cluster.json']}\n${NO_BUDGETS}` }), all('safe'));
 });
 
 test('waves neither passes nor emits an order that contains an unknown, unless that is accepted', () => {

@@ -28,6 +28,7 @@ for (const [title, files] of Object.entries({
   'kubectl get with chosen kinds': {
     'dump.json': list(WITHOUT_BUDGET.map((item) => ({ ...item, metadata: { ...item.metadata, resourceVersion: '7' } }))),
   },
+  'a List without any resourceVersion': { 'dump.json': list(WITHOUT_BUDGET) },
   'kubectl get nodes,pods': { 'dump.json': ofKinds('Node', 'Pod') },
   'a cluster-info dump': {
     'dump.json': [
@@ -65,7 +66,7 @@ for (const [title, files] of Object.entries({
 for (const [title, files] of Object.entries({
   'a snapshot': { 'dump.json': JSON.stringify(snapshot(ITEMS, 0, { 'poddisruptionbudgets.policy': 'empty' })) },
   'a List with a budget': { 'dump.json': list([...ITEMS, ...OTHER]) },
-  'a written List': { 'dump.json': list(WITHOUT_BUDGET) },
+  'a dump that ends with an empty list': { 'dump.json': `${list(WITHOUT_BUDGET)}\n${list([], 'PodDisruptionBudgetList')}` },
   'a List of budgets': { ...DUMP, 'pdb.json': list([BUDGET]) },
   'an empty PodDisruptionBudgetList': { ...DUMP, 'pdb.json': list([], 'PodDisruptionBudgetList') },
   'a transcript of the request': {

@@ -1,4 +1,5 @@
 /** Runs the built command on a dump and a script. */
+import { NO_BUDGETS } from '../../input/read/no-budgets.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import type { Json } from './helpers.js';
 
@@ -13,6 +14,7 @@ const MINOR = /^(?:info |warning plan\/no-gate|\S+ \S+ .*only the namespace)/;
 export function runOn(items: readonly Json[], args: readonly string[], files: Record<string, string> = {}, gitVersion = 'v1.33.6') {
   const cluster = {
     'cluster/objects.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+    'cluster/budgets.json': NO_BUDGETS,
     'cluster/version.json': JSON.stringify({ serverVersion: { gitVersion } }),
   };
   const { folder, remove } = folderWith({ ...cluster, ...files });

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { NO_BUDGETS } from '../../input/read/no-budgets.js';
 import { check } from '../../../src/check.js';
 import { configMaps, collectedResources } from '../../../src/input/collect/resources.js';
 import { trimObject } from '../../../src/input/collect/trim.js';
@@ -45,9 +46,8 @@ export const roll = (action = 'reboot', ...after: Json[]) => ({
 
 export function inputs(items: readonly Json[], steps: readonly Json[], header: Json = { apiVersion: 'v1', kind: 'List' }) {
   const plan = { apiVersion: 'premortem.dev/v1alpha1', kind: 'ChangePlan', metadata: { name: 'plan' }, spec: { steps } };
-  return Object.entries({ 'cluster.json': { ...header, items }, 'plan.json': plan }).map(([file, content]) =>
-    parseInput({ file, text: JSON.stringify(content) }),
-  );
+  const dump = [JSON.stringify({ ...header, items }), ...(header.kind === 'List' ? [NO_BUDGETS] : [])].join('\n');
+  return Object.entries({ 'cluster.json': dump, 'plan.json': JSON.stringify(plan) }).map(([file, text]) => parseInput({ file, text }));
 }
 
 const resourceOf = ({ apiVersion, kind }: Json) =>

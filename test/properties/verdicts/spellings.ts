@@ -1,4 +1,5 @@
 /** The ways to write one cluster and one plan. */
+import { NO_BUDGETS } from '../../input/read/no-budgets.js';
 import { app } from '../../engine/decision/cluster.js';
 import { node, pod, workload } from '../../maintenance/gate/cluster.js';
 import { SERVERS } from './world.js';
@@ -8,7 +9,7 @@ export const addressOf = (name) => `10.0.${name.startsWith('master') ? 0 : 1}.${
 const native = (kind, name, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name }, spec }, undefined, 1);
 export const inventoryText = (spec) => native('ClusterInventory', 'prod', spec);
 export const planText = (steps) => native('ChangePlan', 'change', { steps });
-export const dumpText = (items) => JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 1);
+export const dumpText = (items) => `${JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 1)}\n${NO_BUDGETS}`;
 
 const TAINTS = [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }];
 

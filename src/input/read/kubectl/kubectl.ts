@@ -78,29 +78,14 @@ function isListOfBudgets(document: unknown, { budgets }: Draft): boolean {
   return budgets.length > 0 && Array.isArray(isRecord(document) ? document.items : document);
 }
 
-/** No request for pods or for the category `all` returns these (https://github.com/kubernetes/kubectl/issues/151). */
-const BEYOND_ALL = ['Node', 'Endpoints'];
-
-/** The API server gives each object a `resourceVersion`. Its `List` does not say which kinds were requested. */
-const isFromServer = ({ cursor }: KubeObject): boolean => textAt(cursor.value, 'metadata.resourceVersion') !== undefined;
-
-/** Whether a person has written a cluster as a `List`. Like an inventory, it then has all of its budgets. */
-function isWrittenCluster(document: unknown, objects: readonly KubeObject[]): boolean {
-  if (textAt(document, 'kind') !== 'List' || objects.some(isFromServer)) return false;
-  const kinds = new Set(objects.map(({ kind }) => kind));
-  return kinds.size > 2 && kinds.has('Pod') && BEYOND_ALL.some((kind) => kinds.has(kind));
-}
-
 export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed, 'ruleKinds' | 'versionTables'>): Reading {
   const draft = newDraft(new Remarks(), wanted);
   const base: CursorDocument = { ...at, remarks: draft.remarks };
   if (isSnapshot(document)) return readSnapshotDocument(cursorOf(document, base), draft);
   const other = isRecord(document) && otherDocuments().find(({ accepts }) => accepts(document));
   if (other) other.read(cursorOf(document, base), draft);
-  const objects = other ? [] : objectsOf(document, base);
-  for (const object of objects) readObject(object, draft);
+  else for (const object of objectsOf(document, base)) readObject(object, draft);
   draft.listsBudgets = isListOfBudgets(document, draft);
-  draft.canShowBudgets = isWrittenCluster(document, objects);
   keepOwnersOfPods(draft);
   reportUnread(draft);
   return { fragments: fragmentsOf(draft, at), plans: [], problems: [], invalid: false };
