@@ -167,8 +167,22 @@ test('an entry that has moved since the report is left alone', () => {
   const { migrate, read, edit } = project('0.9.0/lookup');
   edit('premortem.yaml', 'ignores:\n', `ignores:\n  - { rule: input/plan, doubt: '${'ab'.repeat(16)}', reason: agreed }\n`);
   const stored = read();
-  assert.match(migrate('--write').stdout, 'no entry to migrate');
-  assert.is(read(), stored);
+  const { status, text } = migrate('--write');
+  assert.equal([status, /is not migrated, because its reason or its position/.test(text), read()], [1, true, stored]);
+});
+
+test('an edited reason stops the migration only of a short id, which nothing else ties to its finding', () => {
+  for (const [name, status] of [
+    ['0.9.0/lookup', 0],
+    ['0.8.0/named-workloads', 0],
+    ['0.7.0/doubts', 1],
+  ] as const) {
+    const { cwd, migrate, read, lint } = project(name);
+    writeFileSync(join(cwd, 'premortem.yaml'), read().replaceAll(/reason: ['"]?/g, '$&reworded '));
+    const result = migrate('--write');
+    assert.not.match(result.stdout, 'no entry to migrate');
+    assert.equal([result.status, lint().status], [status, status], result.stdout);
+  }
 });
 
 test('the id of an unjudged edit is migrated from a report of diff, and then ends with a further edit', () => {

@@ -12,18 +12,32 @@ import type { Bounds } from '../../model/concern.js';
 import type { Place } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
 import type { AcceptedFinding } from './earlier-report.js';
-import { acceptedAt, currentIds, describeAccepted, idOf, type Rewrite, wasGivenFor } from './rewrite.js';
+import { acceptedAt, currentIds, describeAccepted, idOf, mayBeFor, type Rewrite, wasGivenFor } from './rewrite.js';
 
-/** The findings of an entry for which the file has no current id yet, each once. */
-function outdatedFindings(
-  entry: Suppression | IgnoreDocument,
-  place: Place,
-  { source }: Parsed,
-  all: readonly AcceptedFinding[],
-): AcceptedFinding[] {
-  const own = acceptedAt(place, source, all).filter((finding) => wasGivenFor(entry, finding));
-  const isCurrent = (finding: AcceptedFinding): boolean => currentIds(finding).includes(idOf(entry)!);
-  return own.some(isCurrent) ? [] : uniqueBy(own, (finding) => currentIds(finding).join());
+interface PlacedEntry {
+  readonly entry: Suppression | IgnoreDocument;
+  readonly place: Place;
+  readonly rewrite: (findings: readonly AcceptedFinding[]) => Outcome;
+}
+
+const EDITED = 'its reason or its position is not that in the report: undo that edit, or create the report again';
+
+/** Rewrites each entry that has no current id yet. One that the report seems to show in another form is left to the user. */
+function rewritesOf(entries: readonly PlacedEntry[], { source }: Parsed, all: readonly AcceptedFinding[]): Rewrite[] {
+  const findingsOf = ({ entry, place }: PlacedEntry): AcceptedFinding[] =>
+    acceptedAt(place, source, all).filter((finding) => idOf(entry) === undefined || wasGivenFor(entry, finding));
+  const isCurrent = ({ entry }: PlacedEntry, finding: AcceptedFinding): boolean => currentIds(finding).includes(idOf(entry)!);
+  const matched = new Set(entries.flatMap(findingsOf));
+  const unmatched = all.filter((finding) => !matched.has(finding) && !entries.some((one) => isCurrent(one, finding)));
+  return entries.flatMap((one) => {
+    const { entry, place, rewrite } = one;
+    const own = findingsOf(one);
+    if (idOf(entry) === undefined || (own.length > 0 ? own : all).some((finding) => isCurrent(one, finding))) return [];
+    const candidates = own.length > 0 ? own : unmatched.filter((finding) => mayBeFor(entry, finding));
+    const findings = uniqueBy(candidates, (finding) => currentIds(finding).join());
+    if (findings.length === 0) return [];
+    return { place, accepts: findings.map(describeAccepted), outcome: own.length > 0 ? rewrite(findings) : editFailure(EDITED) };
+  });
 }
 
 /** An entry keeps its own command, with the arguments that it has freed, if that still matches. */
@@ -49,15 +63,13 @@ export function migrateIgnores(parsed: Parsed, accepted: readonly AcceptedFindin
   const { config } = readConfig(parsed);
   const overrides = (config.overrides ?? []).map(({ ignores }, index) => ({ ignores, pointer: `/0/overrides/${index}` }));
   const document: Editable = { source, syntax: syntax === 'json' ? 'json' : 'yaml' };
-  return [{ ignores: config.ignores, pointer: '/0' }, ...overrides].flatMap(({ ignores = [], pointer: part }) =>
-    ignores.flatMap((entry, index) => {
+  const entries = [{ ignores: config.ignores, pointer: '/0' }, ...overrides].flatMap(({ ignores = [], pointer: part }) =>
+    ignores.map((entry, index): PlacedEntry => {
       const pointer = `${part}/ignores/${index}`;
-      const place = { file, pointer: `${pointer}/rule` };
-      const findings = outdatedFindings(entry, place, parsed, accepted);
-      if (findings.length === 0) return [];
-      return { place, accepts: findings.map(describeAccepted), outcome: entryEdits(document, pointer, entry, findings) };
+      return { entry, place: { file, pointer: `${pointer}/rule` }, rewrite: (findings) => entryEdits(document, pointer, entry, findings) };
     }),
   );
+  return rewritesOf(entries, parsed, accepted);
 }
 
 /** A comment has no command, so it takes the id of the whole doubt. */
@@ -70,9 +82,9 @@ function commentEdits({ file, source }: Parsed, comment: Suppression, [finding, 
   return { edits: [edit] };
 }
 
-export const migrateComments = (parsed: Parsed, accepted: readonly AcceptedFinding[]): Rewrite[] =>
-  suppressionsOf(parsed).suppressions.flatMap((comment) => {
-    const findings = outdatedFindings(comment, comment.place, parsed, accepted);
-    if (findings.length === 0) return [];
-    return { place: comment.place, accepts: findings.map(describeAccepted), outcome: commentEdits(parsed, comment, findings) };
-  });
+export function migrateComments(parsed: Parsed, accepted: readonly AcceptedFinding[]): Rewrite[] {
+  const entries = suppressionsOf(parsed).suppressions.map(
+    (entry): PlacedEntry => ({ entry, place: entry.place, rewrite: (findings) => commentEdits(parsed, entry, findings) }),
+  );
+  return rewritesOf(entries, parsed, accepted);
+}

@@ -29,9 +29,12 @@ export const idOf = ({ doubt, finding }: Bounds): string | undefined => doubt ??
 /** The ids with which an entry accepts a finding today. */
 export const currentIds = ({ doubt, accept }: AcceptedFinding): string[] => [doubt, ...accept.map(idOf)].filter((id) => id !== undefined);
 
-/** Guards against a report that was made before the file was edited. */
-export function wasGivenFor(entry: Bounds & { readonly reason?: string }, finding: AcceptedFinding): boolean {
+/** Whether the id of an entry can be an earlier one of a finding. A short id shows nothing about its subject. */
+export function mayBeFor(entry: Bounds, finding: AcceptedFinding): boolean {
   const id = idOf(entry);
-  if (id === undefined || entry.reason !== finding.entry.reason) return false;
-  return hasShortId(entry) || currentIds(finding).some((current) => hasSameSubject(id, current));
+  return id !== undefined && currentIds(finding).some((current) => hasShortId(entry) || hasSameSubject(id, current));
 }
+
+/** Guards against a report that was made before the file was edited. Only its reason ties an entry with a short id to a finding. */
+export const wasGivenFor = (entry: Bounds & { readonly reason?: string }, finding: AcceptedFinding): boolean =>
+  mayBeFor(entry, finding) && (!hasShortId(entry) || entry.reason === finding.entry.reason);

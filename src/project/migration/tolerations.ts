@@ -9,9 +9,10 @@ import type { ToleratedLoss } from './earlier-report.js';
 import type { Rewrite } from './rewrite.js';
 
 /** A pattern, or a workload that the report does not show, may need the loss of volumes in another plan. */
-function isMeantForPods(toleration: Toleration, losses: readonly ToleratedLoss[]): boolean {
+function isMeantForPods(toleration: Toleration, all: readonly Toleration[], losses: readonly ToleratedLoss[]): boolean {
   if (!losesVolumes(toleration) || !namesItsWorkloads(toleration)) return false;
-  const own = losses.filter(({ reason }) => reason === toleration.reason);
+  // A reason that no toleration has any longer was edited since the report.
+  const own = losses.filter(({ reason }) => reason === toleration.reason || all.every((other) => other.reason !== reason));
   return toleration.workloads!.every((name) => {
     const ofWorkload = own.filter(({ target }) => target === name);
     return ofWorkload.length > 0 && ofWorkload.every(({ isEphemeral }) => isEphemeral);
@@ -20,7 +21,8 @@ function isMeantForPods(toleration: Toleration, losses: readonly ToleratedLoss[]
 
 export function migrateTolerations(parsed: Parsed, losses: readonly ToleratedLoss[]): Rewrite[] {
   const { file, source, syntax } = parsed;
-  const wide = allTolerationsIn(readConfig(parsed).config, file).filter((toleration) => isMeantForPods(toleration, losses));
+  const all = allTolerationsIn(readConfig(parsed).config, file);
+  const wide = all.filter((toleration) => isMeantForPods(toleration, all, losses));
   return wide.map(({ place, workloads }) => ({
     place: place!,
     accepts: workloads!.map((name) => `${name} loses the data in its pods, but no volume`),
