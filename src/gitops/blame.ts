@@ -39,7 +39,7 @@ export function changedSubject({ evidence, identity = '', rule }: Finding, { bas
   const isNamed = (object: DesiredObject): boolean =>
     values.has(`${namespaceOf(object)}/${nameOf(object)}`) || (rule.includes('dns') && nameOf(object).includes('dns'));
   const isDeleted = (key: string): boolean => !head.has(key) && key.split(' ').every((word) => values.has(word));
-  const deleted = rule === 'manifest/data-deleted' ? changed.find(isDeleted) : undefined;
+  const deleted = /^manifest\/(?:data-deleted|network-removed)$/.test(rule) ? changed.find(isDeleted) : undefined;
   return (
     deleted ??
     changed.find(

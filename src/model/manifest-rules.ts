@@ -9,6 +9,7 @@ const SOURCES: readonly (readonly [rules: RegExp, source: string])[] = [
   [/^project-/, 'https://github.com/argoproj/argo-cd/blob/master/pkg/apis/application/v1alpha1/app_project_types.go'],
   [/^dependency-/, `${DOCS}/tasks/configure-pod-container/configure-pod-configmap/`],
   [/^(?:data|volume)-/, `${DOCS}/concepts/storage/persistent-volumes/`],
+  [/^network-/, `${DOCS}/concepts/extend-kubernetes/compute-storage-net/network-plugins/`],
   [/^release-/, 'https://github.com/fluxcd/helm-controller/blob/main/docs/spec/v2/helmreleases.md'],
   [/^values-/, 'https://github.com/helm/helm/blob/main/pkg/chart/common/util/jsonschema.go'],
   [/^rollout-/, `${DOCS}/concepts/workloads/controllers/deployment/`],
@@ -70,6 +71,18 @@ export const MANIFEST_RULES: readonly Description[] = [
     what: 'A change deletes a PersistentVolumeClaim, or an upgrade of a release deletes a CustomResourceDefinition',
     why: 'The claim is pruned, recreated, or deleted with its Namespace or owner. A provisioned volume is deleted with its claim, unless its reclaim policy is Retain. A definition takes all its objects along, also if the chart only moves it to crds/. This is a warning unless the data is known to be deleted.',
     fix: 'Back up the data, set the reclaim policy of the volume to Retain, or exclude the claim from pruning. Give a definition the annotation helm.sh/resource-policy: keep in an earlier release.',
+  }),
+  rule('volume-replaced', 'warning', {
+    meaning: 'harm',
+    what: 'A change replaces the volume claim of a data store with a temporary volume, or with none',
+    why: 'The new pods start without the data, and lose what they write whenever they are replaced. This is an error if the image is that of a known store whose data is meant to last.',
+    fix: 'Keep the claim mounted. If the data is disposable, say so with the annotation premortem.dev/loses-data: "false".',
+  }),
+  rule('network-removed', 'error', {
+    meaning: 'harm',
+    what: 'A change or a step removes the network plugin or kube-proxy from all nodes',
+    why: 'Without the agent of the network plugin, new pods get no network. Without kube-proxy, Services keep sending traffic to their former pods. The nodes can stay Ready. For a change without a snapshot this is a warning, because something outside the repository may take over.',
+    fix: 'Keep the DaemonSet until its replacement runs on every node.',
   }),
   rule('release-reinstalled', 'warning', {
     meaning: 'harm',

@@ -39,8 +39,8 @@ import {
 } from './selections.js';
 import { unjudgedParts } from './unjudged-parts.js';
 
-/** These states do harm only through a later disruption, which the plan's own steps show. They are reported if the plan leaves them. */
-const LATENT = /^manifest\/(?:budget-\S+|dns-single-replica|dns-on-control-plane|webhook-single-replica)$/;
+/** These states do harm only through later events, which the plan's own steps show. They are reported if the plan leaves them. */
+const LATENT = /^manifest\/(?:budget-\S+|network-removed|dns-single-replica|dns-on-control-plane|webhook-single-replica)$/;
 /** The simulation shows for how long a workload is stopped, but not what a changed selector or label does. */
 const STOPPED = /^manifest\/(?:service-without-pods|dns-stopped)$/;
 /** These rules take the nodes as they are before the first step. */

@@ -21,9 +21,11 @@ import { dependencyCycles } from './dependency-cycles.js';
 import { forcedKeys } from './forced-syncs.js';
 import { missingPaths } from './missing-paths.js';
 import { moveOutcomes } from './moves.js';
+import { removedNetwork } from './network.js';
 import { LISTED, type Outcome } from './outcome.js';
 import { releaseOutcomes } from './releases.js';
 import { deletionOutcomes, leftBehind } from './removals.js';
+import { replacedVolumes } from './replaced-volumes.js';
 import { gatedLimit, type Restart } from './restarts.js';
 import { generatedChanges, nameIn, shortName, sidesOf } from './sides.js';
 import { strayWorkloads } from './stray-workloads.js';
@@ -88,6 +90,7 @@ export const mergeOf = memoize((cluster: ClusterChange): Merge => {
       ...outcomes.flatMap(({ findings }) => findings),
       ...missingPaths(cluster),
       ...abandonedBindings(cluster),
+      ...(hasChanges ? [...removedNetwork(cluster), ...replacedVolumes(cluster)] : []),
       ...(hasChanges ? [...brokenDependencies(cluster), ...dependencyCycles(cluster), ...strayWorkloads(cluster)] : []),
     ],
     restarts: updates.flatMap(({ restart }) => (restart && restart.pace.pods > 0 ? [restart] : [])),

@@ -20,6 +20,7 @@ import { withPoolRollouts } from './plan/node-pools.js';
 import { withJoiningServers } from './plan/servers.js';
 import { withBootEffects } from '../runbooks/commands/resolve/toggles.js';
 import { consistencyProblems } from './validate/consistency.js';
+import { removedAgentProblems } from './validate/removed-agents.js';
 import { neededFileProblems } from './validate/needed-files.js';
 import { packageRepositoryProblems } from './validate/package-repositories.js';
 import { registered } from '../../model/registry.js';
@@ -51,7 +52,8 @@ export function resolvePlan({ plan: written, inventory }: Pair, source: PlanSour
   const ofFiles = neededFileProblems({ plan, inventory }, source?.invocations ?? []);
   const ofPackages = packageRepositoryProblems({ plan, inventory }, source?.invocations ?? []);
   const ofContexts = source?.parsed.runbook ? [] : otherClusterProblems(written, inventory);
-  const problems = [...ofPlatforms, ...ofFiles, ...ofPackages, ...ofContexts, ...consistencyProblems(plan, inventory, today)];
+  const ofAgents = removedAgentProblems({ plan, inventory });
+  const problems = [...ofPlatforms, ...ofFiles, ...ofPackages, ...ofContexts, ...ofAgents, ...consistencyProblems(plan, inventory, today)];
   const findings = [...(edited?.findings ?? []), ...(source ? withWorkContent(problems, { plan, inventory }, source) : problems)];
   return { plan, expanded: expandPlan(plan, inventory), applied: edited?.applied ?? [], findings };
 }
