@@ -45,4 +45,9 @@ test('a DaemonSet that the plan creates again is not removed, and another one ma
   assert.is(resultOf('kubectl -n kube-system delete ds logs', [...FLANNEL, ...agent('kube-system/logs')]), '0');
 });
 
+test('the assumed cluster lacks these DaemonSets, and their deletion still fails', () => {
+  for (const command of ['kubectl -n kube-system delete ds/calico-node ds/kube-proxy', 'kubectl delete namespace kube-flannel'])
+    assert.is(json({ 'plan.sh': `set -e\n${command}\n` }, 'lint', '--assume-cluster', 'plan.sh').status, 1, command);
+});
+
 test.run();

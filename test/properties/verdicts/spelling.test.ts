@@ -8,6 +8,7 @@ import {
   addressOf,
   balancerText,
   commandsOf,
+  dumpDocuments,
   dumpText,
   haproxyText,
   inventoryOf,
@@ -81,7 +82,7 @@ const PAIRS = {
     /the replacement of coredns-\d+ does not run on master|do not tolerate the taint/,
   ],
   'one file or several folders': (cluster, rounds) => [
-    lint({ 'all.yaml': [...Object.values(dumped(cluster)), planText(actionsOf(rounds))].join('\n---\n') }),
+    lint({ 'all.yaml': [...dumpDocuments(itemsOf(cluster)), balancerText(cluster), planText(actionsOf(rounds))].join('\n---\n') }),
     inFolders(cluster, rounds),
   ],
   'actions or a script': (cluster, rounds) => [

@@ -9,7 +9,8 @@ export const addressOf = (name) => `10.0.${name.startsWith('master') ? 0 : 1}.${
 const native = (kind, name, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name }, spec }, undefined, 1);
 export const inventoryText = (spec) => native('ClusterInventory', 'prod', spec);
 export const planText = (steps) => native('ChangePlan', 'change', { steps });
-export const dumpText = (items) => `${JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 1)}\n${NO_BUDGETS}`;
+export const dumpDocuments = (items) => [JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 1), NO_BUDGETS];
+export const dumpText = (items) => dumpDocuments(items).join('\n');
 
 const TAINTS = [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }];
 

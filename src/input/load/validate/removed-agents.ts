@@ -31,13 +31,15 @@ function mayInstall(part: NetworkPart, step: ActionStep): boolean {
   );
 }
 
-/** What a step deletes that may hold a part or install it, although it is not the part's DaemonSet. */
+/** What a step deletes that may hold a part or install it, although the inventory does not show it as the part's DaemonSet. */
 function suspectOf(part: NetworkPart, step: ActionStep, deleted: readonly Workload[], inventory: Inventory): string | undefined {
-  const { namespaces } = deletesOf(step);
+  const { namespaces, workloads } = deletesOf(step);
   const agents = agentsOf(part, inventory);
   const isOfPlugin = (name: string): boolean => part === POD_NETWORK && networkPluginNamedIn(name) !== undefined;
   const namespace = agents.length === 0 ? namespaces.find((name) => name === 'kube-system' || isOfPlugin(name)) : undefined;
   if (namespace !== undefined) return `the workloads of the namespace ${namespace}`;
+  const unlisted = agents.length === 0 ? workloads.find((reference) => part.hasName(reference.split('/').at(-1)!)) : undefined;
+  if (unlisted !== undefined) return unlisted;
   const plugins = new Set(agents.map(({ name }) => networkPluginNamedIn(name)));
   const controller = deleted.find(({ kind, name }) => kind !== 'DaemonSet' && isOfPlugin(name) && plugins.has(networkPluginNamedIn(name)));
   return controller && workloadId(controller);
