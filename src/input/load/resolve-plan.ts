@@ -49,7 +49,7 @@ export function resolvePlan({ plan: written, inventory }: Pair, source: PlanSour
   const resolved = resolveCommands(withAppliedObjects(edited?.plan ?? upgraded, inventory, files), inventory);
   const plan = withReverts({ plan: source ? withBootEffects(resolved, source) : resolved, inventory }, files);
   const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
-  const ofFiles = neededFileProblems({ plan, inventory }, source?.invocations ?? []);
+  const ofFiles = neededFileProblems({ plan, inventory }, source);
   const ofPackages = packageRepositoryProblems({ plan, inventory }, source?.invocations ?? []);
   const ofContexts = source?.parsed.runbook ? [] : otherClusterProblems(written, inventory);
   const ofAgents = removedAgentProblems({ plan, inventory });

@@ -86,6 +86,8 @@ export interface RecoverySteps {
   readonly loops?: readonly RunbookLoop[];
   /** The runbook goes on afterwards, so the same can happen on every node. */
   readonly continues?: boolean;
+  /** It repeats another recovery for the failure of a join, so only the harms that it adds count. */
+  readonly isRepetition?: true;
   /** It is no recovery, but the whole runbook as it runs with other branches. `endsEarly`: it then exits with a failure. */
   readonly variant?: { readonly endsEarly: boolean; readonly isOptional?: true };
   /** Equal for recoveries that do the same while the same nodes are drained. */
@@ -196,6 +198,8 @@ export interface Invocation {
     readonly written: ReadonlyMap<string, string>;
     /** The files that its redirections empty. */
     readonly replaced?: readonly string[];
+    /** It calls a function, whose commands are invocations of their own. */
+    readonly callsFunction?: boolean;
   };
   /** The module of a task. */
   readonly module?: string;

@@ -24,7 +24,10 @@ export interface FileUse {
   /** The files that its own redirections empty first. */
   readonly replaced?: readonly string[] | undefined;
   readonly call?: Call;
+  readonly callsFunction?: boolean | undefined;
   readonly module?: string | undefined;
+  /** The arguments of a module whose footprint is not recorded. */
+  readonly texts?: () => readonly string[];
   /** Its program and its arguments. */
   readonly words?: readonly string[];
   /** The commands that produce its unknown values, one on each line. */
@@ -60,6 +63,7 @@ export function usesOfInvocation(invocation: Invocation): FileUse[] {
     isEdit: call.edit !== undefined,
     redirected: shell.written,
     replaced: shell.replaced,
+    callsFunction: shell.callsFunction,
     call,
     words: words.slice(Math.max(0, words.indexOf(call.program))),
     origins: () => (invocation.origins?.() ?? []).map(({ text }) => text).join('\n'),
@@ -94,7 +98,7 @@ function usesWithModules(invocation: Invocation): FileUse[] {
   if (module === undefined) return usesOfInvocation(invocation);
   const words = footprints.length > 0 ? texts().flatMap((text) => text.split(/[\s="]+/)) : [];
   const own = footprints.map(({ footprint, host }) => ({ place: placeAt(at), host: host ?? '', module, footprint, words }));
-  return own.length > 0 ? own : [{ place: placeAt(at), host: hosts[0] ?? '', module, footprint: {} }];
+  return own.length > 0 ? own : [{ place: placeAt(at), host: hosts[0] ?? '', module, footprint: {}, texts }];
 }
 
 /** The same with all that the modules of a playbook write and delete. */

@@ -6,11 +6,12 @@ import { identified } from '../../../model/wording.js';
 import { matchesPath } from '../../../source/paths.js';
 import { hasUnknown } from '../../../source/shell.js';
 import { unusedInput } from '../../read/explain/problem.js';
+import type { PlanSource } from '../../runbooks/content/work-content.js';
 import { judgeFootprint } from '../../runbooks/footprints/judge.js';
 import { IN_MANIFESTS } from '../../runbooks/footprints/node-paths.js';
-import type { Invocation } from '../../runbooks/runbook.js';
 import { allFileUsesOf, type FileUse, fileUsesOf, locate } from './file-uses.js';
 import { lostBackups } from './lost-backups.js';
+import { restoredFileProblems } from './restored-files.js';
 
 /** A path as a command names it, and as `locate` gives it. */
 interface Touched {
@@ -82,9 +83,11 @@ const OVERWRITTEN: Need = {
   advice: 'write to another folder',
 };
 
-export function neededFileProblems(pair: Pair, invocations: readonly Invocation[]): Finding[] {
+export function neededFileProblems(pair: Pair, source: PlanSource | undefined): Finding[] {
+  const invocations = source?.invocations ?? [];
   const { plan, inventory } = pair;
   const uses = fileUsesOf(pair, invocations);
+  const usesWithModules = allFileUsesOf(pair, invocations);
   const findings = new Map<string, Finding>();
 
   function report({ place, host }: FileUse, path: string, { access, why, advice }: Need): void {
@@ -97,8 +100,9 @@ export function neededFileProblems(pair: Pair, invocations: readonly Invocation[
     findings.set(place.file + place.pointer, { ...finding, plan: plan.name, cluster: inventory.name });
   }
 
-  for (const [use, { path, access }] of lostBackups(allFileUsesOf(pair, invocations))) report(use, path, { ...OWN_BACKUP, access });
+  for (const [use, { path, access }] of lostBackups(usesWithModules)) report(use, path, { ...OWN_BACKUP, access });
   for (const [use, path] of missedPaths(uses)) report(use, path, DELETED);
   for (const [use, path] of overwrittenManifests(uses)) report(use, path, OVERWRITTEN);
-  return [...findings.values()];
+  const prose = plan.isProse ? source?.parsed.source.text : undefined;
+  return [...findings.values(), ...restoredFileProblems({ ...pair, prose }, usesWithModules)];
 }

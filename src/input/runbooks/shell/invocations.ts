@@ -76,7 +76,7 @@ export function recordInvocation(state: State, command: SimpleCommand, replaced:
     folders: [directory],
     directory,
     destination,
-    shell: { command, input: ownInput, written, replaced },
+    shell: { command, input: ownInput, written, replaced, callsFunction: state.functions.has(words[0] ?? '') },
   };
   session.context.invocations.push(invocation);
   session.provenance.add([{ kind: 'output', invocation }]);
