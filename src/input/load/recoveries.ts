@@ -105,14 +105,15 @@ export function prepareRecoveries(
         if (isNewInBranch(finding, [...planned, ...findings])) findings.push(withCondition(asOfBranch(finding, stepIds, plan), condition));
       continue;
     }
-    const contained = containedSteps(variant, plan, one.continues);
+    const contained = one.isRepetition ? stepIds : containedSteps(variant, plan, one.continues);
     const counts = ({ doubt, severity, evidence }: Finding): boolean => {
       const steps = usesAt(evidence[0].place, variant).filter(([{ id }]) => isStepOf(id, stepIds));
       return doubt ? steps.some(([{ id }]) => !contained.includes(id)) : steps.length > 0 && severity === 'error';
     };
     const doubt = harmDoubt(one, variant, source);
     const isSimulated = recoveries.filter((other) => !other.condition.isBranch).length < MAX_SIMULATED;
-    const found = [...withWorkContent(one.findings, variant, source), ...resolved.findings.filter(counts), ...(isSimulated ? [] : [doubt])];
+    const own = one.isRepetition ? [] : [...withWorkContent(one.findings, variant, source), ...resolved.findings.filter(counts)];
+    const found = [...own, ...(isSimulated ? [] : [doubt])];
     for (const finding of found)
       if (!isReported(finding)) findings.push(withCondition({ ...withoutStepId(finding, stepIds), plan: plan.name }, condition));
     const { steps, outline } = resolved.expanded;

@@ -248,4 +248,34 @@ test('recoveries beyond the limit stay doubts', () => {
   assert.match(doubtsIn('plan.sh', [DRAIN, ...handlers].join('\n')).join(), /^if curl fails, [^\n]*too many/);
 });
 
+const LEAVE = ['kubectl drain cp-2 --ignore-daemonsets', 'ssh cp-2 sudo kubeadm reset -f', 'kubectl delete node cp-2'];
+const KUBEADM_JOIN = 'kubeadm join lb:6443 --token a.b --control-plane';
+const JOIN = `ssh cp-4 sudo ${KUBEADM_JOIN}`;
+const REPLACE = `# Replace cp-2${fence([...LEAVE, JOIN, 'kubectl wait --for=condition=Ready node/cp-4 --timeout=10m'].join('\n'))}`;
+const tasksOf = (lines) => lines.map((line) => `{ command: ${JSON.stringify(line)} }`).join();
+/** Each form runs its lines if the join fails. */
+const AFTER_JOIN = {
+  'a rollback that names the join': (lines) => ['plan.md', `${REPLACE}## Rollback\n\nIf the join fails:${fence(lines.join('\n'))}`],
+  'a general rollback': (lines) => ['plan.md', `${REPLACE}## Rollback${fence(lines.join('\n'))}`],
+  'a sentence below the join': (lines) => ['plan.md', `${REPLACE}\nIf this fails, run:${fence(lines.join('\n'))}`],
+  'a branch': (lines) => ['plan.sh', ['set -e', ...LEAVE, `${JOIN} || { ${lines.join('; ')}; exit 1; }`].join('\n')],
+  'a trap': (lines) => ['plan.sh', ['set -e', LEAVE[0], `trap '${lines.join('; ')}' ERR`, ...LEAVE.slice(1), JOIN].join('\n')],
+  'a rescue': (lines) => [
+    'plan.yml',
+    `- hosts: localhost\n  tasks:\n    - block: [${tasksOf([...LEAVE, JOIN])}]\n      rescue: [${tasksOf(lines)}, { fail: {} }]\n`,
+  ],
+};
+
+for (const [name, form] of Object.entries(AFTER_JOIN))
+  test(`${name} runs without the member whose join has failed`, () => {
+    const harmsOf = (...lines) => doubtsIn(...form(lines)).filter((message) => message.includes('more harm'));
+    assert.match(harmsOf('ssh cp-1 sudo reboot').join(), /quorum|API/);
+    assert.equal(harmsOf('ssh cp-4 sudo kubeadm reset -f', JOIN), []);
+  });
+
+test('a sentence about a later step keeps the new member', () => {
+  const later = `${REPLACE}\nThen drain a worker:${fence(DRAIN)}\nIf this fails, run:${fence('ssh cp-1 sudo reboot')}`;
+  assert.not.match(doubtsIn('plan.md', later).join(), 'quorum');
+});
+
 test.run();

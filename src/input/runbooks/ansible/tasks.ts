@@ -1,5 +1,5 @@
 /** Runs task lists on a batch of hosts: blocks, includes, roles and handlers. */
-import { mayDifferLater, rescueNotes } from './failures/rescue.js';
+import { mayDifferLater, notesForFailedJoin, rescueNotes } from './failures/rescue.js';
 import { baseName } from '../../../source/paths.js';
 import { hasUnknown, showUnknown } from '../../../source/shell.js';
 import { runAction } from './action.js';
@@ -116,6 +116,7 @@ function runBlockTasks(node: Located, scope: TaskScope, targets: readonly Target
     rescue.value === undefined ? [] : rescueNotes(rescue, scope, (copy) => runTasks(rescue, copy, targets));
   const notes = readRescue();
   runTasks(block, scope, targets);
+  notes.push(...notesForFailedJoin(notes, scope.batch, before));
   if (rescue.value !== undefined && mayDifferLater(block, rescue, scope.batch.tasks.slice(before))) notes.push(...readRescue());
   if (rescue.value !== undefined && scope.batch.tasks.length === before && REBOOT_CHECK.test(textOf(block.value)))
     runTasks(

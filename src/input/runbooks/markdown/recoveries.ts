@@ -1,7 +1,8 @@
 /** Reads the sections on rollback and troubleshooting, and the sentences and comments that handle a failure, as recoveries. */
 import { actionsWith } from '../../../model/actions.js';
-import { leavesOf, namedNodes } from '../groups.js';
-import { afterSteps, recoveryNotes } from '../recovery/record.js';
+import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
+import { beforeLastJoin } from '../recovery/members.js';
+import { afterFailedJoin, afterSteps, recoveryNotes } from '../recovery/record.js';
 import type { FileSpan, RunbookProblem, RunbookStep } from '../runbook.js';
 import { isDisruptive } from '../shell/steps.js';
 import { nodesOfSteps } from './accounting/guesses.js';
@@ -71,6 +72,16 @@ function conditionOf({ title, isSection }: FailurePassage): string {
     : condition.replace(/^\W*\w/, (start) => start.toLowerCase());
 }
 
+/** The steps before the join whose failure a passage may handle. A sentence among the steps is about the last one, unless it names the join. */
+function beforeFailedJoin(
+  { inventory }: Session,
+  above: readonly RunbookStep[],
+  { title, isSection }: FailurePassage,
+): RunbookStep[] | undefined {
+  const before = beforeLastJoin(above, inventory);
+  return before && (isSection || /join/i.test(title) || above.slice(before.length + 1).every(onlyWaits)) ? before : undefined;
+}
+
 /** What a passage does. `problems` are those that are reported while it is read. */
 export type PassageReader = (
   outline: Outline,
@@ -105,7 +116,8 @@ export function readRecovery(main: Session, plan: readonly RunbookStep[], passag
   const invocations = context.invocations.splice(length);
   const isOnNodes = nodesOfSteps(session, leavesOf(steps)).length > 0;
   const before = (): readonly RunbookStep[] => (isOnNodes ? untilUncordon(above, node) : above);
-  return recoveryNotes({ at, condition: conditionOf(passage), steps, problems, inWords, invocations, before });
+  const notes = recoveryNotes({ at, condition: conditionOf(passage), steps, problems, inWords, invocations, before });
+  return notes.length === 0 ? [] : [...notes, ...afterFailedJoin(notes, beforeFailedJoin(main, above, passage))];
 }
 
 /** For the notes of the shell: adds the steps that are written above their commands. */

@@ -23,6 +23,8 @@ export interface WrittenRecovery {
   readonly source: PlanSource;
   readonly stepIds: readonly string[];
   readonly continues: boolean;
+  /** As in `RecoverySteps`. */
+  readonly isRepetition: boolean;
   /** What the reader did not understand. */
   readonly findings: readonly Finding[];
   /** Stands for the recovery until it is simulated. */
@@ -62,6 +64,7 @@ export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, i
         isOptional: recovery.variant?.isOptional === true,
       },
       continues: recovery.continues === true,
+      isRepetition: recovery.isRepetition === true,
       plan: (plan && {
         ...plan,
         ...((recovery.loops || !recovery.variant) && { outline: outlineOf(plan, recovery.variant ? [] : found, recovery, prose) }),

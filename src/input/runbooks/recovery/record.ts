@@ -5,6 +5,7 @@
 import { isHarmlessCall } from '../../../model/effects.js';
 import { parseCommand } from '../commands/parse.js';
 import { leavesOf, namedNodes, onlyWaits } from '../groups.js';
+import { departureProgress } from './members.js';
 import type { FileSpan, RecoverySteps, RunbookProblem, RunbookStep } from '../runbook.js';
 
 /** Whether a step can harm nothing, whatever has happened before it. */
@@ -41,7 +42,8 @@ export function recoveryNotes(recorded: Recorded): RunbookProblem[] {
   const before = recorded.before();
   const nested = inner.map((note) => afterSteps(note, () => before));
   if (!at) return nested;
-  const key = JSON.stringify([at, changes, problems.map(({ message }) => message), drainedAfter(before), recorded.continues]);
+  const state = [drainedAfter(before), departureProgress(before), recorded.continues];
+  const key = JSON.stringify([at, changes, problems.map(({ message }) => message), ...state]);
   const note: RunbookProblem = {
     at,
     severity: 'info',
@@ -51,6 +53,14 @@ export function recoveryNotes(recorded: Recorded): RunbookProblem[] {
   };
   return [note, ...nested];
 }
+
+/** The same recoveries when a join has failed, so that only the steps in `before` have run. */
+export const afterFailedJoin = (notes: readonly RunbookProblem[], before: readonly RunbookStep[] | undefined): RunbookProblem[] =>
+  notes.flatMap(({ recovery, ...note }) => {
+    if (!recovery || !before) return [];
+    const condition = /\bjoin/i.test(recovery.condition) ? recovery.condition : 'if the join fails';
+    return { ...note, recovery: { ...recovery, before, condition, isRepetition: true, key: `${recovery.key} ${before.length}` } };
+  });
 
 /** For the note of a fragment: adds the steps that its runbook has run before that fragment. */
 export function afterSteps(note: RunbookProblem, earlier: () => readonly RunbookStep[]): RunbookProblem {

@@ -6,7 +6,8 @@ import { child, children, type Located, spanOf } from '../documents.js';
 import { leavesOf } from '../../groups.js';
 import { isYes, mappingOf, textOf } from '../jinja/values.js';
 import { parseTask } from '../task.js';
-import { recoveryNotes } from '../../recovery/record.js';
+import { beforeLastJoin } from '../../recovery/members.js';
+import { afterFailedJoin, recoveryNotes } from '../../recovery/record.js';
 import type { RunbookProblem, RunbookStep } from '../../runbook.js';
 import { linearSteps } from '../batches.js';
 import { reportMinorTasks } from '../minor-tasks.js';
@@ -75,6 +76,13 @@ export function mayDifferLater(block: Located, rescue: Located, tasks: Batch['ta
   const actions = leavesOf(linearSteps(tasks)).map(({ document }) => document.action);
   const words = new Set(textOf(rescue.value).match(/\w+/g));
   return (actions.includes('uncordon') && actions.at(-1) !== 'uncordon') || variablesSetIn(block).some((name) => words.has(name));
+}
+
+/** Repeats the notes of a `rescue` for a join in its block, which starts at the task `first` of the batch. */
+export function notesForFailedJoin(notes: readonly RunbookProblem[], batch: Batch, first: number): RunbookProblem[] {
+  const { inventory } = batch.run.context;
+  const hasJoin = notes.length > 0 && beforeLastJoin(linearSteps(batch.tasks.slice(first)), undefined) !== undefined;
+  return hasJoin ? afterFailedJoin(notes, beforeLastJoin(stepsSoFar(batch), inventory)) : [];
 }
 
 /** Reads the `rescue` for a failure of the next task. `runRescue` runs its tasks in a scope. */
