@@ -16,6 +16,9 @@ export interface Deadline {
   readonly index: number;
 }
 
+/** Whether a gate holds only once its host has stopped. */
+export const awaitsStop = (gate: unknown): boolean => gate === 'host-down' || gate === 'node-not-ready' || gate === 'node-rebooted';
+
 const isSameGate = (a: Gate, b: Gate): boolean => (typeof a === 'string' || typeof b === 'string' ? a === b : a.command === b.command);
 
 export const deadlineOfGate = ({ action, deadlines }: ActionStep, gate: Gate): Deadline | undefined =>

@@ -246,6 +246,8 @@ export interface ActionStep extends StepBase {
   readonly awaits?: readonly string[];
   /** The plan continues with the step's gates and wait as soon as the action has started. */
   readonly async?: boolean;
+  /** The milliseconds until the action starts. They count against the limit of a wait for it, and are not part of the timeline. */
+  readonly delay?: number;
   /** Its `pods-ready` gate holds before a rollout has ended: when all replicas are Ready, or when a Deployment is Available. */
   readonly until?: 'ready' | 'available';
   /** `gate`: the plan continues after this many milliseconds even if the gate does not hold. */

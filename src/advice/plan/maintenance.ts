@@ -18,6 +18,7 @@ const SCHEDULING: ReadonlySet<string> = new Set([
   'async',
   'onFailure',
   'deadlines',
+  'delay',
   'cleansUp',
   'apiServer',
   'flags',

@@ -62,6 +62,7 @@ export function stepDocument(step: Step): Readonly<Record<string, unknown>> {
       ['module', step.module && Object.fromEntries(Object.entries(step.module).map(([limit, ms]) => [limit, formatDuration(ms)]))],
       ['duration', step.duration && time(step.duration)],
       ['continueAfter', step.continueAfter === undefined ? undefined : formatDuration(step.continueAfter)],
+      ['delay', step.delay === undefined ? undefined : formatDuration(step.delay)],
       ['deadlines', step.deadlines?.map(deadlineDocument)],
       ['downtime', step.downtime && time(step.downtime)],
       ...Object.entries(afterwards(step)),

@@ -43,7 +43,8 @@ export function withoutLongDeadlines(
   const { deadlines = [], cleansUp, ...document } = step.document;
   const isOfGates = (deadline: DeadlineDocument): boolean => gatesOf(deadline).some((gate) => gates.includes(gate));
   const duration = range(document.duration) ?? stated;
-  if (deadlines.some((one) => isOfGates(one) && mayExpireDuringReboot(milliseconds(one.after) ?? 0, duration))) return undefined;
+  const timeLeft = ({ after }: DeadlineDocument): number => (milliseconds(after) ?? 0) - (range(document.delay)?.likely ?? 0);
+  if (deadlines.some((one) => isOfGates(one) && mayExpireDuringReboot(timeLeft(one), duration))) return undefined;
   const kept = [...deadlines.entries()].filter(([, one]) => !isOfGates(one));
   if (kept.length === 0) return { ...step, document };
   const places = kept.map(([old], index) => [`deadlines/${index}`, step.fields?.[`deadlines/${old}`] ?? step.at] as const);

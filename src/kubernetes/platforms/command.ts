@@ -63,8 +63,8 @@ export interface Command {
 /** The timeout of a wait in seconds, unless its step may take longer. Our own choice, stated in docs/reference/fix.md. */
 const DEFAULT_TIMEOUT = 900;
 
-export const timeoutOf = ({ duration }: Pick<ActionStep, 'duration'>): number =>
-  Math.max(DEFAULT_TIMEOUT, 60 * Math.ceil((duration?.most ?? 0) / 30_000));
+export const timeoutOf = ({ duration, delay = 0 }: Pick<ActionStep, 'duration' | 'delay'>): number =>
+  Math.max(DEFAULT_TIMEOUT, 60 * Math.ceil((duration?.most ?? 0) / 30_000)) + 60 * Math.round(delay / 60_000);
 
 /** The timeout of a step as a flag of kubectl or talosctl. */
 export const timeoutFlag = (step: Pick<ActionStep, 'duration'>): string => `--timeout=${timeoutOf(step) / 60}m`;

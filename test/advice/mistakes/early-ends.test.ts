@@ -267,4 +267,98 @@ test('a stop among equivalent nodes leaves only the first batch cordoned', () =>
   assert.equal(endsOf(files), [[7, ['w-1']]]);
 });
 
+const NEW_BOOT = `kubectl get node "$node" -o jsonpath='{.status.nodeInfo.bootID}' | grep -qv "$old"`;
+const OLD_BOOT = 'old=$(ssh "$node" cat /proc/sys/kernel/random/boot_id)';
+/** The wait is line 7. */
+const delayed = (command: string, seconds: number, giveUp = 'exit 1') => ({
+  'plan.sh': loop(
+    'w-1 w-2',
+    DRAIN,
+    OLD_BOOT,
+    `ssh "$node" ${command}`,
+    `end=$((SECONDS + ${seconds})); until ${NEW_BOOT} && ${IS_READY}; do ((SECONDS < end)) || ${giveUp}; sleep 30; done`,
+    UNCORDON,
+  ),
+});
+
+for (const command of [
+  'sudo shutdown -r +30',
+  'sudo systemctl reboot --when=+30min',
+  `'sudo systemd-run --on-active="29min 60s" systemctl reboot'`,
+  `'echo reboot | sudo at now + 30 minutes'`,
+  `'nohup sh -c "sleep 30m; sudo reboot" >/dev/null 2>&1 &'`,
+])
+  test(`the delay of ${command} counts against the deadline`, () => {
+    const { severity, message } = findingOf(delayed(command, 900));
+    assert.equal([severity, /only after a delay of 30m/.test(message)], ['error', true]);
+    assert.equal(mistakesOf(delayed(command, 2700)), []);
+  });
+
+test('a delayed reboot needs its own time after the delay, and a pause uses the delay up', () => {
+  assert.equal(mistakesOf(delayed('sudo shutdown -r +30', 1860)), [`${RULE}:7`]);
+  assert.equal(mistakesOf(delayed('sudo shutdown -r +30; sleep 1500', 900)), []);
+});
+
+test('a wait that gives up before a delayed reboot protects nothing', () => {
+  const isEarly = (seconds: number) =>
+    findingOf(delayed('sudo shutdown -r +30', seconds, 'break'), 'plan/uncordoned-too-early') !== undefined;
+  assert.equal([isEarly(900), isEarly(2700)], [true, false]);
+});
+
+test('reboots that are scheduled together share their delay', () => {
+  const stops = (node: string, timeout: string) => `kubectl wait --for=condition=Ready=Unknown node/${node} --timeout=${timeout}`;
+  const together = (first: string) => ({
+    'plan.sh': ['set -e', 'for n in w-3 w-4; do ssh $n sudo shutdown -r +30; done', stops('w-3', first), stops('w-4', '5m')].join('\n'),
+  });
+  assert.is(findingOf(together('5m')).location.line, 3);
+  assert.not(findingOf(together('35m')));
+});
+
+test('a delay in a playbook counts against the timeout of a later task', () => {
+  const stops = (timeout: number) =>
+    playbook(
+      'w-1 w-2',
+      task('command: shutdown -r +10'),
+      task(`wait_for: { host: "{{ inventory_hostname }}", port: 22, state: stopped, timeout: ${timeout} }`, 'delegate_to: localhost'),
+    );
+  assert.match(findingOf(stops(300)).message, 'delay of 10m');
+  assert.not(findingOf(stops(900)));
+});
+
+test('a new wait for a delayed reboot allows for the delay', () => {
+  const files = { 'plan.sh': loop('w-1 w-2', DRAIN, 'ssh "$node" sudo shutdown -r +30', UNCORDON) };
+  assert.match(run(files, 'fix').stdout, '$(date +%s) + 2700)');
+});
+
+const ETCD_HEALTHY = 'until ssh cp-1 sudo etcdctl endpoint health --cluster; do sleep 2; done';
+const LABEL = 'kubectl label node w-1 example.test/done=yes';
+const etcdRestart = (nodes: string, ...lines: string[]) => ({
+  'plan.sh': [
+    'set -e',
+    `for n in ${nodes}; do ssh $n sudo mv /etc/kubernetes/manifests/etcd.yaml /root/; done; sleep 30`,
+    `for n in ${nodes}; do ssh $n sudo mv /root/etcd.yaml /etc/kubernetes/manifests/; done`,
+    ETCD_HEALTHY,
+    ...lines,
+  ].join('\n'),
+});
+const refusalOf = (files) => findingOf(files, 'plan/call-fails');
+
+test('a single call can be refused right after etcd has regained its quorum', () => {
+  const { severity, message, location } = refusalOf(etcdRestart(SERVERS, LABEL));
+  assert.equal([severity, location.line, /after etcd returns/.test(message)], ['warning', 5, true]);
+});
+
+for (const [name, lines] of Object.entries({
+  'a wait for /readyz': ['until kubectl get --raw /readyz; do sleep 2; done', LABEL],
+  'a poll of the API': ['until kubectl get nodes; do sleep 2; done', LABEL],
+  'a repeated call': [`until ${LABEL}; do sleep 2; done`, `${LABEL}2 --overwrite`],
+  'a long pause': ['sleep 120', LABEL],
+}))
+  test(`${name} after the return of etcd is enough`, () => assert.not(refusalOf(etcdRestart(SERVERS, ...lines))));
+
+test('the restart of one member of three matters only to a call of its own API server', () => {
+  assert.not(refusalOf(etcdRestart('cp-1', LABEL)));
+  assert.ok(refusalOf(etcdRestart('cp-1', `${LABEL} --server https://cp-1:6443`)));
+});
+
 test.run();

@@ -12,6 +12,7 @@ const LEFT_OUT: ReadonlySet<string> = new Set([
   'maxUnavailable',
   'wait',
   'async',
+  'delay',
   'onFailure',
   'cleansUp',
   'apiServer',

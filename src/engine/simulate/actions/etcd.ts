@@ -9,6 +9,7 @@ import { FIXES } from '../../../kubernetes/versions/defects.js';
 import { identified, type Worded } from '../../../model/wording.js';
 import { hangApiserver, hostCause, startApiserver } from '../control-plane/apiserver.js';
 import type { Etcd } from '../control-plane/etcd.js';
+import { noteEtcdReturn } from '../control-plane/etcd-return.js';
 import type { Batch } from '../plan/batches.js';
 import type { World } from '../engine/world.js';
 import type { ActionHandler } from './handler.js';
@@ -175,6 +176,7 @@ export const restore: ActionHandler = {
     return () => {
       for (const host of hosts) {
         if (isHostMissing(world, host)) continue;
+        noteEtcdReturn(world, host);
         if (!isPartial) etcd.hostReady(host);
         if (isStacked(host) && world.machines.get(host)?.up) startApiserver(world, host);
       }

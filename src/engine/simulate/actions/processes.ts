@@ -6,6 +6,7 @@ import type { ActionStep } from '../../../model/plan.js';
 import { EVERY_NODE } from '../../../model/targets.js';
 import { platformOfService } from '../../../kubernetes/platforms/detect.js';
 import { hangApiserver, hostCause, shutdownDelay, startApiserver, stopApiserver } from '../control-plane/apiserver.js';
+import { noteEtcdReturn } from '../control-plane/etcd-return.js';
 import type { NodeClass } from '../nodes/population.js';
 import { kubeletTraits } from '../connections/clients/kubelet.js';
 import { kubeProxyTraits } from '../connections/clients/kube-proxy.js';
@@ -103,7 +104,10 @@ function interruptComponent(component: string | undefined): ActionHandler {
         for (const host of members) stopEtcdMember(world, host, step);
         return () => {
           // A member may have been added or removed while its process was stopped.
-          for (const host of etcdHostsIn(world, selection)) startEtcdMember(world, host);
+          for (const host of etcdHostsIn(world, selection)) {
+            if (step.installer === undefined) noteEtcdReturn(world, host);
+            startEtcdMember(world, host);
+          }
         };
       }
       if (component !== undefined) assumeHarmless(world, step, component);

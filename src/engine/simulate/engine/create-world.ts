@@ -164,6 +164,7 @@ export function createWorld(inventory: Inventory, population: Population, choice
     leaders,
     lifecycle,
     readySince: new Map(),
+    etcdReturnedAt: new Map(),
     backups: [],
     workloads,
     services,

@@ -70,6 +70,8 @@ export interface World {
   readonly backups: { readonly id: string; readonly at: number }[];
   /** When each control-plane node became Ready again. Its API server may still be starting. */
   readonly readySince: Map<string, number>;
+  /** When etcd returned for the API server of each node, or for `ALL_SERVERS`. They may still be reconnecting. */
+  readonly etcdReturnedAt: Map<string, number>;
   /** The current inventory, which `configure` steps change. */
   readonly inventory: () => Inventory;
   /** The inventory at the start of the plan. */

@@ -148,7 +148,7 @@ export function createActionRunner(
     recordDisabledUnits(world, step, batch.hosts, id);
     const begun = handler.begin(world, asLasting(world, step), batch, { duration, id, once });
     if (typeof begun === 'object') ongoing.add(begun);
-    if (step.deadlines && !known) stops.afterBegin(steps[index]!, once);
+    if ((step.deadlines || step.delay) && !known) stops.afterBegin(steps[index]!, once);
     const proceed = () => blockers.afterStep(step, batch, id, 1, done);
     const isAsync = step.async ? !known?.over && canOverlap(world, step, rounds) : !known && step.unawaited && continuesAtOnce(world, step);
     if (isAsync) clock.schedule(from, EVENT_RANK.plan, proceed);

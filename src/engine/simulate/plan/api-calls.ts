@@ -1,18 +1,20 @@
 /** Whether the API accepts the request of a step now. */
 import { type AdmissionRequest, POD_CREATION, maySelectNamespace, matchesRules, selectsObject } from '../../../kubernetes/webhooks.js';
 import { hasTrait } from '../../../model/actions.js';
+import type { Awaited } from '../../../model/deadline.js';
 import type { Webhook } from '../../../model/inventory.js';
 import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, OWN_API_SERVER } from '../../../model/plan.js';
 import { identified, type Worded } from '../../../model/wording.js';
 import { isApiserverRestarting } from '../control-plane/background-restarts.js';
+import { ALL_SERVERS, mayBeReconnecting } from '../control-plane/etcd-return.js';
 import { hasReadyPod } from '../dependencies/dependency.js';
 import { webhookPods } from '../dependencies/webhooks.js';
 import { APISERVER_START_TIME } from '../engine/timing.js';
 import type { World } from '../engine/world.js';
 import type { PodSet } from '../workload/pod-set.js';
-import { awaitedServerStart } from './awaited.js';
+import { awaitedReconnection, awaitedServerStart } from './awaited.js';
 import type { Batch } from './batches.js';
 
 /** The `gate` of a plan that is stuck at a call of the API. */
@@ -89,14 +91,21 @@ function addressedServers({ apiServer }: ActionStep, { hosts }: Batch): readonly
 }
 
 /** Whether a node has returned so recently that its API server may not listen yet, and no gate has seen it ready. */
-export const mayBeStarting = ({ readySince, clock }: World, host: string): boolean =>
+const mayBeStarting = ({ readySince, clock }: World, host: string): boolean =>
   clock.now < (readySince.get(host) ?? -Infinity) + APISERVER_START_TIME.most;
+
+/** The server that may not answer yet a request to one of these hosts, or to any server if there are none. */
+export function unconfirmedServer(world: World, hosts: readonly string[]): { server: string; awaited: Awaited } | undefined {
+  const starting = hosts.find((host) => mayBeStarting(world, host));
+  if (starting !== undefined) return { server: starting, awaited: awaitedServerStart(starting) };
+  const server = [...hosts, ALL_SERVERS].find((one) => mayBeReconnecting(world, one));
+  return server === undefined ? undefined : { server, awaited: awaitedReconnection };
+}
 
 /** Why a request that the simulated API accepts can be refused, as a clause. */
 export function possibleRefusal(world: World, step: ActionStep, batch: Batch): Worded | undefined {
-  const host = addressedServers(step, batch).find((one) => mayBeStarting(world, one));
-  if (host === undefined) return undefined;
-  return identified(`it is made once, and ${awaitedServerStart(host).clause}`, SERVER_STARTING, host);
+  const unconfirmed = unconfirmedServer(world, addressedServers(step, batch));
+  return unconfirmed && identified(`it is made once, and ${unconfirmed.awaited.clause}`, SERVER_STARTING, unconfirmed.server);
 }
 
 /** Why the request fails, as a clause. Undefined if it succeeds. */

@@ -48,6 +48,13 @@ export const awaitedServerStart = (host: string): Awaited => ({
   longest: APISERVER_START_TIME.most,
 });
 
+export const awaitedReconnection: Awaited = {
+  clause: `kube-apiserver can take ${describeDuration(APISERVER_START_TIME.most)} to serve again after etcd returns`,
+  isShown: false,
+  isStated: false,
+  longest: APISERVER_START_TIME.most,
+};
+
 function awaitedNotReady({ before, grace }: World): Awaited {
   const isShown = before.controlPlane?.controllerManager?.flags?.['node-monitor-grace-period'] !== undefined;
   const stays = isShown ? 'stays' : 'is assumed to stay';
@@ -82,6 +89,16 @@ function awaitedPods({ pods, workloads }: World, { step, limit, lasted }: LongWa
     howToState: 'If they start sooner, lint with a snapshot, which shows their start times.',
     longest,
   };
+}
+
+/** The same for an action that starts only after a delay. */
+export function afterDelay(awaited: Awaited, delay: number, limit: number): Awaited {
+  if (delay === 0) return awaited;
+  const start = `the host stops only after a delay of ${describeDuration(delay)}`;
+  const longest = delay + awaited.longest;
+  return delay >= limit
+    ? { clause: start, isShown: true, isStated: true, longest }
+    : { ...awaited, clause: `${start}, and ${awaited.clause}`, longest };
 }
 
 export function awaitedBy(world: World, wait: LongWait): Awaited {

@@ -1,4 +1,4 @@
-import { type Deadline, deadlineOfGate } from '../../../model/deadline.js';
+import { awaitsStop, type Deadline, deadlineOfGate } from '../../../model/deadline.js';
 import type { Gate, Plan, Step } from '../../../model/plan.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import type { Wording } from '../../../model/wording.js';
@@ -58,19 +58,23 @@ export function createBlockers(world: World, course: Plan['course'], stops: Stop
     afterStep(step, batch, id, rounds, done) {
       const isPast = course?.known?.get(id)?.over === true;
       const gates = isPast ? [] : [...step.gates];
-      const givesUpAt = step.kind === 'action' && step.continueAfter !== undefined ? clock.now + step.continueAfter : Infinity;
+      const stopGate = gates.find(awaitsStop);
+      const delay = stopGate ? stops.awaitDelayedActions(batch) : 0;
+      const limit = (step.kind === 'action' ? step.continueAfter : undefined) ?? Infinity;
+      const givesUpAt = clock.now + Math.max(0, limit - delay);
       if (givesUpAt < Infinity) clock.schedule(givesUpAt, EVENT_RANK.plan, () => {});
-      let running: { readonly deadline: Deadline; readonly since: number } | undefined;
+      let running: { readonly deadline: Deadline; readonly since: number; delay: number } | undefined;
       /** What follows a gate. Consecutive gates with one deadline share its start. */
       const afterGate = (gate: Gate): (() => void) => {
         const deadline = step.kind === 'action' && deadlineOfGate(step, gate);
         if (!deadline) return nextGate;
-        if (running?.deadline !== deadline) running = { deadline, since: clock.now };
-        const { since } = running;
-        stops.beforeGate({ step, gate, batch, deadline, since });
+        if (running?.deadline !== deadline) running = { deadline, since: clock.now, delay: 0 };
+        if (gate === stopGate) running.delay = delay;
+        const wait = { step, gate, batch, ...running };
+        stops.beforeGate(wait);
         return () => {
           const isUnmet = clock.now >= givesUpAt && unmetGateReason(world, gate, step, batch, givesUpAt) !== undefined;
-          stops.afterGate({ step, gate, batch, deadline, since, isUnmet });
+          stops.afterGate({ ...wait, isUnmet });
           nextGate();
         };
       };

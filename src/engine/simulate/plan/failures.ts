@@ -3,6 +3,7 @@ import { namesOfPart } from '../../../model/node-set.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, endsPlan, skipsFailedNodes, type Step } from '../../../model/plan.js';
 import { identified, type Wording, worded } from '../../../model/wording.js';
+import { ALL_SERVERS, confirmReconnected } from '../control-plane/etcd-return.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { World } from '../engine/world.js';
 import { callFailure, callsApi, API_CALL, possibleRefusal } from './api-calls.js';
@@ -63,6 +64,7 @@ export function createFailures(world: World, blockers: Blockers, stops: Stops): 
     const test = (): Wording | undefined => callFailure(world, step, batch);
     const succeed = (): void => {
       if (step.onFailure !== undefined && !step.repeats) notePossibleRefusal(step, batch);
+      if (step.onFailure === undefined || endsPlan(step.onFailure)) confirmReconnected(world, ALL_SERVERS);
       begin();
     };
     if (!callsApi(step)) return begin();

@@ -9,6 +9,7 @@ import { isRollingOut } from '../actions/workload-controller.js';
 import { identified, type Worded } from '../../../model/wording.js';
 import { isApiserverRestarting } from '../control-plane/background-restarts.js';
 import { hostsWithOldProcess } from '../control-plane/old-processes.js';
+import { ALL_SERVERS, confirmReconnected } from '../control-plane/etcd-return.js';
 import { usesLocalEtcd } from '../control-plane/local-apiserver.js';
 import { APISERVER_START_TIME } from '../engine/timing.js';
 import type { PodSet } from '../workload/pod-set.js';
@@ -34,14 +35,17 @@ const API_GATES: ReadonlySet<Gate> = new Set([
  * polls the API, or is `premortem gate`. `deadline` is when the plan goes on without it.
  */
 export function unmetGateReason(world: World, gate: Gate, step: Step, batch: Batch, deadline: number): Worded | undefined {
-  if (typeof gate === 'object' && pollsApi(gate.command) && !world.apiAnswers())
-    return identified('the API is unavailable', 'api-unavailable');
+  if (typeof gate === 'object' && pollsApi(gate.command)) {
+    if (!world.apiAnswers()) return identified('the API is unavailable', 'api-unavailable');
+    confirmReconnected(world, ALL_SERVERS, deadline);
+  }
   if (typeof gate === 'object')
     return clusterNotRecovered(world, gate.command, step, deadline) ?? operatorsOf(world)?.unmetGateReason(gate);
   // Removed hosts, and those that have not joined yet, are not checked.
   const all = () => world.machines.all.filter(({ up, stop }) => up || stop?.gone === false).map(({ host }) => host.name);
   const own = batch.count === 0 && gate !== 'pods-ready' ? all() : batch.hosts;
   if (API_GATES.has(gate) && !world.apiWorks()) return identified('the API is unavailable', 'api-unavailable');
+  if (API_GATES.has(gate)) confirmReconnected(world, ALL_SERVERS, deadline);
   switch (gate) {
     case 'node-ready':
       return nodesNotReady(world, step, batch, own);
@@ -139,6 +143,7 @@ function apiserversNotReady(world: World, own: readonly string[], deadline: numb
   // These API servers are now known to have started, unless the wait can give up first.
   const started = own.filter((host) => (world.readySince.get(host) ?? -Infinity) + APISERVER_START_TIME.most <= deadline);
   for (const host of started) world.readySince.delete(host);
+  for (const server of [...own, ALL_SERVERS]) confirmReconnected(world, server, deadline);
   // The health endpoints of an API server fail while its etcd does not answer.
   if (usesLocalEtcd(world.inventory())) for (const host of started) world.etcd?.confirmRejoined(host);
   return undefined;

@@ -10,8 +10,8 @@ import type { TimelineStep } from '../../../model/timeline.js';
 import { isRebootPending } from '../control-plane/old-processes.js';
 import type { World } from '../engine/world.js';
 import { outOfServiceAtEnd, type TakenOut } from '../observe/out-of-service.js';
-import { awaitedAction, awaitedBy, awaitedServerStart } from './awaited.js';
-import { API_CALL, mayBeStarting } from './api-calls.js';
+import { afterDelay, awaitedAction, awaitedBy } from './awaited.js';
+import { API_CALL, unconfirmedServer } from './api-calls.js';
 import type { Batch } from './batches.js';
 
 /** A stop in one run. */
@@ -40,6 +40,8 @@ interface EndedWait {
   readonly deadline: Deadline;
   /** When the wait for that deadline began. */
   readonly since: number;
+  /** How long it has also waited for an action to start. */
+  readonly delay: number;
   /** The plan goes on although the gate does not hold. */
   readonly isUnmet: boolean;
 }
@@ -48,6 +50,8 @@ export interface Stops {
   /** The first stop of each line. */
   readonly all: () => Stop[];
   readonly add: (stop: Omit<Stop, 'begun' | 'outOfService'>) => void;
+  /** Call it when the plan begins to wait for hosts to stop. Returns how long their delayed actions still take to start. */
+  readonly awaitDelayedActions: (batch: Batch) => number;
   /** Call it when the plan reaches a gate that has a deadline. */
   readonly beforeGate: (wait: Omit<EndedWait, 'isUnmet'>) => void;
   /** Call it when the plan gets past a gate that has a deadline. */
@@ -69,30 +73,48 @@ export function createStops(world: World, executions: readonly TimelineStep[]): 
     if (!stops.has(key)) stops.set(key, { ...stop, begun: executions.length, outOfService: outOfServiceAtEnd(world) });
   };
 
+  /** The clock leaves out the delays. These times include those that the plan has waited for. */
+  const delayedStarts = new Map<TimelineStep, number>();
+  let awaitedDelays = 0;
+
+  const awaitDelayedActions: Stops['awaitDelayedActions'] = (batch) => {
+    const now = world.clock.now + awaitedDelays;
+    const starts = [...delayedStarts].filter(([execution]) => batch.count === 0 || sharesNode(execution, batch));
+    const delay = Math.max(0, ...starts.map(([, start]) => start - now));
+    for (const [execution] of starts) delayedStarts.delete(execution);
+    awaitedDelays += delay;
+    return delay;
+  };
+
   const placeOfDeadline = (step: ActionStep, { index }: Deadline): Place => placeOf(step, `deadlines/${index}`);
 
   const beforeGate: Stops['beforeGate'] = ({ step, gate, batch, deadline, since }) => {
-    const host = gate === 'apiserver-ready' && deadline.after === 0 ? batch.hosts.find((one) => mayBeStarting(world, one)) : undefined;
-    if (host === undefined) return;
-    const expired = { deadline, awaited: awaitedServerStart(host) };
+    const unconfirmed = gate === 'apiserver-ready' && deadline.after === 0 ? unconfirmedServer(world, batch.hosts) : undefined;
+    if (!unconfirmed) return;
+    const expired = { deadline, awaited: unconfirmed.awaited };
     add({ cause: 'deadline', step, nodes: batch.names, place: placeOfDeadline(step, deadline), at: since, expired });
   };
 
-  const afterGate: Stops['afterGate'] = ({ step, gate, batch, deadline, since, isUnmet }) => {
+  const afterGate: Stops['afterGate'] = ({ step, gate, batch, deadline, since, delay, isUnmet }) => {
     const { now } = world.clock;
-    const at = since + deadline.after;
-    const isLate = now > at || isUnmet;
+    const at = since + Math.max(0, deadline.after - delay);
+    const isLate = now + delay > since + deadline.after || isUnmet;
     if (!isLate && gate !== 'host-up') return;
     const running = executions.findLast((one) => one.to > at && takesHostDown(one.step) && (isLate || sharesNode(one, batch)));
     // Without a stated downtime, only the whole reboot bounds the time until the host answers.
     const mayAnswerLater = running !== undefined && running.step.downtime === undefined && !isRebootPending(world, running.id);
     if (!isLate && !mayAnswerLater) return;
-    const awaited = awaitedBy(world, { step, gate, limit: deadline.after, lasted: now - since, running });
+    const awaited = afterDelay(
+      awaitedBy(world, { step, gate, limit: deadline.after, lasted: now - since, running }),
+      delay,
+      deadline.after,
+    );
     add({ cause: 'deadline', step, nodes: batch.names, place: placeOfDeadline(step, deadline), at, expired: { deadline, awaited } });
   };
 
   const afterBegin: Stops['afterBegin'] = (execution, duration) => {
     const { step, from, nodes } = execution;
+    if (step.async && step.delay) delayedStarts.set(execution, from + awaitedDelays + step.delay);
     const deadline = deadlineOfAction(step);
     if (!deadline || step.async || step.action === 'run') return;
     const isReboot = step.action === 'reboot';
@@ -111,7 +133,7 @@ export function createStops(world: World, executions: readonly TimelineStep[]): 
     if (deadline) add({ cause: 'gate', step, nodes, place: placeOfDeadline(step, deadline), at: since + deadline.after });
   };
 
-  return { all: () => [...stops.values()], add, beforeGate, afterGate, afterBegin, afterRun };
+  return { all: () => [...stops.values()], add, awaitDelayedActions, beforeGate, afterGate, afterBegin, afterRun };
 }
 
 const sharesNode = ({ nodes }: TimelineStep, { names }: Batch): boolean => nodes.some((node) => names.includes(node));

@@ -193,6 +193,7 @@ export function stepsOf(
         until: filled.until,
         onFailure: filled.onFailure,
         async: filled.async,
+        delay: range(filled.delay)?.likely,
       }),
       ...(name === 'reboot' && filled.async === undefined && lacksWaitForHost(whole) && { unawaited: true as const }),
     };

@@ -16,9 +16,12 @@ function later(state: State, delay: number, run: (child: State) => Status): 0 {
   return 0;
 }
 
+const SPAN = /(\d{1,6}) ?(?:(?!ms)([smh])(?:econd|ec|inute|in|our|r)?s?)? ?/g;
+
+/** A time span such as `1h 30min` (systemd.time(7)). */
 function parseSeconds(text: string): number | undefined {
-  const [, amount, unit = ''] = /^(\d{1,6}) ?(?:([smh])(?:ec|econd|in|inute|our)?s?)?$/.exec(text) ?? [];
-  return amount === undefined ? undefined : Number(amount) * UNIT_SECONDS[unit]!;
+  if (text === '' || text.replaceAll(SPAN, '') !== '') return undefined;
+  return [...text.matchAll(SPAN)].reduce((sum, [, amount, unit = '']) => sum + Number(amount) * UNIT_SECONDS[unit]!, 0);
 }
 
 /** Without a time, shutdown(8) waits one minute. */
@@ -28,6 +31,15 @@ function shutdown(args: readonly string[]): Runner | undefined {
   if (minutes === undefined || has('c', 'k', 'show', 'help')) return undefined;
   const now = ['shutdown', ...args.filter((arg) => !operands.includes(arg)), 'now'];
   return (state, _, call) => (state.isTyped ? call(state, now) : later(state, Number(minutes) * 60, (child) => call(child, now)));
+}
+
+/** systemctl(1) schedules a reboot or a shutdown with `--when`. */
+function systemctl(args: readonly string[]): Runner | undefined {
+  const when = parseArguments(args, 'when= *').value('when');
+  const delay = when?.startsWith('+') ? parseSeconds(when.slice(1)) : undefined;
+  if (delay === undefined) return undefined;
+  const now = ['systemctl', ...args.filter((arg) => arg !== when && !arg.startsWith('--when'))];
+  return (state, _, call) => (state.isTyped ? call(state, now) : later(state, delay, (child) => call(child, now)));
 }
 
 /** The options follow systemd-run(1). */
@@ -58,6 +70,7 @@ function detachedSession(program: string, args: readonly string[]): Runner | und
 /** Undefined for other programs, and if the time is not relative to now. */
 export function timerFor(program: string, args: readonly string[]): Runner | undefined {
   if (program === 'shutdown') return shutdown(args);
+  if (program === 'systemctl') return systemctl(args);
   if (program === 'at') return at(args);
   if (program === 'screen' || program === 'tmux') return detachedSession(program, args);
   return program === 'systemd-run' ? systemdRun(args) : undefined;
