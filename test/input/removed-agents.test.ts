@@ -8,6 +8,7 @@ const test = suite('a plan that removes the network of the nodes');
 
 const agent = (id: string) => workload('DaemonSet', id, WORKERS);
 const FLANNEL = agent('kube-flannel/kube-flannel-ds');
+const SWITCH_OFF = `kubectl -n kube-system patch ds kube-proxy -p '{"spec":{"template":{"spec":{"nodeSelector":{"proxy":"off"}}}}}'`;
 const HARM = 'manifest/network-removed';
 
 /** The exit status, and the rules of the findings about a removal. */
@@ -27,7 +28,7 @@ for (const script of [
   'kubectl -n kube-flannel delete all --all',
   'kubectl delete -f agent.json',
   'helm -n kube-flannel uninstall kube-flannel',
-  `kubectl -n kube-system patch ds kube-proxy -p '{"spec":{"template":{"spec":{"nodeSelector":{"proxy":"off"}}}}}'`,
+  SWITCH_OFF,
 ])
   test(`${script} is a harm`, () => assert.is(resultOf(script), `1 ${HARM}`));
 
@@ -46,7 +47,12 @@ test('a DaemonSet that the plan creates again is not removed, and another one ma
 });
 
 test('the assumed cluster lacks these DaemonSets, and their deletion still fails', () => {
-  for (const command of ['kubectl -n kube-system delete ds/calico-node ds/kube-proxy', 'kubectl delete namespace kube-flannel'])
+  for (const command of [
+    'kubectl -n kube-system delete ds/calico-node ds/kube-proxy',
+    'ssh cp-1 kubectl -n kube-system delete ds kube-proxy',
+    'kubectl delete namespace kube-flannel',
+    `${SWITCH_OFF}\nkubectl cordon worker-1\nkubectl uncordon worker-1`,
+  ])
     assert.is(json({ 'plan.sh': `set -e\n${command}\n` }, 'lint', '--assume-cluster', 'plan.sh').status, 1, command);
 });
 

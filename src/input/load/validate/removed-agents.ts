@@ -2,6 +2,7 @@
 import { networkPluginNamedIn } from '../../../kubernetes/network-plugins.js';
 import { agentsOf, isSuperseded, NETWORK_PARTS, NETWORK_REMOVED, type NetworkPart, POD_NETWORK } from '../../../kubernetes/node-network.js';
 import { workloadId } from '../../../kubernetes/dependencies/entity.js';
+import { ASSUMED } from '../../../model/assumed-cluster.js';
 import { callsOf, deletesOf, isHarmlessCall } from '../../../model/effects.js';
 import type { Finding } from '../../../model/finding.js';
 import { type Inventory, type Workload, workloadsReferredTo } from '../../../model/inventory.js';
@@ -45,11 +46,20 @@ function suspectOf(part: NetworkPart, step: ActionStep, deleted: readonly Worklo
   return controller && workloadId(controller);
 }
 
+function doubtAbout(part: NetworkPart, step: ActionStep, verb: string, subject: string): Finding {
+  const place = placeOf(step, 'command');
+  const text = `${step.id} ${verb} ${subject}, and it is not known whether ${part.name} or a replacement still works afterwards`;
+  return unusedInput('input/plan', place, identified(text, 'step/removed-network', subject, part.name), `may remove ${part.name}`, {
+    doubt: { paths: [place.file], mayHideMistake: true },
+    remediation: 'check that a replacement runs on every node, and accept this doubt',
+  });
+}
+
 function problemsOf(part: NetworkPart, steps: readonly ActionStep[], inventory: Inventory): Finding[] {
   const agents = agentsOf(part, inventory);
   const remaining = new Set(agents.filter(({ pods }) => pods?.length !== 0));
   return steps.flatMap((step, index) => {
-    if (!deletesOf(step).affected) return [];
+    if (!deletesOf(step).affected) return inventory.name === ASSUMED ? placementDoubts(part, step) : [];
     const deleted = deletedBy(step, inventory);
     const [agent] = deleted.filter((one) => remaining.delete(one));
     const subject = agent ? workloadId(agent) : suspectOf(part, step, deleted, inventory);
@@ -62,17 +72,19 @@ function problemsOf(part: NetworkPart, steps: readonly ActionStep[], inventory: 
       const text = `${step.id} deletes ${subject}, and no step replaces ${part.name}: ${part.loss}`;
       return problem(NETWORK_REMOVED, place, identified(text, 'manifest/removed-network', subject), `removes ${part.name}`);
     }
-    const text = `${step.id} deletes ${subject}, and it is not known whether ${part.name} or a replacement still works afterwards`;
-    return unusedInput('input/plan', place, identified(text, 'step/removed-network', subject, part.name), `may remove ${part.name}`, {
-      doubt: { paths: [place.file] },
-      remediation: 'check that a replacement runs on every node, and accept this doubt',
-    });
+    return doubtAbout(part, step, 'deletes', subject);
   });
+}
+
+/** On a real cluster, the editor judges such a patch, or it is a doubt like any other. */
+function placementDoubts(part: NetworkPart, step: ActionStep): Finding[] {
+  const edited = callsOf(step).flatMap(({ objects }) => (objects?.verb === 'edit' ? objects.named : []));
+  const agent = edited.find(({ kind, name }) => kind === 'DaemonSet' && part.hasName(name));
+  return agent && /nodeSelector|affinity/.test(step.command ?? '') ? [doubtAbout(part, step, 'changes the nodes of', agent.name)] : [];
 }
 
 export function removedAgentProblems({ plan, inventory }: Pair): Finding[] {
   const steps = actionsOf(plan.steps);
-  if (!steps.some((step) => deletesOf(step).affected)) return [];
   const findings = NETWORK_PARTS.flatMap((part) => (isSuperseded(part, inventory) ? [] : problemsOf(part, steps, inventory)));
   return findings.map((finding) => ({ ...finding, plan: plan.name, cluster: inventory.name }));
 }
