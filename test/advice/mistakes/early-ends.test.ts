@@ -325,6 +325,21 @@ test('a delay in a playbook counts against the timeout of a later task', () => {
   assert.not(findingOf(stops(900)));
 });
 
+test('a delay counts in a document, and in the command of the reboot module', () => {
+  const lines = (timeout: string) => [
+    DRAIN,
+    'ssh w-1 sudo shutdown -r +30',
+    ready(`--timeout=${timeout}`).replace('Ready', 'Ready=Unknown'),
+    READY,
+  ];
+  const document = (timeout: string) => ({ 'plan.md': ['# Reboot', '```sh', 'node=w-1', ...lines(timeout), UNCORDON, '```'].join('\n') });
+  const module = (seconds: number) => playbook('w-1', task(`reboot: { reboot_command: shutdown -r +30, reboot_timeout: ${seconds} }`));
+  assert.equal(
+    [document('10m'), document('35m'), module(900), module(2700)].map((files) => findingOf(files) !== undefined),
+    [true, false, true, false],
+  );
+});
+
 test('a new wait for a delayed reboot allows for the delay', () => {
   const files = { 'plan.sh': loop('w-1 w-2', DRAIN, 'ssh "$node" sudo shutdown -r +30', UNCORDON) };
   assert.match(run(files, 'fix').stdout, '$(date +%s) + 2700)');

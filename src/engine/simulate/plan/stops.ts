@@ -114,7 +114,7 @@ export function createStops(world: World, executions: readonly TimelineStep[]): 
 
   const afterBegin: Stops['afterBegin'] = (execution, duration) => {
     const { step, from, nodes } = execution;
-    if (step.async && step.delay) delayedStarts.set(execution, from + awaitedDelays + step.delay);
+    if (step.delay) delayedStarts.set(execution, from + awaitedDelays + step.delay);
     const deadline = deadlineOfAction(step);
     if (!deadline || step.async || step.action === 'run') return;
     const isReboot = step.action === 'reboot';

@@ -16,6 +16,17 @@ function later(state: State, delay: number, run: (child: State) => Status): 0 {
   return 0;
 }
 
+/** Whoever types a delayed reboot is assumed to wait for it, but the limit of a command that waits must allow for the delay. */
+function scheduled(words: readonly string[], delay: number): Runner {
+  return (state, _, call) => {
+    if (!state.isTyped) return later(state, delay, (child) => call(child, words));
+    const { length } = state.steps;
+    const status = call(state, words);
+    state.steps.push(...state.steps.splice(length).map((step) => ({ ...step, document: { ...step.document, delay: `${delay}s` } })));
+    return status;
+  };
+}
+
 const SPAN = /(\d{1,6}) ?(?:(?!ms)([smh])(?:econd|ec|inute|in|our|r)?s?)? ?/g;
 
 /** A time span such as `1h 30min` (systemd.time(7)). */
@@ -30,7 +41,7 @@ function shutdown(args: readonly string[]): Runner | undefined {
   const minutes = /^\+?([1-9]\d{0,4})$/.exec(operands[0] ?? '+1')?.[1];
   if (minutes === undefined || has('c', 'k', 'show', 'help')) return undefined;
   const now = ['shutdown', ...args.filter((arg) => !operands.includes(arg)), 'now'];
-  return (state, _, call) => (state.isTyped ? call(state, now) : later(state, Number(minutes) * 60, (child) => call(child, now)));
+  return scheduled(now, Number(minutes) * 60);
 }
 
 /** systemctl(1) schedules a reboot or a shutdown with `--when`. */
@@ -39,7 +50,7 @@ function systemctl(args: readonly string[]): Runner | undefined {
   const delay = when?.startsWith('+') ? parseSeconds(when.slice(1)) : undefined;
   if (delay === undefined) return undefined;
   const now = ['systemctl', ...args.filter((arg) => arg !== when && !arg.startsWith('--when'))];
-  return (state, _, call) => (state.isTyped ? call(state, now) : later(state, delay, (child) => call(child, now)));
+  return scheduled(now, delay);
 }
 
 /** The options follow systemd-run(1). */

@@ -34,6 +34,7 @@ import { targetsOf } from '../../commands/programs/files.js';
 /** Our own threshold, in seconds: a post_reboot_delay up to this is taken to pass while the host is down. */
 const LONGEST_IGNORED_DELAY = 60;
 const POWERS_OFF = /\b(?:poweroff|halt|shutdown +-[hHP])\b/;
+const SHUTDOWN_MINUTES = /\bshutdown(?: +-\S+)* +\+?(\d+)(?!\S)/;
 const VERBS = { restarted: 'restart', stopped: 'stop', started: 'start', reloaded: 'reload' };
 /** Units that a node, its network, its storage or the API depends on. */
 export const vitalUnitPattern = lazyRegexWith(
@@ -58,7 +59,8 @@ export function reboot(call: Call): Outcome {
   if (checks.length === 0 && isServer(call, node)) call.run.shell.interruptServer(node);
   const staysOff = task.module === 'shutdown' || POWERS_OFF.test(textOf(command));
   // The delay before is an argument of the default command, in whole minutes. The delay after counts from that command (plugins/action/reboot.py).
-  const minutes = command === undefined ? Math.max(0, Math.floor(Number(textOf(before)) / 60) || 0) : 0;
+  const ofDefault = Math.max(0, Math.floor(Number(textOf(before)) / 60) || 0);
+  const minutes = command === undefined ? ofDefault : Number(SHUTDOWN_MINUTES.exec(textOf(command))?.[1] ?? 0);
   const rest = Number(textOf(after)) - minutes * 60;
   const rebooting = inParallel(
     [
