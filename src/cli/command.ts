@@ -57,6 +57,7 @@ export interface Values {
   readonly 'allow-remote'?: boolean;
   readonly 'show-diff'?: boolean;
   readonly 'show-uncommitted'?: boolean;
+  readonly staged?: boolean;
   readonly uncommitted?: boolean;
   readonly 'render-timeout'?: string;
   readonly 'no-ignores'?: boolean;

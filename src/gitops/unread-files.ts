@@ -18,7 +18,7 @@ import { DEPLOYER_GROUP } from './render/units.js';
 import { isBelow, isKustomization } from './tree.js';
 import type { Unjudged } from './unjudged.js';
 
-const REASONS = {
+export const REASONS = {
   encrypted: 'encrypted',
   configuration: 'configuration of a cluster that belongs to no snapshot',
   state: 'only version bumps are read from a Terraform state, and it has none',

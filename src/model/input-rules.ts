@@ -73,8 +73,8 @@ export const INPUT_RULES: readonly Description[] = [
     NOT_LINTED,
     'info',
     'advice',
-    'A file may take nodes down, and was not linted',
-    'In a folder, premortem lints the scripts and playbooks that take nodes down. It only names Markdown, tables, recipes, templates, programs in other languages, and the files in folders of tests and examples.',
+    'A file may change a cluster, and was not linted',
+    'In a folder, premortem lints the scripts and playbooks that take nodes down. It only names those that change a cluster in other ways, Markdown, tables, recipes, templates, programs in other languages, and the files in hidden folders and in folders of tests and examples.',
     'Name the file on the command line, or list it under plans in premortem.yaml. With that list, no other runbook is looked for.',
   ),
   rule(

@@ -59,7 +59,9 @@ export interface LintOptions extends ProjectOptions {
 export interface RunOptions extends LintOptions {
   /** Check only this share of the clusters; `index` counts from 1. */
   readonly shard?: { readonly index: number; readonly of: number } | undefined;
-  /** Pass over the paths that are no runbooks, or that change no cluster. */
+  /** Read the files as git has staged them. */
+  readonly staged?: boolean | undefined;
+  /** Check only the runbooks that change a cluster, and that are among the paths or use one. */
   readonly onlyRunbooks?: boolean | undefined;
   /** Measure the time that each rule takes. */
   readonly stats?: boolean | undefined;

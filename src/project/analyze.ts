@@ -30,6 +30,7 @@ import type { Project } from '../engine/policy/project-policy.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
 import { withVerifiedEdits } from '../maintenance/fix/verified-edits.js';
 import { runWork } from './workers/run-work.js';
+import type { StoredFiles } from './changes/stored-files.js';
 import { withToday } from './system/today.js';
 
 /** The result of reading, simulating, applying rules and applying policy. */
@@ -88,6 +89,8 @@ export interface AnalysisHooks {
   readonly overrideConfiguration?: (loaded: Configuration) => Configuration;
   /** The folder above which no configuration is looked for. */
   readonly root?: string | undefined;
+  /** What git tracks, if the run reads a temporary checkout. */
+  readonly stored?: StoredFiles | undefined;
   /** A file's settings before the change, so that a change cannot drop the drills and inventories that it is checked against. */
   readonly baseSettings?: (file: string) => Settings;
   /** Selects or replaces the pairs of a plan and a cluster. */

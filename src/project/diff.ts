@@ -25,11 +25,15 @@ import type { Progress } from '../model/progress.js';
 import { locateSide, type SideLocation, untrackedFileRemarks } from './changes/load-side.js';
 import { type DiffResult, type MaskedDiff, uniqueProblems } from './results.js';
 import { toolMetadata } from './reporting/about.js';
-import type { ProjectOptions } from '../model/options.js';
+import type { ProjectOptions, RunOptions } from '../model/options.js';
+import { CommandError } from '../model/command-error.js';
+import { checkOutIndex, checkOutParent } from './changes/staged.js';
 import { withIncludes } from '../input/runbooks/open.js';
 
+type DiffOptions = ProjectOptions & Pick<RunOptions, 'staged'>;
+
 /** Compares the findings of two states of a project. Both the command and the library call this. */
-export async function diffProject(base: string, head: string, given: ProjectOptions, progress: Progress): Promise<MaskedDiff> {
+export async function diffProject(base: string, head: string, given: DiffOptions, progress: Progress): Promise<MaskedDiff> {
   const opened: SideLocation[] = [];
   try {
     const sides = locateSides(base, head, given, opened);
@@ -57,10 +61,16 @@ interface Sides {
 }
 
 /** Adds each side to `opened` at once, so that the caller removes the base even if the head cannot be located. */
-function locateSides(baseName: string, headName: string, { committedOnly }: ProjectOptions, opened: SideLocation[]): Sides {
+function locateSides(baseName: string, headName: string, { committedOnly, staged }: DiffOptions, opened: SideLocation[]): Sides {
+  if (staged && headName !== '.') throw new CommandError('--staged takes only BASE', 'the staged files are the other side');
   const isHeadOnDisk = existsSync(headName);
-  const base = locateSide(baseName, isHeadOnDisk);
+  const base = staged && baseName === 'HEAD' ? checkOutParent() : locateSide(baseName, isHeadOnDisk);
   opened.push(base);
+  if (staged) {
+    const index = checkOutIndex();
+    opened.push(index);
+    return { base, head: index, names: { base: baseName, head: 'version control' }, jobEdits: undefined };
+  }
   const jobEdits = committedOnly && headName === '.' ? findJobEdits(base) : undefined;
   if (jobEdits) repeatInBase(jobEdits, base);
   const head = jobEdits?.overlapping.length ? checkOutHead(jobEdits) : locateSide(headName, isHeadOnDisk);

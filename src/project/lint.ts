@@ -1,9 +1,12 @@
+import { isAbsolute } from 'node:path';
+import { relativeToCwd } from './discovery/files.js';
 import { withWaitingHarms } from '../engine/judge/findings/waiting-harms.js';
 import { decideRun, lacksVerdict } from '../engine/policy/outcome.js';
 import { raisesDoubts, thresholdsUnder } from '../engine/policy/thresholds.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
 import { type Report } from '../model/report.js';
+import { CommandError } from '../model/command-error.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
 import type { LintResult, MaskedLint } from './results.js';
@@ -36,8 +39,15 @@ export async function lintProject(
   paths: readonly string[],
   options: RunOptions,
   progress: Progress,
-  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses' | 'edits' | 'parse'> = {},
+  hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses' | 'edits' | 'parse' | 'root' | 'stored'> = {},
 ): Promise<LintedProject> {
+  if (options.staged) {
+    if (options.gitops || options.changedSince !== undefined)
+      throw new CommandError('--staged cannot be combined with --gitops or --changed-since', 'use premortem diff HEAD --staged');
+    const { inIndex } = await import('./changes/staged.js');
+    const local = paths.map((path) => (isAbsolute(path) ? relativeToCwd(path) : path));
+    return inIndex(({ root, stored }) => lintProject(local, { ...options, staged: false }, progress, { ...hooks, root, stored }));
+  }
   const desired = options.gitops ? (await import('./gitops/gitops.js')).prepareLint(paths, options, progress) : undefined;
   // The exit status of a shard is decided by `merge`.
   const assumesClusters = !options.shard;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { CLUSTER, IGNORED_DRAIN, SOUND } from '../approval/default-plans.js';
+import { onFiles } from '../maintenance/shop.js';
 import { git, put, repository } from './git.js';
 import { folderWith, premortem } from './premortem.js';
 
@@ -82,6 +83,79 @@ test('Markdown, recipes, other languages and test data are named', () => {
   });
 });
 
+const DISRUPTIVE = {
+  'dns.sh': 'kubectl -n kube-system scale deployment coredns --replicas=0\n',
+  'firewall.sh': 'for h in w-1 w-2; do ssh "$h" sudo iptables -F; done\n',
+  'pods.sh': 'k() { kubectl "$@"; }\nk delete pods --all -n "$1"\n',
+  'taint.yml': '- hosts: localhost\n  tasks:\n    - command: kubectl taint nodes --all a=b:NoExecute\n',
+};
+
+test('what changes a cluster and takes no node down is named, and so is a tracked runbook in a hidden folder', () => {
+  const others = { ...DISRUPTIVE, '.ci/patch.sh': ALL_AT_ONCE };
+  inFolder({ ...others, '.ci/build.sh': 'make\n', 'sound.sh': SOUND, 'cluster.yaml': CLUSTER }, (run, folder) => {
+    repository(folder);
+    put(folder, { '.cache/patch.sh': ALL_AT_ONCE });
+    const { status, named } = reportOf(run);
+    assert.equal([status, named.sort()], [0, Object.keys(others).sort()]);
+  });
+});
+
+const OTHER = CLUSTER.replace('small', 'other');
+
+for (const [title, clusters] of [
+  ['above it', { 'cluster.yaml': CLUSTER }],
+  ['of the nearest folder above it', { 'prod/cluster.yaml': CLUSTER, 'cluster.yaml': OTHER }],
+  ['that is the only one, apart from examples', { 'clusters/a/state.yaml': CLUSTER, 'examples/cluster.yaml': OTHER }],
+  ['that is the only one nearby', { 'prod/state/cluster.yaml': CLUSTER, 'staging/state/cluster.yaml': OTHER }],
+] as const)
+  test(`a runbook gets the cluster ${title}, however it is selected`, () =>
+    inFolder({ ...clusters, 'prod/ops/sound.sh': SOUND }, (run, folder) => {
+      git(folder, 'init', '-q');
+      const below = (...args: string[]) => premortem(args, { cwd: join(folder, 'prod/ops') });
+      const reports = [
+        reportOf(run),
+        reportOf(run, 'prod/ops/sound.sh'),
+        reportOf(run, join(folder, 'prod/ops')),
+        reportOf(below, 'sound.sh'),
+      ];
+      for (const { plans } of reports) assert.equal(plans, ['sound on small']);
+    }));
+
+test('of several clusters none is guessed, and a damaged snapshot above is not passed over', () => {
+  inFolder({ 'a/cluster.yaml': CLUSTER, 'b/cluster.yaml': OTHER, 'ops/sound.sh': SOUND }, (run) => {
+    const { status, stdout } = run('lint', 'ops/sound.sh', '-f', 'concise');
+    assert.is(status, 2);
+    assert.match(stdout, 'several clusters, such as a/cluster.yaml and b/cluster.yaml');
+  });
+  for (const damaged of ['', '{"apiVersion": "premortem.dev/v1alpha1", "kind'])
+    inFolder({ 'snapshot.json': damaged, 'ops/sound.sh': SOUND }, (run) =>
+      assert.is(run('lint', 'ops/sound.sh', '--assume-cluster').status, 2),
+    );
+});
+
+test('a list of hosts is no damaged snapshot, but the output of a failed command is', () => {
+  const statusWith = (file: string, text: string): number =>
+    onFiles({ 'sound.sh': SOUND, [file]: text }, 'lint', 'sound.sh', '--assume-cluster').status;
+  const lists = [
+    'w-1\nw-2\n',
+    '# rack: 1\r\nW1.example.org # old\r\n',
+    'root@10.0.0.1:22 w-1\n',
+    '[workers]\nw-[1:3] ansible_user=root\n',
+    'w-1,w-2',
+  ];
+  for (const list of lists) assert.is(statusWith('nodes.txt', list), 0, list);
+  for (const file of ['worker-nodes.txt', 'clusters.txt', 'nodes.yaml']) assert.is(statusWith(file, 'w-1\nw-2\n'), 0, file);
+  const failures = [
+    '',
+    'No resources found\n',
+    'Unable to connect to the server: EOF\n',
+    'bash: kubectl: command not found\n',
+    '{"items": [',
+  ];
+  for (const text of failures) assert.is(statusWith('nodes.txt', text), 2, text);
+  assert.is(statusWith('nodes.yaml', 'apiVers'), 2);
+});
+
 test('plans says which runbooks count', () => {
   const files = { 'patch.sh': ALL_AT_ONCE, 'sound.sh': SOUND, 'steps.md': '1. Reboot w-1.\n', 'cluster.yaml': CLUSTER };
   inFolder({ ...files, 'premortem.yaml': 'plans: [sound.sh]' }, (run) =>
@@ -129,6 +203,15 @@ test('diff judges a runbook that the change adds, or whose role it edits', () =>
   assert.is(afterChange(cluster, { 'ops/patch.sh': SOUND }, '--fail-on', 'review-first').status, 0);
   const harmless = { 'site.yml': PLAY, 'roles/patch/tasks/main.yml': '- ansible.builtin.debug: { msg: hello }\n' };
   assert.is(afterChange({ ...cluster, ...harmless }, ROLE).status, 1);
+});
+
+test('diff judges a runbook in a hidden folder, and lists those that it does not lint', () => {
+  const cluster = { 'cluster.yaml': CLUSTER };
+  assert.is(afterChange(cluster, { '.ci/patch.sh': ALL_AT_ONCE }).status, 1);
+  assert.is(afterChange({ ...cluster, '.archive/patch.sh': ALL_AT_ONCE }, { 'build.sh': 'make\n' }).status, 0);
+  const others = { ...DISRUPTIVE, '.ci/dns.sh': DISRUPTIVE['dns.sh'], '.docs/patch.md': '```\nkubectl drain w-1\n```\n' };
+  const { unjudged } = JSON.parse(afterChange(cluster, others, '-f', 'json').stdout);
+  assert.equal(unjudged.map(({ file }) => file).sort(), Object.keys(others).sort());
 });
 
 test('a change cannot take its own runbook out of the check', () =>

@@ -93,6 +93,7 @@ test("the pre-commit hook runs premortem from its clone in the user's repository
   const [command, ...args] = hook!.entry.split(' ');
   assert.equal([hook!.language, hook!.pass_filenames], ['script', false]);
   const { folder, remove } = workplace();
+  repository(folder);
   const { status, stdout } = spawnSync(join(root, command!), args, { cwd: folder, encoding: 'utf8' });
   assert.is(status, 1);
   assert.match(stdout, /DO NOT START/);

@@ -33,6 +33,7 @@ export const optionsOf = (values: Values): RunOptions => ({
   changedSince: values['changed-since'],
   shard: shardOf(values),
   onlyRunbooks: values['only-runbooks'],
+  staged: values.staged,
   stats: values.stats,
 });
 

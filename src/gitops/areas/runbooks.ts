@@ -35,12 +35,13 @@ export function hasMaintenanceCommand(script: string): boolean {
 }
 
 const SCRIPT = /\.(?:sh|bash|zsh|ps1|py|mk|just|csv|tsv)$|(?:^|\/)(?:[\w-]+|taskfile\.ya?ml)$/i;
-const PAGE = /\.(?:md|markdown)$/i;
 
-export const mayBeRunbook = (file: string): boolean => SCRIPT.test(file) || PAGE.test(file);
+export const isPage = (file: string): boolean => /\.(?:md|markdown)$/i.test(file);
+
+export const mayBeRunbook = (file: string): boolean => SCRIPT.test(file) || isPage(file);
 
 /** The code blocks of a page, or the whole of a script, that have such a command. */
 export function maintenanceIn(file: string, text: string): string[] {
-  const blocks = PAGE.test(file) ? text.split(/^[ \t]*(?:```|~~~).*/m).filter((_, index) => index % 2 === 1) : [text];
+  const blocks = isPage(file) ? text.split(/^[ \t]*(?:```|~~~).*/m).filter((_, index) => index % 2 === 1) : [text];
   return blocks.filter(hasMaintenanceCommand);
 }

@@ -44,8 +44,10 @@ interface Repository {
  * linked to their current versions, so that an unchanged tree reads the same on both sides. `asHere` omits what a sparse checkout omits.
  * Does not modify the repository. Throws a CommandError for an unknown revision.
  */
-export function checkOutRevision(revision: string, asHere: boolean): Checkout {
-  const commit = resolveCommit(revision);
+export const checkOutRevision = (revision: string, asHere: boolean): Checkout => checkOutObject(resolveCommit(revision), asHere);
+
+/** The same for the id of a commit or a tree. */
+export function checkOutObject(commit: string, asHere: boolean): Checkout {
   const prefix = gitText(['rev-parse', '--show-prefix']);
   const top = topOf();
   const { path: root, remove } = temporaryFolder(CHECKOUT_PREFIX);

@@ -1,4 +1,4 @@
-import { setStrayFilesAside } from './stray-files.js';
+import { findRunbookClusters } from './runbook-cluster.js';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import type { Place } from '../../model/place.js';
@@ -68,7 +68,7 @@ export function discoverInputs(
       parsed[index] = commandLine ? { ...plan, commandLine } : plan;
     }
   }
-  const strays = override === undefined ? setStrayFilesAside(loader, named, asked) : [];
+  const strays = override === undefined ? findRunbookClusters(loader, named, asked) : [];
   const { unrecognizedFiles, notes: skipped } = reviewSkippedFiles(loader, configuration);
   const notes = [...skipped, ...strays, ...notLinted];
   const scoped = withVersionFiles(loader, configuration, [...paths, ...(inventory ?? [])]);

@@ -58,6 +58,9 @@ export interface WalkResult {
 
 export const isSkippedName = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
 
+/** Whether a file below a folder, or a folder between them, has a name that starts with a dot. */
+export const isHiddenIn = (folder: string, file: string): boolean => /(?:^|\/)\.(?!\.\/)/.test(normalizePath(relative(folder, file)));
+
 /** Whether a file of this name may hold facts or plans. */
 export const isInputName = (name: string): boolean => !CONFIG.test(name) && isInputOrConfigName(name);
 

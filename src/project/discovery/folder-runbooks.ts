@@ -1,14 +1,15 @@
 /** Adds the runbooks of the folders that the arguments name. */
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { LIMITS } from '../../input/runbooks/context.js';
-import { basename, join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import type { Configuration, Settings } from '../../engine/policy/settings.js';
 import { hasClusterData, isRecognized } from '../../input/load/documents.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Finding } from '../../model/finding.js';
-import { canonicalPath, hasRunbookName } from './files.js';
-import { findRunbooks, type FoundPlan, type FoundRunbooks, notLintedNote } from './found-runbooks.js';
+import { canonicalPath, hasRunbookName, isHiddenIn, normalizePath } from './files.js';
+import { findRunbooks, type FoundPlan, type FoundRunbooks, notLintedNote, type Scan } from './found-runbooks.js';
 import type { InputFilter, Loader } from './loader.js';
+import { indexedFiles, type StoredFiles } from '../changes/stored-files.js';
 import { hasPlan } from './named-files.js';
 import { loadRunbook } from './runbooks.js';
 import { repositoryFiles } from './repository-files.js';
@@ -16,13 +17,32 @@ import { repositoryFiles } from './repository-files.js';
 /** A character has at most four bytes, so a larger file exceeds the limit of a runbook. */
 const isSmall = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) <= 4 * LIMITS.characters;
 
-/** `before` gives a file's settings before a change, so that a change cannot take its own runbook out of the check. */
-export function runbookFinder(before?: (file: string) => Settings): NonNullable<InputFilter['findRunbooks']> {
-  return (folder: string, files: readonly string[], config: Configuration): FoundRunbooks => {
+/** Reads the files that may be runbooks. */
+export function runbookTexts(folder: string): Scan['read'] {
+  const repository = repositoryFiles(join(folder, 'any'));
+  return (file) => (isSmall(file) ? repository.read(file) : undefined);
+}
+
+/** The possible runbooks that git tracks below a folder, and that a walk skips because they are hidden. */
+export function hiddenRunbooks(folder: string, stored: StoredFiles | undefined = indexedFiles(folder)): string[] {
+  const real = realpathSync(folder);
+  const below = [...(stored?.keys() ?? [])].filter((file) => file.startsWith(real + sep)).map((file) => file.slice(real.length + 1));
+  return below
+    .filter((file) => hasRunbookName(basename(file)) && isHiddenIn('.', file) && !file.split(sep).includes('node_modules'))
+    .map((file) => normalizePath(join(folder, file)));
+}
+
+/**
+ * `before` gives a file's settings before a change, so that a change cannot take its own runbook out of the check. Hidden folders often
+ * hold finished plans, so those are only named.
+ */
+export function runbookFinder(before?: (file: string) => Settings, stored?: StoredFiles): NonNullable<InputFilter['findRunbooks']> {
+  return (folder: string, visible: readonly string[], config: Configuration): FoundRunbooks => {
     const listsPlans = (file: string): boolean => config.of(file).listsPlans === true && (before?.(file).listsPlans ?? true);
-    const repository = repositoryFiles(join(folder, 'any'));
-    const read = (file: string): string | undefined => (isSmall(file) ? repository.read(file) : undefined);
-    return findRunbooks({ folder, files, read, listsPlans }, config);
+    const files = [...visible, ...hiddenRunbooks(folder, stored)];
+    const { plans, others } = findRunbooks({ folder, files, read: runbookTexts(folder), listsPlans }, config);
+    const hidden = plans.filter(({ file }) => isHiddenIn(folder, file));
+    return { plans: plans.filter((plan) => !hidden.includes(plan)), others: [...others, ...hidden.map(({ file }) => file)] };
   };
 }
 
@@ -58,7 +78,7 @@ export function addFolderRunbooks(
     const { plans, others } = find(path, candidates, config);
     for (const plan of plans) loader.addRunbook(openFound(plan, config));
     files.push(...plans.map(({ file }) => file).filter((file) => !files.includes(file)));
-    return others.map(notLintedNote);
+    return others.filter(isUnread).map(notLintedNote);
   }
 
   const notes = folders.filter((folder) => !clusters.includes(folder)).flatMap(search);

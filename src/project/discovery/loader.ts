@@ -9,7 +9,17 @@ import { isObservation } from '../../input/read/native/kind.js';
 import { usesSiblingFiles } from '../../input/load/inventory-files.js';
 import { looksLikeInput, isRecognized } from '../../input/load/documents.js';
 import { parseInput, invalidInput } from '../../input/read/parse.js';
-import { type Candidate, containsInputs, canonicalPath, isSkippedName, isInputName, readTextFile, normalizePath, walk } from './files.js';
+import {
+  type Candidate,
+  containsInputs,
+  canonicalPath,
+  isSkippedName,
+  isInputName,
+  readTextFile,
+  normalizePath,
+  walk,
+  type WalkResult,
+} from './files.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
 import { isUnrecognized, firstProblemPosition } from './unrecognized.js';
 import { readLargeDump } from './large-dump/read.js';
@@ -58,16 +68,28 @@ export function createLoader(configuration: Configuration, progress: Progress, b
   const canonicalFolders = new Map<string, string>();
   const canonicalFolder = (folder: string): string => cached(canonicalFolders, folder, () => canonicalPath(folder));
 
+  /** Walks a path, and adds the files that git tracks although it would ignore them. */
+  function scan(path: string): WalkResult {
+    progress.stage(`scanning ${path}`);
+    const found = (filter?.walk ?? walk)(path);
+    if (found.ignored.length === 0) return found;
+    const names = trackedIgnoredFiles(path).filter((name) => isInputName(basename(name)) && !name.split('/').some(isSkippedName));
+    const tracked = new Set(names.map((name) => normalizePath(join(path, name))));
+    const added = [...tracked].filter((file) => existsSync(file)).map((file) => ({ file, asked: false }));
+    return { ...found, candidates: [...found.candidates, ...added], ignored: found.ignored.filter((one) => !tracked.has(one)) };
+  }
+
+  /** The possible inputs below a folder. None is read. */
+  const list = (folder: string): string[] => scan(folder).candidates.flatMap(({ file }) => (filter?.skips?.(file) ? [] : file));
+
+  /** Loads one file of `list`. The result may have no supported content. */
+  const openFacts = (file: string): Parsed | undefined =>
+    open({ file, asked: false }, undefined, true) ?? unrecognized.find((one) => one.file === file);
+
   /** Loads the inputs below a path and returns their names. Each file is read once, however many paths lead to it. */
   const take = (path: string, place?: Place, factsOnly = false): string[] => {
-    progress.stage(`scanning ${path}`);
-    const { candidates, unreadable, ignored, folder, configs = [], scripts = [] } = (filter?.walk ?? walk)(path);
-    if (ignored.length > 0) {
-      const names = trackedIgnoredFiles(path).filter((name) => isInputName(basename(name)) && !name.split('/').some(isSkippedName));
-      const known = new Set(names.map((name) => normalizePath(join(path, name))));
-      candidates.push(...[...known].filter((file) => existsSync(file)).map((file) => ({ file, asked: false })));
-      for (const one of ignored) if (!known.has(one) && (!one.endsWith('/') || containsInputs(one))) gitIgnored.add(one);
-    }
+    const { candidates, unreadable, ignored, folder, configs = [], scripts = [] } = scan(path);
+    for (const one of ignored) if (!one.endsWith('/') || containsInputs(one)) gitIgnored.add(one);
     for (const { file, why } of unreadable) {
       // A folder is walked again for each plan that uses its sibling files.
       if (place === undefined && unread.has(file)) continue;
@@ -152,7 +174,8 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     known.set(id, runbook);
   };
 
-  return { take, addRunbook, folders, known, parsed, problems, unrecognized, gitIgnored, unconfigured };
+  const isComparison = filter?.skips !== undefined;
+  return { take, list, openFacts, addRunbook, isComparison, folders, known, parsed, problems, unrecognized, gitIgnored, unconfigured };
 }
 
 const isRunbookText = (file: string, text: string): boolean => !isZip(text) && readerFor({ file, text }) !== undefined;

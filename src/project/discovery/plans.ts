@@ -20,12 +20,12 @@ export function discoverPlans(
   options: RunOptions,
   config: Configuration,
   progress: Progress,
-  { since, baseSettings, desired, parse, assumesClusters, findsRunbooks }: AnalysisHooks = {},
+  { since, baseSettings, desired, parse, assumesClusters, findsRunbooks, stored }: AnalysisHooks = {},
 ): DiscoveredInputs {
   if (hasAdHocPlans(options)) return discoverAdHocInputs(paths, options, config, progress, desired);
-  const named = options.onlyRunbooks ? selectRunbooks(paths, options, config) : paths;
+  const named = options.onlyRunbooks ? selectRunbooks(paths, options, config, stored) : paths;
   if (options.onlyRunbooks && named.length === 0) return NO_FACTS;
-  const filter = { ...(findsRunbooks && { findRunbooks: runbookFinder(baseSettings) }), ...(desired ?? { parse }) };
+  const filter = { ...(findsRunbooks && { findRunbooks: runbookFinder(baseSettings, stored) }), ...(desired ?? { parse }) };
   const found = withRunbookOptions(discoverInputs(named, options.inventory, config, progress, baseSettings, filter), options);
   const selected = since ? withHiddenPlanFindings(affectedInputs(found, config, since), found, paths, since) : found;
   const plans = withDrills(desired?.overlay(selected) ?? selected, config, named, baseSettings);

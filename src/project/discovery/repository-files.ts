@@ -5,6 +5,7 @@ import type { RepositoryFiles } from '../../input/runbooks/runbook.js';
 import { digestOf } from '../../model/digest.js';
 import { cached } from '../../model/memoize.js';
 import { isWorkbookName } from '../../source/sheets.js';
+import { mirroredFolder } from '../changes/checkout-root.js';
 import { canonicalPath, readTextFile } from './files.js';
 
 export function isWithin(folder: string, path: string): boolean {
@@ -12,8 +13,9 @@ export function isWithin(folder: string, path: string): boolean {
   return !isAbsolute(below) && below.split(sep).every((name) => name !== '..' && name !== '.git');
 }
 
-/** The enclosing git repository; without one, the working directory if it contains the folder, else the folder itself. */
-function rootOf(folder: string): string {
+/** The enclosing git repository; without one, the working directory if it contains the file, else the folder of the file. */
+export function rootOf(file: string): string {
+  const folder = canonicalPath(dirname(file));
   for (let above = folder; dirname(above) !== above; above = dirname(above)) if (existsSync(join(above, '.git'))) return above;
   const here = canonicalPath('.');
   return dirname(here) !== here && isWithin(here, folder) ? here : folder;
@@ -24,7 +26,9 @@ const digestOfFile = (path: string): string | undefined => (statSync(path).isFil
 /** Symbolic links are resolved first, so that none leads out of the repository. */
 export function repositoryFiles(runbook: string): RepositoryFiles {
   const here = process.cwd();
-  const root = rootOf(canonicalPath(dirname(runbook)));
+  const root = rootOf(runbook);
+  // A checkout has links to the ignored files of the working tree.
+  const roots = [root, mirroredFolder(root) ?? root];
   const texts = new Map<string, string | undefined>();
   const digests = new Map<string, string | undefined>();
   const listings = new Map<string, readonly string[]>();
@@ -32,7 +36,7 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
     try {
       if (!existsSync(resolve(here, path))) return undefined;
       const real = realpathSync(resolve(here, path));
-      return isWithin(root, real) ? use(real) : undefined;
+      return roots.some((one) => isWithin(one, real)) ? use(real) : undefined;
     } catch {
       return undefined;
     }

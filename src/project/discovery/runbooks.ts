@@ -24,7 +24,7 @@ import { isWithin, repositoryFiles } from './repository-files.js';
 
 const plansOf = (configuration: Configuration): ConfiguredPlan[] => configuration.all().flatMap(({ plans }) => plans ?? []);
 
-function planEntryFor(file: string, configuration: Configuration): ConfiguredPlan | undefined {
+export function planEntryFor(file: string, configuration: Configuration): ConfiguredPlan | undefined {
   const path = relativeToCwd(file);
   const matches = (entry: ConfiguredPlan): boolean =>
     isGlob(entry.path) ? matchesPath(path, relativeToCwd(entry.path)) : path === relativeToCwd(entry.path);

@@ -7,11 +7,13 @@ import type { Progress } from '../../model/progress.js';
 import { annotationsOf } from '../../report/editor/annotations.js';
 import { hoversOf } from '../../report/editor/hovers.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
+import { loadConfiguration } from '../config/settings.js';
 import { withFileView } from '../discovery/file-view.js';
+import { runbooksFor } from '../discovery/select-runbooks.js';
 import { lintProject } from '../lint.js';
 import { createFileCache } from './file-cache.js';
 import { lintedDocument } from './linted-document.js';
-import { type CheckRequest, type CheckResult, type DocumentCheck, failedCheck } from './request.js';
+import { type CheckRequest, type CheckResult, type DocumentCheck, failedCheck, NO_PLAN } from './request.js';
 import { checkText } from './text-mistakes.js';
 
 /** Undefined if the request was cancelled. */
@@ -35,6 +37,20 @@ async function lintDocument(request: CheckRequest, parse: Parser): Promise<Docum
   return { format: isRunbook ? 'runbook' : 'plan', annotations: annotationsOf(document), hovers: hoversOf(document) };
 }
 
+async function checkDocument(request: CheckRequest, parse: Parser): Promise<DocumentCheck> {
+  const { stage, file, options } = request;
+  if (stage === 'search') return { ...NO_PLAN, runbooks: runbooksFor([file], options, loadConfiguration(options.config)) };
+  const check = stage === 'text' ? checkText : lintDocument;
+  const checks = await Array.fromAsync(request.runbooks, (runbook) => check({ ...request, file: runbook }, parse));
+  const format = checks.find((one) => one.format)?.format;
+  return {
+    ...(format && { format }),
+    included: checks[request.runbooks.indexOf(file)]?.included ?? [],
+    annotations: checks.flatMap(({ annotations }) => annotations),
+    hovers: checks.flatMap(({ hovers }) => hovers),
+  };
+}
+
 function describeFailure(error: unknown): string {
   const isUsers = error instanceof CommandError;
   const text = isUsers ? [error.message, error.hint].filter(Boolean).join(': ') : `premortem has a bug (${String(error)})`;
@@ -45,9 +61,8 @@ export function createChecker(): Checker {
   const startCheck = createFileCache();
   return async (request) => {
     const files = startCheck(request.file, request.texts);
-    const check = request.stage === 'text' ? checkText : lintDocument;
     try {
-      const result = await withFileView(files, () => check(request, files.parse));
+      const result = await withFileView(files, () => checkDocument(request, files.parse));
       files.finish();
       return { ...result, dependencies: files.dependencies };
     } catch (error) {

@@ -7,9 +7,12 @@ import type { Hover } from '../../report/editor/hovers.js';
 export type Stage = 'text' | 'simulation' | 'edits';
 
 export interface CheckRequest {
-  readonly stage: Stage;
+  /** `search` only finds the runbooks through which the file is checked. */
+  readonly stage: Stage | 'search';
   /** The path as `lint` would be given it. */
   readonly file: string;
+  /** The files to check for it: itself, or the runbooks that use it. */
+  readonly runbooks: readonly string[];
   /** The texts of all open files, by canonical path. */
   readonly texts: ReadonlyMap<string, string>;
   /** An earlier version was a plan, so a syntax error is reported although it hides the steps. */
@@ -26,6 +29,8 @@ export interface DocumentCheck {
   readonly format?: 'runbook' | 'plan';
   /** The files that it includes. */
   readonly included?: readonly string[];
+  /** The result of `search`. */
+  readonly runbooks?: readonly string[];
   readonly annotations: readonly Annotation[];
   readonly hovers: readonly Hover[];
 }

@@ -1,13 +1,14 @@
 /** The documents that are open in an editor. An edit first gets the mistakes of its text, and then a simulation that the next edit cancels. */
 import { basename, dirname } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { isEqual } from '../../model/values.js';
 import { type Annotation, isSyntaxError } from '../../report/editor/annotations.js';
 import { canonicalPath, hasRunbookName, isInputOrConfigName, isSkippedName, relativeToCwd } from '../discovery/files.js';
 import { openCheckThread } from './check-thread.js';
 import { versionOnDisk } from './disk-version.js';
 import { watchFolders } from './folder-watch.js';
 import { interimAnnotations, type Settled } from './interim.js';
-import { type CheckResult, type DocumentCheck, type EditorOptions, NO_PLAN, type Stage } from './request.js';
+import { type CheckRequest, type CheckResult, type DocumentCheck, type EditorOptions, NO_PLAN, type Stage } from './request.js';
 
 /** The simulation waits for a pause in the typing. The project's own choice. */
 const PAUSE_MS = 150;
@@ -38,6 +39,9 @@ interface OpenDocument {
   readonly file: string;
   text: string;
   isPlan: boolean;
+  /** The files that are checked for it. The search for them reads the repository, so an edit does not repeat it. */
+  runbooks: readonly string[];
+  isSearched: boolean;
   /** The canonical paths of the files that it includes. */
   included: ReadonlySet<string>;
   isBusy: boolean;
@@ -72,7 +76,9 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
       const folders = foldersOf(document);
       const mayBeNewInput = (path: string): boolean => document.isPlan && folders.has(dirname(path)) && mayBeInput(basename(path));
       const relevant = paths.values().filter((path) => document.dependencies.has(path) || mayBeNewInput(path));
-      if (relevant.some((path) => hasChanged(document, path))) start(document);
+      if (!relevant.some((path) => hasChanged(document, path))) continue;
+      document.isSearched = false;
+      start(document);
     }
   }
 
@@ -92,10 +98,24 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     publish(document.file);
   }
 
-  function check({ file, isPlan }: OpenDocument, stage: Stage, signal: AbortSignal): Promise<CheckResult | undefined> {
+  function check(
+    { file, isPlan, runbooks }: OpenDocument,
+    stage: CheckRequest['stage'],
+    signal: AbortSignal,
+  ): Promise<CheckResult | undefined> {
     const texts = new Map(documents.entries().map(([path, { text }]) => [path, text]));
     const thread = stage === 'text' ? textThread : simulationThread;
-    return thread({ stage, file, texts, wasPlan: isPlan, options }, signal);
+    return thread({ stage, file, runbooks, texts, wasPlan: isPlan, options }, signal);
+  }
+
+  /** Whether the document is now checked through other runbooks than before. */
+  async function findsOtherRunbooks(document: OpenDocument, signal: AbortSignal): Promise<boolean> {
+    const result = document.isSearched ? undefined : await check(document, 'search', signal);
+    if (!result) return false;
+    const before = document.runbooks;
+    document.isSearched = true;
+    document.runbooks = result.runbooks?.length ? result.runbooks : [document.file];
+    return !isEqual(before, document.runbooks);
   }
 
   async function simulate(document: OpenDocument, signal: AbortSignal): Promise<DocumentCheck> {
@@ -105,11 +125,10 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
     document.isPlan = first.format !== undefined;
     document.included = new Set(first.included?.map(canonicalPath));
     document.dependencies = new Map([...document.dependencies, ...first.dependencies]);
-    if (!document.isPlan || first.annotations.some(isSyntaxError)) {
-      show(document, first.annotations, false);
-      return first;
-    }
-    show(document, interimAnnotations(file, text, first.annotations, document.settled), true);
+    const isFinal = !document.isPlan || first.annotations.some(isSyntaxError);
+    show(document, isFinal ? first.annotations : interimAnnotations(file, text, first.annotations, document.settled), !isFinal);
+    if (await findsOtherRunbooks(document, signal)) return simulate(document, signal);
+    if (isFinal) return first;
     await setTimeout(PAUSE_MS);
     const result = await check(document, 'simulation', signal);
     if (!result) return NO_PLAN;
@@ -156,6 +175,8 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
           file: relativeToCwd(path),
           text,
           isPlan: false,
+          runbooks: [relativeToCwd(path)],
+          isSearched: false,
           included: new Set(),
           isBusy: false,
           dependencies: new Map([[id, '']]),
@@ -170,7 +191,10 @@ export function openWorkspace(options: EditorOptions, { onAnnotations, onBusy }:
       closed.run?.controller.abort();
       documents.delete(id);
       publish(closed.file);
-      for (const document of users(id)) start(document);
+      // The closed runbook may have begun to use other open files.
+      const parts = [...closed.included].flatMap((part) => documents.get(part) ?? []);
+      for (const document of parts) document.isSearched = false;
+      for (const document of new Set([...users(id), ...parts])) start(document);
     },
   };
 }

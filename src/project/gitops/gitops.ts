@@ -29,6 +29,7 @@ import { type Unjudged, unjudgedFiles, unjudgedFindings, unjudgedRemarks } from 
 import { indexedFiles } from '../changes/stored-files.js';
 import { createViews, type Views } from '../../gitops/disclosure/publication.js';
 import type { Progress } from '../../model/progress.js';
+import { hiddenRunbooks } from '../discovery/folder-runbooks.js';
 import { findRunbooks } from '../discovery/found-runbooks.js';
 import { changedRunbooks, finderOf, type RunbookSearch } from './changed-runbooks.js';
 
@@ -83,7 +84,8 @@ export function prepareDiff(
   const bumped = new Set(derived.sources.map(({ file }) => file));
   const runbooks = changedRunbooks(change, { base: before, head: after });
   const linted = new Set([...runbooks.base, ...runbooks.head].flatMap(({ file, included }) => [file, ...included.keys()]));
-  const unjudged = [...derived.unjudged, ...unjudgedFiles(change).filter(({ file }) => !bumped.has(file) && !linted.has(file))];
+  const unread = [...unjudgedFiles(change), ...runbooks.unlinted];
+  const unjudged = [...derived.unjudged, ...unread.filter(({ file }) => !bumped.has(file) && !linted.has(file))];
   const baseState = desiredState(change, 'base', versions);
   const { state, views } = closing(tools, () => ({
     state: desiredState(change, 'head', versions, derived),
@@ -180,11 +182,13 @@ function openSide(side: SideLocation, options: ProjectOptions, parse: Parser): O
   side.complete?.();
   return inFolder(side.folder, () => {
     const config = loadConfiguration(named, side.root);
-    const stored = options.showUncommitted ? undefined : (side.stored ?? indexedFiles(side.folder));
+    const tracked = side.stored ?? indexedFiles(side.folder);
+    const stored = options.showUncommitted ? undefined : tracked;
     const tree = new FolderTree(side.folder, side.paths.map(relativeToCwd), parse, stored, side.workingTree);
     return {
       settings: config.of('.').gitops ?? { clusters: [], exclude: [] },
       listsPlans: (file) => inFolder(side.folder, () => config.of(file).listsPlans === true),
+      hiddenRunbooks: () => (side.paths.length > 0 ? [] : inFolder(side.folder, () => hiddenRunbooks('.', tracked))),
       findRunbooks: (scan) => inFolder(side.folder, () => findRunbooks(scan, config)),
       ...openRepository(tree, side.paths, options.inventory, config),
     };

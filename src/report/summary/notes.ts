@@ -110,7 +110,7 @@ function notLintedLines(findings: readonly Finding[], columns: number): Line[] {
   if (files.length === 0) return [];
   const [verb, which] = files.length === 1 ? ['seems', 'it'] : ['seem', 'one'];
   const advice = `To lint ${which}, name it on the command line or under plans in premortem.yaml.`;
-  return labelled('Not linted: ', `${firstOf(files, MAX_FILES)} ${verb} to take nodes down. ${advice}`, columns);
+  return labelled('Not linted: ', `${firstOf(files, MAX_FILES)} ${verb} to change a cluster. ${advice}`, columns);
 }
 
 /** What was not checked, and how to go on. `hasEntries`: the report has the entries that accept its risks. */

@@ -125,6 +125,19 @@ test('a mistake in an included file stands there, and follows the unsaved text o
   });
 });
 
+test('a task file is checked through its playbook, which need not be open', () => {
+  const [drain, uncordon] = ['drain --ignore-daemonsets --timeout=10m', 'uncordon'].map(
+    (verb) => `- command: kubectl ${verb} {{ inventory_hostname }}\n  delegate_to: localhost\n`,
+  );
+  const file = 'roles/patch/tasks/main.yml';
+  const files = { 'patch.yml': '- hosts: k8s_workers\n  serial: 1\n  roles: [patch]\n', [file]: drain + uncordon };
+  return withEditor(files, async (editor) => {
+    assert.equal(await open(editor, file, drain + uncordon), []);
+    assert.ok(brief(await open(editor, file, drain)).includes('1 plan/not-undone'));
+    assert.equal(await open(editor, file, drain + uncordon), []);
+  });
+});
+
 test('the answers to a question are quick fixes, and none of them is preferred or accepts a risk', () =>
   withEditor({ 'cluster.yaml': INVENTORY }, async (editor) => {
     const script = 'set -e\nnode=worker-3\nkubectl cordon "$node"\n./flash-bios.sh "$node"\nkubectl uncordon "$node"\n';

@@ -47,6 +47,12 @@ export function touchesCluster(trial: Trial, runbook: Runbook): boolean {
   );
 }
 
+/** Also true for work on hosts that may be no nodes, and for a runbook of a cluster of which a part was not read. */
+export const mayChangeCluster = ({ steps, uses, findings, isRead, text }: Trial): boolean =>
+  uses.some(({ commands }) => commands.length > 0) ||
+  actionsOf(steps).some(changesCluster) ||
+  ((!isRead || findings.some(({ severity }) => severity === 'error')) && mentionsCluster(text));
+
 /** A reader may need a cluster, or the name of a recipe, before it can read anything. */
 export const isReadableAlone = ({ reader, args }: Runbook): boolean =>
   !reader.needsCluster && !(reader.needsArguments && args.length === 0);
