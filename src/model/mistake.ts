@@ -66,7 +66,13 @@ export interface Repair {
   /** What is wrong with the wait at the mistake's place: its failure is ignored, or it ends too early whatever precedes it. */
   readonly waitFault?: 'ignored' | 'early' | undefined;
   /** In a runbook, the edit of the text that was linted again. */
-  readonly changes?: readonly { readonly file: string; readonly before: string | undefined; readonly after: string }[] | undefined;
+  readonly edit?: RunbookEdit | undefined;
+}
+
+export interface RunbookEdit {
+  readonly changes: readonly { readonly file: string; readonly before: string | undefined; readonly after: string }[];
+  /** The names, addresses, programs and privileges that the runbook lacks. With any, the edit is only a suggestion. */
+  readonly newTerms: readonly string[];
 }
 
 /** A part of a repair in the language of the plan. */

@@ -1,3 +1,4 @@
+import type { RunbookEdit } from '../../model/mistake.js';
 import type { Instruction } from '../repair/runbook/suggestions.js';
 import type { Assessment } from './assessment.js';
 import type { Candidate } from './candidate.js';
@@ -17,4 +18,6 @@ export interface PlanFix
   readonly after: Assessment;
   /** The edits of a runbook that were only simulated as steps. */
   readonly instructions?: readonly Instruction[];
+  /** The verified edits of a runbook that are not written, because they bring in something that it lacks. */
+  readonly suggestions?: readonly RunbookEdit[];
 }

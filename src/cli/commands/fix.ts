@@ -21,7 +21,7 @@ import { runWork } from '../../project/workers/run-work.js';
 import { CommandError } from '../../model/command-error.js';
 import { type ClusterFixValues, runOnCluster } from '../fix-cluster.js';
 import { optionsOf } from '../flags/options.js';
-import { note, noteWrites, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
+import { noteWrites, outputCapabilities, printRuleProblems, refuseOverwriting, writeOutput, writeOutputs } from '../output.js';
 import { runArguments } from '../run-arguments.js';
 import { isPath } from '../selected-nodes.js';
 import { terminalProgress } from '../terminal/progress.js';
@@ -107,7 +107,5 @@ function printRepairs(result: ProjectFix, values: FixValues): number {
   writeOutputs([{ text: isEmptyPatch ? '' : text, file: values.output }], values.write ? writesOf(changes) : []);
   if (isEmptyPatch) printToStderr(text);
   if (!values.quiet && files.length > 0) noteWrites(files, values.write);
-  const status = values.write ? result.status : result.unwrittenStatus;
-  if (!values.quiet && status === 2) note('exit status 2: lint gives no verdict without a cluster; name a snapshot, or set assumeCluster');
-  return status;
+  return values.write ? result.status : result.unwrittenStatus;
 }

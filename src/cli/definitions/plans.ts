@@ -130,8 +130,8 @@ With --migrate, it prints a diff of the entries that releases before 0.10.0 wrot
 with premortem 0.10.0, in the same folder: premortem lint --fail-on error -f json -o REPORT
 
 Exit status: 0 the edited plan passes lint, or all nodes become drainable; 1 it still fails,
-or harms remain; 2 invalid input or usage, or the file could not be written. A runbook has the
-status of lint, and counts as edited only with --write.`,
+or harms remain; 2 invalid input or usage, or the file could not be written. A runbook counts as
+edited only with --write. Without a cluster, it passes once no mistake or question is left.`,
   options: [
     { name: 'write', help: 'replace the plan, runbook or manifests, unless they have changed meanwhile' },
     { name: 'mitigate', help: 'in a runbook, also make edits that repair no mistake' },
@@ -151,6 +151,7 @@ status of lint, and counts as edited only with --write.`,
     quiet,
     config,
     inventory,
+    assumeCluster,
     variable,
     run,
     drill,

@@ -10,8 +10,9 @@ import { editFailure } from '../../advice/repair/edit.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
 import { candidateOf } from '../../advice/plan/mistakes.js';
 import { losesData, type Withheld, withheldEdit } from '../../advice/plan/withheld.js';
-import { openRepairs, repairMistakes } from './verified-edits.js';
-import { hasDiffs, type Instruction, suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
+import { newTermsOf } from '../../advice/repair/runbook/vocabulary/new-terms.js';
+import { editsOfMistakes, openRepairs, repairMistakes } from './verified-edits.js';
+import { hasDiffs, suggest, suggestOption, type Suggestions } from '../../advice/repair/runbook/suggestions.js';
 import type { Runbook } from '../../input/runbooks/open.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { type Language } from './emit.js';
@@ -57,13 +58,16 @@ export function changedTexts(before: Files, after: Files): Change[] {
 const mergedChanges = (earlier: readonly Change[], later: readonly Change[]): Change[] =>
   [...Map.groupBy([...earlier, ...later], ({ file }) => file).values()].map((own) => ({ ...own[0]!, after: own.at(-1)!.after }));
 
-/** The edited runbook if linting its text confirms the edits, and otherwise instructions at its lines. */
+type Unwritten = Pick<PlanFix, 'instructions' | 'suggestions'>;
+
+/** The edited runbook if linting its text confirms the edits, and otherwise instructions at its lines. A new runbook may use any program. */
 function* editedRunbook(
   context: FixContext,
   { reader: { format }, aliases }: Runbook,
   original: LintedVersion,
   fixed: LintedVersion,
-): SimulationTask<LintedVersion | Instruction[]> {
+  isEmitted: boolean,
+): SimulationTask<LintedVersion | Unwritten> {
   // The edits of options were made in the text, which was then read again.
   const { files } = fixed;
   const reworded = changedTexts(original.files, files);
@@ -80,7 +84,9 @@ function* editedRunbook(
     (!regresses(edited.assessment, original.assessment) || regresses(fixed.assessment, original.assessment)) &&
     edited.assessment.mistakes.length <= fixed.assessment.mistakes.length &&
     compareSafety(edited.assessment, fixed.assessment) <= 0;
-  return isVerified ? edited : [...suggestions(false).instructions];
+  if (!isVerified) return { instructions: suggestions(false).instructions };
+  const newTerms = isEmitted ? [] : newTermsOf(original.pairs[0]!, original.files.read.sources, format)(changes);
+  return newTerms.length === 0 ? edited : { instructions: suggestions(false).instructions, suggestions: [{ changes, newTerms }] };
 }
 
 interface Fixed {
@@ -91,13 +97,13 @@ interface Fixed {
   readonly best: LintedVersion;
 }
 
-function* searchedFix(context: FixContext, original: LintedVersion): SimulationTask<Fixed> {
+function* searchedFix(context: FixContext, original: LintedVersion, isEmitted = false): SimulationTask<Fixed> {
   const { file, runbook } = fileOf(original.files, original.pairs[0]!);
   const { version, ...search } = yield* searchFix(original, linterOf(context), !runbook && original.pairs.length === 1);
   const fix = { ...search, file, before: original.assessment, after: version.assessment };
   if (!runbook || search.edits.length === 0) return { fix, version, best: version };
-  const edited = yield* editedRunbook(context, runbook, original, version);
-  if (Array.isArray(edited)) return { fix: { ...fix, instructions: edited }, version: original, best: version };
+  const edited = yield* editedRunbook(context, runbook, original, version, isEmitted);
+  if (!('assessment' in edited)) return { fix: { ...fix, ...edited }, version: original, best: version };
   return { fix: { ...fix, after: edited.assessment }, version: edited, best: version };
 }
 
@@ -118,7 +124,8 @@ function* withheldRepairs(context: FixContext, version: LintedVersion): Simulati
 function* repairedRunbook(context: FixContext, original: LintedVersion): SimulationTask<Fixed> {
   const { version, repairs } = yield* repairMistakes(context, original);
   const withheld = yield* withheldRepairs(context, version);
-  const fix = { ...NO_SEARCH, withheld, file: original.pairs[0]!.plan.at.file, edits: repairs.map(candidateOf) };
+  const suggestions = [...(yield* editsOfMistakes(context, version)).values()];
+  const fix = { ...NO_SEARCH, withheld, suggestions, file: original.pairs[0]!.plan.at.file, edits: repairs.map(candidateOf) };
   return { fix: { ...fix, before: original.assessment, after: version.assessment }, version, best: version };
 }
 
@@ -141,6 +148,7 @@ export function* fixPlan(
   const isText = runbook !== undefined && !language && isRepairedAsText(pairs[0]!, runbook);
   const isSearched = !isText || (mitigates === true && !pairs[0]!.inventory.assumed);
   const original = yield* lintPairs(context, files, pairs, undefined, isSearched);
-  const fix = !isText ? searchedFix : isSearched ? mitigatedRunbook : repairedRunbook;
+  if (!isText) return { ...(yield* searchedFix(context, original, language !== undefined)), original };
+  const fix = isSearched ? mitigatedRunbook : repairedRunbook;
   return { ...(yield* fix(context, original)), original };
 }

@@ -36,16 +36,17 @@ export interface ProjectFix {
   /** The files as they were read. */
   readonly sources: Sources;
   readonly isInvalid: boolean;
-  /** The exit status of `lint` with all edits made. */
+  /** The exit status with all edits made. */
   readonly status: number;
   /** The same if the runbooks stay as they are. */
   readonly unwrittenStatus: number;
 }
 
+/** `fix` gives no verdict on a plan, so it needs no cluster to succeed. */
 function statusOf(context: FixContext, report: Report): number {
   const thresholdsAt = thresholdsUnder(context);
   const outcome = decideRun(report, { thresholdsAt });
-  return lacksVerdict(report, outcome, thresholdsAt) ? 2 : outcome.status;
+  return lacksVerdict(report, outcome, thresholdsAt) ? Number(outcome.failing.length > 0) : outcome.status;
 }
 
 /** Calls the steps as the report of `lint` does. */

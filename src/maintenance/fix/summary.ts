@@ -20,6 +20,8 @@ import { describeCounts } from '../../report/sections/verdict.js';
 import { STANDING } from '../../model/mistake.js';
 import { wrap } from '../../report/text/wrap.js';
 import { patchLines, printable } from '../../report/text/shown-diff.js';
+import { lacksCluster } from '../../model/report.js';
+import { shownSuggestion } from '../../report/findings/repair-lines.js';
 import type { Emitted } from './emit.js';
 import { type Sources, suggestedCommand } from '../../report/reporter.js';
 import type { ProjectFix } from './fix.js';
@@ -28,8 +30,6 @@ import type { ProjectFix } from './fix.js';
 const WIDTH = 80;
 const MINUTE = 60_000;
 const COMMANDS_SHOWN = 6;
-/** By exit status. */
-const LINT_RESULTS = ['passes', 'fails', 'finds no mistake'];
 
 const paragraph = (lead: string, text: string): string[] =>
   wrap(escape(text), WIDTH - lead.length).map((line, index) => inert((index === 0 ? lead : ' '.repeat(lead.length)) + line));
@@ -101,8 +101,15 @@ const finalEdits = ({ edits }: PlanFix): DescribedEdit[] =>
 const isNoMistake = ({ mistake, attributions = [] }: Finding): boolean =>
   mistake ? mistake.isQuestion === true : attributions.every(({ cause }) => cause === STANDING);
 
+/** The lines are indented, so that neither `patch` nor `git apply` takes them for a part of the diff. */
+function suggestionLines({ file, suggestions = [] }: PlanFix, sources: Sources): string[] {
+  const shown = suggestions.flatMap((edit) => shownSuggestion(edit, sources, file));
+  return shown.flatMap(({ instruction, lines }) => ['', ...paragraph('', `This is ${instruction}:`), ...lines.map(commandLine)]);
+}
+
 /** The summary of a runbook whose mistakes were repaired without a search. It counts as `lint` does. */
-function repairSummary({ file, edits, withheld, before, after }: PlanFix, sources: Sources): string[] {
+function repairSummary(fix: PlanFix, sources: Sources): string[] {
+  const { file, edits, withheld, before, after } = fix;
   const { plan, cluster, assumed } = before.timelines[0]!;
   const inWords = after.mistakes.map(({ rule, mistake }) => withCaveat(`${mistake!.repair} (${rule})`, caveatOf(mistake!)));
   const made = countBy(edits, ({ description, caveat }) => withCaveat(description, caveat));
@@ -115,6 +122,7 @@ function repairSummary({ file, edits, withheld, before, after }: PlanFix, source
     ),
     ...section('Not edited, because data would be lost:', withheld.flatMap(withheldLines)),
     ...section('Edit by hand, at the lines that lint shows:', bullets([...new Set(inWords)])),
+    ...suggestionLines(fix, sources),
     ...section(
       'What remains:',
       after.headlines.filter(isNoMistake).flatMap((one) => paragraph('  ', heading(one))),
@@ -145,6 +153,7 @@ function planSummary(fix: PlanFix, verbose: boolean, sources: Sources): string[]
     ...section('Doubts that no edit answers:', bullets(edits.length > 0 ? after.doubts.map(({ message }) => message) : [])),
     ...section('Not edited, because data would be lost:', fix.withheld.slice(0, 1).flatMap(withheldLines)),
     ...section('Edit by hand:', [...bullets(fix.unwritable.slice(0, 1)), ...instructions]),
+    ...suggestionLines(fix, sources),
     ...section(
       'Prerequisites for what remains (each simulated separately):',
       fix.prerequisites.flatMap((one) => prerequisiteLines(one, verbose)),
@@ -175,11 +184,12 @@ function verdict({ plans, changes, isAdHoc, report, sources, status }: ProjectFi
   const advice =
     collectAdvice(findings.flatMap(({ missing }) => missing ?? [])) ?? `See \`${suggestedCommand('lint --verbose', sources)}\`.`;
   const conditions = new Set(plans.flatMap(({ after }) => after.problems).flatMap((finding) => finding.conditions ?? []));
+  const success = lacksCluster(report) ? 'finds no mistake' : 'passes';
   return [
     ...others.flatMap((finding) => paragraph('Also: ', heading(finding))),
     ...(summary.rules.unknown > 0 ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. ${advice}`] : []),
     ...[...conditions].flatMap((condition) => paragraph('', `A condition remains: start only if ${condition}. See the advice above.`)),
-    `${result}: lint ${LINT_RESULTS[status]} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
+    `${result}: lint ${status === 0 ? success : 'fails'} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
   ];
 }
 

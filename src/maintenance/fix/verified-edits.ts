@@ -6,17 +6,19 @@ import { keepsMaintenance } from '../../advice/plan/maintenance.js';
 import type { Change } from '../../advice/repair/change.js';
 import { rebased } from '../../advice/repair/rebase.js';
 import { draftsOf } from '../../advice/repair/runbook/drafts.js';
+import { newTermsOf } from '../../advice/repair/runbook/vocabulary/new-terms.js';
 import type { JudgedPair } from '../../check.js';
 import type { SimulationTask } from '../../engine/simulate/explore/work.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Finding } from '../../model/finding.js';
 import { DRAIN_REFUSED, DRAIN_TIMEOUT, FAILURE_IGNORED } from '../../model/mistake-rules.js';
-import { type Repair, STANDING } from '../../model/mistake.js';
+import { memoize } from '../../model/memoize.js';
+import { type Repair, type RunbookEdit, STANDING } from '../../model/mistake.js';
 import { isExcerpt, type Pair } from '../../model/plan.js';
 import { type Files, type FixContext, lintChanges, type LintedVersion, versionOf } from '../linter.js';
 
 interface VerifiedEdit {
-  readonly changes: readonly Change[];
+  readonly edit: RunbookEdit;
   /** The edited text, linted. */
   readonly version: LintedVersion;
 }
@@ -74,13 +76,30 @@ function isRepaired(repair: Repair, before: LintedVersion, after: LintedVersion)
 const runbookOf = ({ parsed }: Files, { plan }: Pair): Files['parsed'][number]['runbook'] =>
   isUserFile(plan.at.file) && !isExcerpt(plan) ? parsed.find(({ file }) => file === plan.at.file)?.runbook : undefined;
 
-/** `version` has one pair. */
-function* verifiedEdit(context: FixContext, version: LintedVersion, repair: Repair): SimulationTask<VerifiedEdit | undefined> {
+const newTermsIn = memoize(({ files, pairs: [pair] }: LintedVersion) =>
+  newTermsOf(pair!, files.read.sources, runbookOf(files, pair!)!.reader.format),
+);
+
+const isWritable = ({ newTerms }: RunbookEdit): boolean => newTerms.length === 0;
+
+/** `version` has one pair. The edits that may be written come first. */
+function editsOf(version: LintedVersion, repair: Repair): RunbookEdit[] {
   const runbook = runbookOf(version.files, version.pairs[0]!);
-  if (!runbook || repair.needsConsent) return undefined;
-  for (const changes of draftsOf(repair, version.pairs[0]!, runbook, version.files.read.sources)) {
-    const edited = yield* lintChanges(context, version, changes, false);
-    if (!('trouble' in edited) && isRepaired(repair, version, edited)) return { changes, version: edited };
+  if (!runbook || repair.needsConsent) return [];
+  const drafts = draftsOf(repair, version.pairs[0]!, runbook, version.files.read.sources);
+  const edits = drafts.map((changes) => ({ changes, newTerms: newTermsIn(version)(changes) }));
+  return edits.toSorted((a, b) => Number(isWritable(b)) - Number(isWritable(a)));
+}
+
+function* firstVerified(
+  context: FixContext,
+  version: LintedVersion,
+  repair: Repair,
+  edits: readonly RunbookEdit[],
+): SimulationTask<VerifiedEdit | undefined> {
+  for (const edit of edits) {
+    const edited = yield* lintChanges(context, version, edit.changes, false);
+    if (!('trouble' in edited) && isRepaired(repair, version, edited)) return { edit, version: edited };
   }
   return undefined;
 }
@@ -115,8 +134,9 @@ function* repeatedEdits(context: FixContext, version: LintedVersion, first: Repa
   if (!runbook || repairs.length < MIN_REPEATS) return undefined;
   const drafts = repairs.map((repair) => draftsOf(repair, pair, runbook, version.files.read.sources)[0]);
   const changes = drafts.every((draft) => draft !== undefined) ? joined(drafts) : undefined;
-  const edited = changes && (yield* lintChanges(context, version, changes, false));
-  if (!edited || 'trouble' in edited) return undefined;
+  if (!changes || newTermsIn(version)(changes).length > 0) return undefined;
+  const edited = yield* lintChanges(context, version, changes, false);
+  if ('trouble' in edited) return undefined;
   const countIn = (one: LintedVersion): number => countOf(kindsOf(diagnosedIn(one)), first.rule);
   const areGone = countIn(edited) <= countIn(version) - repairs.length;
   return areGone && repairs.every((repair) => isRepaired(repair, version, edited)) ? { version: edited, repairs } : undefined;
@@ -128,8 +148,8 @@ function* nextRound(context: FixContext, version: LintedVersion, triedTogether: 
     const together = triedTogether.has(repair.rule) ? undefined : yield* repeatedEdits(context, version, repair);
     if (together) return together;
     triedTogether.add(repair.rule);
-    const edit = yield* verifiedEdit(context, version, repair);
-    if (edit) return { version: edit.version, repairs: [repair] };
+    const verified = yield* firstVerified(context, version, repair, editsOf(version, repair).filter(isWritable));
+    if (verified) return { version: verified.version, repairs: [repair] };
   }
   return undefined;
 }
@@ -151,15 +171,24 @@ export function* repairMistakes(
   return { version, repairs };
 }
 
+/** The verified edits of the open mistakes, by their keys. */
+export function* editsOfMistakes(context: FixContext, version: LintedVersion): SimulationTask<Map<string, RunbookEdit>> {
+  const edits = new Map<string, RunbookEdit>();
+  for (const repair of openRepairs(version).slice(0, MAX_VERIFIED)) {
+    const verified = yield* firstVerified(context, version, repair, editsOf(version, repair));
+    if (verified) edits.set(repair.mistake.key, verified.edit);
+  }
+  return edits;
+}
+
 function* withEdits(context: FixContext, { parsed, read }: Files, pair: Pair, judged: JudgedPair): SimulationTask<JudgedPair> {
   const { diagnosis } = judged;
   if (!diagnosis?.mistakes.length || !runbookOf({ parsed, read }, pair)) return judged;
   const own = parsed.filter(({ file, runbook }) => !runbook || file === pair.plan.at.file);
   const version = versionOf(context, { parsed: own, read }, [pair], [judged]);
-  const edits = new Map<Repair, readonly Change[] | undefined>();
-  for (const repair of openRepairs(version).slice(0, MAX_VERIFIED))
-    edits.set(repair, (yield* verifiedEdit(context, version, repair))?.changes);
-  return { ...judged, diagnosis: { ...diagnosis, mistakes: diagnosis.mistakes.map((one) => ({ ...one, changes: edits.get(one) })) } };
+  const edits = yield* editsOfMistakes(context, version);
+  const mistakes = diagnosis.mistakes.map((one) => ({ ...one, edit: edits.get(one.mistake.key) }));
+  return { ...judged, diagnosis: { ...diagnosis, mistakes } };
 }
 
 /** Gives the mistakes of runbooks their verified edits. `judged` belongs to the pairs of the files. */

@@ -7,11 +7,11 @@ import type { Repair } from '../../model/mistake.js';
 import { elapsed } from '../system/elapsed.js';
 
 /** For each pair, the edits by the key of their mistake. */
-export type Edits = readonly ReadonlyMap<string, Repair['changes']>[];
+export type Edits = readonly ReadonlyMap<string, Repair['edit']>[];
 
 export function* editsOf(context: FixContext, files: Files, judged: readonly JudgedPair[]): SimulationTask<Edits> {
   const verified = yield* withVerifiedEdits(context, files, judged);
-  return verified.map(({ diagnosis }) => new Map(diagnosis?.mistakes.map(({ mistake, changes }) => [mistake.key, changes])));
+  return verified.map(({ diagnosis }) => new Map(diagnosis?.mistakes.map(({ mistake, edit }) => [mistake.key, edit])));
 }
 
 /** The worker lints the files itself, because a copy of the results would hold the keys too. */
@@ -34,7 +34,7 @@ export function editsInSlices(context: FixContext, files: Files, slice: number):
 export function withEdits(judged: readonly JudgedPair[], edits: Edits): JudgedPair[] {
   return judged.map((one, index) => {
     const { diagnosis } = one;
-    const mistakes = diagnosis?.mistakes.map((found) => ({ ...found, changes: edits[index]?.get(found.mistake.key) }));
+    const mistakes = diagnosis?.mistakes.map((found) => ({ ...found, edit: edits[index]?.get(found.mistake.key) }));
     return diagnosis && mistakes ? { ...one, diagnosis: { ...diagnosis, mistakes } } : one;
   });
 }

@@ -6,11 +6,14 @@ import { isAtDrainModule } from '../../advice/repair/runbook/ansible.js';
 import { inModuleTerms } from '../../advice/repair/runbook/drain-module.js';
 import { identityText } from '../../model/wording.js';
 import { hasDiffs, suggest } from '../../advice/repair/runbook/suggestions.js';
+import { newTermsOf } from '../../advice/repair/runbook/vocabulary/new-terms.js';
+import { namesInventedObject } from '../../model/assumed-cluster.js';
+import { firstOf } from '../../model/list.js';
 import type { Checked } from '../../engine/judge/checked.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Finding } from '../../model/finding.js';
-import { IN_FILE, type Mistake, type Repair, type ShownEdit } from '../../model/mistake.js';
+import { IN_FILE, type Mistake, type Repair, type RunbookEdit, type ShownEdit } from '../../model/mistake.js';
 import { isExcerpt, type Plan } from '../../model/plan.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import type { Sources } from '../reporter.js';
@@ -31,6 +34,18 @@ function shownChange(change: Change, sources: Sources, isOwnFile: boolean): Show
   return { ...(!isOwnFile && { instruction: IN_FILE + change.file }), lines };
 }
 
+const MAX_TERMS = 4;
+
+/** An edit that `fix` does not write, with what the reader has to check. Lines with an invented name are not safe to paste. */
+export function shownSuggestion({ changes, newTerms }: RunbookEdit, sources: Sources, ownFile: string): ShownEdit[] {
+  if (newTerms.length === 0 || newTerms.some(namesInventedObject)) return [];
+  const reason = `a suggestion that fix does not write, because the runbook does not use ${firstOf(newTerms, MAX_TERMS)}`;
+  return changes.map((change) => {
+    const { instruction, lines } = shownChange(change, sources, change.file === ownFile);
+    return { instruction: instruction === undefined ? reason : `${reason}; ${instruction}`, lines };
+  });
+}
+
 const isEditable = (parsed: Parsed | undefined, { plan }: Simulated): parsed is Parsed =>
   parsed !== undefined && isUserFile(parsed.file) && !isExcerpt(plan);
 
@@ -42,13 +57,13 @@ export function runbookChanges(pair: Simulated, wanted: Plan, { sources }: Check
   if (!isEditable(parsed, pair) || !parsed.runbook) return [];
   const { reader, aliases } = parsed.runbook;
   const { changes, instructions } = suggest(pair, wanted, sources, { format: reader.format, aliases }, true);
-  return instructions.length > 0 ? [] : changes;
+  return instructions.length > 0 || newTermsOf(pair, sources, reader.format)(changes).length > 0 ? [] : changes;
 }
 
-export function changesOf({ repaired, needsConsent, changes = [] }: Repair, pair: Simulated, files: readonly Parsed[]): readonly Change[] {
+export function changesOf({ repaired, needsConsent, edit }: Repair, pair: Simulated, files: readonly Parsed[]): readonly Change[] {
   const parsed = parsedPlan(pair, files);
   if (needsConsent || !isEditable(parsed, pair)) return [];
-  if (parsed.runbook) return changes;
+  if (parsed.runbook) return edit?.newTerms.length === 0 ? edit.changes : [];
   const document = editable(parsed);
   const change = document && planChange(document, pair.plan, repaired);
   return change && !('trouble' in change) ? [change] : [];
@@ -101,7 +116,8 @@ export function withRepairLines(findings: readonly Finding[], checked: Checked, 
     const parsed = parsedPlan(pair, files);
     const changes = repair ? changesOf(repair, pair, files) : [];
     const diffs = changes.map((change) => shownChange(change, sources, change.file === mistake.place.file));
-    const edits = repair && diffs.length === 0 ? instructionsOf(repair, pair, checked, parsed) : diffs;
+    const suggested = repair?.edit ? shownSuggestion(repair.edit, sources, mistake.place.file) : [];
+    const edits = repair && diffs.length === 0 ? [...suggested, ...instructionsOf(repair, pair, checked, parsed)] : diffs;
     const isVerified = mistake.isVerified && (diffs.length > 0 || !parsed?.runbook);
     const shown = { ...mistake, isVerified, position: positionOf(mistake, pair, sources), edits };
     return isAtDrainModule(mistake.place, checked.sources) ? inTermsOfModule(finding, shown) : { ...finding, mistake: shown };

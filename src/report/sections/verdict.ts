@@ -5,7 +5,7 @@ import type { AssumedCluster } from '../../model/assumed-cluster.js';
 import { countAndNameSteps } from '../../model/coverage.js';
 import type { Finding } from '../../model/finding.js';
 import { plural } from '../../model/list.js';
-import type { Report } from '../../model/report.js';
+import { lacksCluster, type Report } from '../../model/report.js';
 import { sumOf } from '../../model/collections.js';
 import { arrange } from '../findings/arrangement.js';
 import { entriesOf } from '../findings/category.js';
@@ -68,10 +68,12 @@ function scopeWithoutCluster({ unreadLines = 0 }: AssumedCluster): string {
 }
 
 /** The last sentence of a report with an assumed cluster. */
-const snapshotAdvice = ({ timelines }: Report): string[] =>
-  timelines.some(({ assumed }) => assumed)
-    ? ['Add a snapshot to check your workloads, budgets and versions: `premortem collect -o snapshot.json`']
-    : [];
+function snapshotAdvice(report: Report): string[] {
+  if (!report.timelines.some(({ assumed }) => assumed)) return [];
+  const advice = 'Add a snapshot to check your workloads, budgets and versions: `premortem collect -o snapshot.json`';
+  const lacksOnlyCluster = lacksCluster(report) && verdictOfReport(report).code === 'no-verdict';
+  return [...(lacksOnlyCluster ? ['Pass --assume-cluster to accept this check alone'] : []), advice];
+}
 
 /** What a clean verdict could not check, because the input says nothing about it. */
 function limitsOf({ timeline, unknown }: Group): string[] {

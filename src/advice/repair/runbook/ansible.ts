@@ -2,7 +2,7 @@
 import { hasTrait } from '../../../model/actions.js';
 import { type Place, samePlace } from '../../../model/place.js';
 import { isEqual } from '../../../model/values.js';
-import type { ActionStep, Plan, Step } from '../../../model/plan.js';
+import { type ActionStep, actionsOf, type Plan, type Step } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
 import type { Source, Span } from '../../../source/source.js';
 import { type Edit, insertLines, lineEnd, lineStart } from '../edit.js';
@@ -72,14 +72,26 @@ export function isAtDrainModule(at: Place, sources: ReadonlyMap<string, Source>)
   return task !== undefined && isDrainModule(source!.text.slice(task.start, task.end));
 }
 
+/** `serial` in this play alone would keep all its nodes cordoned until the last one is done. */
+function isDrainedByOtherPlay(tasks: readonly Place[], plan: Plan): boolean {
+  const isOwn = ({ at }: Step): boolean => tasks.some((place) => samePlace(place, at));
+  const actions = actionsOf(plan.steps);
+  const drains = actions.filter(({ action }) => action === 'drain');
+  const first = actions.findIndex(isOwn);
+  const isOpen = (drain: ActionStep): boolean => !actions.slice(actions.indexOf(drain), first).some(({ action }) => action === 'uncordon');
+  return !drains.some(isOwn) && drains.some((drain) => actions.indexOf(drain) < first && isOpen(drain));
+}
+
 /** The edits that change the keywords of a play or a task. */
-export function ansibleEdits(need: Need, source: Source, playbook: Source, { outline }: Plan): Edit[] {
+export function ansibleEdits(need: Need, source: Source, playbook: Source, plan: Plan): Edit[] {
+  const { outline } = plan;
   if (need.kind === 'stop') return failureEdits(need.step, source);
   if (need.kind === 'remove') return taskRemoval(need.step, source);
   if (need.kind !== 'batch' && need.kind !== 'loop') return [];
   const steps = [need.step, ...(need.kind === 'loop' ? [need.last] : [])];
   const plays = outline?.loops.filter((loop) => steps.every(({ at }) => loop.steps.some((place) => samePlace(place, at)))) ?? [];
   const play = plays.length === 1 && plays[0]!.place.file === playbook.file ? plays[0] : undefined;
+  if (play && isDrainedByOtherPlay(play.steps, plan)) return [];
   if (play) return serialEdits(playbook, playbook.locate(play.place.pointer).start, need.size);
   if (need.kind === 'loop') return [];
   const own = serialEdits(source, source.locate(need.step.at.pointer).start, need.size);

@@ -33,7 +33,9 @@ function tasksIn(items: unknown, outer: Task): Task[] {
   return (Array.isArray(items) ? items : []).filter(isRecord).flatMap((item): Task[] => {
     const own = { ...outer, ...item };
     const inherited = Object.fromEntries(Object.entries(own).filter(([key]) => INHERITED.includes(key)));
-    return LISTS.some((key) => key in item) ? LISTS.flatMap((key) => tasksIn(item[key], inherited)) : [own];
+    const lists = LISTS.filter((key) => key in item);
+    const isPlayWithRoles = 'roles' in item;
+    return [...(lists.length === 0 || isPlayWithRoles ? [own] : []), ...lists.flatMap((key) => tasksIn(item[key], inherited))];
   });
 }
 
@@ -73,9 +75,37 @@ function runnerOf(task: Task): Runner | undefined {
   };
 }
 
+const tasksOf = (files: readonly Pick<Source, 'file' | 'text'>[]): Task[] =>
+  files.flatMap(({ file, text }) => openText(file, text).documents.flatMap((document) => tasksIn(document, {})));
+
+export interface ShellTask {
+  /** Each template is a variable, which `templateOf` turns back. A module has no text, because it needs no program. */
+  readonly text: string;
+  readonly isRemote: boolean;
+  readonly becomes: boolean;
+}
+
+const TEMPLATE_VARIABLE = 'template_';
+
+const asVariable = (template: string): string =>
+  `\${${TEMPLATE_VARIABLE}${Buffer.from(`{{ ${template.slice(2, -2).trim()} }}`).toString('hex')}}`;
+
+export const templateOf = (variable: string): string | undefined =>
+  variable.startsWith(TEMPLATE_VARIABLE) ? Buffer.from(variable.slice(TEMPLATE_VARIABLE.length), 'hex').toString() : undefined;
+
+export const tasksAsShell = (files: readonly Pick<Source, 'file' | 'text'>[]): ShellTask[] =>
+  tasksOf(files).map((task) => {
+    const isModule = Object.keys(task).some((key) => /(?:^|\.)k8s\w*$/.test(key));
+    const text = isModule ? '' : restoreTemplates(commandOf(task) ?? '').replaceAll(/\{\{.*?\}\}/g, asVariable);
+    return {
+      text,
+      isRemote: runnerOf(task)?.delegate_to !== 'localhost',
+      becomes: !/^(?:undefined|false|no)$/i.test(String(task['become'])),
+    };
+  });
+
 export function accessInPlaybook(program: string, sources: readonly Source[]): TaskAccess | Unclear {
-  const tasks = sources.flatMap(({ file, text }) => openText(file, text).documents.flatMap((document) => tasksIn(document, {})));
-  const ways = tasks.flatMap((task) => {
+  const ways = tasksOf(sources).flatMap((task) => {
     const text = commandOf(task) ?? '';
     const script = scriptText([{ file: '', offset: 0, text }]);
     const client = clientAt(program, script, { file: '', offset: text.length + 1 }, '');
