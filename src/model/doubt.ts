@@ -13,8 +13,8 @@ export interface Doubt {
    * a repository. `rule`: a rule with the meaning `doubt` has found it.
    */
   readonly cause?: 'unread-text' | 'guess' | 'condition' | 'unjudged-edit' | 'rule';
-  /** A node may be drained or go down in what was not read, so it is asked about even without a cluster. */
-  readonly mayHideMistake?: true;
+  /** What was not read may take a node down, or destroy a part of the cluster, so it is asked about even without a cluster. */
+  readonly isAlwaysAsked?: true;
   /** For a part of a plan, or an edit of a repository: what an acceptance of the doubt is bound to. */
   readonly content?: DoubtContent;
   /** The ids of the steps that do routine work on their hosts. The doubt ends if the plan contains the loss of those hosts. */

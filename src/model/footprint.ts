@@ -132,6 +132,20 @@ export interface WorkRisk {
 export const leavesHost = (risks: readonly WorkRisk[]): boolean => risks.some(({ kind }) => kind === 'remote');
 export const threatensNode = (risks: readonly WorkRisk[]): boolean => risks.some(({ threat }) => threat !== undefined);
 export const destroysData = (risks: readonly WorkRisk[]): boolean => risks.some(({ threat }) => threat === 'datastore');
+
+/** Certificates and keys, as kubeadm, etcd and the distributions name their files and folders. */
+const CREDENTIAL = /\/(?:pki|ssl|tls)(?:\/|$)|\.(?:crt|key|pem)$/;
+
+function isDestructive({ kind, threat, action, path = '', damage }: WorkRisk): boolean {
+  if (kind !== 'hidden' || threat === undefined) return false;
+  if (threat !== 'node') return true;
+  const takesAway = action === 'deletes' || action === HOST_PARTS['stopped services'];
+  return takesAway || damage === 'lost data' || CREDENTIAL.test(path);
+}
+
+/** Whether some work can destroy the datastore, the certificates, the runtime or the network of a node. An edit of settings does not count. */
+export const destroysNode = (risks: readonly WorkRisk[]): boolean => risks.some(isDestructive);
+
 /** Whether a wait for Ready notices the usual failure of some work. */
 export const isRoutine = (risks: readonly WorkRisk[]): boolean => risks.length > 0 && risks.every(({ kind }) => kind === 'routine');
 

@@ -95,6 +95,8 @@ export interface Caveat {
   readonly advice: string;
   /** Part of the step's effect is unknown, so it does not count as simulated. */
   readonly incomplete?: true;
+  /** It is a question even without a cluster. */
+  readonly isDestructive?: true;
   /** The command cannot do what it is meant to, and the advice is its repair. */
   readonly isMistake?: true;
   /** The variables of a runbook that would settle it, each as `NAME=VALUE`. */

@@ -69,6 +69,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       purpose: 'Compares the verdict on a script with what Bash runs for many answers of its programs',
       command: 'tsx test/input/runbooks/branches/run.ts',
     },
+    destructive: {
+      purpose: 'Checks that what fails on the example cluster also fails without one',
+      command: 'tsx test/input/assumed/run-destructive.ts',
+    },
     explained: { purpose: 'Compares scripts with Markdown runbooks that explain them', command: 'tsx test/pairs/explained/run.ts' },
     failures: { purpose: 'Compares the steps after a failure with Bash and Ansible', command: 'tsx test/input/runbooks/failures/run.ts' },
     fixes: { purpose: 'Compares what fix makes of each careless plan with its careful twin', command: 'tsx test/pairs/run-fixes.ts' },

@@ -39,15 +39,15 @@ export const pendingPlan = ({ file, factsOnly }: Parsed): Reading => ({
 });
 
 /** A single command that is not reached is left out on purpose. The end of the whole runbook is not. */
-const mayHideMistake = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook }: RunbookProblem): boolean =>
-  severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true);
+const isAlwaysAsked = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook, isDestructive }: RunbookProblem): boolean =>
+  isDestructive === true || (severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true));
 
-const withMayHide = (finding: Finding): Finding => ({ ...finding, doubt: { ...finding.doubt, mayHideMistake: true } });
+const asAlwaysAsked = (finding: Finding): Finding => ({ ...finding, doubt: { ...finding.doubt, isAlwaysAsked: true } });
 
 /** Tasks that are no steps are judged as work that directly follows the drains of their nodes. */
 function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
   const plain = { ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) };
-  const finding = mayHideMistake(problem) ? withMayHide(plain) : plain;
+  const finding = isAlwaysAsked(problem) ? asAlwaysAsked(plain) : plain;
   if (!plan || !problem.drains?.length) return finding;
   const places = problem.drains.map(placeAt);
   const drains = actionsOf(plan.steps).filter(({ action, at }) => action === 'drain' && places.some((place) => samePlace(place, at)));

@@ -50,7 +50,7 @@ function merged(findings: readonly Finding[], pair: Pair, source: PlanSource): F
   const alike = shown.map(({ evidence: [{ place }] }) => ({ place, count: 1 }));
   const asDoubts = ranked.flatMap((one) => (one.doubt ? one : withWorkContent([{ ...one, doubt: {} }], pair, source)));
   const contents = asDoubts.flatMap(({ doubt }) => doubt?.content ?? []);
-  const mayHideMistake = findings.some(({ doubt }) => doubt?.mayHideMistake);
+  const isAlwaysAsked = findings.some(({ doubt }) => doubt?.isAlwaysAsked);
   const content = {
     subject: contents[0]?.subject ?? '',
     texts: contents.map(({ texts, use }) => [...new Set(texts.toSorted()), JSON.stringify(use)].join('\n')),
@@ -65,7 +65,7 @@ function merged(findings: readonly Finding[], pair: Pair, source: PlanSource): F
     severity: ranked[0]!.severity,
     evidence: [...lead.evidence, ...others],
     ...(alike.length > 1 && { alike, count: alike.length }),
-    doubt: { ...(lead.doubt?.cause && { cause: lead.doubt.cause }), ...(mayHideMistake && { mayHideMistake }), content },
+    doubt: { ...(lead.doubt?.cause && { cause: lead.doubt.cause }), ...(isAlwaysAsked && { isAlwaysAsked }), content },
     ...(findings.some(({ guessesHosts }) => guessesHosts) && { guessesHosts: true }),
   };
 }

@@ -119,6 +119,8 @@ export interface RunbookProblem {
   readonly isAboutReach?: boolean;
   /** What it leaves out is prose, or work that takes no node down. */
   readonly hidesNoNodeWork?: boolean;
+  /** It is a question even without a cluster. */
+  readonly isDestructive?: boolean;
   /** The command cannot work as it is written. This is the repair, as an imperative. */
   readonly repair?: string;
   /** With `readsAsMeant`, the reader gives the steps of the repaired command. */

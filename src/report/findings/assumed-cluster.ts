@@ -3,11 +3,10 @@ import { timelinesOf } from '../../engine/decision/doubt-scope.js';
 import { orderFindings } from '../../engine/judge/findings/order.js';
 import { withFindings } from '../../engine/policy/apply-policy.js';
 import { overlaps } from '../../input/read/explain/problem.js';
-import { actionsWith } from '../../model/actions.js';
 import type { Action } from '../../model/plan.js';
 import { uniqueBy } from '../../model/collections.js';
 import { ASSUMED, namesInventedObject } from '../../model/assumed-cluster.js';
-import { type ReportedFinding } from '../../model/finding.js';
+import { type ReportedFinding, REQUIREMENT_REMOVED } from '../../model/finding.js';
 import { NO_DRAIN } from '../../model/mistake-rules.js';
 import type { Mistake } from '../../model/mistake.js';
 import { meaningOf } from '../../engine/decision/meaning.js';
@@ -16,6 +15,7 @@ import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
 import { omit } from '../../model/values.js';
 import { identityText } from '../../model/wording.js';
+import { isDisruptive, outageOfAnyCluster } from './general-harms.js';
 import { withoutFigures, withoutInventedNames } from './general-wording.js';
 
 /** The results of the simulation that describe the cluster, and not the plan. */
@@ -77,24 +77,27 @@ function isUnknownHost({ rule, evidence: [{ place }] }: ReportedFinding, { steps
 }
 
 const DRAINS = new Set<Action>(['drain']);
-const STOPS = new Set([...DRAINS, ...actionsWith('stopsHost')]);
+
+/** Whether a finding says that the assumed cluster lacks what a disruptive step acts on. */
+function lacksTarget({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
+  return rule === 'input/reference' && steps.some(({ step }) => isDisruptive(step) && overlaps(step.at, place));
+}
 
 const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>
   guess !== undefined || (rule === 'input/plan' && doubt !== undefined) || (rule === 'input/reference' && severity !== 'info');
 
 /** If no step on a node was read, the first unread line stands for all that was not checked. */
 function causeOfEmptyPlan(all: readonly ReportedFinding[], { steps }: Timeline): ReportedFinding | undefined {
-  if (steps.some(({ nodes, action }) => nodes.length > 0 || action !== 'run') || all.some(({ doubt }) => doubt?.mayHideMistake))
+  if (steps.some(({ nodes, action }) => nodes.length > 0 || action !== 'run') || all.some(({ doubt }) => doubt?.isAlwaysAsked))
     return undefined;
   return all.find((finding) => isUnread(finding) && finding.severity !== 'info' && !finding.guess);
 }
 
-/** A line that was not understood is a question only if it can make or clear a mistake. */
+/** A line that was not understood is a question only if it can make or clear a mistake, or can do harm on any cluster. */
 function isAsked(finding: ReportedFinding, all: readonly ReportedFinding[], timeline: Timeline): boolean {
-  if (finding.doubt?.mayHideMistake) return true;
+  if (finding.doubt?.isAlwaysAsked) return true;
   if (finding.severity === 'info') return false;
-  // One answer about a host shows how to name the others.
-  return finding === (all.find((other) => isUnknownHost(other, timeline, STOPS)) ?? causeOfEmptyPlan(all, timeline));
+  return lacksTarget(finding, timeline) || finding === causeOfEmptyPlan(all, timeline);
 }
 
 const asNote = (finding: ReportedFinding): ReportedFinding => ({
@@ -109,6 +112,7 @@ const VERSION = /\bv\d+\.\d+/;
 /** Whether the text of the plan is all that a harm rests on. The assumed cluster has nothing fragile, so DNS fails only if a step stops it. */
 function harmsAnyCluster(finding: ReportedFinding, { clusterFiles = [], steps }: Timeline): boolean {
   const { rule, severity, evidence, message, doubt } = finding;
+  if (rule === REQUIREMENT_REMOVED) return true;
   if (severity === 'info' || doubt || meaningOf(finding) !== 'harm' || NEEDS_CLUSTER.test(rule)) return false;
   const causes = steps.filter(({ id }) => finding.steps?.includes(id));
   if (rule === 'outage/dns-resolution') return severity === 'error' && causes.length > 0 && causes.every(({ nodes }) => nodes.length === 0);
@@ -167,9 +171,22 @@ export function withoutAssumedResults(report: Report): Report {
     const unreadLines = new Set(unread.map(({ evidence }) => placeKey(evidence[0].place))).size;
     return { ...withoutResults(timeline), assumed: { ...timeline.assumed, unreadLines } };
   }
+  const shown = findings.flatMap(limit);
+  /** A mistake may cause the outage, and a question about another line may rule it out. */
+  function hiddenOutage(timeline: Timeline): ReportedFinding[] {
+    const isOwn = (finding: ReportedFinding): boolean => assumedTimelineOf(finding) === timeline;
+    const accepted = suppressed.map(({ finding }) => finding).filter(isOwn);
+    const outage = outageOfAnyCluster(findings.filter(isOwn), accepted, timeline);
+    if (!outage) return [];
+    const open = shown.filter((finding) => isOwn(finding) && finding.severity !== 'info');
+    if (!open.every(({ doubt, mistake, evidence }) => doubt && !mistake && overlaps(evidence[0].place, outage.evidence[0].place)))
+      return [];
+    return [generalFinding(restsOnGuess(outage, findings) ? asWarning(outage) : outage, timeline)];
+  }
+  const outages = timelines.filter(({ assumed }) => assumed).flatMap(hiddenOutage);
   const general = timelines.map(generalTimeline);
   const result = withFindings(report, {
-    findings: orderFindings(uniqueBy(findings.flatMap(limit), textOf), general),
+    findings: orderFindings(uniqueBy([...shown, ...outages], textOf), general),
     suppressed: suppressed.flatMap((one) => limit(one.finding).map((finding) => ({ ...one, finding }))),
   });
   const rules = timelines.every(({ assumed }) => assumed) ? { decided: 0, unknown: 0 } : report.summary.rules;

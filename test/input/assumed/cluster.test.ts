@@ -74,12 +74,12 @@ test('the nodes have the prefix and the domain that stand around a placeholder',
   }
 });
 
-test('it has the workloads that the runbook names, and a component that it lacks is only counted', () => {
+test('it has the workloads that the runbook names, and a component that it lacks is a question', () => {
   const restarts = ['deploy/web', '-n db sts/pg', '-n logs ds/agent'].map((name) => `kubectl rollout restart ${name}`);
   assert.equal(lint(script(...restarts)).items, []);
   const files = script('kubectl -n kube-system rollout restart ds/cilium');
-  assert.equal(lint(files).items, []);
-  assert.match(oneLine(files), '1 further line was not understood');
+  assert.equal(lint(files).items, ['input/plan:2']);
+  assert.match(oneLine(files), 'the assumed cluster does not have what it acts on');
 });
 
 test('a machine that is stopped between the drain and the uncordon of a name is that node', () => {

@@ -31,8 +31,11 @@ export const actsOnControlPlane = (use: HostUse): boolean => controlPlanePattern
 
 const isNodeObject = ({ steps }: HostUse): boolean => steps.some(({ action }) => hasTrait(action, 'targetsNodeObject'));
 /** `remove` may be only the deletion of a Node object. */
-const isStopped = ({ steps }: HostUse): boolean =>
-  steps.some(({ action }) => action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess')));
+const stops = ({ action, affects }: ActionStep): boolean =>
+  action === 'run'
+    ? affects?.nodes !== undefined
+    : action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess'));
+const isStopped = ({ steps }: HostUse): boolean => steps.some(stops);
 const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gates.includes('node-ready'));
 
 /**

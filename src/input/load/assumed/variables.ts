@@ -24,7 +24,7 @@ const mayNameNode = (name: string): boolean => /^(?:\d|target)$/i.test(name) || 
 function candidatesIn({ findings, isProse }: Trial): string[] {
   const namesIn = ({ asks = [] }: Finding): string[] => asks.filter((ask) => ask.includes('=')).map((ask) => ask.split('=')[0]!);
   // Whatever it is called, a value without which no node is drained or stopped may be that node.
-  const decisive = findings.filter(({ doubt }) => doubt?.mayHideMistake).flatMap(namesIn);
+  const decisive = findings.filter(({ doubt }) => doubt?.isAlwaysAsked).flatMap(namesIn);
   const asked = [...findings.flatMap(namesIn).filter(mayNameNode), ...decisive];
   const names = [...new Set(asked)].filter((name) => !name.startsWith('groups.'));
   // The sections of a document are for several hosts, so only its placeholder for the current node is filled in.

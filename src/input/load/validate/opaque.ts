@@ -6,12 +6,13 @@ import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, everyStep, type Plan, type Step, REVIEW_AND_ACCEPT } from '../../../model/plan.js';
 import { identified, identityText, type Wording } from '../../../model/wording.js';
 import { problem, unusedInput } from '../../read/explain/problem.js';
+import { resetsHost } from '../../runbooks/commands/resolve/host-cleanup.js';
 import { isSimulatedUpgrade } from '../../runbooks/commands/resolve/package-upgrades.js';
 import { type CommandNodeState, nodeStatesByCommand } from '../../runbooks/plan/command-places.js';
 import { hasDisruptiveGate, type UnrecognizedStep, unknownGateCommands, unrecognizedSteps } from '../../runbooks/plan/unrecognized.js';
 import { invalidCommand, accountOfProblem, asksOf } from '../../runbooks/problems.js';
 import { declarationAdvice } from './declaration-advice.js';
-import { destroysData, HOST_PARTS, isRoutine, leavesHost, threatensNode, type WorkRisk } from '../../../model/footprint.js';
+import { destroysData, destroysNode, HOST_PARTS, isRoutine, leavesHost, threatensNode, type WorkRisk } from '../../../model/footprint.js';
 import { removedNeed } from './removed-needs.js';
 
 const MATCH_BALANCER =
@@ -81,7 +82,7 @@ const caveatProblems = (step: Step): Kinded[] =>
       severity === 'error' && !incomplete
         ? { ...problem('input/plan', place, wording, advice), ...asksOf(caveat) }
         : unusedInput('input/plan', place, wording, advice, accountOfProblem({ severity, advice, isDoubt: incomplete }));
-    return { finding, kind: key };
+    return { finding: caveat.isDestructive ? { ...finding, doubt: { ...finding.doubt, isAlwaysAsked: true } } : finding, kind: key };
   });
 
 function disruptiveGate(step: Step): Finding {
@@ -157,11 +158,22 @@ function notSimulated(unrecognized: UnrecognizedStep, where: CommandNodeState | 
   // Such work may stop nothing and still do harm, so a declaration of what it stops would only hide the question.
   const isSilentHarm = risks.some(({ kind, threat }) => kind === 'hidden' && threat !== 'at-once');
   const remediation = step.unknownPart !== undefined || isSilentHarm ? REVIEW_AND_ACCEPT : declarationAdvice(step);
-  const doubt = mayRestartNodes(unrecognized, where) ? { mayHideMistake: true as const } : {};
+  const isAsked = destroysNode(risks) || (isDisruptive && removesSomething(unrecognized)) || mayRestartNodes(unrecognized, where);
+  const doubt = isAsked ? { isAlwaysAsked: true as const } : {};
   if (where && isContainable(risks, where))
     return unusedInput('input/plan', place, wording(reason), label, { severity, doubt: { ...doubt, hostWork: [step.id] }, remediation });
   const missed = where && !leavesHost(risks) ? blindSpotOf(risks, where) : '';
   return unusedInput('input/plan', place, wording(reason + missed), label, { severity, doubt, remediation });
+}
+
+const REMOVAL = /(?<![\w./-])(?:del|delete|destroy|killall|p?kill|remove|rmp?|uninstall)(?![\w.-])|:NoExecute(?!-)|--replicas[= ]0\b/;
+
+/** Whether a disruptive command takes objects, processes or data away. The deletion of a controller without its pods does not. */
+function removesSomething({ step, risks }: UnrecognizedStep): boolean {
+  const { command = '' } = step;
+  const stopsNetwork = ({ action, name = '' }: WorkRisk): boolean => action === HOST_PARTS['stopped services'] && /network/i.test(name);
+  if (resetsHost(step) || risks.some((risk) => risk.action === HOST_PARTS.storage || stopsNetwork(risk))) return true;
+  return REMOVAL.test(command) && !/--cascade[= ](?:orphan|false)/.test(command);
 }
 
 /** An upgrade of all packages restarts the container runtime, so it matters if several nodes with pods get it together. */

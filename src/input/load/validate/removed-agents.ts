@@ -50,7 +50,7 @@ function doubtAbout(part: NetworkPart, step: ActionStep, verb: string, subject: 
   const place = placeOf(step, 'command');
   const text = `${step.id} ${verb} ${subject}, and it is not known whether ${part.name} or a replacement still works afterwards`;
   return unusedInput('input/plan', place, identified(text, 'step/removed-network', subject, part.name), `may remove ${part.name}`, {
-    doubt: { paths: [place.file], mayHideMistake: true },
+    doubt: { paths: [place.file], isAlwaysAsked: true },
     remediation: 'check that a replacement runs on every node, and accept this doubt',
   });
 }

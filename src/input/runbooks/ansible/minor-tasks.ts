@@ -1,5 +1,5 @@
 /** Tasks that are no steps. Roles have hundreds of them, so those with a risk share one doubt. */
-import { describeRisks, destroysData, type Footprint, isRoutine, type WorkRisk } from '../../../model/footprint.js';
+import { describeRisks, destroysData, destroysNode, type Footprint, isRoutine, type WorkRisk } from '../../../model/footprint.js';
 import { judgeFootprint, type Surroundings } from '../footprints/judge.js';
 import type { Call } from './modules/call.js';
 import { report, type Run } from './state.js';
@@ -38,6 +38,8 @@ export function noteFootprint(call: Call, footprint: Footprint, name = call.task
   noteMinorTask(call, name, judgeFootprint(footprint, surroundingsOf(call)));
 }
 
+const FORMATS_DISKS = /(?:^|\.)(?:filesystem|parted)$/;
+
 export function reportMinorTasks(run: Run): void {
   const members = [...run.minorTasks.values()];
   if (members.length === 0) return;
@@ -56,6 +58,7 @@ export function reportMinorTasks(run: Run): void {
       'review these tasks and accept them, or write `# premortem: changes nothing in the cluster` above an unknown task that is harmless',
     members: members.map(({ name, at }) => ({ name, at })),
     isDoubt: true,
+    isDestructive: destroysNode(risks) || members.some(({ name }) => FORMATS_DISKS.test(name)),
     ...(isRoutine(risks) && drains.every((drain) => drain !== undefined) && { drains }),
   });
 }

@@ -19,7 +19,7 @@ import { commandText } from './edits.js';
 import { idiomStep } from './idioms.js';
 import { noteCluster, noteConnection } from './kubeconfig-contexts.js';
 import { deletesOwnPods } from './own-pods.js';
-import { isSevere, missingInput, takesNodeDown } from './missing-inputs.js';
+import { isSevere, mayDestroy, missingInput, takesNodeDown } from './missing-inputs.js';
 import { displayPath } from './script.js';
 import { observe } from './observations.js';
 import { print, report, scoped, type State, type Status, UNKNOWN_OUTPUT } from './state.js';
@@ -176,19 +176,21 @@ export function runProgram(state: State, called: SimpleCommand): Status {
       documents.map((document) => ({ at, document })),
     );
   if (missing && missesAllWorkloads(command, session.context.inventory)) {
-    report(
-      state,
-      'warning',
-      'this command acts on workloads that the inventory does not have, and is not simulated',
-      session.context.inventory?.assumed ? 'lint the plan with a snapshot' : 'add them to the inventory',
-    );
+    report(state, 'warning', 'this command acts on workloads that the inventory does not have, and is not simulated', {
+      advice: session.context.inventory?.assumed ? 'lint the plan with a snapshot' : 'add them to the inventory',
+      isDestructive: isSevere(command, documents),
+    });
     return 0;
   }
   if (missing) {
     state.actions++;
     forgetFactsOf(state, documents);
     const [reason, advice] = missing;
-    const details = { ...(typeof advice === 'string' ? { advice } : advice), hidesNoNodeWork: !takesNodeDown(state, command, documents) };
+    const details = {
+      ...(typeof advice === 'string' ? { advice } : advice),
+      hidesNoNodeWork: !takesNodeDown(state, command, documents),
+      isDestructive: isSevere(command, documents) && mayDestroy(state, command),
+    };
     report(state, isSevere(command, documents) ? 'error' : 'warning', `${reason} and is not simulated`, details);
     return 0;
   }

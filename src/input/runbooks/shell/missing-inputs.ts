@@ -7,14 +7,14 @@ import { formatCommand, hasUnknown, showUnknown, type SimpleCommand, unknownValu
 import { readBalancerCommand } from '../commands/balancers/reading.js';
 import { parseCommand } from '../commands/parse.js';
 import { programReaders, traitsOf } from '../commands/programs.js';
-import { commandSteps, looksDisruptive } from '../commands/steps.js';
+import { commandSteps, looksDisruptive, risksOfCommand } from '../commands/steps.js';
 import type { StepDocument } from '../../../model/step-document.js';
 import { decisiveValues, withoutAccount } from './decisive.js';
 import { commandText } from './edits.js';
 import type { Advice, State } from './state.js';
 import { isDisruptive, isUnrecognized } from './steps.js';
 import { NAME_THE_HOST, variableAdvice } from './unknowns.js';
-import { leavesHost } from '../../../model/footprint.js';
+import { destroysNode, leavesHost } from '../../../model/footprint.js';
 import { risksOf } from '../../../model/effects.js';
 
 /** Stands for the unknown host of a command, to find out whether the command acts on its host. */
@@ -98,6 +98,16 @@ export function missingInput(
 /** Whether leaving a command out could hide an outage. */
 export const isSevere = (command: SimpleCommand, documents: readonly StepDocument[]): boolean =>
   executesDisruptiveInput(command) || REBOOTS_HOST.test(command.input ?? '') || documents.some((document) => isDisruptive({ document }));
+
+/** Whether a disruptive command that is left out acts on a host, or on all objects of a kind. Its missing value then decides the harm. */
+export function mayDestroy(state: State, command: SimpleCommand): boolean {
+  if (traitsOf(baseName(command.words[0]!)).callsApi) return command.words.includes('--all');
+  const risks = risksOfCommand(formatCommand(command), { hosts: SOME_HOST, inventory: state.session.context.inventory });
+  const resetsNode = parseCommand(formatCommand(command)).calls.some(({ effect }) =>
+    ['reset-node', 'uninstall-node'].includes(effect.kind),
+  );
+  return state.hosts !== undefined || resetsNode || destroysNode(risks);
+}
 
 const NODE_WORK: ReadonlySet<unknown> = actionsWith('stopsHost', 'restartsProcess', 'cordons');
 

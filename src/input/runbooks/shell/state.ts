@@ -259,6 +259,7 @@ export type Advice =
       | 'missingVariables'
       | 'isOptional'
       | 'hidesNoNodeWork'
+      | 'isDestructive'
       | 'isDoubt'
       | 'drains'
       | 'members'

@@ -73,8 +73,9 @@ function stakesOf(visit: Visit, { nodes }: Batch, lacksSerial: boolean): Stakes 
   const allWorkers = sumOf(inventory.nodes, (node) => (isControlPlane(node) ? 0 : (node.count ?? 1)));
   const allNodes = sumOf(inventory.nodes, ({ count = 1 }) => count);
   const takesPods = stopsPods(work) || step.action === 'drain';
-  const takesMembers =
-    members.length > 1 && (interruptsMember(step) || step.component === 'control-plane' || step.component === 'kubernetes');
+  const stopsHost = step.action === 'run' && stopsPods(work);
+  const stopsMember = stopsHost || interruptsMember(step) || step.component === 'control-plane' || step.component === 'kubernetes';
+  const takesMembers = members.length > 1 && stopsMember;
   const takesWorkers = takesPods && workers.length > 0 && (workers.length === allWorkers || nodes.length === allNodes);
   if (takesMembers && takesWorkers) return errorOf('any', 'the API server and every application are down until the nodes return');
   const balancers = nodes.filter((node) => isBalancerMachine(inventory, node));

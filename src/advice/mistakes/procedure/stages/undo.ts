@@ -146,7 +146,7 @@ function undoingEdit(visit: Visit): StepEdit {
   return before ? [before.step.id, (own) => [undoBeside(own), own]] : [last.step.id, (own) => [own, undoBeside(own)]];
 }
 
-/** A service that is only stopped may be meant to stay so. */
+/** A service that is only stopped may be meant to stay so until the next boot. */
 function notUndone(visit: Visit, isLate: boolean): Fault {
   const { step } = visit.work;
   const hold = holdOf(visit.work)!;
@@ -154,7 +154,8 @@ function notUndone(visit: Visit, isLate: boolean): Fault {
   const { stretch, next } = turnOfHost(visit);
   const fault = `leaves ${hold.state(step)}${isLate ? ' while the next host is maintained' : ''}`;
   const consequence = next ? 'the cluster loses one more host with each step' : 'the host stays out of service';
-  const reach = step.action !== 'restart' ? 'any' : work.length > 0 ? 'typical' : 'some';
+  const outlastsBoot = step.survivesBoot === true || step.toggles !== undefined;
+  const reach = step.action !== 'restart' ? 'any' : work.length > 0 || outlastsBoot ? 'typical' : 'some';
   return {
     rule: NOT_UNDONE,
     place: placeOf(step, 'action'),

@@ -8,7 +8,7 @@ import { hasUnknown } from '../../../../source/shell.js';
 import { isNodeVariable } from '../parse.js';
 import { soleEffect } from '../run-step.js';
 import { isHostCleanup, resetsHost, stopsWorker, withoutEffect } from './host-cleanup.js';
-import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs, withCaveat } from './rewrite.js';
 
 /** Actions that can still target a host after it has left the cluster. */
 const AFTER_REMOVAL: ReadonlySet<Action> = new Set(['add', 'run', 'lb-member', 'etcd-member']);
@@ -66,13 +66,24 @@ export function withRemovedNodes(plan: Plan, inventory: Inventory): Plan {
     return uses.some((use) => needsNode(use) && !cleanup.includes(use)) ? undefined : cleanup;
   }
 
+  /** Whether the plan deletes the Node of a host that it resets, or joins a node afterwards. */
+  function isTakenCareOf(step: ActionStep, name: string): boolean {
+    const deletesNode = (one: ActionStep): boolean => {
+      const effect = soleEffect(inferredEffects(one));
+      return effect?.kind === 'delete-nodes' && effect.nodes.names.some((own) => own === name || isNodeVariable(own));
+    };
+    return all.some(deletesNode) || all.slice(all.indexOf(step)).some(({ action }) => action === 'add');
+  }
+
   function reset(step: ActionStep, batch: NodeTarget | undefined, leavesEtcd: boolean): ActionStep[] | undefined {
     const nodes = step.nodes ?? batch;
     const cleanup = nodes?.names.length ? cleanupAfter(step, nodes.names) : undefined;
     if (!nodes || !cleanup) return undefined;
     for (const use of cleanup) leftovers.add(use);
     for (const name of nodes.names) stopped.add(name);
-    const removal = asRemoval(step);
+    const servers = nodes.names.filter((name) => reachesControlPlane(inventory, { names: [name] }));
+    const isAbandoned = servers.some((name) => !isTakenCareOf(step, name));
+    const removal = isAbandoned ? withCaveat(asRemoval(step), ABANDONED_SERVER) : asRemoval(step);
     if (!leavesEtcd || !reachesControlPlane(inventory, nodes) || inventory.etcd?.topology === 'external') return [removal];
     const names = step.nodes?.names.filter((name) => reachesControlPlane(inventory, { names: [name] })) ?? [];
     return [withoutMember(names.length > 0 ? { ...removal, nodes: { names } } : removal), removal];
@@ -132,6 +143,15 @@ const leavesEtcdWithNode = (inventory: Inventory, name: string): boolean =>
   platformOf(inventory)?.etcdMemberOfLostNode === 'leaves-with-node' &&
   inventory.etcd?.topology === 'stacked' &&
   reachesControlPlane(inventory, { names: [name] });
+
+const ABANDONED_SERVER = {
+  key: 'abandoned-server',
+  severity: 'warning',
+  message: 'this deletes the certificates and the data of a control-plane node, and no step deletes its Node or joins a node',
+  advice: 'if the node is to leave the cluster, drain it first and delete its Node afterwards. Otherwise, join it again',
+  incomplete: true,
+  isDestructive: true,
+} as const;
 
 const REUSED_NODE = {
   key: 'reused-node',

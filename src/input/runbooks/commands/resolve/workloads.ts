@@ -1,7 +1,7 @@
 /** Resolves the workloads that a command reaches through a selector or a Helm release. */
 import { dnsWorkload } from '../../../../kubernetes/procedure/site.js';
 import { matchesSelectorString } from '../../../../kubernetes/selector.js';
-import type { Effect, WorkloadQuery } from '../../../../model/effects.js';
+import { deletesOf, type Effect, type WorkloadQuery } from '../../../../model/effects.js';
 import { type Inventory, type Workload, workloadAliases, workloadPath } from '../../../../model/inventory.js';
 import { list } from '../../../../model/list.js';
 import type { ActionStep, Caveat, Plan, Step } from '../../../../model/plan.js';
@@ -9,7 +9,7 @@ import { definedFields } from '../../../../model/values.js';
 import { normalizeReference } from '../../../../model/workload-ref.js';
 import { asKubeProxyRestart } from '../../plan/kube-proxy.js';
 import { soleEffect } from '../run-step.js';
-import { inferredEffects, rewriteActions, simulatedAs } from './rewrite.js';
+import { inferredEffects, rewriteActions, simulatedAs, withCaveat } from './rewrite.js';
 
 interface Selection {
   readonly references: readonly string[];
@@ -19,6 +19,12 @@ interface Selection {
 const namespaceOf = ({ namespace = 'default' }: Workload): string => namespace;
 export const referenceOf = (workload: Workload): string => [namespaceOf(workload), workload.kind ?? [], workload.name].flat().join('/');
 const warning = (key: string, message: string, advice: string): Caveat => ({ key, severity: 'warning', message, advice });
+const NO_MATCH = warning('no-match', 'the command selects no workload of the inventory', 'check the namespace and the labels');
+/** The real cluster may well have what the command names. */
+const NOT_ASSUMED: Caveat = {
+  ...warning('no-match', 'the command stops workloads that the assumed cluster does not have', 'lint the plan with a snapshot'),
+  isDestructive: true,
+};
 const nothing = (caveat: Caveat): Selection => ({ references: [], caveats: [caveat] });
 
 function isInScope(workload: Workload, { references, kinds, namespace }: WorkloadQuery): boolean {
@@ -37,8 +43,7 @@ export function selectWorkloads(query: WorkloadQuery, inventory: Inventory): Sel
   const candidates = workloads.filter((workload) => isInScope(workload, query));
   const matches = candidates.filter(({ labels }) => selector === undefined || (labels && matchesSelectorString(labels, selector)));
   const namespaces = [...new Set(matches.map(namespaceOf))];
-  if (matches.length === 0)
-    return nothing(warning('no-match', 'the command selects no workload of the inventory', 'check the namespace and the labels'));
+  if (matches.length === 0) return nothing(inventory.assumed ? NOT_ASSUMED : NO_MATCH);
   if (namespace === undefined && namespaces.length > 1)
     return nothing(
       warning(
@@ -65,6 +70,7 @@ export function selectWorkloads(query: WorkloadQuery, inventory: Inventory): Sel
 export const withSelectedWorkloads = (plan: Plan, inventory: Inventory): Plan =>
   rewriteActions(plan, (step) => {
     const effect = soleEffect(inferredEffects(step));
+    if (inventory.assumed && deletesOf(step).namespaces.length > 0) return [withCaveat(step, NOT_ASSUMED)];
     if (effect?.kind !== 'workloads' || (effect.action === 'gate' && effect.replicas !== undefined)) return undefined;
     const { query, action } = effect;
     // Validation reports named workloads that do not exist.

@@ -1,0 +1,58 @@
+/** What fails on every cluster fails on an assumed one. `npm run oracle -- destructive` runs all cases. */
+import * as fc from 'fast-check';
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { propertyTests } from '../../property.js';
+import { DESTRUCTIVE, failsOnExample, HARMLESS, passesWithoutCluster } from './destructive.js';
+import { DRAIN, lint, loop, UNCORDON } from './helpers.js';
+
+const test = suite('destructive runbooks without a cluster');
+const property = propertyTests(test);
+
+const itemsOf = (text: string) => lint({ 'plan.sh': text }, '--assume-cluster').items;
+const RESET = 'ssh "$node" sudo kubeadm reset -f';
+
+property('a destructive runbook that fails on the example cluster does not pass without it', ({ forAll }) =>
+  forAll(fc.constantFrom(...DESTRUCTIVE), { seed: 144, cases: 25, shrink: false }, (one, checked) => {
+    assert.not.ok(passesWithoutCluster(one) && failsOnExample(one), one.name);
+    checked();
+  }),
+);
+
+property('ordinary work is no question', ({ forAll }) =>
+  forAll(fc.constantFrom(...HARMLESS), { seed: 144, cases: 8, shrink: false }, (one, checked) => {
+    assert.ok(passesWithoutCluster(one), one.name);
+    checked();
+  }),
+);
+
+test('a reset of all control-plane nodes is an error, also if their Nodes are deleted', () => {
+  assert.equal(itemsOf(loop('cp-1 cp-2 cp-3', RESET)), ['plan/step-never-ends:4', 'input/plan:4']);
+  assert.equal(itemsOf(loop('cp-1 cp-2 cp-3', DRAIN, RESET, 'kubectl delete node "$node"')), ['plan/step-never-ends:5']);
+});
+
+test('a reset of one is a question, unless its Node is deleted', () => {
+  assert.equal(itemsOf(loop('cp-3', DRAIN, RESET)), ['input/plan:5']);
+  assert.equal(itemsOf(loop('cp-3', DRAIN, RESET, 'kubectl delete node "$node"')), []);
+});
+
+test('the eviction of all pods is an outage', () => {
+  assert.equal(itemsOf('kubectl taint nodes --all patching=true:NoExecute\nsleep 600\n'), ['outage/dns-resolution:1']);
+  assert.equal(itemsOf('kubectl taint nodes --all patching=true:PreferNoSchedule\n'), []);
+});
+
+test('a declared stop counts as a reboot does', () => {
+  const together = 'for node in cp-1 cp-2 cp-3; do\n  dcctl flash "$node" & # premortem: stops $node\ndone\nwait\n';
+  assert.match(itemsOf(together)[0], 'plan/too-many-at-once');
+});
+
+test('each disruptive step whose target is missing is a question', () => {
+  const steps = [
+    'kubectl drain -l pool=blue --ignore-daemonsets',
+    'kubectl -n shop delete pod web-0',
+    'kubectl label nodes -l pool=blue a=b',
+  ];
+  assert.equal(itemsOf(`${loop('w-1', DRAIN, UNCORDON)}${steps.join('\n')}\n`), ['input/plan:7', 'input/plan:8']);
+});
+
+test.run();
