@@ -28,7 +28,7 @@ export function isDisruptive(step: ActionStep): boolean {
 export function outageOfAnyCluster(
   findings: readonly ReportedFinding[],
   accepted: readonly ReportedFinding[],
-  { steps }: Timeline,
+  { steps, stuck }: Timeline,
 ): ReportedFinding | undefined {
   const hasAcceptedMistake = accepted.some(({ mistake }) => mistake);
   const causesOf = (finding: ReportedFinding): ActionStep[] => steps.flatMap(({ id, step }) => (finding.steps?.includes(id) ? step : []));
@@ -36,9 +36,9 @@ export function outageOfAnyCluster(
   // The length of a defragmentation depends on the size of the database, which is invented.
   const dependsOnSize = (finding: ReportedFinding): boolean => causesOf(finding).some(({ action }) => action === 'defrag');
   const errors = findings.filter((finding) => finding.severity === 'error' && !isExplained(finding) && !dependsOnSize(finding));
-  // The simulation ends at the removal of the last member of etcd, before the outage.
-  const removesLastMember = (finding: ReportedFinding): boolean =>
-    finding.rule === 'plan/step-never-ends' &&
-    causesOf(finding).some(({ action, operation }) => action === 'etcd-member' && operation === 'remove');
-  return OUTAGES.flatMap((rule) => errors.filter((finding) => finding.rule === rule))[0] ?? errors.find(removesLastMember);
+  // The simulation ends at a removal that etcd refuses, before the outage.
+  const isRemoval = (step: ActionStep): boolean => step.action === 'etcd-member' && step.operation === 'remove';
+  const endsAtRemoval = ({ rule }: ReportedFinding): boolean =>
+    rule === 'plan/step-never-ends' && steps.some(({ step }) => isRemoval(step) && step.id === stuck?.step);
+  return OUTAGES.flatMap((rule) => errors.filter((finding) => finding.rule === rule))[0] ?? errors.find(endsAtRemoval);
 }

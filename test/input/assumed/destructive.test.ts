@@ -41,6 +41,11 @@ test('the eviction of all pods is an outage', () => {
   assert.equal(itemsOf('kubectl taint nodes --all patching=true:PreferNoSchedule\n'), []);
 });
 
+test('a loop over paths names the one that holds the data of etcd', () => {
+  const plan = 'for path in /var/lib/kubelet/plugins /var/lib/etcd/member/wal; do ssh cp-1 sudo rm -rf "$path"; done\n';
+  assert.match(lint({ 'plan.sh': plan }).open[0].message, 'destroys the data of etcd');
+});
+
 test('a declared stop counts as a reboot does', () => {
   const together = 'for node in cp-1 cp-2 cp-3; do\n  dcctl flash "$node" & # premortem: stops $node\ndone\nwait\n';
   assert.match(itemsOf(together)[0], 'plan/too-many-at-once');

@@ -49,7 +49,8 @@ export interface Trial {
 function targetsOf(steps: readonly Step[], outer: readonly string[] = []): { name: string; step: ActionStep }[] {
   return steps.flatMap((step) => {
     if (step.kind !== 'action') return targetsOf(step.steps, step.kind === 'each' ? step.nodes.names : outer);
-    return (step.nodes?.names ?? step.affects?.nodes ?? outer).map((name) => ({ name, step }));
+    const names = new Set([...(step.nodes?.names ?? outer), ...(step.affects?.nodes ?? [])]);
+    return [...names].map((name) => ({ name, step }));
   });
 }
 

@@ -27,7 +27,11 @@ export function reportUnsimulatedSteps(plan: Plan, inventory: Inventory): Findin
     const entry = unrecognized.get(step);
     if (upgrade) return [upgrade];
     const findings = entry ? findingsOf(entry, places().get(step), plan) : [];
-    return findings.map((finding) => ({ finding, kind: finding.doubt ? kindOfWork(entry!) : identityText(finding) }));
+    return findings.map((finding) => ({
+      finding,
+      kind: finding.doubt ? kindOfWork(entry!) : identityText(finding),
+      losesData: destroysData(entry!.risks),
+    }));
   });
   const steps = everyStep(plan.steps);
   const gates = steps.flatMap((step): Kinded[] => {
@@ -53,16 +57,21 @@ const kindOfWork = ({ step, isPartial, risks }: UnrecognizedStep): string =>
 interface Kinded {
   readonly finding: Finding;
   readonly kind: string;
+  readonly losesData?: boolean;
 }
 
-/** Drops repeated findings of a runbook line, which yields a step per loop iteration. */
+const urgencyOf = ({ finding, losesData }: Kinded): number => (losesData ? 2 : Number(finding.doubt?.isAlwaysAsked === true));
+
+/** Drops repeated findings of a runbook line, which yields a step per loop iteration. The most destructive iteration is kept. */
 function oncePerLine(all: readonly Kinded[]): Finding[] {
   const keyOf = ({ finding, kind }: Kinded): string | Finding => {
     const { evidence, rule, severity } = finding;
     const { file, pointer } = evidence[0].place;
     return pointer.startsWith('/#') ? [file, pointer, rule, severity, kind].join() : finding;
   };
-  const groups = [...Map.groupBy(all, keyOf).values()].map((same) => same.map(({ finding }) => finding));
+  const groups = [...Map.groupBy(all, keyOf).values()].map((same) =>
+    same.toSorted((a, b) => urgencyOf(b) - urgencyOf(a)).map(({ finding }) => finding),
+  );
   return groups.map(
     (same) =>
       same.find(({ doubt }) => !doubt?.hostWork) ?? {

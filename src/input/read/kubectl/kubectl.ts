@@ -1,6 +1,6 @@
 import { registered } from '../../../model/registry.js';
 import { lazy } from '../../../model/memoize.js';
-import { isRecord, textAt } from '../../../model/values.js';
+import { isEqual, isRecord, textAt } from '../../../model/values.js';
 import type { Place } from '../../../model/place.js';
 import { identified } from '../../../model/wording.js';
 import type { Adapter, Parsed, Reading } from '../fragment.js';
@@ -72,10 +72,14 @@ function keepOwnersOfPods({ objects, firstPods }: Draft): void {
   }
 }
 
+const isBudgetList = (value: unknown): boolean => textAt(value, 'kind') === 'PodDisruptionBudgetList';
+const isEmptyBudgetList = (value: unknown): boolean => isBudgetList(value) && isRecord(value) && isEqual(value.items, []);
+
 /** The `List` of kubectl does not say what was requested, so only its items can. The API server's own list has the kind in its name. */
 function isListOfBudgets(document: unknown, { budgets }: Draft): boolean {
-  if (textAt(document, 'kind') === 'PodDisruptionBudgetList') return true;
-  return budgets.length > 0 && Array.isArray(isRecord(document) ? document.items : document);
+  if (isBudgetList(document)) return true;
+  const items = isRecord(document) ? document.items : document;
+  return Array.isArray(items) && (budgets.length > 0 || items.some(isEmptyBudgetList));
 }
 
 export function readDocument(document: unknown, at: Place, wanted?: Pick<Parsed, 'ruleKinds' | 'versionTables'>): Reading {
