@@ -57,7 +57,7 @@ function runbooksBelow(root: string, config: Configuration, stored: StoredFiles 
   return all.filter((one) => listed.has(one.file) || isFound(one));
 }
 
-const SOURCED = /(?:^|[\s;&])(?:source|\.) +(?:"[^\n]*"[^\s;]*|[^\s;]+)/g;
+const SOURCED = /(?:^|[;&|{(!]|\b(?:do|then|else|if))[ \t]*(?:source|\.) +(?:"[^\n]*"[^\s;]*|[^\s;]+)/gm;
 
 /** A playbook reaches its roles without naming their files. A script may source a pattern, or a file whose name is that of no script. */
 function mayReach(runbook: Candidate, files: readonly string[]): boolean {
