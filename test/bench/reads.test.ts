@@ -125,7 +125,8 @@ test('the language server, over several edits, and again once the dump has chang
     const check = createChecker();
     async function edit(stage, line) {
       const texts = new Map([[canonicalPath('prod/drain.sh'), `${DRAIN}\n${line}\n`]]);
-      const result = await check({ stage, file: 'prod/drain.sh', texts, wasPlan: true, options: {}, cancelled: new Int32Array(1) });
+      const file = 'prod/drain.sh';
+      const result = await check({ stage, file, runbooks: [file], texts, wasPlan: true, options: {}, cancelled: new Int32Array(1) });
       assert.ok(result.dependencies.has(canonicalPath(DUMP)));
     }
     await expectReads({ [DUMP]: ONCE }, async () => {
