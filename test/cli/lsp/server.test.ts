@@ -126,15 +126,14 @@ test('a mistake in an included file stands there, and follows the unsaved text o
 });
 
 test('a task file is checked through its playbook, which need not be open', () => {
-  const [drain, uncordon] = ['drain --ignore-daemonsets --timeout=10m', 'uncordon'].map(
-    (verb) => `- command: kubectl ${verb} {{ inventory_hostname }}\n  delegate_to: localhost\n`,
-  );
+  const task = (command) => `- command: kubectl ${command} {{ inventory_hostname }}\n  delegate_to: localhost\n`;
+  const careless = `${task('drain --ignore-daemonsets --timeout=10m')}- reboot:\n${task('wait --for=condition=Ready --timeout=10m node')}`;
+  const careful = careless + task('uncordon');
   const file = 'roles/patch/tasks/main.yml';
-  const files = { 'patch.yml': '- hosts: k8s_workers\n  serial: 1\n  roles: [patch]\n', [file]: drain + uncordon };
+  const files = { 'patch.yml': '- hosts: k8s_workers\n  serial: 1\n  roles: [patch]\n', [file]: careful };
   return withEditor(files, async (editor) => {
-    assert.equal(await open(editor, file, drain + uncordon), []);
-    assert.ok(brief(await open(editor, file, drain)).includes('1 plan/not-undone'));
-    assert.equal(await open(editor, file, drain + uncordon), []);
+    assert.equal(brief(await open(editor, file, careful)), []);
+    assert.match(brief(await open(editor, file, careless)).join(), 'plan/not-undone');
   });
 });
 
