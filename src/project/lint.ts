@@ -41,9 +41,8 @@ export async function lintProject(
   progress: Progress,
   hooks: Pick<AnalysisHooks, 'onFilesRead' | 'mitigations' | 'diagnoses' | 'edits' | 'parse' | 'root' | 'stored'> = {},
 ): Promise<LintedProject> {
-  if (options.staged) {
-    if (options.gitops || options.changedSince !== undefined)
-      throw new CommandError('--staged cannot be combined with --gitops or --changed-since', 'use premortem diff HEAD --staged');
+  // These two compare the working tree with a commit. A hook adds them to its own arguments.
+  if (options.staged && !options.gitops && options.changedSince === undefined) {
     const { inIndex } = await import('./changes/staged.js');
     const local = paths.map((path) => (isAbsolute(path) ? relativeToCwd(path) : path));
     return inIndex(({ root, stored }) => lintProject(local, { ...options, staged: false }, progress, { ...hooks, root, stored }));

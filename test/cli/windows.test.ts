@@ -37,7 +37,7 @@ async function onWindows(): Promise<PathModules> {
           bundle.onResolve({ filter: /^node:path$/ }, () => ({ path: 'path', namespace: 'windows' }));
           bundle.onLoad({ filter: /.*/, namespace: 'windows' }, () => ({
             contents:
-              "import { win32 } from 'path'; export const { basename, dirname, isAbsolute, join, normalize, relative, resolve, sep, posix } = win32;",
+              "import { win32 } from 'path'; export const { basename, dirname, isAbsolute, join, normalize, parse, relative, resolve, sep, posix } = win32;",
             loader: 'js',
           }));
         },

@@ -54,6 +54,8 @@ export interface WalkResult {
   readonly configs?: readonly string[];
   /** The files in it that are no inputs, and that have the name of a script, a page or a table. */
   readonly scripts?: readonly string[];
+  /** It has a hidden file or folder other than those of git. */
+  readonly hasHidden?: boolean;
 }
 
 export const isSkippedName = (name: string): boolean => name.startsWith('.') || name === 'node_modules';
@@ -86,6 +88,7 @@ export function walk(path: string): WalkResult {
   const configs: string[] = [];
   const scripts: string[] = [];
   let entries = 0;
+  let hasHidden = false;
 
   const enter = (folder: string, ignores: Ignores): void => {
     try {
@@ -103,6 +106,7 @@ export function walk(path: string): WalkResult {
   };
   const visit = (file: string, entry: Dirent, ignores: Ignores): void => {
     const { name } = entry;
+    hasHidden ||= /^\.(?!git(?:ignore|attributes)?$)/.test(name);
     if (isSkippedName(name)) return;
     if (++entries > MAX_ENTRIES || candidates.length >= MAX_DOCUMENTS) throw new FolderTooLarge();
     const wanted = isInputName(name);
@@ -138,7 +142,7 @@ export function walk(path: string): WalkResult {
     return { candidates: [], unreadable: [{ file: normalizePath(path), why }], ignored, folder };
   }
   if (!folder) candidates.push({ file: normalizePath(path), asked: true });
-  return { candidates, unreadable, ignored, folder, configs, scripts };
+  return { candidates, unreadable, ignored, folder, configs, scripts, hasHidden };
 }
 
 /** How many entries of an ignored folder are inspected. */

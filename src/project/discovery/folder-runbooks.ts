@@ -37,9 +37,10 @@ export function hiddenRunbooks(folder: string, stored: StoredFiles | undefined =
  * hold finished plans, so those are only named.
  */
 export function runbookFinder(before?: (file: string) => Settings, stored?: StoredFiles): NonNullable<InputFilter['findRunbooks']> {
-  return (folder: string, visible: readonly string[], config: Configuration): FoundRunbooks => {
+  return (folder: string, visible: readonly string[], config: Configuration, hasHidden: boolean): FoundRunbooks => {
     const listsPlans = (file: string): boolean => config.of(file).listsPlans === true && (before?.(file).listsPlans ?? true);
-    const files = [...visible, ...hiddenRunbooks(folder, stored)];
+    // Starting git would slow every run.
+    const files = hasHidden ? [...visible, ...hiddenRunbooks(folder, stored)] : visible;
     const { plans, others } = findRunbooks({ folder, files, read: runbookTexts(folder), listsPlans }, config);
     const hidden = plans.filter(({ file }) => isHiddenIn(folder, file));
     return { plans: plans.filter((plan) => !hidden.includes(plan)), others: [...others, ...hidden.map(({ file }) => file)] };
@@ -74,8 +75,9 @@ export function addFolderRunbooks(
   const clusters = folders.filter(({ files }) => has(files, hasClusterData) && !has(files, hasPlan));
 
   function search({ path, files }: (typeof folders)[number]): Finding[] {
-    const candidates = loader.folders.get(path)!.files.filter((file) => hasRunbookName(basename(file)) && isUnread(file));
-    const { plans, others } = find(path, candidates, config);
+    const walked = loader.folders.get(path)!;
+    const candidates = walked.files.filter((file) => hasRunbookName(basename(file)) && isUnread(file));
+    const { plans, others } = find(path, candidates, config, walked.hasHidden);
     for (const plan of plans) loader.addRunbook(openFound(plan, config));
     files.push(...plans.map(({ file }) => file).filter((file) => !files.includes(file)));
     return others.filter(isUnread).map(notLintedNote);

@@ -44,7 +44,7 @@ export interface InputFilter {
   readonly parse?: typeof parseInput | undefined;
   readonly walk?: typeof walk;
   /** Finds the runbooks among the files of a folder that an argument names. Without it, only named runbooks are read. */
-  readonly findRunbooks?: (folder: string, files: readonly string[], config: Configuration) => FoundRunbooks;
+  readonly findRunbooks?: (folder: string, files: readonly string[], config: Configuration, hasHidden: boolean) => FoundRunbooks;
   /** The paths hold something else to check, so a folder without plans or facts is no error. */
   readonly mayBeEmpty?: boolean;
 }
@@ -63,7 +63,10 @@ export function createLoader(configuration: Configuration, progress: Progress, b
   /** Findings about rules that no configuration enables, by folder. */
   const unconfigured = new Map<string, Finding>();
   /** By folder: the files that may be runbooks, and the finding if it has no other input. */
-  const folders = new Map<string, { readonly files: readonly string[]; readonly whenEmpty: Finding | undefined }>();
+  const folders = new Map<
+    string,
+    { readonly files: readonly string[]; readonly hasHidden: boolean; readonly whenEmpty: Finding | undefined }
+  >();
 
   const canonicalFolders = new Map<string, string>();
   const canonicalFolder = (folder: string): string => cached(canonicalFolders, folder, () => canonicalPath(folder));
@@ -88,7 +91,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
 
   /** Loads the inputs below a path and returns their names. Each file is read once, however many paths lead to it. */
   const take = (path: string, place?: Place, factsOnly = false): string[] => {
-    const { candidates, unreadable, ignored, folder, configs = [], scripts = [] } = scan(path);
+    const { candidates, unreadable, ignored, folder, configs = [], scripts = [], hasHidden = false } = scan(path);
     for (const one of ignored) if (!one.endsWith('/') || containsInputs(one)) gitIgnored.add(one);
     for (const { file, why } of unreadable) {
       // A folder is walked again for each plan that uses its sibling files.
@@ -104,7 +107,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     if (!folder || factsOnly) return taken;
     const isEmpty = !mayBeEmpty && taken.length === 0 && unreadable.length === 0;
     const whenEmpty = isEmpty ? fileProblem(normalizePath(path), withoutInput(normalizePath(path)), place) : undefined;
-    if (place === undefined) folders.set(path, { files: [...scripts, ...candidates.map(({ file }) => file)], whenEmpty });
+    if (place === undefined) folders.set(path, { files: [...scripts, ...candidates.map(({ file }) => file)], hasHidden, whenEmpty });
     else if (whenEmpty) problems.push(whenEmpty);
     return taken;
   };

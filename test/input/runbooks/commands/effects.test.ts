@@ -104,7 +104,8 @@ test('here-documents, redirections, substitutions and broken quoting cannot hide
 
 test('only control plane nodes leave etcd when several nodes are reset', () => {
   const { lines, findings } = readSteps(run('kubeadm reset -f', { nodes: ['cp-1', 'w-1'] }));
-  assert.equal([lines, findings], [['etcd-member remove cp-1', 'remove cp-1 w-1'], []]);
+  assert.equal(lines, ['etcd-member remove cp-1', 'remove cp-1 w-1']);
+  assert.match(findings.join(), /^warning: .* no step deletes its Node or joins a node$/);
 });
 
 test('unloading a module after a reset has no effect', () => {
