@@ -6,7 +6,6 @@ import { raisesDoubts, thresholdsUnder } from '../engine/policy/thresholds.js';
 import { enforceBasePolicy } from './changes/base-policy.js';
 import { type Analysis, analyzeProject, type AnalysisHooks } from './analyze.js';
 import { type Report } from '../model/report.js';
-import { CommandError } from '../model/command-error.js';
 import type { RunOptions } from '../model/options.js';
 import type { Progress } from '../model/progress.js';
 import type { LintResult, MaskedLint } from './results.js';
