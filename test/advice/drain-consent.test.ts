@@ -68,7 +68,7 @@ test('a new drain has no flag if no pod needs it', () => {
 });
 
 test('fix prints what lets it add the flag', () => {
-  const more = { 'patch.sh': loop(REBOOT) };
+  const more = { 'patch.sh': loop('kubectl get node "$node"', REBOOT) };
   assert.match(
     outputOf({ ...filesOf([web()]), ...more }, 'fix', 'patch.sh'),
     '- { namespace: shop, name: web, disposableVolumes: [uploads] }',

@@ -13,6 +13,7 @@ import { actionsOf } from '../../src/model/plan.js';
 import { root } from '../cli/premortem.js';
 import { onFiles } from '../maintenance/shop.js';
 import { lintPair } from './oracle.js';
+import { withSuggestion } from './repair/suggestion.js';
 
 const example = (name) => readFileSync(join(root, 'examples/master-reboot', name), 'utf8');
 /** The command that deletes connections needs the addresses, which the report does not give. */
@@ -55,10 +56,7 @@ test('the commands that lint prints remove the DNS outage', () => {
 });
 
 test('the lines that fix suggests remove the DNS outage', () => {
-  const lines = SCRIPT.split('\n');
-  for (const [, start, count, body] of [...run(SCRIPT, 'fix', '--mitigate').matchAll(/^@@ -(\d+),(\d+) .*\n((?:[ +-].*\n)+)/gm)].reverse())
-    lines.splice(start - 1, Number(count), ...body.match(/(?<=^[ +]).*/gm));
-  expectCured(lines.join('\n'), 'fix');
+  expectCured(withSuggestion(SCRIPT, run(SCRIPT, 'fix', '--mitigate')), 'fix');
 });
 
 test('so do the commands of every other change that prevents the outage in the plan', () => {

@@ -103,8 +103,8 @@ const isNoMistake = ({ mistake, attributions = [] }: Finding): boolean =>
 
 /** The lines are indented, so that neither `patch` nor `git apply` takes them for a part of the diff. */
 function suggestionLines({ file, suggestions = [] }: PlanFix, sources: Sources): string[] {
-  const shown = suggestions.flatMap((edit) => shownSuggestion(edit, sources, file));
-  return shown.flatMap(({ instruction, lines }) => ['', ...paragraph('', `This is ${instruction}:`), ...lines.map(commandLine)]);
+  const shown = suggestions.flatMap((edit) => shownSuggestion(edit, sources, file, edit.newTerms.length));
+  return shown.flatMap(({ instruction, lines }) => ['', ...paragraph('', `This edit is ${instruction}:`), ...lines.map(commandLine)]);
 }
 
 /** The summary of a runbook whose mistakes were repaired without a search. It counts as `lint` does. */

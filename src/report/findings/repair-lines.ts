@@ -34,12 +34,13 @@ function shownChange(change: Change, sources: Sources, isOwnFile: boolean): Show
   return { ...(!isOwnFile && { instruction: IN_FILE + change.file }), lines };
 }
 
-const MAX_TERMS = 4;
+/** A report does not wrap the line that names them. */
+const MAX_TERMS = 2;
 
 /** An edit that `fix` does not write, with what the reader has to check. Lines with an invented name are not safe to paste. */
-export function shownSuggestion({ changes, newTerms }: RunbookEdit, sources: Sources, ownFile: string): ShownEdit[] {
+export function shownSuggestion({ changes, newTerms }: RunbookEdit, sources: Sources, ownFile: string, most = MAX_TERMS): ShownEdit[] {
   if (newTerms.length === 0 || newTerms.some(namesInventedObject)) return [];
-  const reason = `a suggestion that fix does not write, because the runbook does not use ${firstOf(newTerms, MAX_TERMS)}`;
+  const reason = `only a suggestion, because the runbook does not use ${firstOf(newTerms, most)}`;
   return changes.map((change) => {
     const { instruction, lines } = shownChange(change, sources, change.file === ownFile);
     return { instruction: instruction === undefined ? reason : `${reason}; ${instruction}`, lines };

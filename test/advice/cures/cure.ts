@@ -1,4 +1,4 @@
-/** Applies the diff of `fix --fail-on review-first` to a plan for a healthy kubeadm cluster. */
+/** Applies the diff and the suggestion of `fix --fail-on review-first` to a plan for a healthy kubeadm cluster. */
 import { unified } from '../../../src/advice/repair/diff.js';
 import { filesOf } from '../../procedures/files.js';
 import { fixFiles } from '../repair/fix-project.js';
@@ -15,8 +15,8 @@ export function passes(file: string, text: string) {
 }
 
 export function cure(file: string, text: string) {
-  const { changes, plans, printed } = fixed(file, text);
-  const [change] = changes;
+  const { proposed, plans, printed } = fixed(file, text);
+  const [change] = proposed;
   const added = change ? unified(change).flatMap((line) => (line.kind === '+' ? line.text : [])) : [];
   // With a diff, these are the findings of linting the edited text.
   const { problems } = plans[0]!.after;

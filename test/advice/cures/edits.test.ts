@@ -61,8 +61,8 @@ test('new lines leave the variables of the script alone', () => {
 
 test('no diff has a drain outside a condition and its uncordon within', () => {
   const text = script('ssh worker-4 sudo apt-get -y upgrade', 'if ssh worker-4 test -f /var/run/reboot-required; then', REBOOT, 'fi');
-  const { added, printed } = cure('plan.sh', text);
-  assert.match(printed, /then\n\+kubectl drain .*\+kubectl uncordon [^\n]*\n fi/s);
+  const { added, after, printed } = cure('plan.sh', `${text}kubectl get node worker-4\n`);
+  assert.match(after, /then\nkubectl drain .*\nkubectl uncordon [^\n]*\nfi/s);
   assert.is(added.filter((line) => line.includes('kubectl drain')).length, 1);
   assert.match(printed, 'Edit by hand');
 });

@@ -187,19 +187,13 @@ const onServers = (...body: string[]) => ({ 'plan.sh': loop(SERVERS, ...body) })
 
 test('without a cluster, a new check of etcd asks the API server of the node, and no Pod', () => {
   const output = fixed(onServers(DRAIN, REBOOT, READY, UNCORDON));
-  assert.match(output, /^\+.*"\$node" sudo curl .*localhost:6443\/readyz$/m);
+  assert.match(output, /^ +\+.*"\$node" sudo curl .*localhost:6443\/readyz$/m);
   assert.not.match(output, 'etcdctl');
-  assert.match(output, /^FIXED/m);
-});
-
-test('a repair without a cluster says why its exit status is 2', () => {
-  const { status, stderr } = onFiles(onServers(DRAIN, REBOOT, READY, UNCORDON), 'fix', 'plan.sh', '--write');
-  assert.is(status, 2);
-  assert.match(stderr, 'exit status 2: lint gives no verdict without a cluster');
+  assert.match(output, /^NOT FIXED/m);
 });
 
 test('with a cluster, that check uses the Pod of etcd', () => {
-  assert.match(run(onServers(DRAIN, REBOOT, READY, UNCORDON), 'fix').stdout, /^\+.*exec etcd-/m);
+  assert.match(run(onServers(DRAIN, REBOOT, READY, UNCORDON), 'fix').stdout, /^ +\+.*exec etcd-/m);
 });
 
 test('without a cluster, the check of a system service is given in words', () => {
@@ -209,7 +203,7 @@ test('without a cluster, the check of a system service is given in words', () =>
   ];
   for (const output of services.map(fixed)) {
     assert.match(output, 'wait until etcd is healthy');
-    assert.not.match(output, /^\+/m);
+    assert.not.match(output, /^ *\+/m);
   }
 });
 

@@ -2,6 +2,7 @@
 import { applyPatch } from 'diff';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { withSuggestion } from '../repair/suggestion.js';
 import { clusterWith, DRAIN, loop, mistakesOf, PAUSE, READY, REBOOT, run, SERVERS, UNCORDON, WORKERS } from './cluster.js';
 
 const test = suite('the kinds of mistake');
@@ -38,6 +39,9 @@ const HELM = 'helm upgrade edge traefik/traefik -n edge --set logs.general.level
 const K3S = { 'cluster.json': clusterWith([], 'v1.34.9+k3s1', 'v1.33.5+k3s1') };
 const K3S_UPGRADE = 'ssh "$node" "curl -sfL https://get.k3s.io | INSTALL_K3S_VERSION=v1.34.9+k3s1 sh -s - agent"';
 
+/** The check of etcd needs a program that these scripts lack. */
+const SUGGESTED = 'suggested';
+
 /** The plan, its mistake, and whether `fix` can write the repair as a diff. */
 const FAULTY = {
   'no drain': [script(...WORK), 'plan/no-drain:4', true],
@@ -50,8 +54,8 @@ const FAULTY = {
     true,
   ],
   'a drain that bypasses budgets': [script(`${DRAIN} --disable-eviction`, ...WORK, UNCORDON), 'drain/ignores-budgets:4', true],
-  'no wait': [{ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, UNCORDON) }, 'plan/no-wait:5', true],
-  'a wait that passes at once': [{ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, READY, UNCORDON) }, 'plan/wrong-wait:6', true],
+  'no wait': [{ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, UNCORDON) }, 'plan/no-wait:5', SUGGESTED],
+  'a wait that passes at once': [{ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, READY, UNCORDON) }, 'plan/wrong-wait:6', SUGGESTED],
   'no uncordon': [script(DRAIN, ...WORK), 'plan/not-undone:4', true],
   'values that Helm resets': [{ 'plan.sh': `#!/bin/bash\n${HELM}\n` }, 'plan/helm-values-dropped:2', true],
   'no serial': [playbook('', drain, reboot, ready, uncordon), 'plan/too-many-at-once:1', true],
@@ -93,8 +97,8 @@ for (const [name, [files, mistake, hasDiff]] of Object.entries(FAULTY)) {
     test(`${name} is gone after the diff of fix`, () => {
       const [[file, text]] = Object.entries(files);
       const { stdout } = run(files, 'fix');
-      const repaired = applyPatch(text, stdout.slice(stdout.indexOf('--- a/')));
-      assert.ok(stdout.includes('--- a/') && repaired, stdout);
+      const repaired = hasDiff === SUGGESTED ? withSuggestion(text, stdout) : applyPatch(text, stdout.slice(stdout.indexOf('--- a/')));
+      assert.ok(repaired && repaired !== text, stdout);
       assert.equal(mistakesOf({ ...files, [file]: repaired }), [], repaired);
     });
 }

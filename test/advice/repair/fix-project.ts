@@ -78,7 +78,11 @@ export function fixFiles(named: Record<string, string>, others: Record<string, s
     );
     if (result.isInvalid) throw new Error(result.report.findings.map(({ message }) => message).join('\n'));
     const printed = describeFix(result, {}).join('\n');
-    return { ...result, printed };
+    // What the files say once their author has also added the first suggestion.
+    const suggested = result.plans[0]?.suggestions?.[0]?.changes ?? [];
+    const byFile = Map.groupBy([...result.changes, ...suggested], ({ file }) => file);
+    const proposed = [...byFile.values()].map((own) => ({ ...own[0]!, after: own.at(-1)!.after }));
+    return { ...result, printed, proposed };
   } finally {
     remove();
   }

@@ -119,20 +119,20 @@ test('two plans in one file are both fixed', () => {
   assert.is(text.match(/batch: 1/g)?.length, 2);
 });
 
-test('for a playbook, fix adds serial and a wait', () => {
-  const { changes, unwrittenStatus, printed } = fix('- hosts: masters\n  tasks:\n    - reboot:\n', cluster(), 'site.yml', {
+test('for a playbook, fix adds serial and suggests a wait', () => {
+  const { changes, proposed, status } = fix('- hosts: masters\n  tasks:\n    - reboot:\n', cluster(), 'site.yml', {
     'hosts.ini': '[masters]\ncp-1\ncp-2\n',
   });
-  assert.equal([changes.length, unwrittenStatus], [1, 1]);
+  assert.equal([changes.map(({ after }) => after), status], [['- hosts: masters\n  serial: 1\n  tasks:\n    - reboot:\n'], 1]);
   assert.match(
-    printed,
-    / - hosts: masters\n\+ {2}serial: 1\n.*\+ +ansible.builtin.command: >-\n\+ +kubectl -n kube-system exec etcd-\{\{ inventory_hostname \}\} -- etcdctl /s,
+    proposed[0]!.after,
+    /ansible.builtin.command: >-\n +kubectl -n kube-system exec etcd-\{\{ inventory_hostname \}\} -- etcdctl /,
   );
 });
 
-test('fix adds wait loops to a script, or gives instructions where lines cannot be inserted', () => {
+test('fix suggests wait loops for a script, or gives instructions where lines cannot be inserted', () => {
   const script = (separator: string) => `#!/bin/sh\nfor n in cp-1 cp-2; do\n  ssh "ops@$n" sudo reboot${separator}done\n`;
-  assert.match(fix(script('\n'), cluster(), 'roll.sh').printed, /sudo reboot\n\+ {2}deadline=.*\n\+ {2}until kubectl get node "\$n"/);
+  assert.match(fix(script('\n'), cluster(), 'roll.sh').printed, /sudo reboot\n +\+ {3}deadline=.*\n +\+ {3}until kubectl get node "\$n"/);
   const { changes, plans } = fix(script('; '), cluster(), 'roll.sh');
   assert.equal(changes, []);
   assert.match(plans[0]!.instructions![0]!.text, /roll.sh:3: .*etcd is healthy/);

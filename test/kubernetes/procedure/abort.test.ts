@@ -251,9 +251,9 @@ test('the generated graceful stop command restarts the kubelet if it fails partw
   assert.equal(lab.run(`${stop.command}\n${stop.rollback}`).left, []);
 });
 
-test('the lines that fix adds to a script without set -e stop it at the first node that fails, which stays cordoned', () => {
+test('the lines that fix suggests for a script without set -e stop it at the first node that fails, which stays cordoned', () => {
   const text = '#!/bin/sh\nfor n in w-1 w-2; do ssh "ops@$n" sudo systemctl reboot; done\n';
-  const { after } = fix(text, clusterOf('kubeadm'), 'roll.sh').changes[0]!;
+  const { after } = fix(text, clusterOf('kubeadm'), 'roll.sh').proposed[0]!;
   assert.equal(nodesOf(lab.run(after, {}, 'sh').calls, 'uncordon'), ['w-1', 'w-2']);
   for (const failing of ['drain', 'boot_id', 'systemctl reboot', 'bootID', 'node/w-1']) {
     const { status, calls } = lab.run(after, { FAIL_ON: failing }, 'sh');

@@ -113,9 +113,10 @@ test('a script that restarts API servers with a shutdown delay passes like its p
 
 test('suggested tasks map Ansible hosts given by address to node names, and skip the etcd check on k3s agents', () => {
   const playbook = '- hosts: all\n  tasks:\n    - ansible.builtin.reboot:\n';
-  const { printed } = fix(playbook, clusterOf('k3s'), 'site.yml', { hosts: '[all]\n192.0.2.11\n192.0.2.12\n192.0.2.23\n' });
-  assert.match(printed, 'node_names: { "192.0.2.11": cp-1, "192.0.2.12": cp-2, "192.0.2.23": w-3 }');
-  assert.match(printed, /k3s kubectl get --raw=\/readyz\/etcd[^-]*--request.*when: "node_names.get\(.*\) in \['cp-1', 'cp-2'\]"/s);
+  const { proposed } = fix(playbook, clusterOf('k3s'), 'site.yml', { hosts: '[all]\n192.0.2.11\n192.0.2.12\n192.0.2.23\n' });
+  const { after } = proposed[0]!;
+  assert.match(after, 'node_names: { "192.0.2.11": cp-1, "192.0.2.12": cp-2, "192.0.2.23": w-3 }');
+  assert.match(after, /k3s kubectl get --raw=\/readyz\/etcd[^-]*--request.*when: "node_names.get\(.*\) in \['cp-1', 'cp-2'\]"/s);
 });
 
 test('the workloads that a reboot stops are listed with externally reachable ones first', () => {
@@ -129,7 +130,7 @@ test('the workloads that a reboot stops are listed with externally reachable one
 test('new waits are inserted after a wait for the node to go down, which would otherwise never end', () => {
   const down = '  until kubectl get node "$n" | grep -qw NotReady; do sleep 5; done\n';
   const script = `#!/bin/bash\nfor n in cp-1 cp-2; do\n  ssh "$n" sudo reboot\n${down}done\n`;
-  const { after } = fix(script, clusterOf('kubeadm'), 'roll.sh').changes[0]!;
+  const { after } = fix(script, clusterOf('kubeadm'), 'roll.sh').proposed[0]!;
   assert.match(after, `sudo reboot\n${down}  deadline=`);
 });
 

@@ -51,7 +51,7 @@ const joined = ({ parts }: Content): ScriptText => ({
   bindings: parts.flatMap(({ bindings }) => bindings),
 });
 
-function namesIn(inventory: Inventory): Set<string> {
+function namesIn(inventory: Inventory): Set<string | undefined> {
   const { nodes, workloads, services } = inventory;
   return new Set([
     ...machinesOf(inventory),
