@@ -42,14 +42,16 @@ const RUNBOOKS: Record<string, Files> = {
   },
   'a playbook with other names for its hosts': {
     'p.yml': `- hosts: all
-  serial: 1
   vars: { word: ${SECRET} }
   tasks:
     - command: /opt/report.sh {{ word }}
     - command: /opt/other.sh
     - command: /opt/third.sh
     - uri: { url: 'https://cmdb.example.com', method: POST, url_password: '{{ word }}' }
+    - { command: 'kubectl drain {{ ansible_host }} --ignore-daemonsets', delegate_to: localhost }
     - reboot:
+    - { command: 'kubectl wait --for=condition=Ready node/{{ ansible_host }} --timeout=10m', delegate_to: localhost }
+    - { command: 'kubectl uncordon {{ ansible_host }}', delegate_to: localhost }
 `,
     'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
     'hosts.ini': 'first ansible_host=w-1\nsecond ansible_host=w-2\n',

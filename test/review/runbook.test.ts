@@ -18,10 +18,11 @@ const read = (file: string) => readFileSync(file, 'utf8');
 const lintStatus = (folder: string, plan = 'p.sh') =>
   premortem(['lint', plan, 'cluster.json', '--no-mitigations', '--fail-on', 'review-first'], { cwd: folder }).status;
 
+const ETCD_HEALTHY = 'until ssh "$node" sudo etcdctl endpoint health --cluster; do sleep 5; done';
 const ASKING = loop(WORKERS, DRAIN, './cmdb.py "$node"', './chat.sh', UNCORDON);
 
 test('it opens on the worst item, and one key repairs it', () =>
-  review(loop(SERVERS, './chat.sh', DRAIN, REBOOT, READY, UNCORDON), async ({ start, host, after }) => {
+  review(loop(SERVERS, './chat.sh', DRAIN, REBOOT, READY, ETCD_HEALTHY, UNCORDON), async ({ start, host, after }) => {
     assert.match(screen(start), /\[5 Runbook\].*\nDO NOT START: line 7 [^]*\n \? +4 unknown [^]*\n>! +7 wait [^]*1 mistake, 1 question/);
     assert.match(screen(start), /Nodes: cp-1, cp-2 and cp-3[^]* - .*etcd[^]*\nr repair {2}a accept {2}e edit/);
     const repaired = await pressed(start, 'r', host);
@@ -30,6 +31,12 @@ test('it opens on the worst item, and one key repairs it', () =>
     assert.match(await after('n'), /\n>\? +4 unknown[^]*What does it change\?/);
     assert.match(await after('k k'), /Line 5 is a step: drain\. Nodes: cp-1/);
     assert.match(await after('h'), 'h does not settle this: r repair, a accept');
+  }));
+
+test('a suggestion has no key that applies it', () =>
+  review(loop(SERVERS, DRAIN, REBOOT, READY, UNCORDON), async ({ start, after }) => {
+    assert.match(screen(start), /\na accept {2}e edit/);
+    assert.match(await after('r'), 'r does not settle this');
   }));
 
 test('keys that are typed ahead wait for no simulation, and one diff saves all answers', () =>

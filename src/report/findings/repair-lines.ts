@@ -1,5 +1,6 @@
 /** The repair of each mistake as lines in the language of its plan. */
 import type { Change } from '../../advice/repair/change.js';
+import type { DiffLine } from '../../advice/repair/diff.js';
 import { editable } from '../../advice/repair/effect.js';
 import { planChange } from '../../advice/repair/plan-edits.js';
 import { isAtDrainModule } from '../../advice/repair/runbook/ansible.js';
@@ -21,14 +22,26 @@ import { shownDiff } from '../text/shown-diff.js';
 
 type Simulated = Checked['simulated'][number];
 
-/** The changed lines, with the one line that lies between two of them, or else precedes them. */
-function shownChange(change: Change, sources: Sources, isOwnFile: boolean): ShownEdit {
+/** The number that a line of a diff has in the old text. */
+function oldLineOf(diff: readonly DiffLine[], index: number): number {
+  const hunk = diff.findLastIndex(({ kind }, at) => kind === '@' && at < index && diff[at]!.text.startsWith('@@'));
+  const first = Number(/-(\d+)/.exec(diff[hunk]!.text)![1]);
+  return first + diff.slice(hunk, index).filter(({ kind }) => kind === ' ' || kind === '-').length;
+}
+
+/** The changed lines, with the one line that lies between two of them, or else precedes them. An edit by hand needs their numbers. */
+function shownChange(change: Change, sources: Sources, isOwnFile: boolean, isNumbered = false): ShownEdit {
   const diff = shownDiff(change, sources).filter(({ kind }) => kind !== 'file');
   const isChanged = (index: number): boolean => diff[index]?.kind === '+' || diff[index]?.kind === '-';
   const isShown = (index: number): boolean => isChanged(index) || (diff[index]!.kind === ' ' && diff[index + 1]?.kind === '+');
   const shown = [...diff.keys()].filter(isShown);
+  function headingAt(index: number, position: number): string[] {
+    if (shown[position - 1] === index - 1) return [];
+    if (isNumbered) return [`# line ${oldLineOf(diff, index)}`];
+    return position > 0 ? ['  ...'] : [];
+  }
   const lines = shown.flatMap((index, position) => [
-    ...(position > 0 && shown[position - 1] !== index - 1 ? ['  ...'] : []),
+    ...headingAt(index, position),
     `${diff[index]!.kind} ${diff[index]!.text.replace(/\r$/, '')}`.trimEnd(),
   ]);
   return { ...(!isOwnFile && { instruction: IN_FILE + change.file }), lines };
@@ -42,7 +55,7 @@ export function shownSuggestion({ changes, newTerms }: RunbookEdit, sources: Sou
   if (newTerms.length === 0 || newTerms.some(namesInventedObject)) return [];
   const reason = `only a suggestion, because the runbook does not use ${firstOf(newTerms, most)}`;
   return changes.map((change) => {
-    const { instruction, lines } = shownChange(change, sources, change.file === ownFile);
+    const { instruction, lines } = shownChange(change, sources, change.file === ownFile, true);
     return { instruction: instruction === undefined ? reason : `${reason}; ${instruction}`, lines };
   });
 }

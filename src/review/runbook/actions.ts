@@ -1,4 +1,5 @@
 /** The keys that settle what is under the cursor. */
+import { hasDiff } from '../../model/mistake.js';
 import { uniqueBy } from '../../model/collections.js';
 import { CHANGES_NOTHING, type CommentPosition, type LineAnswers } from '../../model/question.js';
 import type { Answer } from '../../model/reading.js';
@@ -85,7 +86,7 @@ function commentActions(state: State, item: Item, { line, comments, answers }: L
 }
 
 function repairAction(state: State, item: Item): Action[] {
-  if (item.kind !== 'mistake' || !item.cause.original.mistake!.edits?.length) return [];
+  if (item.kind !== 'mistake' || !hasDiff(item.cause.original.mistake!)) return [];
   const run = (): Next => {
     const decision = repairing(state.subject, item);
     return typeof decision === 'string' ? withNotice(state, decision, true) : decided(state, decision);

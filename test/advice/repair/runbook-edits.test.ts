@@ -7,6 +7,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { requiresPrograms } from '../../requires.js';
 import { clusterWith, DRAIN, loop, PAUSE, READY, REBOOT, UNCORDON } from '../mistakes/cluster.js';
+import { withSuggestion } from './suggestion.js';
 
 const test = suite('edits of runbooks');
 const folders = [];
@@ -36,7 +37,7 @@ test('fix --write keeps the mode, the encoding and the line ends, and a second r
   writeFileSync(path, bytesOf(...IGNORED.slice(0, -1)));
   chmodSync(path, 0o750);
   assert.is(run('fix').status, 1, 'without --write, the status is that of the file');
-  assert.is(run('fix', '--write').status, 2, 'without a cluster, nothing passes');
+  assert.is(run('fix', '--write').status, 0, 'no mistake is left');
   const expected = bytesOf(`${DRAIN} || exit 1`, REBOOT, PAUSE, READY, `${UNCORDON} || exit 1`);
   assert.is(readFileSync(path).toString('utf16le'), expected.toString('utf16le'));
   assert.is(statSync(path).mode & 0o777, 0o750);
@@ -94,7 +95,7 @@ test('SARIF has no edit of a line with a credential', () => {
 });
 
 test('a command behind && gets its new lines under the same condition', () => {
-  const after = script('state=$(ssh "$node" cat /etc/state)', `[ "$state" = pending ] && ${REBOOT}`).fixed();
+  const after = script('kubectl get node "$node"', 'state=$(ssh "$node" cat /etc/state)', `[ "$state" = pending ] && ${REBOOT}`).fixed();
   assert.match(after, /if \[ "\$state" = pending \]; then\n {4}kubectl drain "\$node" .*\n {4}kubectl uncordon "\$node"[^\n]*\n {2}fi\n/s);
 });
 
@@ -159,7 +160,7 @@ test('a drain for a play without serial comes with it', () => {
 const CONDITIONAL = ['- name: Reboot', '  ansible.builtin.reboot:', '  when: is_pending | default(true)', '  tags: [reboot]'];
 
 test('a drain takes three tasks, which have the condition and the tags of the reboot', () => {
-  const after = play(...CONDITIONAL).fixed();
+  const after = play('- command: kubectl get node {{ inventory_hostname }}', '  delegate_to: localhost', ...CONDITIONAL).fixed();
   assert.equal(
     [/^ {4}- name/gm, /when: "?is_pending/g, /tags: \[reboot\]/g].map((pattern) => after.match(pattern).length),
     [4, 4, 4],
@@ -196,8 +197,11 @@ requiresPrograms(test, 'ansible-lint')('new tasks pass ansible-lint, and no line
     [{}, '/readyz'],
     [{ 'cluster.json': clusterWith([]) }, 'etcdctl'],
   ]) {
-    const { path, fixed } = project('patch.yml', text, { 'hosts.ini': '[masters]\ncp-[1:3]\n', ...cluster });
-    assert.match(fixed(), check);
+    const { path, run } = project('patch.yml', text, { 'hosts.ini': '[masters]\ncp-[1:3]\n', ...cluster });
+    const { stdout: printed } = run('fix', '--write');
+    const after = withSuggestion(readFileSync(path, 'utf8'), printed);
+    assert.match(after, check);
+    writeFileSync(path, after);
     const { status, stdout } = spawnSync('ansible-lint', ['--offline', '-p', 'patch.yml'], {
       cwd: join(path, '..'),
       encoding: 'utf8',
