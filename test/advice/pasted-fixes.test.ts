@@ -1,6 +1,7 @@
 /** The published incident as a shell script. The fixes are taken from the output, and pasted into the script unchanged. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { applyPatch } from 'diff';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readInputs } from '../../src/check.js';
@@ -56,7 +57,9 @@ test('the commands that lint prints remove the DNS outage', () => {
 });
 
 test('the lines that fix suggests remove the DNS outage', () => {
-  expectCured(withSuggestion(SCRIPT, run(SCRIPT, 'fix', '--mitigate')), 'fix');
+  const printed = run(SCRIPT, 'fix', '--mitigate');
+  const written = applyPatch(SCRIPT, printed.slice(printed.indexOf('--- a/')));
+  expectCured(withSuggestion(written, printed), printed);
 });
 
 test('so do the commands of every other change that prevents the outage in the plan', () => {
