@@ -43,7 +43,8 @@ test('only a plan for several nodes needs a check after routine work, and each n
 
 test('fix contains routine work', () => {
   const { text } = run(loop([UPGRADE]), 'fix', '--mitigate', ...STRICT);
-  assert.match(text, /After: .* no predicted impact Window: .*\+kubectl drain /);
+  assert.match(text, /After: .* no predicted impact /);
+  assert.match(text, /only a suggestion.*\+ +kubectl drain /);
 });
 
 for (const work of ['sudo sysctl -w net.ipv4.ip_forward=0', 'sudo ufw enable', 'sudo /opt/harden.sh'])
