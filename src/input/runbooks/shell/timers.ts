@@ -16,7 +16,7 @@ function later(state: State, delay: number, run: (child: State) => Status): 0 {
   return 0;
 }
 
-/** Whoever types a delayed reboot is assumed to wait for it, but the limit of a command that waits must allow for the delay. */
+/** An operator who types a delayed reboot is assumed to wait for it, but the limit of a command that waits must allow for the delay. */
 function scheduled(words: readonly string[], delay: number): Runner {
   return (state, _, call) => {
     if (!state.isTyped) return later(state, delay, (child) => call(child, words));
