@@ -4,37 +4,42 @@
  */
 import * as fc from 'fast-check';
 import type { Test } from 'uvu';
+import { isLongRun } from './long.js';
 import { declaring } from './runner/declare.js';
 
 export interface Sample {
   readonly seed: number;
-  /** The number of cases in `npm test`. */
+  /** The number of cases in a long run. */
   readonly cases: number;
-  /** How many of them must call `checked()`. All, if left out. */
+  /** How many of the first cases run without `--long`. All, if left out. */
+  readonly inCi?: number;
+  /** How many of the `cases` must call `checked()`. All, if left out. */
   readonly minChecked?: number;
   /** False reports the first failing case as it is, for properties that are too slow to shrink. */
   readonly shrink?: false;
 }
 
-/** What `npm run test:properties` changes: a seed for all tests, and a multiple of their cases. Without a seed, it continues after those of `npm test`. */
-export interface LongRun {
+/** What `npm run test:properties` changes: a seed for all tests, and a multiple of their cases. Without a seed, it continues after those of a long run. */
+export interface FreshRun {
   readonly seed: number | undefined;
   readonly count: number;
 }
 
 type Check<T> = (value: T, checked: () => void) => void;
 
-/** Spaces the ranges of consecutive seeds, so that long runs with neighbouring seeds share no cases. */
+/** Spaces the ranges of consecutive seeds, so that runs with neighbouring seeds share no cases. */
 const SEED_SPACING = 1_000_003;
 
-export function samplers(longRun?: LongRun) {
-  const isContinued = longRun !== undefined && longRun.seed === undefined;
+export function samplers(freshRun?: FreshRun, isLong = isLongRun) {
+  const isContinued = freshRun !== undefined && freshRun.seed === undefined;
 
   /** Call `one` for each of the `cases`, and then `finish`. */
   function counting<T>(sample: Sample, check: Check<T>) {
-    const cases = sample.cases * (longRun?.count ?? 1);
-    // The share varies with the seed, so a long run asks for half of it.
-    const least = sample.minChecked === undefined ? cases : longRun ? (sample.minChecked * longRun.count) / 2 : sample.minChecked;
+    const usual = isLong ? sample.cases : (sample.inCi ?? sample.cases);
+    const cases = freshRun ? sample.cases * freshRun.count : usual;
+    // The share varies with the cases, so a run of other cases asks for half of it.
+    const margin = freshRun || cases < sample.cases ? 2 : 1;
+    const least = sample.minChecked === undefined ? cases : (sample.minChecked * cases) / sample.cases / margin;
     let checkedCases = 0;
     function one(value: T): void {
       let isChecked = false;
@@ -51,7 +56,7 @@ export function samplers(longRun?: LongRun) {
   async function forAll<T>(values: fc.Arbitrary<T>, sample: Sample, check: Check<T>): Promise<void> {
     const { cases, one, finish } = counting(sample, check);
     await fc.assert(fc.property(values, one), {
-      seed: longRun?.seed ?? sample.seed,
+      seed: freshRun?.seed ?? sample.seed,
       numRuns: cases,
       ...(isContinued && { path: String(sample.cases) }),
       endOnFailure: sample.shrink === false,
@@ -65,7 +70,7 @@ export function samplers(longRun?: LongRun) {
   function forSeeds(sample: Sample, check: Check<number>): void {
     const { cases, one, finish } = counting(sample, check);
     const first =
-      longRun?.seed === undefined ? sample.seed + (isContinued ? sample.cases : 0) : Math.imul(longRun.seed, SEED_SPACING) >>> 1;
+      freshRun?.seed === undefined ? sample.seed + (isContinued ? sample.cases : 0) : Math.imul(freshRun.seed, SEED_SPACING) >>> 1;
     for (let seed = first; seed < first + cases; seed++)
       try {
         one(seed);
@@ -79,8 +84,8 @@ export function samplers(longRun?: LongRun) {
   return { forAll, forSeeds };
 }
 
-/** The runner sets this for a long run. */
-const longRun: LongRun | undefined = process.env.PREMORTEM_LONG_RUN ? JSON.parse(process.env.PREMORTEM_LONG_RUN) : undefined;
+/** The runner sets this for `npm run test:properties`. */
+const freshRun: FreshRun | undefined = process.env.PREMORTEM_FRESH_RUN ? JSON.parse(process.env.PREMORTEM_FRESH_RUN) : undefined;
 
 /** Registers property tests in a suite. They run in `npm test`, or in `test:programs` if they need one, and with more cases in `npm run test:properties`. */
 export const propertyTests =
@@ -88,7 +93,7 @@ export const propertyTests =
   (title: string, body: (given: ReturnType<typeof samplers>) => void | Promise<void>) =>
     declaring(test, { groups: [programs ? 'programs' : 'node', 'properties'], missing: programs?.available ? undefined : programs?.needs })(
       title,
-      () => body(samplers(longRun)),
+      () => body(samplers(freshRun)),
     );
 
 /** Numbers in [0, 1) from a seed: mulberry32 (Tommy Ettinger, public domain). */

@@ -24,8 +24,8 @@ const MAX_WORKERS = 4;
 const LAB_WORKERS = 3;
 /** These run last, one at a time. `production` needs all cores, and the others compare with timers of the kernel, to fractions of a second. */
 const TIMING_SENSITIVE = /^lab\/(lab|lookups|new-connections|production)\./;
-/** A long run has this many times the cases of `npm test`, unless `--count` is given. */
-const LONG_RUN_COUNT = 3;
+/** `npm run test:properties` has this many times the cases of a long run, unless `--count` is given. */
+const FRESH_RUN_COUNT = 3;
 
 function stop(problem: string): never {
   console.error(problem);
@@ -78,9 +78,10 @@ const groups: readonly Group[] = GROUPS.filter((group) => asked.includes(group))
 if (groups.length < asked.length) stop(`no such group: ${options.group}; the groups are ${GROUPS.join(', ')}`);
 if (options.record && groups.length > 1) stop('--record needs one group');
 if (options.group === 'properties') {
-  const longRun = { seed: integerOption('seed', options.seed), count: integerOption('count', options.count) ?? LONG_RUN_COUNT };
-  process.env.PREMORTEM_LONG_RUN = JSON.stringify(longRun);
+  const freshRun = { seed: integerOption('seed', options.seed), count: integerOption('count', options.count) ?? FRESH_RUN_COUNT };
+  process.env.PREMORTEM_FRESH_RUN = JSON.stringify(freshRun);
 } else if ((options.seed ?? options.count) !== undefined) stop('--seed and --count are options of npm run test:properties');
+if (options.long || options.group === 'properties') process.env.PREMORTEM_LONG = '1';
 const names = testFiles(parts).filter((name) => groups.includes(groupOfFile(name) ?? groups[0]!));
 
 mkdirSync(join(root, '.tmp'), { recursive: true });
@@ -109,7 +110,7 @@ const jobs = files.map(
     usesBuild: buildNeededBy(file) !== undefined,
     verbose,
     title,
-    limit: options.long ? undefined : LAB_SAMPLES[file.name],
+    limit: LAB_SAMPLES[file.name],
   }),
 );
 const results = await runAll(jobs, worker, folder);

@@ -15,7 +15,7 @@ const property = propertyTests(test);
 
 const counts = { plans: 0, verified: 0 };
 test.after(() => {
-  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+  if (process.env.PREMORTEM_FRESH_RUN) console.log(counts);
 });
 
 /** A case counts as checked if its report has a verified fix. */

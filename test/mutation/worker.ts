@@ -37,7 +37,7 @@ async function load(bundle: string): Promise<LoadedTest[]> {
   await import('../../src/plugins/registry/all.js');
   await import(pathToFileURL(bundle).href);
   const all = declared.splice(0).flatMap((suite) => suite.tests.map((test) => ({ ...test, suite })));
-  const tests = all.filter(({ groups = ['node'], missing }) => groups.includes('node') && missing === undefined);
+  const tests = all.filter(({ groups = ['node'], missing, isLong }) => groups.includes('node') && missing === undefined && !isLong);
   files.set(bundle, tests);
   for (const suite of new Set(tests.map((test) => test.suite))) {
     started.add(suite);

@@ -93,7 +93,7 @@ property('an order that passes has a script that passes, in which lint finds no 
       remove();
     }
   });
-  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+  if (process.env.PREMORTEM_FRESH_RUN) console.log(counts);
 });
 
 test.run();

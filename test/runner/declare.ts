@@ -1,5 +1,5 @@
 /** Stands in for `uvu` in test files. It only records suites, so that the worker can select tests by group before uvu runs them. */
-import type { Callback, Test } from 'uvu';
+import type { Callback } from 'uvu';
 import type { Group } from './groups.js';
 
 interface Needs {
@@ -7,6 +7,8 @@ interface Needs {
   readonly groups?: readonly Group[];
   /** What the test needs and this machine lacks. The test is then counted as skipped. */
   readonly missing?: string | undefined;
+  /** Only `--long` runs it. */
+  readonly isLong?: boolean;
 }
 
 export interface DeclaredTest extends Needs {
@@ -43,8 +45,9 @@ export function suite(name = '', context = {}) {
 
 export const test = suite();
 
-/** A function that registers tests with these needs in a suite. */
-export function declaring<T>(target: Test<T>, needs: Needs): (title: string, body: Callback<T>) => void {
-  const declare: (title: string, body: Callback<T>, needs: Needs) => void = target;
-  return (title, body) => declare(title, body, needs);
+type Declare<T> = (title: string, body: Callback<T>, needs?: Needs) => void;
+
+/** A function that registers tests with these needs in a suite, or through another such function. */
+export function declaring<T>(declare: Declare<T>, needs: Needs): Declare<T> {
+  return (title, body, more) => declare(title, body, { ...needs, ...more });
 }

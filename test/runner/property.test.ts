@@ -9,9 +9,9 @@ import { samplers } from '../property.js';
 const test = suite('the helper of property tests');
 const { forAll, forSeeds } = samplers();
 
-function seedsOf(longRun) {
+function seedsOf(freshRun) {
   const seen = [];
-  samplers(longRun).forSeeds({ seed: 10, cases: 2 }, (seed, checked) => {
+  samplers(freshRun).forSeeds({ seed: 10, cases: 2 }, (seed, checked) => {
     seen.push(seed);
     checked();
   });
@@ -38,16 +38,26 @@ test('reports the failing case', async () => {
   assert.throws(() => forSeeds({ seed: 1, cases: 50 }, failFromSeven), /^case 7: /);
 });
 
-test('a long run continues after the usual cases, or draws new ones from its seed', async () => {
+test('a fresh run continues after the usual cases, or draws new ones from its seed', async () => {
   assert.equal(seedsOf(undefined), [10, 11]);
   assert.equal(seedsOf({ count: 2 }), [12, 13, 14, 15]);
-  const valuesOf = async (longRun, cases) => {
+  const valuesOf = async (freshRun, cases) => {
     const seen = [];
-    await samplers(longRun).forAll(fc.nat(), { seed: 1, cases }, (value, checked) => checked(seen.push(value)));
+    await samplers(freshRun).forAll(fc.nat(), { seed: 1, cases }, (value, checked) => checked(seen.push(value)));
     return seen;
   };
   assert.equal([...(await valuesOf(undefined, 3)), ...(await valuesOf({ count: 1 }, 3))], await valuesOf(undefined, 6));
   assert.is(new Set([...seedsOf({ count: 2 }), ...seedsOf({ seed: 1, count: 2 }), ...seedsOf({ seed: 2, count: 2 })]).size, 12);
+});
+
+test('only a long run has the cases behind those of CI', () => {
+  const seen = (isLong) => {
+    const seeds = [];
+    samplers(undefined, isLong).forSeeds({ seed: 10, cases: 4, inCi: 2 }, (seed, checked) => checked(seeds.push(seed)));
+    return seeds;
+  };
+  assert.equal(seen(false), [10, 11]);
+  assert.equal(seen(true), [10, 11, 12, 13]);
 });
 
 test('no test calls fast-check except through the property helper', () => {

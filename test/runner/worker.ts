@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Callback } from 'uvu';
 import '../../src/plugins/registry/all.js';
+import { isLongRun } from '../long.js';
 import { type DeclaredSuite, type DeclaredTest, declared } from './declare.js';
 import { type Group, groupIn, groupOfFile } from './groups.js';
 
@@ -14,7 +15,7 @@ export interface Job {
   readonly usesBuild: boolean;
   /** Only the tests whose title contains this text are run. */
   readonly title: string;
-  /** Only so many of the first tests of each suite are run. The others are counted as skipped. */
+  /** Without `--long`, only so many of the first tests of each suite are run. */
   readonly limit?: number;
   /** Prints the title and time of every test. */
   readonly verbose: boolean;
@@ -85,14 +86,12 @@ async function runFile(job: Job): Promise<Counts> {
   if (declared.length === 0) return fail('registered no suite: is .run() missing?');
   if (declared.every(({ tests }) => tests.length === 0)) return fail('has no test');
   for (const suite of declared) {
-    const named = suite.tests.filter(({ title }) => title.includes(job.title));
+    const sampled = isLongRun ? suite.tests : suite.tests.slice(0, job.limit).filter(({ isLong }) => !isLong);
+    const named = sampled.filter(({ title }) => title.includes(job.title));
     const selected = named.filter(({ groups = ['node'] }) =>
       groups.some((group) => job.groups.includes(groupOfFile(job.name) ?? groupIn(job.name, group))),
     );
-    const sampled = selected.filter((test) => suite.tests.indexOf(test) < (job.limit ?? Infinity));
-    if (sampled.length < selected.length)
-      console.log(`${job.name} skipped: ${selected.length - sampled.length} tests that run with --long`);
-    const runnable = sampled.filter(({ missing }) => missing === undefined);
+    const runnable = selected.filter(({ missing }) => missing === undefined);
     counts.otherGroups += named.length - selected.length;
     counts.skipped += selected.length - runnable.length;
     for (const missing of new Set(selected.flatMap(({ missing }) => missing ?? [])))

@@ -47,7 +47,7 @@ const EDITS = {
 
 const counts = { pairs: 0, worse: 0 };
 test.after(() => {
-  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+  if (process.env.PREMORTEM_FRESH_RUN) console.log(counts);
 });
 
 for (const [title, edit] of Object.entries(EDITS))

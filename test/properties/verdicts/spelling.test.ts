@@ -24,7 +24,7 @@ const property = propertyTests(test);
 
 const counts = { pairs: 0, equal: 0, clean: 0 };
 test.after(() => {
-  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+  if (process.env.PREMORTEM_FRESH_RUN) console.log(counts);
 });
 
 function lint(files, ...args) {

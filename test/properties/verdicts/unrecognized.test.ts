@@ -22,7 +22,7 @@ const property = propertyTests(test);
 
 const counts = { harmful: 0 };
 test.after(() => {
-  if (process.env.PREMORTEM_LONG_RUN) console.log(counts);
+  if (process.env.PREMORTEM_FRESH_RUN) console.log(counts);
 });
 
 const wordOf = ({ below }) => `zq${below(1000)}x`;
