@@ -1,8 +1,5 @@
-/** IANA time zones, from the platform's own database. */
-import { cached } from './memoize.js';
+/** Local times and IANA time zones. */
 import { unlessThrows } from './values.js';
-
-const DAY = 86_400_000;
 
 /** A parsed local time. `local` is in milliseconds as if it were UTC, or since midnight if it has no date. `offset` is east of UTC. */
 export interface LocalTime {
@@ -16,9 +13,8 @@ export function localTime(text: string): LocalTime | undefined {
   const match = /^(?:(\d{4}-\d{2}-\d{2})[T ])?(\d{1,2}):(\d{2})(?::(\d{2})(?:\.\d+)?)?(?:\s*(Z|[+-]\d{2}:?\d{2}))?$/.exec(text);
   const [, date, hours, minutes, seconds, zone] = match ?? [];
   if (!match || Number(hours) > 23 || Number(minutes) > 59 || Number(seconds ?? 0) > 59) return undefined;
-  const day = date === undefined ? 0 : Date.parse(`${date}T00:00:00Z`);
-  // `Date.parse` rolls an invalid day over into the next month.
-  if (Number.isNaN(day) || (date !== undefined && !new Date(day).toISOString().startsWith(date))) return undefined;
+  if (date !== undefined && !isDate(date)) return undefined;
+  const day = date === undefined ? 0 : Date.parse(date);
   const offset = zone === undefined ? undefined : offsetOf(zone);
   if (offset !== undefined && Math.abs(offset) > MAX_OFFSET) return undefined;
   return {
@@ -52,49 +48,25 @@ export function offsetText(offset: number): string {
   return offset === 0 ? 'Z' : `${offset < 0 ? '-' : '+'}${two(Math.floor(minutes / 60))}:${two(Math.floor(minutes) % 60)}`;
 }
 
-export const isZone = (zone: string): boolean => unlessThrows(() => formatOf(zone)) !== undefined;
+export const isZone = (zone: string): boolean => unlessThrows(() => new Temporal.ZonedDateTime(0n, zone)) !== undefined;
 
 /** All zone names, for suggestions. */
 export const zoneNames = (): readonly string[] => ['UTC', ...Intl.supportedValuesOf('timeZone')];
 
-/** The local time in a zone at an instant, in milliseconds as if it were UTC. Throws on an unknown zone. */
-export function wallClockAt(zone: string, utc: number): number {
-  const part = Object.fromEntries(
-    formatOf(zone)
-      .formatToParts(utc)
-      .map(({ type, value }) => [type, Number(value)]),
-  );
-  return Date.UTC(part.year!, part.month! - 1, part.day, part.hour, part.minute, part.second);
-}
+const inZone = (zone: string, utc: number): Temporal.ZonedDateTime =>
+  Temporal.Instant.fromEpochMilliseconds(Math.floor(utc)).toZonedDateTimeISO(zone);
 
-/**
- * The instants of a local time, in order: none if a daylight saving change skips it, and two if one repeats it. Tries the offsets of the
- * previous and the next day, since a zone changes at most once between them.
- */
+const plain = (local: number): Temporal.PlainDateTime => inZone('UTC', local).toPlainDateTime();
+
+/** The UTC offset of a zone at an instant, in milliseconds. Throws on an unknown zone. */
+export const offsetAt = (zone: string, utc: number): number => inZone(zone, utc).offsetNanoseconds / 1e6;
+
+/** The instants of a local time, in order: none if a daylight saving change skips it, and two if one repeats it. */
 export function instantsOf(zone: string, local: number): readonly number[] {
-  const offsets = [local - DAY, local + DAY].map((utc) => wallClockAt(zone, utc) - utc);
-  const candidates = [...new Set(offsets.map((offset) => local - offset))].sort((a, b) => a - b);
-  return candidates.filter((utc) => wallClockAt(zone, utc) === local);
-}
-
-const formats = new Map<string, Intl.DateTimeFormat>();
-
-function formatOf(zone: string): Intl.DateTimeFormat {
-  return cached(
-    formats,
-    zone,
-    () =>
-      new Intl.DateTimeFormat('en-GB', {
-        timeZone: zone,
-        hourCycle: 'h23',
-        year: 'numeric',
-        month: '2-digit',
-        day: '2-digit',
-        hour: '2-digit',
-        minute: '2-digit',
-        second: '2-digit',
-      }),
-  );
+  const time = plain(local);
+  const earlier = time.toZonedDateTime(zone, { disambiguation: 'earlier' });
+  const later = time.toZonedDateTime(zone, { disambiguation: 'later' });
+  return time.equals(earlier) ? [...new Set([earlier.epochMilliseconds, later.epochMilliseconds])] : [];
 }
 
 /** A local time that does not exist in its zone, or occurs twice. */
@@ -113,13 +85,11 @@ export function timeAmbiguity({ local }: LocalTime, zone: string): AmbiguousTime
   const iso = new Date(local).toISOString();
   const [day, time] = [iso.slice(0, 10), iso.slice(11, iso.slice(17, 19) === '00' ? 16 : 19)];
   if (instants.length === 0) {
-    const before = wallClockAt(zone, local - DAY) - (local - DAY);
-    const after = wallClockAt(zone, local + DAY) - (local + DAY);
-    const next = new Date(local - before + after).toISOString();
+    const next = plain(local).toZonedDateTime(zone, { disambiguation: 'later' }).toPlainDateTime();
     return {
       kind: 'gap',
       said: `there is no ${time} on ${day} in ${zone}: a daylight saving change skips it`,
-      instead: [next.slice(0, 16)],
+      instead: [next.toString({ smallestUnit: 'minute' })],
     };
   }
   const written = instants.map((utc) => `${day}T${time}${offsetText(local - utc)}`);
@@ -131,10 +101,8 @@ export function timeAmbiguity({ local }: LocalTime, zone: string): AmbiguousTime
 }
 
 /** Whether a text is an existing date, such as `2026-11-24`. */
-export function isDate(text: string): boolean {
-  const day = /^\d{4}-\d{2}-\d{2}$/.test(text) ? new Date(`${text}T00:00:00Z`) : undefined;
-  return day !== undefined && !Number.isNaN(day.getTime()) && day.toISOString().startsWith(text);
-}
+export const isDate = (text: string): boolean =>
+  /^\d{4}-\d{2}-\d{2}$/.test(text) && unlessThrows(() => Temporal.PlainDate.from(text)) !== undefined;
 
 /** As Go and OpenSSL abbreviate the months. */
 export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

@@ -86,6 +86,7 @@ const ONLY: readonly (readonly [RegExp, RegExp])[] = [
 const FORBIDDEN: readonly (readonly [RegExp, string])[] = [
   [/\bDate\.now\b/, 'Date.now'],
   [/\bnew Date\(\s*\)|(?<!new )\bDate\(\s*\)/, 'new Date()'],
+  [/\bTemporal\.Now\b/, 'Temporal.Now'],
   [/\bMath\.random\b/, 'Math.random'],
   [/(?<![.\w])console\s*[.[]/, 'console'],
   [/(?<![.\w])process\.[a-z]/, 'process'],

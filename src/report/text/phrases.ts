@@ -6,7 +6,7 @@ import { describeDurationRange, approximateDuration } from '../../model/duration
 import { affectsOnlyReusedPorts } from '../../model/impacts/reused-ports.js';
 import type { ClassKey, Impact, Stuck, Timeline } from '../../model/timeline.js';
 import type { ImpactKind } from '../../model/impacts/kinds.js';
-import { instantsOf, isZone, localTime, wallClockAt } from '../../model/time-zone.js';
+import { instantsOf, isZone, localTime, offsetAt } from '../../model/time-zone.js';
 
 /** Where only a part of the API fails: the rest goes on answering. */
 export const IN_PART = {
@@ -163,7 +163,7 @@ function changed(start: string, zone: string | undefined, ms: number): number {
   const time = zone === undefined ? undefined : localTime(start);
   if (!time?.dated || time.offset !== undefined || !isZone(zone!)) return 0;
   const [began] = instantsOf(zone!, time.local);
-  return began === undefined ? 0 : wallClockAt(zone!, began + ms) - time.local - ms + (ms % 1000);
+  return began === undefined ? 0 : offsetAt(zone!, began + ms) - offsetAt(zone!, began);
 }
 
 /** The zone that a start is written in: its offset where it has one, else the zone given beside it. */
