@@ -1,6 +1,6 @@
 import type { Rule } from '../engine/judge/rule/rule.js';
 import type { Finding } from '../model/finding.js';
-import { cached, lazy } from '../model/memoize.js';
+import { lazy } from '../model/memoize.js';
 import { identityText } from '../model/wording.js';
 import { type Applied, applyManifests, factsOf } from './desired/apply.js';
 import type { DesiredObject } from '../input/read/desired-object.js';
@@ -39,7 +39,7 @@ export function clusterState(
   const results = new Map<string, Applied>();
   const apply: ClusterState['apply'] = (observed) => {
     const key = observed.map(({ at }) => at.file + at.pointer).join('\n');
-    return cached(results, key, () => applyManifests(observed, manifests));
+    return results.getOrInsertComputed(key, () => applyManifests(observed, manifests));
   };
   const objects = [...manifests.objects.values()];
   const files = new Set([...objects, ...manifests.previous.values()].map(({ place }) => place.file));

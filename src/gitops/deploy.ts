@@ -1,5 +1,4 @@
 import { hash } from 'node:crypto';
-import { cached } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
 import { apiGroupOf, type DesiredObject, keyOf, kindOf, nameOf } from '../input/read/desired-object.js';
 import { isApplication, isFluxKustomization, isDeployer } from './deployer-kinds.js';
@@ -252,8 +251,8 @@ export class Deployments {
       charts,
       rendering,
     };
-    cached(this.targets, target, () => []);
-    cached(this.deployers, target, () => new Map()).set(owner, deployer);
+    this.targets.getOrInsertComputed(target, () => []);
+    this.deployers.getOrInsertComputed(target, () => new Map()).set(owner, deployer);
     this.tasks.set(deployer, task);
     return deployer;
   }
@@ -261,8 +260,8 @@ export class Deployments {
   private add(rendered: DesiredObject, deployer: Deployer, { target, owner, parent }: Task): void {
     const inputs = parent ? [...rendered.inputs, parent.place.file, ...parent.inputs] : rendered.inputs;
     const object = { ...rendered, inputs, owners: [...(parent?.owners ?? []), owner], delivery: deliveryOf(deployer, rendered) };
-    cached(this.targets, target, () => []).push(object);
-    cached(this.byKind, `${target}\n${kindOf(object)}`, () => []).push(object);
+    this.targets.getOrInsertComputed(target, () => []).push(object);
+    this.byKind.getOrInsertComputed(`${target}\n${kindOf(object)}`, () => []).push(object);
     if (!isDeployer(object)) return;
     const identity = JSON.stringify([target, object.value]);
     if (this.followed.has(identity)) return;

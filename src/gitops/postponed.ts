@@ -1,5 +1,4 @@
 /** Builds that wait until a change turns out to reach them. */
-import { cached } from '../model/memoize.js';
 import { isEqual } from '../model/values.js';
 import type { DesiredObject } from '../input/read/desired-object.js';
 import type { BuildSources } from './render/build-sources.js';
@@ -39,12 +38,12 @@ export class ProviderIndex {
   private readonly providers = new Map<string, { readonly found: Staged[]; searched: number }>();
 
   add(target: string, build: Staged): void {
-    cached(this.builds, target, () => []).push(build);
+    this.builds.getOrInsertComputed(target, () => []).push(build);
   }
 
   of(target: string, kind: string): readonly Staged[] {
     const all = this.builds.get(target) ?? [];
-    const index = cached(this.providers, `${target}\n${kind}`, () => ({ found: [], searched: 0 }));
+    const index = this.providers.getOrInsertComputed(`${target}\n${kind}`, () => ({ found: [], searched: 0 }));
     index.found.push(...all.slice(index.searched).filter(({ sources }) => sources.declaresKind(kind)));
     index.searched = all.length;
     return index.found;

@@ -1,6 +1,5 @@
 /** Kustomizations that declare the same workload or deployer are alternatives, and stand for separate clusters. */
 import { posix } from 'node:path';
-import { cached } from '../model/memoize.js';
 import { isRecord, textAt, textsAt } from '../model/values.js';
 import type { Unit } from './render/units.js';
 import { joinPath, type Tree } from './tree.js';
@@ -20,7 +19,7 @@ const identitiesIn = (text: string): Identity[] =>
   });
 
 export function identitiesAt(tree: Tree, path: string, known: Map<string, readonly Identity[]>): readonly Identity[] {
-  return cached(known, path, () => {
+  return known.getOrInsertComputed(path, () => {
     known.set(path, []);
     const file = tree.kustomizationIn(path);
     if (file === undefined) return identitiesIn(tree.text(path) ?? '');

@@ -1,6 +1,6 @@
 /** Finds add-ons in a cluster. Mirrors and vendors rename images, so labels, Helm releases and CRDs count too. */
 import type { Inventory, Workload } from '../model/inventory.js';
-import { cached, memoize } from '../model/memoize.js';
+import { memoize } from '../model/memoize.js';
 import type { Located } from '../model/place.js';
 import { builderOf, isExcludedFrom, isImageOf } from './addon-images.js';
 import { type Support, supportOf } from './addon-support.js';
@@ -58,7 +58,7 @@ function findByImage(inventory: Inventory): RunningAddon[] {
     const found = new Map<AddonSupport, RunningAddon>();
     for (const image of workload.images ?? []) {
       const { repository, tag } = splitImage(image);
-      for (const addon of cached(byRepository, repository, () => addonsOf(repository))) {
+      for (const addon of byRepository.getOrInsertComputed(repository, () => addonsOf(repository))) {
         const application = applicationOf(inventory, workload);
         const isScheduledAddon = workload.kind === 'CronJob' && addonsNamed(tables, application.name ?? workload.name).includes(addon);
         if (found.has(addon) || (isJob(workload) && !isScheduledAddon)) continue;

@@ -1,7 +1,7 @@
 /** Label and node selectors (https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors). */
 import type { LabelMap, LabelSelector, Requirement } from '../model/cluster-object.js';
 import { append } from '../model/collections.js';
-import { cached, memoize } from '../model/memoize.js';
+import { memoize } from '../model/memoize.js';
 import { lookUp } from '../model/values.js';
 
 export const labelValue = (labels: LabelMap, key: string): string | undefined => lookUp(labels, key);
@@ -121,7 +121,8 @@ const byNamespace = memoize((objects: readonly Labelled[]) => Map.groupBy(object
 const byLabel = memoize((objects: readonly Labelled[]) => {
   const index = new Map<string, Map<string, Labelled[]>>();
   const newValues = (): Map<string, Labelled[]> => new Map();
-  for (const object of objects) for (const key in object.labels) append(cached(index, key, newValues), object.labels[key]!, object);
+  for (const object of objects)
+    for (const key in object.labels) append(index.getOrInsertComputed(key, newValues), object.labels[key]!, object);
   return index;
 });
 

@@ -6,7 +6,7 @@ import { type Declaration, declaredName } from '../model/declaration.js';
 import { originOf } from '../model/declared-inventory.js';
 import { countPods, findNode, type Inventory, nodesIn } from '../model/inventory.js';
 import type { EndedJob, NodeResult } from '../model/maintenance.js';
-import { cached, memoize } from '../model/memoize.js';
+import { memoize } from '../model/memoize.js';
 import type { ActionStep, Plan } from '../model/plan.js';
 import type { Timeline } from '../model/timeline.js';
 import { runToCompletion } from '../engine/simulate/explore/work.js';
@@ -79,7 +79,7 @@ export function outcomeOfDrain(
   const known = keptAnswers(originOf(inventory))(rules);
   if (known.size > MAX_KEPT_ANSWERS) known.clear();
   const key = JSON.stringify([nodes, isThorough, before, today, seed, declarationsFor(inventory, nodes)]);
-  return underPolicy(cluster, cached(known, key, ask));
+  return underPolicy(cluster, known.getOrInsertComputed(key, ask));
 }
 
 function findEndedJobs(inventory: Inventory, { pods = [] }: Timeline): EndedJob[] {

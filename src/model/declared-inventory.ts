@@ -1,7 +1,7 @@
 /** The variants of an inventory that differ only in what owners have declared. */
 import type { Declaration } from './declaration.js';
 import type { Inventory } from './inventory.js';
-import { cached, memoize } from './memoize.js';
+import { memoize } from './memoize.js';
 
 const origins = new WeakMap<Inventory, Inventory>();
 
@@ -15,7 +15,7 @@ export function withDeclarations(inventory: Inventory, added: readonly Declarati
   const { declarations: own = [] } = inventory;
   const key = JSON.stringify(added);
   if (added.length === 0 || key === JSON.stringify(own)) return inventory;
-  const variant = cached(variantsOf(inventory), key, () => ({ ...inventory, declarations: [...own, ...added] }));
+  const variant = variantsOf(inventory).getOrInsertComputed(key, () => ({ ...inventory, declarations: [...own, ...added] }));
   origins.set(variant, originOf(inventory));
   return variant;
 }

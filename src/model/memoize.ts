@@ -1,14 +1,7 @@
 /** Caches a function's result by the identity of its argument, for as long as that object lives. */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
-  const known = new WeakMap<K, { readonly value: V }>();
-  return (key) => {
-    let entry = known.get(key);
-    if (!entry) {
-      entry = { value: compute(key) };
-      known.set(key, entry);
-    }
-    return entry.value;
-  };
+  const known = new WeakMap<K, V>();
+  return (key) => known.get(key) ?? known.getOrInsertComputed(key, compute);
 }
 
 /** Like `memoize` for a function of more arguments. Results are told apart by the second argument, or by `keyOf`. */
@@ -19,7 +12,7 @@ export function memoizePerKey<K extends object, Args extends unknown[], V>(
   const resultsOf = memoize((_owner: K) => new Map<unknown, V>());
   return (owner, ...args) => {
     const [results, key] = [resultsOf(owner), keyOf ? keyOf(...args) : args[0]];
-    return results.get(key) ?? cached(results, key, () => compute(owner, ...args));
+    return results.get(key) ?? results.getOrInsertComputed(key, () => compute(owner, ...args));
   };
 }
 
@@ -33,11 +26,7 @@ export function memoizeByItems<Item extends object, V>(compute: (items: readonly
   const root: Branch<V> = {};
   return (items) => {
     let branch = root;
-    for (const item of items) {
-      const next = (branch.next ??= new WeakMap());
-      if (!next.has(item)) next.set(item, {});
-      branch = next.get(item)!;
-    }
+    for (const item of items) branch = (branch.next ??= new WeakMap()).getOrInsertComputed(item, () => ({}));
     branch.result ??= { value: compute(items) };
     return branch.result.value;
   };
@@ -74,12 +63,3 @@ const setOf = memoize((items: readonly unknown[]): ReadonlySet<unknown> => new S
 
 /** `items.includes(item)` in constant time, for a list that does not change and is searched often. */
 export const contains = <Item>(items: readonly Item[], item: Item): boolean => setOf(items).has(item);
-
-/** The entry of a map, computed on first use. */
-export function cached<K, V>(map: Map<K, V>, key: K, compute: () => V): V {
-  const known = map.get(key);
-  if (known !== undefined || map.has(key)) return known!;
-  const value = compute();
-  map.set(key, value);
-  return value;
-}

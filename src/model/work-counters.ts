@@ -1,5 +1,4 @@
 /** Deterministic measures of the work on this thread. Tests compare them with a golden file, and no result depends on them. */
-import { cached } from './memoize.js';
 
 /** Why a scenario is simulated. */
 export type RunPurpose = 'scenarios' | 'pods' | 'mistakes' | 'mitigations' | 'verification';
@@ -32,7 +31,7 @@ let reads: ReadCounts = new Map();
 
 /** Counts one pass of a file through a stage. */
 export function countRead(file: string, stage: ReadStage): void {
-  cached(reads, file, () => ({ parsed: 0, converted: 0, joined: 0 }))[stage]++;
+  reads.getOrInsertComputed(file, () => ({ parsed: 0, converted: 0, joined: 0 }))[stage]++;
 }
 
 /** Returns the reads since the previous call. */

@@ -4,7 +4,6 @@ import type { Place } from '../model/place.js';
 import { differencesOf } from '../report/compare/difference.js';
 import { withRemovedFacts } from '../report/compare/removed-facts.js';
 import { type ChangedLines, spotIn, touchedLines } from '../report/compare/changed-lines.js';
-import { cached } from '../model/memoize.js';
 import { isUserFile } from '../input/load/discovered-inputs.js';
 import { analyzeChange, type AnalyzedChange } from './changes/analyze-change.js';
 import { changedPlans, withUnresolved } from './changes/changed-plans.js';
@@ -164,6 +163,6 @@ function changedLines(old: readonly Parsed[], now: readonly Parsed[]): ChangedLi
   const known = new Map<string, ReadonlySet<number>>();
   return (file) => {
     const text = after.get(file);
-    return text === undefined ? undefined : cached(known, file, () => touchedLines(before.get(file), text));
+    return text === undefined ? undefined : known.getOrInsertComputed(file, () => touchedLines(before.get(file), text));
   };
 }

@@ -1,5 +1,4 @@
 import type { Masked, Masker } from '../model/masked.js';
-import { cached } from '../model/memoize.js';
 import type { RuleDescription } from '../model/rule-description.js';
 import type { Location } from '../source/source.js';
 import type { Colour } from './text/paint.js';
@@ -89,7 +88,7 @@ export function cacheLocations(sources: Sources): Sources {
     ...sources,
     locate: (place) => {
       const key = `${place.file}\0${place.pointer}\0${place.key ?? false}`;
-      return cached(known, key, () => sources.locate(place));
+      return known.getOrInsertComputed(key, () => sources.locate(place));
     },
   };
 }

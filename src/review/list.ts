@@ -1,5 +1,5 @@
 import { type ReportedFinding, SEVERITY_RANK } from '../model/finding.js';
-import { cached, memoize } from '../model/memoize.js';
+import { memoize } from '../model/memoize.js';
 import type { Listing } from './state.js';
 import type { Subject } from './subject.js';
 
@@ -17,7 +17,7 @@ export function itemsOf(subject: Subject, { order, query, least }: Listing, time
   const key = JSON.stringify([order, query, least, timeline]);
   // Typing a query adds a cache entry for each letter.
   if (known.size > 8 && !known.has(key)) known.clear();
-  return cached(known, key, () => {
+  return known.getOrInsertComputed(key, () => {
     const items = compute(subject, { order, query, least }, timeline);
     return timeline === undefined || query !== '' ? items : withOneRowForMissingData(items, subject.report.findings);
   });

@@ -1,6 +1,5 @@
 /** The table of field types in `deployer-types.json`, in which equal types share a row. */
 import type table from '../gitops/validation/deployer-types.json';
-import { cached } from '../model/memoize.js';
 import { isRecord, listAt, recordOf, stringOf, textAt, valueAt } from '../model/values.js';
 
 type TypeTable = typeof table;
@@ -38,7 +37,7 @@ function tableOf(specs: ReadonlyMap<string, NestedType>): TypeTable {
   function store(type: NestedType): string | number {
     if (typeof type === 'string') return type;
     const row = mapRow(type.row, store);
-    return cached(indexes, JSON.stringify(row), () => types.push(row) - 1);
+    return indexes.getOrInsertComputed(JSON.stringify(row), () => types.push(row) - 1);
   }
   const kinds = [...specs.keys()].sort();
   return { specs: Object.fromEntries(kinds.map((kind) => [kind, store(specs.get(kind)!)])), types };

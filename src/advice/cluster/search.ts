@@ -6,7 +6,6 @@ import { counts, type Harm } from '../../model/decision.js';
 import { findResult } from '../../model/collections.js';
 import type { Inventory, Workload } from '../../model/inventory.js';
 import { list } from '../../model/list.js';
-import { cached } from '../../model/memoize.js';
 import type { DrainHarm, Patches, RemainingHarm } from '../../model/patches.js';
 import { qualifiedName } from '../../model/resource.js';
 import { idOf, type ObjectEdit } from '../catalogue/patches/objects.js';
@@ -112,7 +111,7 @@ export function* searchPatches(bench: Bench, noted: readonly Workload[]): Genera
     return { options: [...options], refusals: [], isExamined };
   }
 
-  const attemptsOf = (workload: Workload): Attempts => cached(attempts, workload, () => newAttempts(workload, false));
+  const attemptsOf = (workload: Workload): Attempts => attempts.getOrInsertComputed(workload, () => newAttempts(workload, false));
 
   function nextOption(workload: Workload): Option | undefined {
     const { options, refusals } = attemptsOf(workload);

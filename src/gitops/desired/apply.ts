@@ -1,5 +1,5 @@
 import type { Inventory } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { omit } from '../../model/values.js';
 import type { Fragment } from '../../input/read/fragment.js';
 import { joinFragments } from '../../input/read/join/join.js';
@@ -34,7 +34,7 @@ export interface Applied {
 /** The facts that an object states. Bare pods, which are mostly hooks and tests, and patches of nodes state none. */
 export function factsOf(object: DesiredObject): readonly Fragment[] {
   const { value, place } = object;
-  return cached(factsByPlace(value), place.file + place.pointer, () =>
+  return factsByPlace(value).getOrInsertComputed(place.file + place.pointer, () =>
     ['Pod', 'Node'].includes(kindOf(object)) ? [] : readDocument(asBuiltIn(object), place).fragments,
   );
 }

@@ -1,5 +1,5 @@
 /** What a report may show of a change, by the origin of each value. See docs/reference/gitops.md. */
-import { cached, lazy } from '../../model/memoize.js';
+import { lazy } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
 import { createMaskers } from '../../source/secrets/masker.js';
 import type { RenderedRepository, RepositoryChange } from '../change.js';
@@ -63,7 +63,7 @@ export function disclose(change: RepositoryChange, hides: 'credentials' | 'unsto
     const texts = new Map<string, string>();
     const alter = (file: string): string | undefined =>
       isUnstored(tree, file)
-        ? cached(texts, file, () => alterUnstored(tree, file, (word) => vocabulary().has(word.toLowerCase())))
+        ? texts.getOrInsertComputed(file, () => alterUnstored(tree, file, (word) => vocabulary().has(word.toLowerCase())))
         : undefined;
     const controls = renderControls(deployments, unstored.length > 0 ? tree.withTexts(alter) : undefined);
     // A generated ConfigMap is compared with the removed one that it replaces, even if that one is not pruned.

@@ -1,6 +1,5 @@
 /** Searches the files of a build without running kustomize or helm. A search may find too much, but never too little. */
 import { posix } from 'node:path';
-import { cached } from '../../model/memoize.js';
 import type { StagedBuild } from './context.js';
 import type { Tree } from '../tree.js';
 import { hash } from 'node:crypto';
@@ -31,12 +30,12 @@ interface SourceText {
 /** Hundreds of builds may share a file, which is then searched and digested once. */
 export class SourceTexts {
   private readonly known = new Map<string, SourceText>();
-  readonly of = (text: string): SourceText => cached(this.known, text, () => ({ text, results: new Map() }));
+  readonly of = (text: string): SourceText => this.known.getOrInsertComputed(text, () => ({ text, results: new Map() }));
 }
 
 function includes(texts: readonly SourceText[], word: string, inside: RegExp): boolean {
   const key = inside.source + word;
-  return texts.some(({ text, results }) => cached(results, key, () => hasDelimited(text, word, inside)));
+  return texts.some(({ text, results }) => results.getOrInsertComputed(key, () => hasDelimited(text, word, inside)));
 }
 
 export class BuildSources {
@@ -58,7 +57,7 @@ export class BuildSources {
   }
 
   matches(pattern: RegExp): boolean {
-    return this.texts.some(({ text, results }) => cached(results, pattern, () => pattern.test(text)));
+    return this.texts.some(({ text, results }) => results.getOrInsertComputed(pattern, () => pattern.test(text)));
   }
 
   /** Whether the output may contain this name. */

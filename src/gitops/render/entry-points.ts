@@ -1,7 +1,7 @@
 /** The units that Flux or Argo CD is bootstrapped from: they deploy other paths, and nothing else deploys them. */
 import { sourcesOf, isApplicationSet } from '../deployer-kinds.js';
 import { posix } from 'node:path';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { textAt } from '../../model/values.js';
 import type { DesiredObject } from '../../input/read/desired-object.js';
 import { isBelow, joinPath, type Tree } from '../tree.js';
@@ -25,7 +25,7 @@ const knownOf = memoize((_tree: Tree) => ({
 /** The deployers in the files of a unit, before rendering. */
 function declaredDeployers(tree: Tree, path: string): readonly DesiredObject[] {
   const { declared } = knownOf(tree);
-  return cached(declared, path, () => {
+  return declared.getOrInsertComputed(path, () => {
     declared.set(path, []);
     const file = tree.kustomizationIn(path);
     if (file === undefined) return deployersIn(tree, path);
@@ -67,7 +67,7 @@ function outermost(tree: Tree, candidates: readonly Candidate[]): Candidate[] {
 function afterPatches(tree: Tree, tools: Tools, candidate: Candidate): Candidate {
   const { unit, paths } = candidate;
   if (unit.kind !== 'kustomization' || paths.length === 0) return candidate;
-  const patched = cached(knownOf(tree).rendered, unit.path, () => {
+  const patched = knownOf(tree).rendered.getOrInsertComputed(unit.path, () => {
     const context = { tree, tools, kubernetesVersion: undefined, ...emptyRecords(), unapplied: [], find: () => [], postpones: () => false };
     const deployers = unlessFailing(() => renderUnit(context, unit))?.filter(deploysPaths) ?? [];
     return deployedPaths(tree, deployers);

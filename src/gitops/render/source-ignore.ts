@@ -1,7 +1,7 @@
 /** The files that Flux leaves out of an artifact (fluxcd/source-controller `docs/spec/v1/gitrepositories.md`, "Excluding files"). */
 import { posix } from 'node:path';
 import ignore from 'ignore';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import type { RenderContext } from './context.js';
 import { joinPath, type Tree } from '../tree.js';
 
@@ -22,7 +22,7 @@ const matchersOf = memoize((_: Tree) => new Map<string, ReturnType<typeof matche
 
 /** `patterns` is `spec.ignore` of the source. It overrules the `.sourceignore` files, of which the nearest decides. */
 export function sourceIgnore({ tree, used }: RenderContext, patterns: string | undefined): (file: string) => boolean {
-  const matcher = (text: string): ReturnType<typeof matcherOf> => cached(matchersOf(tree), text, () => matcherOf(text));
+  const matcher = (text: string): ReturnType<typeof matcherOf> => matchersOf(tree).getOrInsertComputed(text, () => matcherOf(text));
   return (file) => {
     const rooted = tree.rooted(file);
     let verdict = patterns === undefined ? undefined : matcher(patterns)(rooted);

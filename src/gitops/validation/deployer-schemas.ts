@@ -2,7 +2,6 @@
  * Schemas for objects of Argo CD and Flux whose definitions the repository lacks. The installed release is unknown, and releases add fields
  * and allowed values. So only the types of known fields are checked, which an API version keeps.
  */
-import { cached } from '../../model/memoize.js';
 import { lookUp } from '../../model/values.js';
 import table from './deployer-types.json' with { type: 'json' };
 import { asResource, type Schema } from './schema.js';
@@ -12,7 +11,7 @@ const expanded = new Map<number, Schema>();
 
 function schemaOf(type: string | number): Schema {
   if (typeof type === 'string') return type === '' ? ANYTHING : { ...ANYTHING, type };
-  return cached(expanded, type, () => {
+  return expanded.getOrInsertComputed(type, () => {
     const row = table.types[type]!;
     if (Array.isArray(row)) return { ...ANYTHING, type: 'array', items: schemaOf(row[0]) };
     const { '*': additionalProperties, ...properties } = Object.fromEntries(

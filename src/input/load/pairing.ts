@@ -2,7 +2,6 @@
 import type { Finding } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
 import { firstOf } from '../../model/list.js';
-import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Pair, Plan } from '../../model/plan.js';
 import { identified, type Wording } from '../../model/wording.js';
@@ -71,7 +70,7 @@ export function pairPlans(readings: readonly FileReading[], override: readonly s
   /** Joins files into inventories. Plans with the same files share the result. */
   function join(files: readonly FileReading[]): readonly Inventory[] {
     const fragments = files.flatMap((file) => file.fragments);
-    return cached(joined, fragments.map(({ at }) => `${at.file}${at.pointer}`).join('\n'), () => {
+    return joined.getOrInsertComputed(fragments.map(({ at }) => `${at.file}${at.pointer}`).join('\n'), () => {
       const result = joinFragments(fragments);
       for (const finding of result.findings) findings.add(finding);
       return result.inventories;

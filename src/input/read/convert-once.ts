@@ -1,6 +1,6 @@
 /** Discovery, pairing and the checks of fixes all ask for the facts of a document, which take long to convert for a dump. */
 import { BUILT_IN_TABLES, type VersionTables } from '../../kubernetes/versions/tables.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { countRead } from '../../model/work-counters.js';
 import type { Parsed, Reading } from './fragment.js';
 
@@ -12,7 +12,7 @@ const knownReadings = memoize((_tables: VersionTables) => memoize((_document: ob
 /** Calls `convert` the first time. All callers share the result for as long as the document lives, so none may change it. */
 export function convertOnce(document: object, index: number, circumstances: Circumstances, convert: () => Reading): Reading {
   const { file, ruleKinds = [], versionTables = BUILT_IN_TABLES } = circumstances;
-  return cached(knownReadings(versionTables)(document), JSON.stringify([file, index, ruleKinds]), () => {
+  return knownReadings(versionTables)(document).getOrInsertComputed(JSON.stringify([file, index, ruleKinds]), () => {
     countRead(file, 'converted');
     return convert();
   });

@@ -2,7 +2,7 @@
 import type { VersionTable } from '../../generated/versions.js';
 import { type VersionTables, versionTablesOf } from '../../kubernetes/versions/tables.js';
 import type { Inventory } from '../../model/inventory.js';
-import { cached, memoize, memoizeByItems } from '../../model/memoize.js';
+import { memoize, memoizeByItems } from '../../model/memoize.js';
 import type { Parsed } from './fragment.js';
 import { holdsVersionTables, validTablesIn } from './version-tables.js';
 
@@ -37,7 +37,7 @@ export function userVersionsOf(files: readonly Parsed[]): UserVersions | undefin
         tablesIn.get(file)!.some((table) => !own.includes(table)),
       );
       if (added.length === 0) return inventory;
-      return cached(variantsOf(inventory), added.join('\n'), () => ({
+      return variantsOf(inventory).getOrInsertComputed(added.join('\n'), () => ({
         ...inventory,
         versionTables: [...own, ...added.flatMap((file) => tablesIn.get(file)!)],
       }));

@@ -1,7 +1,7 @@
 /** Reads version tables, both the built-in ones at build time and the user's. */
 import { VERSION_KINDS, type VersionTable } from '../../generated/versions.js';
 import type { Finding } from '../../model/finding.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { recordOf } from '../../model/values.js';
 import { didYouMean } from '../../source/nearest.js';
 import { problem } from './explain/problem.js';
@@ -47,7 +47,7 @@ const knownTables = memoize((_: Parsed['documents']) => new Map<string, readonly
 
 /** The valid tables among the documents of an input. The adapter reports the others. */
 export const validTablesIn = (parsed: Parsed): readonly VersionTable[] =>
-  cached(knownTables(parsed.documents), parsed.file, () =>
+  knownTables(parsed.documents).getOrInsertComputed(parsed.file, () =>
     parsed.documents.flatMap((document, index) => (isVersionTable(document) ? readVersionTable(document, index, parsed).tables : [])),
   );
 

@@ -19,7 +19,6 @@ import { recoveriesOf, type WrittenRecovery } from './recovery/plans.js';
 import { planOfSteps } from './step-plan.js';
 import { needsInventory } from './run-step.js';
 import { RunbookError, type RunbookProblem, type Invocation } from './runbook.js';
-import { cached } from '../../model/memoize.js';
 
 interface Expanded {
   readonly plan?: Plan;
@@ -136,7 +135,7 @@ export function expandRunbooks(
     const source = { parsed, invocations, otherInvocations };
     const bound = parsed.runbook?.isTrial ? result.findings : withWorkContent(result.findings, { ...pair, plan }, source);
     // The content of a doubt may hold many files, so it is no part of the key.
-    const own = bound.map((finding, index) => cached(findings, JSON.stringify(result.findings[index]), () => finding));
+    const own = bound.map((finding, index) => findings.getOrInsertComputed(JSON.stringify(result.findings[index]), () => finding));
     if (result.reading) readings.push(result.reading);
     return result.plan ? { ...pair, plan, source, recoveries, findings: own } : [];
   });

@@ -1,5 +1,5 @@
 import type { PodAffinityTermDocument, TopologySpreadDocument } from '../../generated/documents.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import type { PodTemplate } from './framework.js';
 import { isPerRevision, onlyItself, selectWorkloads } from './selection.js';
 import { HOSTNAME, ZONE } from './topology.js';
@@ -33,13 +33,13 @@ export const repellingTerms = memoize((workloads: Group): ReadonlyMap<PodTemplat
     for (const term of owner.scheduling?.podAntiAffinity ?? []) {
       const targets = selectWorkloads(workloads, owner, term);
       if (targets.every((target) => target === owner)) continue;
-      const byKey = cached(owners, targets, () => new Map<string, PodTemplate[]>());
-      cached(byKey, term.topologyKey, (): PodTemplate[] => []).push(owner);
+      const byKey = owners.getOrInsertComputed(targets, () => new Map<string, PodTemplate[]>());
+      byKey.getOrInsertComputed(term.topologyKey, (): PodTemplate[] => []).push(owner);
     }
   const terms = new Map<PodTemplate, ResolvedTerm[]>();
   for (const [targets, byKey] of owners)
     for (const [topologyKey, selected] of byKey)
-      for (const target of targets) cached(terms, target, (): ResolvedTerm[] => []).push({ topologyKey, selected });
+      for (const target of targets) terms.getOrInsertComputed(target, (): ResolvedTerm[] => []).push({ topologyKey, selected });
   return terms;
 });
 

@@ -1,4 +1,3 @@
-import { cached } from '../../model/memoize.js';
 import type { PodTemplate } from './framework.js';
 import type { Topology } from './topology.js';
 
@@ -60,8 +59,8 @@ export function createPodCounters(
   }
 
   return (reader, workloads, topology) => {
-    const inTopology = cached(all, topology, () => new Map<readonly PodTemplate[], PodCounts>());
-    const counts = cached(inTopology, workloads, () => startCounting(workloads, topology));
+    const inTopology = all.getOrInsertComputed(topology, () => new Map<readonly PodTemplate[], PodCounts>());
+    const counts = inTopology.getOrInsertComputed(workloads, () => startCounting(workloads, topology));
     counts.readers.add(reader);
     return counts;
   };

@@ -18,7 +18,7 @@ import {
   type Workload,
   type Pod,
 } from '../../model/inventory.js';
-import { cached, lazy } from '../../model/memoize.js';
+import { lazy } from '../../model/memoize.js';
 
 /** What one pod of a workload takes from its node. */
 export const podRequests = ({ requests = {} }: Pick<Pod, 'requests'>): Record<string, number> => ({ ...amountsOf(requests), pods: 1 });
@@ -60,7 +60,7 @@ export class RolloutScheduler {
         const listed = running().get(workload);
         if (listed) this.visitHosts(listed, ({ name }) => listener(name, 1, false));
         for (const node of this.bound.get(workload) ?? []) listener(node, 1, false);
-        cached(this.listeners, workload, (): PodListener[] => []).push(listener);
+        this.listeners.getOrInsertComputed(workload, (): PodListener[] => []).push(listener);
       }),
       isCordoned: ({ node }) => isCordoned(node),
       addedTaint: () => undefined,
@@ -81,7 +81,7 @@ export class RolloutScheduler {
 
   private add(workload: Workload, host: Host): void {
     account(host, workload, 1, true);
-    cached(this.bound, workload, (): string[] => []).push(host.name);
+    this.bound.getOrInsertComputed(workload, (): string[] => []).push(host.name);
     for (const listener of this.listeners.get(workload) ?? []) listener(host.name, 1, false);
   }
 

@@ -1,5 +1,5 @@
 import type { PodAffinityTermDocument as Term } from '../../generated/documents.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { labelValue, matchesLabelSelector, requirementsOf } from '../selector.js';
 import { type Requirement } from '../../model/cluster-object.js';
 import type { PodTemplate } from './framework.js';
@@ -22,7 +22,7 @@ const indexOf = memoize((workloads: readonly PodTemplate[]) => {
   for (const workload of workloads) {
     const suffixes = ['', ...Object.entries(workload.labels ?? {}).flatMap(([key, value]) => [` ${key}`, ` ${key}=${value}`])];
     for (const scope of [ANY_NAMESPACE, namespaceOf(workload)])
-      for (const suffix of suffixes) cached(index, scope + suffix, (): PodTemplate[] => []).push(workload);
+      for (const suffix of suffixes) index.getOrInsertComputed(scope + suffix, (): PodTemplate[] => []).push(workload);
   }
   return index;
 });
@@ -63,7 +63,7 @@ export function selectWorkloads(workloads: readonly PodTemplate[], owner: PodTem
     (!!namespaceSelector && matchesLabelSelector({ ...other.namespaceLabels, [NAMESPACE_NAME]: namespaceOf(other) }, namespaceSelector));
   const matches = (other: PodTemplate): boolean => inNamespace(other) && matchesLabelSelector(other.labels ?? {}, { matchExpressions });
   if (isPerRevision(term)) return matches(owner) ? onlyItself(owner) : [];
-  return cached(selections(workloads), JSON.stringify([namespaces, namespaceSelector, matchExpressions]), () => {
+  return selections(workloads).getOrInsertComputed(JSON.stringify([namespaces, namespaceSelector, matchExpressions]), () => {
     const scopes = namespaceSelector ? [ANY_NAMESPACE] : namespaces;
     return [...new Set(scopes.flatMap((scope) => candidatesIn(workloads, scope, matchExpressions)))].filter(matches);
   });

@@ -1,5 +1,5 @@
 import { labelOf, type NamedNode } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const ZONE = 'topology.kubernetes.io/zone';
@@ -26,14 +26,14 @@ const topologies = memoize((_nodes: readonly NamedNode[]) => new Map<string, Top
 
 /** Computed once for all workloads with the same key and subset. */
 export function topologyOf(nodes: readonly NamedNode[], key: string, subset?: NodeSubset): Topology {
-  return cached(topologies(nodes), subset ? `${key} ${subset.id}` : key, () => {
+  return topologies(nodes).getOrInsertComputed(subset ? `${key} ${subset.id}` : key, () => {
     const domainByNode = new Map<string, string>();
     const nodesByDomain = new Map<string, string[]>();
     for (const node of subset ? nodes.filter(subset.includes) : nodes) {
       const domain = domainOf(node, key);
       if (domain === undefined) continue;
       domainByNode.set(node.name, domain);
-      cached(nodesByDomain, domain, (): string[] => []).push(node.name);
+      nodesByDomain.getOrInsertComputed(domain, (): string[] => []).push(node.name);
     }
     return { domainByNode, nodesByDomain };
   });

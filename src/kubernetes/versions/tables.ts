@@ -1,6 +1,6 @@
 import { BUILT_IN_SPECS, type VersionKind, type VersionSpecs, type VersionTable } from '../../generated/versions.js';
 import type { Inventory } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 
 /** The version data that applies to a cluster. Its identity and that of its lists are stable, so both can be keys for `memoize`. */
 export interface VersionTables {
@@ -10,7 +10,9 @@ export interface VersionTables {
 
 function tablesFrom(load: (kind: VersionKind) => readonly unknown[]): VersionTables {
   const loaded = new Map<VersionKind, readonly unknown[]>();
-  return { of: <Kind extends VersionKind>(kind: Kind) => cached(loaded, kind, () => load(kind)) as readonly VersionSpecs[Kind][] };
+  return {
+    of: <Kind extends VersionKind>(kind: Kind) => loaded.getOrInsertComputed(kind, () => load(kind)) as readonly VersionSpecs[Kind][],
+  };
 }
 
 /** The tables of `versions/`. Use `versionTablesOf` wherever there is a cluster. */

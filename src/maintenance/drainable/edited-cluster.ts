@@ -3,7 +3,7 @@ import { indexObjects, type ObjectEdit, type Objects, objectsInFile, withObjectE
 import { amountsOf, resourcesOf } from '../../kubernetes/quantity.js';
 import { originOf, withDeclarations } from '../../model/declared-inventory.js';
 import { type Inventory, isDns, type Node, type Workload, workloadPath } from '../../model/inventory.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { qualifiedName } from '../../model/resource.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { addAmounts, requestsByNode } from '../../engine/simulate/scheduler/state/node-capacity.js';
@@ -92,6 +92,6 @@ export function editedCluster(cluster: Cluster, edits: readonly ObjectEdit[], na
   const kept = keptInventories(originOf(inventory));
   const key = JSON.stringify(edits);
   if (!kept.has(key) && kept.size >= (isSmallCluster(inventory) ? MAX_KEPT_INVENTORIES : 1)) kept.clear();
-  const edited = cached(kept, key, () => editedInventory(cluster, edits, namespaces));
+  const edited = kept.getOrInsertComputed(key, () => editedInventory(cluster, edits, namespaces));
   return { ...cluster, inventory: withDeclarations(edited, inventory.declarations) };
 }

@@ -1,7 +1,6 @@
 /** Searches the permanent changes for a cluster. Each is verified by deciding the drains as `drainable` would on the changed input. */
 import type { Harm } from '../../model/decision.js';
 import { namesOfNode, type Workload } from '../../model/inventory.js';
-import { cached } from '../../model/memoize.js';
 import type { DrainHarm, ForGood, Patches } from '../../model/patches.js';
 import { type FoundPatches, searchPatches } from '../../advice/cluster/search.js';
 import type { Bench, Drain, DrainJudge } from '../../advice/cluster/trial.js';
@@ -40,7 +39,7 @@ export function findPatches(
     drains: results,
     isThorough,
     bystanders: (nodes) => all.filter((name) => isSmall || nodes.has(name)).map((name) => ({ name, nodes: [name] })),
-    harmsOf: (drain, thoroughly) => cached(known, `${thoroughly} ${drain.name}`, () => decideUnchanged(drain, thoroughly)),
+    harmsOf: (drain, thoroughly) => known.getOrInsertComputed(`${thoroughly} ${drain.name}`, () => decideUnchanged(drain, thoroughly)),
     withEdits: (edits, namespaces) => decideOn(editedCluster(cluster, edits, namespaces)),
     mayPatch,
   };

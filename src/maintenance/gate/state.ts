@@ -1,7 +1,6 @@
 /** A snapshot as the gate compares it. The inventory is of no use here, because it leaves out most of the status. */
 import { GATE_RESOURCES } from '../../input/collect/health.js';
 import { collectedResources } from '../../input/collect/resources.js';
-import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { qualifiedKind, qualifiedName } from '../../model/resource.js';
 import { hasFeature, type SnapshotFeature } from '../../model/snapshot-features.js';
@@ -92,7 +91,7 @@ export function clusterStateOf(file: string, snapshot: Json): ClusterState {
     has: (feature) => hasFeature(snapshot, feature),
     all,
     objects,
-    find: ({ kind, id }) => cached(indexes, kind, () => new Map(objects(kind).map((object) => [object.id, object]))).get(id),
+    find: ({ kind, id }) => indexes.getOrInsertComputed(kind, () => new Map(objects(kind).map((object) => [object.id, object]))).get(id),
     lists: (kind) => byKind.has(kind) || ['collected', 'empty', 'not-served'].includes(stringOf(sources[sourceOfKind.get(kind) ?? ''])),
     nodes,
     pods: unfinished.filter(({ metadata }) => metadata.deletionTimestamp == null),

@@ -1,6 +1,5 @@
 /** Forecasts the waves of the workers by choosing one after the other, as `waves --next` does on the live cluster. */
 import { countBy } from '../../model/collections.js';
-import { cached } from '../../model/memoize.js';
 import type { Members } from '../../engine/simulate/plan/disruption-limits.js';
 import { type ChosenWave, chooseWave, type WaveCheck, type WaveLimit } from './choose-wave.js';
 import type { WaveRegression } from './trials.js';
@@ -49,7 +48,9 @@ export function forecastWaves({ nodes, members, limitAfter, simulate }: WavesFor
     const [failed] = waves.splice(failure.wave);
     const known = new Map<string, readonly WaveRegression[]>([[failed!.nodes.join(), [failure]]]);
     const check: WaveCheck<WaveRegression> = (some) =>
-      some.length === 1 ? [] : cached(known, some.join(), () => simulate([...layout(), some]).filter(({ wave }) => wave === failure.wave));
+      some.length === 1
+        ? []
+        : known.getOrInsertComputed(some.join(), () => simulate([...layout(), some]).filter(({ wave }) => wave === failure.wave));
     const corrected = choose([check]).nodes;
     waves.push({ nodes: corrected, limitedBy: [failure.obstacle] });
     if (corrections > MAX_CORRECTIONS) ceiling = { size: Math.ceil(corrected.length / 2), reason: failure.obstacle };

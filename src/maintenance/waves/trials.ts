@@ -2,7 +2,7 @@ import { createAddedTest, type Extent } from '../../advice/compare.js';
 import { workloadsNamed } from '../../kubernetes/dependencies/selected-pods.js';
 import { type Harm, isTolerated } from '../../model/decision.js';
 import { type Inventory, isControlPlaneNode } from '../../model/inventory.js';
-import { cached, lazy, memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { NodeMaintenance } from '../../model/work.js';
 import { mapSteps } from '../../advice/catalogue/recovery.js';
@@ -82,7 +82,7 @@ export function describeObstacle({ kind, target, message, heldBy }: Harm): strin
 /** When each wave starts. A wave that the plan never reaches starts at its end. */
 function findWaveStarts({ run: { steps, end } }: QuickOutcome, count: number): number[] {
   const starts = new Map<number, number>();
-  for (const { id, from } of steps) cached(starts, parseWaveIndex(id), () => from);
+  for (const { id, from } of steps) starts.getOrInsertComputed(parseWaveIndex(id), () => from);
   // The simulation merges the rounds of a loop over equivalent nodes, which take equally long.
   for (const { id, rounds = 1 } of steps.filter((step) => /^drain-\d+-to-/.test(step.id))) {
     const first = parseWaveIndex(id);

@@ -15,7 +15,7 @@ import { buildWaveSteps } from './wave-steps.js';
 import { isControlPlaneNode, findNode } from '../../model/inventory.js';
 import type { Harm } from '../../model/decision.js';
 import type { NodeStage } from '../../model/maintenance.js';
-import { cached, lazy } from '../../model/memoize.js';
+import { lazy } from '../../model/memoize.js';
 import type { Plan } from '../../model/plan.js';
 import type { NodeMaintenance, Precautions } from '../../model/work.js';
 import { precautionsNamed } from '../../kubernetes/procedure/waves/precautions.js';
@@ -127,7 +127,7 @@ export function waveChecksOf({ inventory, context }: Cluster, assessor: ClusterW
     return { work, plan, harms: trial.decide().harms, takes: trial.run.end, inAnyMode: lazy(() => unforeseen(written, [])) };
   }
   const [waves, fleeting] = [new Map<string, ReturnType<typeof simulate>>(), new Set<Harm>()];
-  const waveOf = (nodes: readonly string[]): ReturnType<typeof simulate> => cached(waves, nodes.join(), () => simulate(nodes));
+  const waveOf = (nodes: readonly string[]): ReturnType<typeof simulate> => waves.getOrInsertComputed(nodes.join(), () => simulate(nodes));
 
   /** A loop of the user neither stops an API server first nor leaves a balancer. It is held only where that fails `lint`. */
   function inAllScenarios(nodes: readonly string[]): Harm[] {

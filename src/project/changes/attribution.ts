@@ -4,7 +4,6 @@ import { type Touched, reachesThreshold } from '../../engine/policy/outcome.js';
 import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { type ChangedLines, spotIn, touchedLines } from '../../report/compare/changed-lines.js';
 import type { Finding } from '../../model/finding.js';
-import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import type { Pair } from '../../model/plan.js';
 import type { Report } from '../../model/report.js';
@@ -41,7 +40,7 @@ export async function attributeToChange(
 function changedLines({ base, was }: ChangeSet, parsed: readonly Parsed[]): ChangedLines {
   const byFile = new Map<string, ReadonlySet<number> | undefined>();
   return (file) =>
-    cached(byFile, file, () => {
+    byFile.getOrInsertComputed(file, () => {
       const text = parsed.find((input) => input.file === file)?.source.text;
       // A built-in drill has no file.
       if (text === undefined || !isUserFile(file)) return undefined;

@@ -7,7 +7,6 @@ import { LOWERED_RULE, thresholdsUnder } from '../../engine/policy/thresholds.js
 import type { ReportedFinding } from '../../model/finding.js';
 import { lacksCluster } from '../../model/report.js';
 import { CLEAN, type VerdictCode } from '../../model/verdict.js';
-import { cached } from '../../model/memoize.js';
 import { known } from '../../input/read/draft.js';
 import { problem } from '../../input/read/explain/problem.js';
 import { plural } from '../../model/list.js';
@@ -137,7 +136,7 @@ function loadBaseConfiguration(folder: string, root: string, named: string | und
   const baselineFiles = new Map<string, Settings>();
   return {
     folder,
-    settingsOf: (file) => cached(baselineFiles, file, () => inFolder(folder, () => config.of(file))),
+    settingsOf: (file) => baselineFiles.getOrInsertComputed(file, () => inFolder(folder, () => config.of(file))),
   };
 }
 

@@ -1,7 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { firstOf } from '../../model/list.js';
-import { cached } from '../../model/memoize.js';
 import type { Settings } from '../../engine/policy/settings.js';
 import { isUserFile } from '../../input/load/discovered-inputs.js';
 import { canonicalPath, normalizePath } from '../discovery/files.js';
@@ -55,7 +54,7 @@ export async function analyzeSide(
     );
     const settings = new Map<string, Settings>();
     const settingsOf = (file: string): Settings =>
-      cached(settings, file, () => inFolder(where.folder, () => result.configuration.of(file)));
+      settings.getOrInsertComputed(file, () => inFolder(where.folder, () => result.configuration.of(file)));
     return { ...result, unread: unreadableFiles(result), lacks: missingInputLookup(result), settingsOf };
   } finally {
     process.chdir(here);

@@ -3,7 +3,6 @@ import { isAbsolute, join, relative } from 'node:path';
 import type { GitOpsSettings } from '../../model/options.js';
 import { DEFAULT_THRESHOLD, type FailOn, type Entry, type Settings, type Configuration } from '../../engine/policy/settings.js';
 import type { ConfigDocument, IgnoreDocument } from '../../generated/documents.js';
-import { cached } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
 import type { Suppression } from '../../model/suppression.js';
 import { tolerationsIn } from '../../input/read/tolerations.js';
@@ -31,7 +30,7 @@ export function loadConfiguration(named: string | undefined, top?: string, unsav
   const bySame = new Map<string, Settings>();
 
   const layersOf = (folder: string) =>
-    cached(byFolder, folder, () => {
+    byFolder.getOrInsertComputed(folder, () => {
       const [nearest, ...rest] = named === undefined ? upward(folder, top, unsaved) : [named];
       return { layers: nearest === undefined ? [] : layers.of(nearest), above: rest.flatMap((file) => layers.of(file)) };
     });

@@ -9,7 +9,6 @@ import { runbookTooLarge } from '../../source/limits.js';
 import { isTerraformJson } from '../../source/terraform.js';
 import { type Finding, NOT_LINTED } from '../../model/finding.js';
 import { identified } from '../../model/wording.js';
-import { cached } from '../../model/memoize.js';
 import { isHiddenIn } from './files.js';
 import { fileNote } from './file-problem.js';
 import type { Configuration } from '../../engine/policy/settings.js';
@@ -94,7 +93,7 @@ export function findRunbooks(scan: Scan, config: Configuration): FoundRunbooks {
   // A playbook reaches its roles without naming their files.
   const entries = usable.filter((one) => formats.get(one) === 'ansible' || (reached.has(one) && formats.get(one) === 'shell'));
   const trials = new Map<Candidate, Trial | undefined>();
-  const tried = (candidate: Candidate): Trial | undefined => cached(trials, candidate, () => trialOf(candidate, config));
+  const tried = (candidate: Candidate): Trial | undefined => trials.getOrInsertComputed(candidate, () => trialOf(candidate, config));
   const plans = entries.flatMap((candidate): FoundPlan[] => {
     const trial = listsPlans(candidate.file) ? undefined : tried(candidate);
     return trial && takesNodesDown(trial) ? [{ ...candidate, included: trial.included, isValid: trial.isRead }] : [];

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Finding } from '../../model/finding.js';
-import { cached } from '../../model/memoize.js';
 import type { Place } from '../../model/place.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -69,7 +68,7 @@ export function createLoader(configuration: Configuration, progress: Progress, b
   >();
 
   const canonicalFolders = new Map<string, string>();
-  const canonicalFolder = (folder: string): string => cached(canonicalFolders, folder, () => canonicalPath(folder));
+  const canonicalFolder = (folder: string): string => canonicalFolders.getOrInsertComputed(folder, () => canonicalPath(folder));
 
   /** Walks a path, and adds the files that git tracks although it would ignore them. */
   function scan(path: string): WalkResult {

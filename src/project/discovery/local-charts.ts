@@ -1,6 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
 import type { Parsed } from '../../input/read/fragment.js';
-import { cached } from '../../model/memoize.js';
 import type { ChartRenderer } from '../../input/runbooks/commands/local-charts.js';
 import type { Json } from '../../model/values.js';
 import { parseInput } from '../../input/read/parse.js';
@@ -18,10 +17,10 @@ export function localRenderers(plan: string): Pick<Parsed, 'renderChart' | 'rend
   const ofRelease: ChartRenderer = (release, kubernetesVersion) => {
     const key = JSON.stringify([release, kubernetesVersion]);
     const local = { ...release, chart: inTree(release.chart), valueFiles: release.valueFiles.map(inTree) };
-    return cached(results, key, () => renderChart(folder, local, kubernetesVersion, parseInput));
+    return results.getOrInsertComputed(key, () => renderChart(folder, local, kubernetesVersion, parseInput));
   };
   return {
     renderChart: ofRelease,
-    renderKustomization: (path) => cached(results, path, () => renderChart(folder, inTree(path), undefined, parseInput)),
+    renderKustomization: (path) => results.getOrInsertComputed(path, () => renderChart(folder, inTree(path), undefined, parseInput)),
   };
 }

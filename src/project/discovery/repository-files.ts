@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { RepositoryFiles } from '../../input/runbooks/runbook.js';
 import { digestOf } from '../../model/digest.js';
-import { cached } from '../../model/memoize.js';
 import { isWorkbookName } from '../../source/sheets.js';
 import { mirroredFolder } from '../changes/checkout-root.js';
 import { canonicalPath, readTextFile } from './files.js';
@@ -52,9 +51,9 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
       }
       return texts.get(file);
     },
-    digest: (file) => cached(digests, file, () => access(file, digestOfFile)),
+    digest: (file) => digests.getOrInsertComputed(file, () => access(file, digestOfFile)),
     list: (folder) =>
-      cached(listings, folder, () =>
+      listings.getOrInsertComputed(folder, () =>
         (access(folder, (real) => readdirSync(real).sort()) ?? []).flatMap(
           (name) => access(join(folder, name), (real) => (statSync(real).isDirectory() ? `${name}/` : name)) ?? [],
         ),

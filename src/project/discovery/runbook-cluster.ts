@@ -5,7 +5,6 @@ import { mayUseAsInventory } from '../../input/load/inventory-files.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Finding } from '../../model/finding.js';
 import { firstOf } from '../../model/list.js';
-import { cached } from '../../model/memoize.js';
 import { identified } from '../../model/wording.js';
 import { clusterFolderOf } from './bundles.js';
 import { describesCluster, isOwnFormat, isTestData, mayDescribeCluster } from './cluster-files.js';
@@ -83,11 +82,11 @@ export function findRunbookClusters(loader: Loader, named: NamedFiles, asked: Re
   const namedFiles = named.groups.flat();
   const unnamed = (): Parsed[] => loaded().filter((one) => !one.runbook && !namedFiles.includes(one));
   const listings = new Map<string, readonly string[]>();
-  const candidatesIn = (folder: string) => cached(listings, folder, () => loader.list(folder).filter(mayDescribeCluster));
+  const candidatesIn = (folder: string) => listings.getOrInsertComputed(folder, () => loader.list(folder).filter(mayDescribeCluster));
   const taken = new Map<string, unknown>();
 
   function filesOf(folder: string): Parsed[] {
-    cached(taken, folder, () => loader.take(folder, undefined, true));
+    taken.getOrInsertComputed(folder, () => loader.take(folder, undefined, true));
     return unnamed().filter(({ file }) => isWithin(folder, file));
   }
 

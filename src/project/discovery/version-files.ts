@@ -1,5 +1,4 @@
 import { dirname } from 'node:path';
-import { cached } from '../../model/memoize.js';
 import { identified } from '../../model/wording.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { inventoryReferences } from '../../input/load/inventory-files.js';
@@ -41,7 +40,7 @@ export function withVersionFiles(loader: Loader, configuration: Configuration, p
   const byEntry = new Map<string, Parsed[]>();
   const listedFor = ({ file }: Pick<Parsed, 'file'>): Parsed[] =>
     (configuration.of(file).versions ?? []).flatMap((entry) =>
-      cached(byEntry, JSON.stringify(entry.place), () => loadEntry(entry, loader)),
+      byEntry.getOrInsertComputed(JSON.stringify(entry.place), () => loadEntry(entry, loader)),
     );
   const inputs = loader.parsed.filter((one) => one.runbook !== undefined || !one.documents.every(isVersionTable));
   const listed = new Map(inputs.map((input) => [input, listedFor(input)]));

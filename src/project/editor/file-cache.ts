@@ -1,7 +1,6 @@
 /** Keeps what the open documents have read, so that a cluster is parsed again only when its file changes. */
 import type { Parser } from '../../gitops/parser.js';
 import { parseInput } from '../../input/read/parse.js';
-import { cached } from '../../model/memoize.js';
 import type { FileView } from '../discovery/file-view.js';
 import { canonicalPath } from '../discovery/files.js';
 import { versionOnDisk } from './disk-version.js';
@@ -28,14 +27,14 @@ export function createFileCache(): (document: string, texts: ReadonlyMap<string,
   const byDocument = new Map<string, Entries>();
   return (document, texts) => {
     for (const closed of byDocument.keys().filter((path) => !texts.has(path))) byDocument.delete(closed);
-    const own = cached(byDocument, canonicalPath(document), (): Entries => new Map());
+    const own = byDocument.getOrInsertComputed(canonicalPath(document), (): Entries => new Map());
     const used = new Set<string>();
     const paths = new Map<string, string>();
     const dependencies = new Map<string, string>();
 
     function pathOf(file: string): string {
-      const path = cached(paths, file, () => canonicalPath(file));
-      cached(dependencies, path, () => versionOnDisk(path));
+      const path = paths.getOrInsertComputed(file, () => canonicalPath(file));
+      dependencies.getOrInsertComputed(path, () => versionOnDisk(path));
       return path;
     }
 

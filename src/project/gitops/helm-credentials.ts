@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { RenderError } from '../../gitops/render/tools.js';
-import { cached } from '../../model/memoize.js';
 import { fieldOf, hasContent, type Json, pick, recordAt, recordOf, recordsOf, stringOf, textAt, unlessThrows } from '../../model/values.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 
@@ -52,7 +51,7 @@ export class HelmCredentials {
 
   /** A registry configuration for one host. Like Helm, it falls back to that of Docker. */
   ofRegistry(host: string): Json {
-    return cached(this.registries, host, () => {
+    return this.registries.getOrInsertComputed(host, () => {
       const address = DOCKER_HUB.hosts.test(host) ? DOCKER_HUB.address : host;
       const docker = readConfiguration(join(process.env['DOCKER_CONFIG'] || join(homedir(), '.docker'), 'config.json'));
       const login = this.loginIn(this.configuration('HELM_REGISTRY_CONFIG'), address) ?? this.loginIn(docker, address);

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
-import { cached } from '../../model/memoize.js';
 import { unlessThrows } from '../../model/values.js';
 import { repositoryOf } from '../changes/git.js';
 import { temporaryFolder } from '../changes/temporary-folder.js';
@@ -32,7 +31,7 @@ export function installationOf(file: string): string {
 /** The same for each installation of a program. Reads the whole file. */
 export function digestOfProgram(file: string): string {
   const installation = installationOf(file);
-  return cached(digests, installation, () => unlessThrows(() => hash('sha256', readFileSync(file))) ?? installation);
+  return digests.getOrInsertComputed(installation, () => unlessThrows(() => hash('sha256', readFileSync(file))) ?? installation);
 }
 
 /** A shim of mise is a link to mise, and one of asdf is a script that calls `asdf exec` (https://asdf-vm.com/manage/versions.html). */

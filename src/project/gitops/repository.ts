@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Repository, Snapshot } from '../../gitops/repository.js';
 import { holdsUpgradePlan } from '../../gitops/versions/sources.js';
 import { isNative } from '../../input/read/native/kind.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { nameOf } from '../../input/read/desired-object.js';
 import { recordOf } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
@@ -74,7 +74,7 @@ export function openRepository(
 export const cachingWalk = memoize((_tree: Tree): typeof walk => {
   const results = new Map<string, WalkResult>();
   return (path) => {
-    const result = cached(results, path, () => walk(path));
+    const result = results.getOrInsertComputed(path, () => walk(path));
     return { ...result, candidates: [...result.candidates] };
   };
 });

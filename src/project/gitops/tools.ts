@@ -19,7 +19,7 @@ import {
   unlessFailing,
   withoutCredentials,
 } from '../../gitops/render/tools.js';
-import { cached, lazy, memoize } from '../../model/memoize.js';
+import { lazy, memoize } from '../../model/memoize.js';
 import { unpackChart } from './chart-archive.js';
 import { ChartCache, type HelmSession } from './chart-cache.js';
 import { HelmCredentials } from './helm-credentials.js';
@@ -69,7 +69,7 @@ export class InstalledTools implements Tools {
     this.remaining = this.timeout * TOTAL_TIMEOUTS;
   }
 
-  readonly find = (name: string): string | undefined => cached(this.programs, name, () => findProgram(name, this.timeout));
+  readonly find = (name: string): string | undefined => this.programs.getOrInsertComputed(name, () => findProgram(name, this.timeout));
 
   readonly close = (): void => {
     for (const digest of this.running.keys()) unlessThrows(() => unlessFailing(() => this.finish(digest)), CommandError);
@@ -123,7 +123,7 @@ export class InstalledTools implements Tools {
 
   private versionOf(program: string): Ended {
     const args = basename(program).startsWith('kubectl') ? ['version', '--client'] : ['version'];
-    return cached(this.versionChecks, program, () => this.spawn(program, args, this.scratch())());
+    return this.versionChecks.getOrInsertComputed(program, () => this.spawn(program, args, this.scratch())());
   }
 
   private finish(digest: string): readonly Json[] {
@@ -228,7 +228,7 @@ function removing<T>(folder: string, use: () => T): T {
 
 /** Computes a result once, and repeats its failure too. */
 function once<T>(results: Map<string, T | RenderError>, key: string, compute: () => T): T {
-  const result = cached(results, key, () => {
+  const result = results.getOrInsertComputed(key, () => {
     try {
       return compute();
     } catch (error) {

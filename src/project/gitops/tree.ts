@@ -8,7 +8,7 @@ import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.j
 import { isDocument } from '../../source/file-names.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-ignore.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import { isKustomization, joinPath, KUSTOMIZATION_NAMES, NORMALIZED, type PathKind, type Tree, type TreeReads } from '../../gitops/tree.js';
 import type { Parser } from '../../gitops/parser.js';
 import { readStoredText, type StoredFiles } from '../changes/stored-files.js';
@@ -69,7 +69,7 @@ export class FolderTree implements Tree {
   }
 
   kind(path: string): PathKind {
-    const kind = cached(this.kinds, path, () => this.lookUp(path));
+    const kind = this.kinds.getOrInsertComputed(path, () => this.lookUp(path));
     this.reads?.push((other) => other.kind(path) === kind);
     return kind;
   }
@@ -88,7 +88,7 @@ export class FolderTree implements Tree {
   }
 
   list(path: string, { dotFiles = false } = {}): readonly string[] {
-    const files = cached(this.listings, `${dotFiles} ${path}`, () => this.walk(path, dotFiles));
+    const files = this.listings.getOrInsertComputed(`${dotFiles} ${path}`, () => this.walk(path, dotFiles));
     this.reads?.push((other) => isEqual(other.list(path, { dotFiles }), files));
     return files;
   }
@@ -129,7 +129,7 @@ export class FolderTree implements Tree {
   }
 
   text(file: string): string | undefined {
-    const text = cached(this.texts, file, () => {
+    const text = this.texts.getOrInsertComputed(file, () => {
       const content = this.kind(file) === 'file' ? readTextFile(this.absolute(file)) : undefined;
       return typeof content === 'object' ? content.spoiled?.text : content;
     });
@@ -139,7 +139,9 @@ export class FolderTree implements Tree {
 
   storedText(file: string): string | undefined {
     const [text, stored] = [this.text(file), this.stored];
-    return stored && text !== undefined ? cached(this.storedTexts, file, () => readStoredText(stored, this.absolute(file), text)) : text;
+    return stored && text !== undefined
+      ? this.storedTexts.getOrInsertComputed(file, () => readStoredText(stored, this.absolute(file), text))
+      : text;
   }
 
   withTexts(textOf: (file: string) => string | undefined): Tree {
@@ -152,7 +154,9 @@ export class FolderTree implements Tree {
   }
 
   bytes(file: string): Buffer {
-    return this.text(file) === undefined ? Buffer.alloc(0) : cached(this.contents, file, () => readFileSync(resolve(this.folder, file)));
+    return this.text(file) === undefined
+      ? Buffer.alloc(0)
+      : this.contents.getOrInsertComputed(file, () => readFileSync(resolve(this.folder, file)));
   }
 
   parsed(file: string): Parsed {
@@ -160,13 +164,16 @@ export class FolderTree implements Tree {
   }
 
   role(file: string): FileRole {
-    const role = cached(this.roles, file, () => this.classify(file));
+    const role = this.roles.getOrInsertComputed(file, () => this.classify(file));
     this.reads?.push((other) => other.role(file) === role);
     return role;
   }
 
   onlyDeclaresObjects(file: string): boolean {
-    return cached(this.declaring, file, () => isDocument(file) && !this.isInBundle(file) && onlyDeclaresObjects(this.text(file) ?? ''));
+    return this.declaring.getOrInsertComputed(
+      file,
+      () => isDocument(file) && !this.isInBundle(file) && onlyDeclaresObjects(this.text(file) ?? ''),
+    );
   }
 
   reclassify(file: string, role: FileRole): void {

@@ -2,7 +2,7 @@
 import { canAffordThorough } from '../../maintenance/drains.js';
 import { nodeRow } from '../../maintenance/drainable/node-rows.js';
 import { list } from '../../model/list.js';
-import { cached, memoizeRecent } from '../../model/memoize.js';
+import { memoizeRecent } from '../../model/memoize.js';
 import { type NodeRow, workloadsWith } from '../../model/staging.js';
 import type { Answer, Question } from '../../review/cluster/questions.js';
 import { CommandError } from '../../model/command-error.js';
@@ -74,12 +74,15 @@ export function createStepper(readContext: () => FixContext, slice: number, file
     const staging = stagings(JSON.stringify([name, configFile, choices]));
     function* work(rows: NodeRow[]): Job['work'] {
       staging.staged ??= yield* stageChoices(
-        cached(clusters, name, () => open(name)),
+        clusters.getOrInsertComputed(name, () => open(name)),
         question,
       );
       return yield* answerFor(staging.staged, question, rows);
     }
-    const job = cached(staging.jobs, JSON.stringify(topic), (rows: NodeRow[] = []): Job => ({ work: work(rows), rows }));
+    const job = staging.jobs.getOrInsertComputed(JSON.stringify(topic), (): Job => {
+      const rows: NodeRow[] = [];
+      return { work: work(rows), rows };
+    });
     try {
       for (const end = elapsed() + slice; !job.answer;) {
         const step = job.work.next();

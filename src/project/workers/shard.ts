@@ -18,7 +18,6 @@ import type { MaskedLint } from '../results.js';
 import type { RunSignature } from './run-signature.js';
 import { type Configuration, DEFAULT_THRESHOLD, type FailOn } from '../../engine/policy/settings.js';
 import { findResult } from '../../model/collections.js';
-import { cached } from '../../model/memoize.js';
 import type { Analysis } from '../analyze.js';
 import { VERSION } from '../version.js';
 
@@ -131,7 +130,7 @@ export async function serializePartial(result: Omit<Analysis, keyof MaskedLint> 
   const recording: Sources = {
     withArguments(command, clusterFiles) {
       const whole = sources.withArguments?.(command, clusterFiles) ?? command;
-      return cached(commands, commandKey(command, clusterFiles), () => sources.mask?.(whole) ?? whole);
+      return commands.getOrInsertComputed(commandKey(command, clusterFiles), () => sources.mask?.(whole) ?? whole);
     },
     locate(place) {
       const at = sources.locate(place);

@@ -3,7 +3,6 @@ import { namesInventedObject } from '../../model/assumed-cluster.js';
 import { uniqueBy } from '../../model/collections.js';
 import { escape } from '../../model/escape.js';
 import { plural } from '../../model/list.js';
-import { cached } from '../../model/memoize.js';
 import { placeKey } from '../../model/place.js';
 import { lineKey, type LineReading } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
@@ -59,7 +58,8 @@ function effectsByLine(report: Report, timeline: Timeline, { locate }: Sources):
     const { message, mistake } = finding;
     const texts = [message, ...(mistake?.consequences ?? []).map(({ text }) => text)].map((text) => lead + capitalized(text));
     const places = [...(mistake ? [mistake.place] : []), ...placesBehind(finding, timeline)];
-    for (const at of uniqueBy(places.map(locate), lineKey)) cached(byLine, lineKey(at), () => ({ ...at, texts: [] })).texts.push(...texts);
+    for (const at of uniqueBy(places.map(locate), lineKey))
+      byLine.getOrInsertComputed(lineKey(at), () => ({ ...at, texts: [] })).texts.push(...texts);
   }
   return byLine;
 }

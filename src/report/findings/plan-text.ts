@@ -1,7 +1,6 @@
 /** Collects the text of a plan, so that a page can show the user's own lines. */
 import { uniqueBy } from '../../model/collections.js';
 import { digestOf } from '../../model/digest.js';
-import { cached } from '../../model/memoize.js';
 import { type ActionStep, actionsOf, type Plan } from '../../model/plan.js';
 import type { PlanFile, PlanText, StepText } from '../../model/plan-text.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -68,7 +67,7 @@ export function planTextOf(plan: Plan, { coverage }: Timeline, texts: ReadonlyMa
     return text === '' || inWords.has(position) ? undefined : { position, text };
   }
   const written = ofRunbook.flatMap((step) => {
-    const own = cached(known, `${step.at.file}\0${step.at.pointer}`, () => textOf(step));
+    const own = known.getOrInsertComputed(`${step.at.file}\0${step.at.pointer}`, () => textOf(step));
     return own ? { id: step.id, ...own } : [];
   });
   // A command that stays a step of its own is printed with the node that it runs on.

@@ -1,7 +1,6 @@
 /** The lines of a file as a report quotes them, and the positions in them. */
 import type { Parsed } from '../../input/read/fragment.js';
 import type { Masker } from '../../model/masked.js';
-import { cached } from '../../model/memoize.js';
 import { hiddenSpans, maskedOffset, withMasks } from '../../source/secrets/mask.js';
 import type { Location, Span } from '../../source/source.js';
 import { withoutEmbeddedFiles } from './embedded-files.js';
@@ -25,7 +24,7 @@ export function quotedLines(parsed: Parsed, blank: Masker): (n: number) => Quote
     return { text: withMasks(blanked, hidden), hidden };
   }
   const known = new Map<number, QuotedLine | undefined>();
-  return (n) => cached(known, n, () => quote(n));
+  return (n) => known.getOrInsertComputed(n, () => quote(n));
 }
 
 /** Our own limit. A line of this length is a dump, of which a report quotes too little for a column to tell anything. */

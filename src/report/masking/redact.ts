@@ -1,4 +1,3 @@
-import { cached } from '../../model/memoize.js';
 import type { Json } from '../../model/values.js';
 import { findSecrets } from '../../source/secrets/find.js';
 import { blankSpans, maskBlanks } from '../../source/secrets/mask.js';
@@ -42,7 +41,7 @@ export function redactedLines(parsed: Parsed): (n: number) => RedactedLine | und
   let hidden: readonly Span[] | undefined;
   // A dump may be one long line that is shown for many places.
   const known = new Map<number, RedactedLine | undefined>();
-  return (n) => cached(known, n, () => redact(n));
+  return (n) => known.getOrInsertComputed(n, () => redact(n));
 
   function redact(n: number): RedactedLine | undefined {
     if (parsed.source.streamed) return streamedLine(parsed, n);

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { sumOf } from '../../model/collections.js';
-import { cached, lazy } from '../../model/memoize.js';
+import { lazy } from '../../model/memoize.js';
 import { unsafe, PLAIN, escape, inert } from '../../model/escape.js';
 
 const TAB = 4;
@@ -32,7 +32,7 @@ const widths = new Map<string, number>();
 
 /** Terminal cells of one cluster or code point. A character that `escape` would replace counts as one, so 0 means a combining mark. */
 export function cellsOf(cluster: string): number {
-  return cached(widths, cluster, () => (PLAIN.test(cluster) || cluster.search(unsafe()) === 0 ? 1 : stringWidth(cluster)));
+  return widths.getOrInsertComputed(cluster, () => (PLAIN.test(cluster) || cluster.search(unsafe()) === 0 ? 1 : stringWidth(cluster)));
 }
 
 /** The longest prefix of escaped text that fits into `room` cells. Combining marks stay with their base character. */

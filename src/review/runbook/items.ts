@@ -4,7 +4,7 @@ import { decide } from '../../engine/decision/decide.js';
 import type { Harm } from '../../model/decision.js';
 import { definedFields } from '../../model/values.js';
 import type { ReportedFinding } from '../../model/finding.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import type { LineReading } from '../../model/reading.js';
 import type { Report } from '../../model/report.js';
 import type { Timeline } from '../../model/timeline.js';
@@ -84,4 +84,4 @@ function itemsIn(subject: Subject, index: number): Item[] {
 const known = memoize((_: Subject) => new Map<number, readonly Item[]>());
 
 export const itemsOfRunbook = (subject: Subject, timeline: number): readonly Item[] =>
-  cached(known(subject), timeline, () => itemsIn(subject, timeline));
+  known(subject).getOrInsertComputed(timeline, () => itemsIn(subject, timeline));

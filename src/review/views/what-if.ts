@@ -1,5 +1,5 @@
 import { approximateDuration } from '../../model/duration.js';
-import { cached, memoize } from '../../model/memoize.js';
+import { memoize } from '../../model/memoize.js';
 import type { ReportedFinding } from '../../model/finding.js';
 import type { Timeline } from '../../model/timeline.js';
 import { horizon } from '../../report/chart/chart.js';
@@ -79,7 +79,7 @@ const comparisons = memoize((_: Subject) => memoize((_after: Subject) => new Map
 function bothOf({ subject, tried, timeline }: State): Comparison | undefined {
   if (!tried) return undefined;
   const known = comparisons(subject)(tried);
-  return cached(known, timeline, () => compared(subject, tried, subject.report.timelines[timeline]));
+  return known.getOrInsertComputed(timeline, () => compared(subject, tried, subject.report.timelines[timeline]));
 }
 
 /** The selected timeline without and with the trial changes. */

@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { cached } from '../../../src/model/memoize.js';
 import { randomOf } from '../differential/generate.js';
 import { type LoopLab, NODES, outcomeOf } from './wave-loop.js';
 
@@ -62,7 +61,7 @@ export async function interruptSlowWork(lab: LoopLab, one: SlowWorkCase): Promis
     writeFileSync(join(lab.hosts.folder, `${name}.bin/slow-work`), slowProgram(wave.includes(name) ? one.workSeconds : 0), { mode: 0o755 });
   const work = one.rebootsItself ? ['--run-on-node', 'slow-work && systemctl reboot'] : ['--run-on-node', 'slow-work', '--reboot'];
   const emit = (): Promise<string> => lab.emit([...nodes, '--max-wave', '2', '--fail-on', 'never'], one.language, work);
-  const text = await cached(emitted, [lab.cwd, one.language, nodes, work].join(), emit);
+  const text = await emitted.getOrInsertComputed([lab.cwd, one.language, nodes, work].join(), emit);
   // The settle time outlasts an emulated reboot that the awaited work has begun.
   const run = (settle: string): ReturnType<LoopLab['bash']> => {
     const options = ['--yes', '--wait', '1m', '--reboot-timeout', '1m', '--settle', settle];

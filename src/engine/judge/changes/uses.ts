@@ -1,7 +1,7 @@
 /** Applies the test of a published change to a cluster. */
 import type { BreakingChangeRow } from '../../../generated/documents.js';
 import { uniqueBy } from '../../../model/collections.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { Place } from '../../../model/place.js';
 import { conjunctsOf } from '../cel/condition.js';
 import { MAX_STEPS } from '../cel/evaluate.js';
@@ -45,7 +45,7 @@ export function usesOf(change: BreakingChangeRow, cluster: UpgradedCluster): Use
   const subjects = change.for!.map((name) => subjectNamed(name)!);
   const { name: first, nouns } = subjects[0]!;
   const rowsOf = (relation: Relation): readonly Bound[] =>
-    cached(rowsBySubject(cluster), relation, () => (relation as Subject).rows(cluster).map((row) => ({ relation, row })));
+    rowsBySubject(cluster).getOrInsertComputed(relation, () => (relation as Subject).rows(cluster).map((row) => ({ relation, row })));
   const budget = { left: STEPS, inventory: cluster.inventory };
   const objects: AffectedObject[] = [];
   const lacking = new Set<string>();

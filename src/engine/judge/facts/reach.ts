@@ -1,7 +1,7 @@
 import { actionsWith } from '../../../model/actions.js';
 import { uniqueBy } from '../../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { Action, ActionStep, NodeTarget, Step } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
@@ -121,7 +121,7 @@ const reachCache = memoize((_nodes: readonly Node[]) => new Map<NodeTarget | und
 
 /** Resolves a target to nodes. Without a target, all nodes are affected. */
 const reachOf = (inventory: Inventory, target: NodeTarget | undefined): Reach =>
-  cached(reachCache(inventory.nodes), target, () => (target ? resolve(inventory, target) : everything(inventory)));
+  reachCache(inventory.nodes).getOrInsertComputed(target, () => (target ? resolve(inventory, target) : everything(inventory)));
 
 const everything = ({ nodes }: Inventory): Reach => ({ entries: entriesOf(nodes), has: () => true });
 

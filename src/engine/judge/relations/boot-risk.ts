@@ -1,7 +1,6 @@
 import { bootRiskOf } from '../../../kubernetes/boot/assess.js';
 import type { BootRisk } from '../../../kubernetes/boot/risk.js';
 import { hasTrait } from '../../../model/actions.js';
-import { cached } from '../../../model/memoize.js';
 import { callsOf } from '../../../model/effects.js';
 import { type BootPair, findNode, type Node } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
@@ -48,7 +47,10 @@ export const bootRisk = relation({
     const groups = new Map<string, Group>();
     const groupOf = (execution: TimelineStep, node: Node, pair?: BootPair, risk?: BootRisk): Group => {
       const key = JSON.stringify([execution.step.id, pair?.kind, risk]);
-      const group = cached(groups, key, (): Group => ({ execution, node, pair, risk, names: new Set(), steps: new Set(), count: 0 }));
+      const group = groups.getOrInsertComputed(
+        key,
+        (): Group => ({ execution, node, pair, risk, names: new Set(), steps: new Set(), count: 0 }),
+      );
       group.steps.add(execution.id);
       return group;
     };

@@ -1,6 +1,6 @@
 import { sumOf } from '../../../model/collections.js';
 import { countOf, type Inventory, type Workload } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { type Place, placeOf } from '../../../model/place.js';
 import { relation, type Row } from '../relation.js';
 
@@ -54,7 +54,7 @@ function labelCounter({ nodes }: Inventory): (label: string, value: string | und
     const key = value === undefined ? label : `${label}=${value}`;
     const has = (labels: Readonly<Record<string, string>> = {}) =>
       Object.hasOwn(labels, label) && (value === undefined || labels[label] === value);
-    return cached(known, key, () =>
+    return known.getOrInsertComputed(key, () =>
       nodes.some(({ labels }) => labels === undefined) ? undefined : sumOf(nodes, (node) => (has(node.labels) ? countOf(node) : 0)),
     );
   };

@@ -2,7 +2,7 @@
  * The controller of a workload, after a command has changed its template or its replicas and has returned. Other steps run meanwhile,
  * so it looks at the current pods after each change, as the real one does (kubernetes `pkg/controller/deployment/rolling.go`).
  */
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import type { World } from '../engine/world.js';
@@ -113,7 +113,7 @@ function scheduleReconcile(controller: Controller): void {
 
 function controllerFor(world: World, set: PodSet, step: ActionStep): Controller {
   const reason = reasonFromStep(step);
-  const controller = cached(controllersOf(world), set, () => {
+  const controller = controllersOf(world).getOrInsertComputed(set, () => {
     const created: Controller = { world, set, reason, wanted: 0, missing: 0, superseded: new Set(), isActive: false, isScheduled: false };
     set.watch(() => scheduleReconcile(created));
     return created;

@@ -1,6 +1,5 @@
 import { runsAs } from '../../../kubernetes/balancers/vendors.js';
 import type { Inventory, LoadBalancer } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { withoutItems } from '../engine/lists.js';
 import type { Balancer, BalancerState, HaInstances, InstanceEvents } from './balancers.js';
@@ -30,7 +29,7 @@ function watchServingMembers(machines: Machines, revision: () => number): (balan
       known.clear();
       [machinesVersion, cachedRevision] = [machines.version, revision()];
     }
-    return cached(known, balancer, () => {
+    return known.getOrInsertComputed(balancer, () => {
       const idle = machines.idleOf(balancer.members).map(({ host }) => host.name);
       return withoutItems(balancer.membersInRotation(), idle);
     });

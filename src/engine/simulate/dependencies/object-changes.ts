@@ -8,7 +8,7 @@ import { isGenerated, type StartReference, startReferencesTo } from '../../../ku
 import type { CreatedObject } from '../../../model/edits.js';
 import { type Call, callsOf, hasTag, isReadOnlyCall } from '../../../model/effects.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import type { Cause, TimelineStep } from '../../../model/timeline.js';
@@ -87,7 +87,7 @@ function createsObject(inventory: Inventory, call: Call, id: EntityId): 'yes' | 
 const answerOf = memoize((inventory: Inventory) =>
   memoize((call: Call) => {
     const answers = new Map<EntityId, ReturnType<typeof createsObject>>();
-    return (id: EntityId) => cached(answers, id, () => createsObject(inventory, call, id));
+    return (id: EntityId) => answers.getOrInsertComputed(id, () => createsObject(inventory, call, id));
   }),
 );
 

@@ -2,7 +2,7 @@ import { webhookBackends } from '../../../kubernetes/dependencies/extractors/api
 import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.js';
 import { interceptsPodCreation } from '../../../kubernetes/webhooks.js';
 import type { Inventory, Webhook } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import type { ScenarioChoices } from '../engine/choices.js';
 import type { ServiceFacts } from '../service/service-facts.js';
@@ -25,7 +25,7 @@ export function webhookPods(
 
   const backends = new Map<string, readonly PodSet[]>();
   return ({ failurePolicy, service }) =>
-    failurePolicy === 'Ignore' || service === undefined ? [] : cached(backends, service, () => findBackends(service));
+    failurePolicy === 'Ignore' || service === undefined ? [] : backends.getOrInsertComputed(service, () => findBackends(service));
 }
 
 /**

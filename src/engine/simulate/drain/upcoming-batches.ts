@@ -1,6 +1,6 @@
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { Step } from '../../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import { batchesOf } from '../plan/batches.js';
@@ -56,7 +56,7 @@ const batchesByHost = memoize((population: Population) =>
       const drains = step.kind === 'each' ? drainsEachNode(step.steps) : step.kind === 'action' && step.action === 'drain';
       if ('nodes' in step && step.nodes && drains)
         for (const { hosts } of batchesOf(inventory, population, step.nodes, step.batch))
-          if (hosts.length > 1) for (const host of hosts) cached(found, host, (): Hosts[] => []).push(hosts);
+          if (hosts.length > 1) for (const host of hosts) found.getOrInsertComputed(host, (): Hosts[] => []).push(hosts);
       if (step.kind !== 'action') step.steps.forEach(visit);
     };
     population.steps.forEach(visit);

@@ -1,4 +1,3 @@
-import { cached } from '../../../model/memoize.js';
 import type { Uncertainty } from '../engine/choices.js';
 
 /** A scenario, as the index of the value chosen for each unknown fact or duration. An absent unknown has its most likely value. */
@@ -21,7 +20,7 @@ export type CoverageIndex = (target: CoverageTarget) => readonly number[];
 export function indexCoverage(vectors: readonly ChosenOptions[]): CoverageIndex {
   const columns = new Map<string, readonly number[]>();
   const columnOf = (uncertainty: Uncertainty) =>
-    cached(columns, uncertainty.key, () => vectors.map((vector) => chosenOrLikelyOption(vector, uncertainty)));
+    columns.getOrInsertComputed(uncertainty.key, () => vectors.map((vector) => chosenOrLikelyOption(vector, uncertainty)));
   return (target) => {
     const indexes = vectors.map(() => 0);
     for (const uncertainty of target) {

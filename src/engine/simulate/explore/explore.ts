@@ -1,6 +1,5 @@
 import { uniqueBy } from '../../../model/collections.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import type { Plan } from '../../../model/plan.js';
 import { type Uncertainty, LIKELY_SCENARIO, type Scenario, varyOneFactAtATime } from '../engine/choices.js';
 import {
@@ -228,7 +227,7 @@ function* exploreInteractingUnknowns(
     exhaustive,
     factorised: true,
     covers: (lane) => covered.get(lane) ?? false,
-    depends: (lane) => cached(dependencies, lane, () => influence.closure(influence.of(lane))),
+    depends: (lane) => dependencies.getOrInsertComputed(lane, () => influence.closure(influence.of(lane))),
     extremes,
     ...(!exhaustive && usedSeed !== undefined && { seed: usedSeed }),
   };

@@ -11,7 +11,7 @@ import {
   type Node,
   MOST_POD_HOSTS,
 } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { namesOfPart, partNamed } from '../../../model/node-set.js';
 import { type Located, placeOf } from '../../../model/place.js';
 import { actionsOf, type Plan, workloadEditsOf } from '../../../model/plan.js';
@@ -90,7 +90,7 @@ function countNodes(inventory: Inventory, grows: boolean): Census {
   const traits = new Map<string, Omit<NodeClass, 'id' | 'count' | 'others'>>();
   /** Shared by equivalent nodes, so that their causes point at the same place in the inventory. */
   const traitsOf = (node: Node) =>
-    cached(traits, equivalenceKey(node), () => ({
+    traits.getOrInsertComputed(equivalenceKey(node), () => ({
       kubelet: kubeletTraits(node, inventory),
       kubeProxy: kubeProxyTraits(node, inventory),
       balancer: apiBalancer(inventory, node)?.name ?? unnamed,

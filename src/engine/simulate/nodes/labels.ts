@@ -1,5 +1,4 @@
 import { matchesNodeSelection, selectedLabelKeys } from '../../../kubernetes/scheduler/filters/node-affinity.js';
-import { cached } from '../../../model/memoize.js';
 import type { Mutable } from '../../../model/values.js';
 import { constraintsKey } from '../scheduler/static-filters.js';
 import type { SchedulingConstraints } from '../workload/facts.js';
@@ -41,8 +40,8 @@ export function createNodeLabels(inventory: Inventory, population: Population): 
   const deselections = new Map<string, ReadonlySet<Node>>();
 
   function valuesOf(node: Node, key: string): Map<string | undefined, number> {
-    const own = cached(changed, node, () => new Map<string, Map<string | undefined, number>>());
-    return cached(own, key, () => new Map([[node.labels?.[key], countOf(node)]]));
+    const own = changed.getOrInsertComputed(node, () => new Map<string, Map<string | undefined, number>>());
+    return own.getOrInsertComputed(key, () => new Map([[node.labels?.[key], countOf(node)]]));
   }
 
   function set(node: Node, key: string, value: string | undefined, count: number): void {
@@ -81,7 +80,7 @@ export function createNodeLabels(inventory: Inventory, population: Population): 
   const labels: Mutable<Pick<NodeLabels, 'version'>> & Omit<NodeLabels, 'version'> = {
     version: 0,
     deselected: (pod) =>
-      labels.version === 0 ? NO_NODES : cached(deselections, `${labels.version} ${constraintsKey(pod)}`, () => deselected(pod)),
+      labels.version === 0 ? NO_NODES : deselections.getOrInsertComputed(`${labels.version} ${constraintsKey(pod)}`, () => deselected(pod)),
     valueOn(name, key) {
       const node = findNode(inventory, name);
       const values = node && changed.get(node)?.get(key);

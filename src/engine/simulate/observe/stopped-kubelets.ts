@@ -1,5 +1,4 @@
 import { sumOf } from '../../../model/collections.js';
-import { cached } from '../../../model/memoize.js';
 import type { Cause } from '../../../model/timeline.js';
 import { notReadyAfter, type StoppedKubelets } from '../nodes/stopped-kubelets.js';
 import { EMPTY_BATCH } from '../plan/batches.js';
@@ -131,7 +130,7 @@ export function observeStoppedKubelets(world: World): Observer {
     // Each start replaces `classes`.
     for (const [stop, of] of notReady) if (of.others.nodes.classes !== stop.classes) recover(stop, of);
     const modes = new Map<string, TaintingMode>();
-    const modeOf = (zone: string): TaintingMode => cached(modes, zone, () => lifecycle.state(zone));
+    const modeOf = (zone: string): TaintingMode => modes.getOrInsertComputed(zone, () => lifecycle.state(zone));
     for (const stop of stopped) update(stop, modeOf);
   };
 }

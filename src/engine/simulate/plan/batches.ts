@@ -1,6 +1,6 @@
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
 import { nameOfPart, type NodePart, partNamed, sizeOfPart, withoutPart } from '../../../model/node-set.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { NodeTarget } from '../../../model/plan.js';
 import { targetMatchesNode } from '../../../model/targets.js';
 import type { NodeClass, Population } from '../nodes/population.js';
@@ -44,7 +44,7 @@ export function batchesOf(
 ): readonly Batch[] {
   const known = batchesBySize(population)(inventory)(target);
   const key = [size, ...separate].join(' ');
-  return cached(known, key, () => makeBatches(inventory, population, target, size, separate));
+  return known.getOrInsertComputed(key, () => makeBatches(inventory, population, target, size, separate));
 }
 
 const batchesBySize = memoize((_population: Population) =>

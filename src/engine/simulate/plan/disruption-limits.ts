@@ -2,7 +2,6 @@
 import { desiredHealthy } from '../../../kubernetes/disruption-budget.js';
 import { sumOf } from '../../../model/collections.js';
 import { type Inventory, isControlPlane, namesOfNode } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import { qualifiedName } from '../../../model/resource.js';
 import { dnsFacts, type WorkloadFacts, workloadFacts } from '../workload/facts.js';
 
@@ -60,7 +59,7 @@ export function membersByNode(limits: readonly Limit[]): Members {
   const byNode = new Map<string, Map<Limit, number>>();
   for (const limit of limits)
     for (const node of limit.nodes) {
-      const members = cached(byNode, node, () => new Map<Limit, number>());
+      const members = byNode.getOrInsertComputed(node, () => new Map<Limit, number>());
       members.set(limit, (members.get(limit) ?? 0) + 1);
     }
   return byNode;

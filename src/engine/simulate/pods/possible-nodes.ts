@@ -4,7 +4,6 @@ import { matchesSelectorString } from '../../../kubernetes/selector.js';
 import { hasTrait } from '../../../model/actions.js';
 import { append, countLeading } from '../../../model/collections.js';
 import { findNode, type Inventory, type Node } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import { namesOfPart, type NodeSet, partNamed } from '../../../model/node-set.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import { taintsOf } from '../actions/taint.js';
@@ -97,10 +96,10 @@ export function createNodeTest(inventory: Inventory, clearances: readonly Cleara
     if (!fitsNode(choice, node)) return false;
     const since = undisturbedSince(choice, node, position);
     if (choice.moments.some((moment) => moment.position >= since && isOpen(moment, choice.facts, node))) return true;
-    const candidates = cached(whileSchedulable, node, () => clearances.filter(({ closed }) => !closed.isUnschedulable(node)));
+    const candidates = whileSchedulable.getOrInsertComputed(node, () => clearances.filter(({ closed }) => !closed.isUnschedulable(node)));
     for (let index = countLeading(candidates, (one) => one.position < position) - 1; index >= 0; index--) {
       const one = candidates[index]!;
-      if (one.position < since || one.position < cached(firstChances, choice, () => firstChance(choice))) break;
+      if (one.position < since || one.position < firstChances.getOrInsertComputed(choice, () => firstChance(choice))) break;
       if (removes(one, choice.facts) && isOpen(one, choice.facts, node)) return true;
     }
     return false;

@@ -1,6 +1,6 @@
 /** Records where pods arrive and when they leave. It only reads the world. */
 import { findNode } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { NodeSet } from '../../../model/node-set.js';
 import type { ActionStep } from '../../../model/plan.js';
 import type { TimelineStep } from '../../../model/timeline.js';
@@ -31,7 +31,7 @@ function initialHistory({ facts }: PodSet): History {
 /** Start it before the plan. The pods of a DaemonSet stay on their nodes, and are not followed. */
 export function watchLocations({ before, workloads, pods }: World): LocationWatch {
   const histories = new Map<PodSet, History>();
-  const historyOf = (set: PodSet): History => cached(histories, set, () => initialHistory(set));
+  const historyOf = (set: PodSet): History => histories.getOrInsertComputed(set, () => initialHistory(set));
   const clearances: Clearance[] = [];
   const namedBy = memoize((step: ActionStep) => step.pods && new Set(step.pods.flatMap((name) => pods.findSet(name)?.facts ?? [])));
   let steps: readonly TimelineStep[] = [];

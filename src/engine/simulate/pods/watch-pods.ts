@@ -2,7 +2,6 @@
 import { matchesSelectorString } from '../../../kubernetes/selector.js';
 import { hasTrait } from '../../../model/actions.js';
 import { append } from '../../../model/collections.js';
-import { cached } from '../../../model/memoize.js';
 import { namesOfPart, NodeSet } from '../../../model/node-set.js';
 import type { TimelineStep } from '../../../model/timeline.js';
 import type { World } from '../engine/world.js';
@@ -51,7 +50,7 @@ export function watchPods(world: World): PodWatch {
   let queued = pods.unschedulable();
   for (const set of workloads.sets) {
     watched.set(set, { present: new Map(set.pods.map((pod) => [pod.name, { ...pod }])), held: new Map(), open: new Map() });
-    set.watch(({ name }) => void cached(changed, set, () => new Set<string>()).add(name));
+    set.watch(({ name }) => void changed.getOrInsertComputed(set, () => new Set<string>()).add(name));
   }
   changed.clear();
 
@@ -59,7 +58,7 @@ export function watchPods(world: World): PodWatch {
   function stepThatStops({ host }: RunningPod, active: readonly TimelineStep[]): TimelineStep | undefined {
     const disruptive = active.filter(({ action }) => !hasTrait(action, 'keepsPods'));
     const isOnNode = (step: TimelineStep): boolean =>
-      host !== undefined && cached(nodeSets, step, () => new NodeSet(step.parts)).hasName(world.before, host);
+      host !== undefined && nodeSets.getOrInsertComputed(step, () => new NodeSet(step.parts)).hasName(world.before, host);
     return disruptive.findLast(isOnNode) ?? disruptive.at(-1);
   }
 

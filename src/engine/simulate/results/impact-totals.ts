@@ -1,4 +1,4 @@
-import { cached, lazy, memoize } from '../../../model/memoize.js';
+import { lazy, memoize } from '../../../model/memoize.js';
 import type { ClassKey, Impact } from '../../../model/timeline.js';
 import type { ImpactKind } from '../../../model/impacts/kinds.js';
 import { affectsOnlyReusedPorts } from '../../../model/impacts/reused-ports.js';
@@ -46,7 +46,7 @@ export function impactTotalsOf(runs: readonly Run[]): ImpactTotals {
       const counted = intervals.filter(isNoticed);
       const first = counted[0];
       if (!first) continue;
-      const lane = cached(lanes, id, () => ({
+      const lane = lanes.getOrInsertComputed(id, () => ({
         first,
         outage: `${first.kind}|${affectsOnlyReusedPorts(first)}|${first.target}|${textOf(first.class)}`,
         weight: 0,
@@ -81,7 +81,9 @@ export function impactTotalsOf(runs: readonly Run[]): ImpactTotals {
     ),
     on(impact) {
       const hit = `${impact.kind}|${impact.target}|${impact.fraction === 1}|${impact.fraction > 0}|${textOf(impact.class)}`;
-      return cached(known, hit, () => sumOf(byTarget.get(impact.target) ?? [], (lane) => (sameLane(impact, lane.first) ? lane.weight : 0)));
+      return known.getOrInsertComputed(hit, () =>
+        sumOf(byTarget.get(impact.target) ?? [], (lane) => (sameLane(impact, lane.first) ? lane.weight : 0)),
+      );
     },
     sum: (kind, portReuse = true) =>
       (byKind.get(kind) ?? []).reduce((sum, lane) => (portReuse || !affectsOnlyReusedPorts(lane.first) ? sum + lane.weight : sum), 0),

@@ -2,7 +2,7 @@ import { ignoresCordons } from '../../../kubernetes/scheduler/filters/node-unsch
 import type { ClusterView, PodTemplate, Taint } from '../../../kubernetes/scheduler/framework.js';
 import { createPodCounters, type PodListener } from '../../../kubernetes/scheduler/pod-counts.js';
 import { individualNodes, type NamedNode } from '../../../model/inventory.js';
-import { cached, lazy } from '../../../model/memoize.js';
+import { lazy } from '../../../model/memoize.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { hasRunningPodOn } from '../workload/tolerations.js';
@@ -38,7 +38,7 @@ export function createClusterViews(context: SchedulerContext, onOutdated: (set: 
   function excludedNodes(facts: WorkloadFacts, tainted: boolean): ReadonlySet<string> {
     if (exclusionsVersion !== cordonsAndTaints.version()) exclusions.clear();
     exclusionsVersion = cordonsAndTaints.version();
-    return cached(exclusions, tainted ? constraintsKey(facts) : '', () => {
+    return exclusions.getOrInsertComputed(tainted ? constraintsKey(facts) : '', () => {
       const down = machines.down().filter(({ stop }) => tainted || stop?.gone);
       const cordoned = tainted && !ignoresCordons(facts) ? cordonsAndTaints.cordoned.keys() : [];
       return new Set([...down.map(({ host }) => host.name), ...cordoned, ...(tainted ? cordonsAndTaints.taintedHosts(facts) : [])]);

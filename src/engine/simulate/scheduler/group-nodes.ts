@@ -1,6 +1,6 @@
 /** Hosts are simulated individually; group nodes are only counted, by class. Every control-plane node is a host. */
 import { countOf, type Inventory } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { nameOfPart, type NodePart } from '../../../model/node-set.js';
 import type { Population } from '../nodes/population.js';
 import type { Batch } from '../plan/batches.js';
@@ -20,10 +20,9 @@ const countsByConstraints = memoize((_owner: object) => new Map<string, Readonly
 export function eligibleGroupNodes(population: Population, facts: SchedulingConstraints): ReadonlyMap<string, number> {
   const { kinds, classes, hostsOf } = population;
   const key = constraintsKey(facts);
-  return cached(countsByConstraints(population), key, () => {
+  return countsByConstraints(population).getOrInsertComputed(key, () => {
     const passes = staticFilter(facts);
-    const withHosts = cached(
-      countsByConstraints(kinds),
+    const withHosts = countsByConstraints(kinds).getOrInsertComputed(
       key,
       () => new Map([...kinds.all].map(([id, { nodes }]) => [id, nodes.filter(passes).reduce((sum, node) => sum + countOf(node), 0)])),
     );

@@ -1,6 +1,6 @@
 /** Places pods on group nodes. These pass the static filters; cordons, ports, spreading and resources are applied by counting. */
 import { countOf, findNode, type Node } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { sizeOfMembers } from '../../../model/node-set.js';
 import type { Population } from '../nodes/population.js';
 import type { PodSet } from '../workload/pod-set.js';
@@ -65,7 +65,7 @@ function feasibleNodes(context: SchedulerContext, { facts }: PodSet, zone: strin
   if (cache.version !== cordonsAndTaints.version()) cache.byKey.clear();
   cache.version = cordonsAndTaints.version();
   const key = zone === undefined ? constraintsKey(facts) : `${constraintsKey(facts)} in ${zone}`;
-  return cached(cache.byKey, key, () => {
+  return cache.byKey.getOrInsertComputed(key, () => {
     const passes = staticFilter(facts);
     const matches = (node: Node): boolean => (zone === undefined || node.zone === zone) && passes(node);
     const hosts = machines.all.flatMap(({ host: { name, node, hasOwnClass } }) =>

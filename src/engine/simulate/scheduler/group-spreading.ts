@@ -2,7 +2,7 @@
 import { matchesNodeSelection } from '../../../kubernetes/scheduler/filters/node-affinity.js';
 import { sumOf } from '../../../model/collections.js';
 import { countOf, findNode, type Inventory, type Node } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
 import { constraintsKey, staticFilter } from './static-filters.js';
@@ -13,7 +13,7 @@ const selections = memoize((_inventory: Inventory) => new Map<string, { nodes: R
 
 /** The nodes that match a workload's node selection, whatever their taints. */
 const selectedNodes = (inventory: Inventory, facts: WorkloadFacts) =>
-  cached(selections(inventory), constraintsKey(facts), () => {
+  selections(inventory).getOrInsertComputed(constraintsKey(facts), () => {
     const nodes = inventory.nodes.filter((node) => matchesNodeSelection(node, facts, facts.selectorIsKnown));
     return { nodes: new Set(nodes), total: sumOf(nodes, countOf) };
   });

@@ -1,6 +1,6 @@
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
 import { findNode } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { type NodePart, sizeOfPart } from '../../../model/node-set.js';
 import { batchKey } from '../drain/drained-nodes.js';
 import type { Batch } from '../plan/batches.js';
@@ -29,13 +29,15 @@ function overlapWith({ inventory, population }: RunContext, batch: Batch): (amon
   const occurrences = new Map<string, number>();
   for (const host of batch.hosts) increment(occurrences, host, 1);
   const count = ({ key, matches, hosts, unschedulable }: FeasibleNodes): number =>
-    cached(matchingParts(batch), key, () =>
-      groupNodeParts(inventory, population, batch).filter(({ entry }) => matches(findNode(inventory, entry)!)),
-    ).reduce((sum, part) => sum + sizeOfPart(part) - unschedulable.common(part), batch.hosts.filter((host) => hosts.has(host)).length);
+    matchingParts(batch)
+      .getOrInsertComputed(key, () =>
+        groupNodeParts(inventory, population, batch).filter(({ entry }) => matches(findNode(inventory, entry)!)),
+      )
+      .reduce((sum, part) => sum + sizeOfPart(part) - unschedulable.common(part), batch.hosts.filter((host) => hosts.has(host)).length);
   return ({ offer, except }) =>
     except.reduce(
       (sum, host) => sum - (occurrences.get(host) ?? 0),
-      cached(overlaps, offer, () => count(offer)),
+      overlaps.getOrInsertComputed(offer, () => count(offer)),
     );
 }
 
@@ -77,7 +79,7 @@ export function locateRescheduledPods(context: RunContext): (batch: Batch) => (s
   const assumeOnce = memoize((set: PodSet) => assumeUndisturbed(context, set));
 
   return (batch) => {
-    const checked = cached(checkedByBatch, batchKey(batch), () => new Set<Estimate>());
+    const checked = checkedByBatch.getOrInsertComputed(batchKey(batch), () => new Set<Estimate>());
     const overlapOf = overlapWith(context, batch);
     return (set) => {
       const found: SelectedPod[] = [];
@@ -86,7 +88,7 @@ export function locateRescheduledPods(context: RunContext): (batch: Batch) => (s
         const { among } = pod;
         const overlap = among && !pod.terminating ? overlapOf(among) : 0;
         if (!among || overlap === 0) continue;
-        const estimate = cached(estimates, `${set.facts.key} ${pod.name}`, () => ({ remaining: among.total, undisturbed: 1 }));
+        const estimate = estimates.getOrInsertComputed(`${set.facts.key} ${pod.name}`, () => ({ remaining: among.total, undisturbed: 1 }));
         // A pod that was not on these nodes for the drain is not there for the reboot either.
         if (checked.has(estimate)) continue;
         checked.add(estimate);

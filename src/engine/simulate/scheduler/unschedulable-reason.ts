@@ -4,7 +4,7 @@ import { untoleratedTaint } from '../../../kubernetes/scheduler/filters/taint-to
 import type { Taint } from '../../../kubernetes/scheduler/framework.js';
 import { findNode, type Inventory, isControlPlane } from '../../../model/inventory.js';
 import { list } from '../../../model/list.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { Cause } from '../../../model/timeline.js';
 import type { WorkloadFacts } from '../workload/facts.js';
 import type { PodSet } from '../workload/pod-set.js';
@@ -21,7 +21,7 @@ const commonTaints = memoize((_inventory: Inventory) => new Map<string, Taint | 
 
 /** An untolerated taint, if every selected worker has one. Hundreds of pods may ask at the same moment. */
 const taintOnAllWorkers = (inventory: Inventory, facts: WorkloadFacts): Taint | undefined =>
-  cached(commonTaints(inventory), constraintsKey(facts), () => {
+  commonTaints(inventory).getOrInsertComputed(constraintsKey(facts), () => {
     const workers = inventory.nodes.filter((node) => !isControlPlane(node) && matchesNodeSelection(node, facts, facts.selectorIsKnown));
     const taints = workers.map((node) => untoleratedTaint(node, facts, false));
     return taints.includes(undefined) ? undefined : taints[0];

@@ -1,6 +1,6 @@
 import { hasTrait } from '../../../model/actions.js';
 import type { Inventory } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { ActionStep, Step } from '../../../model/plan.js';
 import type { Population } from '../nodes/population.js';
 import { batchesOf } from '../plan/batches.js';
@@ -38,7 +38,7 @@ const disruptionsByHost = memoize((population: Population) =>
         if (step.kind !== 'action') for (const inner of step.steps) visit(inner, hosts);
         else
           for (const host of hostsDisruptedBy(step, hosts))
-            cached(found, host, (): Disruption[] => []).push({ step, position: position++ });
+            found.getOrInsertComputed(host, (): Disruption[] => []).push({ step, position: position++ });
     }
     for (const step of population.steps) visit(step, []);
     return new Map([...found].filter(([host]) => population.hosts.has(host)));

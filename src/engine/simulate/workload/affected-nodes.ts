@@ -1,6 +1,6 @@
 import { isBoundToContainerd, isDocker } from '../../../kubernetes/platforms/components.js';
 import { findNode, type Inventory, type Node, workloadPath } from '../../../model/inventory.js';
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { type ActionStep, actionsOf, type NodeTarget, type Plan, type Step } from '../../../model/plan.js';
 import { EVERY_NODE, targetMatchesNode } from '../../../model/targets.js';
 import { entrancesOf, entranceWorkloads } from '../../../kubernetes/entrances.js';
@@ -35,7 +35,9 @@ export function affectedPodNodes(inventory: Inventory, plan: Plan, fewestFirst =
   const broad = targets.filter((target) => target.role !== undefined || target.labels !== undefined);
   const entries = new Map<Node, boolean>();
   const isTargeted = (name: string, node: Node): boolean =>
-    names.has(name) || names.has(node.name) || cached(entries, node, () => broad.some((target) => targetMatchesNode(target, node)));
+    names.has(name) ||
+    names.has(node.name) ||
+    entries.getOrInsertComputed(node, () => broad.some((target) => targetMatchesNode(target, node)));
   const replacements = actionsOf(plan.steps).flatMap(({ replacement }) => (replacement?.node === undefined ? [] : [replacement]));
   const hosting = fewestFirst
     ? nodesRunning(

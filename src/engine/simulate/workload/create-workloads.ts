@@ -3,7 +3,6 @@ import { workloadKey } from '../../../kubernetes/dependencies/start-dependency.j
 import { conflictingHostPort } from '../../../kubernetes/host-ports.js';
 import type { WorkloadEdit } from '../../../model/cluster-edit.js';
 import type { Budget, Inventory } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import type { Population } from '../nodes/population.js';
 import { allWorkloads } from '../scheduler/constrained-workloads.js';
 import { createFreeResources } from '../scheduler/state/free-resources.js';
@@ -30,7 +29,7 @@ function linkBudgetPeers(sets: readonly IndexedPodSet[], isEdited: boolean): voi
     if (!budget || facts.dns) return [];
     const name = `${facts.namespace}/${budget.name}`;
     const isNamed = named.has(name) || (isEdited && budget.name !== undefined);
-    return cached(byBudget, isNamed ? name : budget, (): PodSet[] => []);
+    return byBudget.getOrInsertComputed(isNamed ? name : budget, (): PodSet[] => []);
   }
   for (const set of sets) {
     const peers = peersOf(set);
@@ -56,7 +55,7 @@ function applyWorkloadEdit(set: IndexedPodSet, facts: WorkloadFacts, hasNewTempl
 /** The initial pod sets of a run. `inventory` returns the current one. */
 export function createWorkloads(facts: readonly WorkloadFacts[], population: Population, inventory: () => Inventory): Workloads {
   const hosting = new Map<string, Set<PodSet>>();
-  const recordHost = (set: PodSet, host: string): void => void cached(hosting, host, () => new Set()).add(set);
+  const recordHost = (set: PodSet, host: string): void => void hosting.getOrInsertComputed(host, () => new Set()).add(set);
   const changes: PodSet[] = [];
   const initial = inventory();
   const freeResources = createFreeResources(population);

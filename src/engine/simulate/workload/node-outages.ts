@@ -1,4 +1,3 @@
-import { cached } from '../../../model/memoize.js';
 import type { Place } from '../../../model/place.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { restartTimeOf } from './start-time.js';
@@ -58,9 +57,10 @@ export class NodeOutages {
         });
       for (const pod of pods) {
         this.#kill({ set, pod }, host, outage, isGraceful);
-        if (!pod.terminating) cached(this.#starts.awaitingHost, host, (): SelectedPod[] => []).push({ set, pod });
+        if (!pod.terminating) this.#starts.awaitingHost.getOrInsertComputed(host, (): SelectedPod[] => []).push({ set, pod });
         // A pod that the kubelet has stopped is deleted at once (kubernetes `pkg/registry/core/pod/strategy.go`, CheckGracefulDelete).
-        if (!isGraceful && !stop.gone && set.kind !== 'DaemonSet') cached(this.stranded, host, (): SelectedPod[] => []).push({ set, pod });
+        if (!isGraceful && !stop.gone && set.kind !== 'DaemonSet')
+          this.stranded.getOrInsertComputed(host, (): SelectedPod[] => []).push({ set, pod });
       }
       const evict = (): void => this.#evictFrom(host, set, stop, stop.gone);
       const toleration = notReadyTolerationTime(set.facts);

@@ -1,4 +1,4 @@
-import { cached, memoize } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import type { Clock } from '../engine/clock.js';
 import type { WorkloadFacts } from './facts.js';
 import type { PodSet } from './pod-set.js';
@@ -63,7 +63,7 @@ export function createOrderedReadyQueue(clock: Clock): OrderedReadyQueue {
   return {
     await(set, name, create) {
       if (set.kind !== 'StatefulSet' || set.facts.podManagementPolicy === 'Parallel') return create();
-      const { firstUnready, waiting } = cached(states, set, () => ({ firstUnready: watchFirstUnready(set), waiting: [] }));
+      const { firstUnready, waiting } = states.getOrInsertComputed(set, () => ({ firstUnready: watchFirstUnready(set), waiting: [] }));
       const ordinal = ordinalOf(name);
       const other = firstUnready();
       if (other === undefined || ordinalOf(other) >= ordinal) return create();

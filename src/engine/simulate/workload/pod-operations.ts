@@ -1,6 +1,5 @@
 import { increment } from '../../../kubernetes/scheduler/pod-counts.js';
 import { describeDuration } from '../../../model/duration.js';
-import { cached } from '../../../model/memoize.js';
 import { POD_HANDOVER_MARGIN, POD_START_TIME } from '../engine/timing.js';
 import { hasVolumeAffinity } from '../scheduler/volumes.js';
 import { REPLACES_AT_ONCE } from './facts.js';
@@ -45,7 +44,7 @@ export function createPodOperations(parts: LifecycleParts): PodOperations {
   const retained = new Map<PodSet, RunningPod[]>();
 
   function remove({ set, pod }: SelectedPod, reason: DisruptionReason, onGone?: () => void): void {
-    if (!onGone && hasVolumeAffinity(inventory, set.facts)) cached(retained, set, (): RunningPod[] => []).push(pod);
+    if (!onGone && hasVolumeAffinity(inventory, set.facts)) retained.getOrInsertComputed(set, (): RunningPod[] => []).push(pod);
     terminations.terminate({ set, pod }, reason, onGone);
   }
 

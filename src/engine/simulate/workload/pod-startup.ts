@@ -1,6 +1,5 @@
 import { unsealMethods } from '../../../kubernetes/addons/installations.js';
 import { countBy } from '../../../model/collections.js';
-import { cached } from '../../../model/memoize.js';
 import type { Cause } from '../../../model/timeline.js';
 import type { PodStart } from '../dependencies/dependency.js';
 import { EVENT_RANK } from '../engine/clock.js';
@@ -108,7 +107,7 @@ export function createPodStarts(run: RunContext): PodStarts {
     if (current?.readyAt !== readyAt || current.terminating) return;
     if (pod.host !== undefined && machines.get(pod.host)?.up === false) {
       set.kill(pod.name, []);
-      cached(awaitingHost, pod.host, (): SelectedPod[] => []).push({ set, pod });
+      awaitingHost.getOrInsertComputed(pod.host, (): SelectedPod[] => []).push({ set, pod });
       return;
     }
     set.add(withReadiness(pod));
@@ -135,10 +134,12 @@ export function createPodStarts(run: RunContext): PodStarts {
         );
       if (!needsUnsealing(run, set)) return start();
       set.wait(`sealed ${pod.name}`, sealedCause(selected, clock.now));
-      cached(onUnsealed, set.facts.label, (): (() => void)[] => []).push(() => {
-        set.wait(`sealed ${pod.name}`, null);
-        start();
-      });
+      onUnsealed
+        .getOrInsertComputed(set.facts.label, (): (() => void)[] => [])
+        .push(() => {
+          set.wait(`sealed ${pod.name}`, null);
+          start();
+        });
     },
     unseal(workload) {
       for (const resume of onUnsealed.get(workload)?.splice(0) ?? []) resume();

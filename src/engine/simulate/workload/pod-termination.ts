@@ -1,6 +1,5 @@
 import { describeDuration, milliseconds } from '../../../model/duration.js';
 import { isControlPlane, type Node } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import type { Place } from '../../../model/place.js';
 import type { Cause } from '../../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
@@ -79,7 +78,7 @@ export function createPodTerminations(run: RunContext): PodTerminations {
   function whenConfirmed(host: string | undefined, onGone: () => void): void {
     const machine = host === undefined ? undefined : machines.get(host);
     if (!machine || machine.up || !machine.stop || machine.stop.gone || reportsPodShutdown(machine.stop, machine.host.node)) onGone();
-    else cached(unconfirmed, machine.host.name, (): (() => void)[] => []).push(onGone);
+    else unconfirmed.getOrInsertComputed(machine.host.name, (): (() => void)[] => []).push(onGone);
   }
 
   function awaitDeletion({ set, pod }: SelectedPod, { onLate }: DisruptionReason, onGone: () => void): void {

@@ -4,7 +4,6 @@
  * replica serves, only some requests fail, which is a note. The question is therefore asked only once a workload has no other pod.
  */
 import { describeDuration } from '../../../model/duration.js';
-import { cached } from '../../../model/memoize.js';
 import type { Cause } from '../../../model/timeline.js';
 import { EVENT_RANK } from '../engine/clock.js';
 import { POD_START_TIME } from '../engine/timing.js';
@@ -61,7 +60,7 @@ export function watchUnprobedPods({ inventory, clock, choices }: RunContext): Un
 
   return ({ set, pod }) => {
     if (!isReadyBeforeServing(inventory, set.facts)) return;
-    cached(deadlines, set, () => watch(set)).set(pod.address, clock.now + POD_START_TIME.most);
+    deadlines.getOrInsertComputed(set, () => watch(set)).set(pod.address, clock.now + POD_START_TIME.most);
     check(set);
   };
 }

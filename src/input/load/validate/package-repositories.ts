@@ -7,7 +7,6 @@ import { kubeletPackages } from '../../../kubernetes/platforms/names.js';
 import { parseVersion } from '../../../kubernetes/versions.js';
 import type { Finding } from '../../../model/finding.js';
 import { findNode, type Inventory } from '../../../model/inventory.js';
-import { cached } from '../../../model/memoize.js';
 import type { Pair } from '../../../model/plan.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { identified } from '../../../model/wording.js';
@@ -92,7 +91,7 @@ export function packageRepositoryProblems({ plan, inventory }: Pair, invocations
   const checked = new Set<string>();
   const callsByHost = new Map<string, Invocation[]>();
   for (const invocation of invocations) {
-    for (const host of invocation.hosts) cached(callsByHost, host, () => []).push(invocation);
+    for (const host of invocation.hosts) callsByHost.getOrInsertComputed(host, () => []).push(invocation);
     const [, name, digits] = pinnedIn(invocation) ?? [];
     const minor = Number(digits);
     if (name === undefined || minor < FIRST_MINOR || readCall(invocation).manager === undefined) continue;

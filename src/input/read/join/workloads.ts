@@ -1,5 +1,4 @@
 import { append } from '../../../model/collections.js';
-import { cached } from '../../../model/memoize.js';
 import { definedFields, isEqual, pick } from '../../../model/values.js';
 import { distinctBudgets } from './distinct-budgets.js';
 import { withNamespaceLabels } from './namespaces.js';
@@ -213,7 +212,7 @@ function withBudgets(workloads: readonly Workload[], podsOf: PodsOf, cluster: Cl
   const used = new Set<ListedBudget>();
   // One object for every workload that a budget selects: it counts their pods together.
   const budgets = new Map<ListedBudget, Budget>();
-  const budgetFor = (listed: ListedBudget): Budget => cached(budgets, listed, () => budgetOf(listed, finished));
+  const budgetFor = (listed: ListedBudget): Budget => budgets.getOrInsertComputed(listed, () => budgetOf(listed, finished));
   const selecting = new Map<Workload, ListedBudget[]>();
   for (const budget of all) for (const workload of selectedBy(budget, workloads)) append(selecting, workload, budget);
   const result = workloads.map((workload) => {

@@ -73,10 +73,7 @@ export function parseDocument(file: string, text: string): Located {
 
 export function cached<T>(compute: (key: string) => T): (key: string) => T {
   const results = new Map<string, T>();
-  return (key) => {
-    if (!results.has(key)) results.set(key, compute(key));
-    return results.get(key)!;
-  };
+  return (key) => results.getOrInsertComputed(key, compute);
 }
 
 /** `onRead` sees each file once. */

@@ -1,6 +1,6 @@
 /** The files of the repository that a command names, and those that these name in turn. */
 import { uniqueBy } from '../../../model/collections.js';
-import { cached, memoizePerKey } from '../../../model/memoize.js';
+import { memoizePerKey } from '../../../model/memoize.js';
 import { lookUp } from '../../../model/values.js';
 import { resolve, folderOf, baseName, matchesPath } from '../../../source/paths.js';
 import { significantContent } from '../../../source/secrets/significant.js';
@@ -95,7 +95,7 @@ function filesNamed(path: string, folders: readonly string[], search: PlanFiles)
 const searchIn = memoizePerKey(
   (files: RepositoryFiles, planFile: string, folders: readonly string[]) => {
     const byPath = new Map<string, string[]>();
-    return (path: string): string[] => cached(byPath, path, () => filesNamed(path, folders, { files, planFile }));
+    return (path: string): string[] => byPath.getOrInsertComputed(path, () => filesNamed(path, folders, { files, planFile }));
   },
   (planFile, folders) => [planFile, ...folders].join('\n'),
 );

@@ -1,6 +1,6 @@
 /** The names in a text that differ between two snapshots of one cluster. */
 import { type Inventory, findNode } from '../../../model/inventory.js';
-import { memoize, cached } from '../../../model/memoize.js';
+import { memoize } from '../../../model/memoize.js';
 import { resolveHost } from '../hosts.js';
 
 const WORD = /[A-Za-z0-9]+(?:[._-]+[A-Za-z0-9]+)*/g;
@@ -24,7 +24,7 @@ function findNodeIn(word: string, inventory: Inventory): { readonly spelling: st
 }
 
 const nodesByWord = memoize((_: Inventory) => new Map<string, ReturnType<typeof findNodeIn>>());
-const nodeIn: typeof findNodeIn = (word, inventory) => cached(nodesByWord(inventory), word, () => findNodeIn(word, inventory));
+const nodeIn: typeof findNodeIn = (word, inventory) => nodesByWord(inventory).getOrInsertComputed(word, () => findNodeIn(word, inventory));
 
 /** The nodes that a text names, also by an address. */
 export const nodesNamedIn = (text: string, inventory: Inventory): string[] =>

@@ -7,7 +7,6 @@ import { type Call, callsOf } from '../../../model/effects.js';
 import type { Finding } from '../../../model/finding.js';
 import type { Inventory } from '../../../model/inventory.js';
 import { firstOf } from '../../../model/list.js';
-import { cached } from '../../../model/memoize.js';
 import { placeOf } from '../../../model/place.js';
 import { type Step, type Action, type ActionStep, type Caveat, type Plan, everyStep, actionsOf, type Pair } from '../../../model/plan.js';
 import { registered } from '../../../model/registry.js';
@@ -195,7 +194,7 @@ export function withEditedObjects({ plan, inventory }: Pair, source: PlanSource,
     const written = requestOf(step, (step.nodes ?? batch) !== undefined);
     // Each further undo in a loop returns to the other revision.
     const request = written?.verb === 'undo' && (hasHiddenRevision || groups.has(step)) ? undefined : written;
-    for (const path of paths.splice(0)) cached(firstVerbs, path, () => request?.verb);
+    for (const path of paths.splice(0)) firstVerbs.getOrInsertComputed(path, () => request?.verb);
     if (!request) {
       for (const followed of followedRequests(step, inventory)) editor?.follow(followed, editing);
       hasHiddenRevision ||= hidesRevision(step);

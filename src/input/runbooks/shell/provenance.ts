@@ -2,7 +2,6 @@
  * Follows where values come from: a default, the output of a command, or one of several branches.
  * A statement has the sources of what it reads, and those that the statements around it have read so far.
  */
-import { cached } from '../../../model/memoize.js';
 import { hasUnknown, unknownValue } from '../../../source/shell.js';
 import type { FileSpan, Invocation, RunbookProblem } from '../runbook.js';
 
@@ -73,7 +72,7 @@ export class Provenance {
   /** Call it when a variable or a file is written. A known value says more than the commands that have printed it. */
   store(name: string, value: Stored, sources = this.current): void {
     const kept = sources.length > 0 && !isUnknown(value) ? withoutOutputs(sources) : sources;
-    if (kept.length > 0) cached(this.stored, name, () => new Map()).set(value, union(this.sourcesOf(name, value), kept));
+    if (kept.length > 0) this.stored.getOrInsertComputed(name, () => new Map()).set(value, union(this.sourcesOf(name, value), kept));
   }
 
   notePrinted(): void {

@@ -1,5 +1,4 @@
 /** Compares the verdict on a script with the simulations of what Bash really runs, and with the verdicts on the same script in other words. */
-import { cached } from '../../../../src/model/memoize.js';
 import type { Outcome } from '../../../pairs/concerns.js';
 import { type Linter, lintPlan } from '../../../pairs/judge.js';
 import { filesOf } from '../../../procedures/files.js';
@@ -10,7 +9,7 @@ const CLUSTER = filesOf('kubeadm');
 const planOf = (file: string, text: string) => ({ name: file, files: { ...CLUSTER, [file]: text }, args: [file, ...Object.keys(CLUSTER)] });
 
 const outcomes = new Map<string, Outcome>();
-const outcomeOfCalls = (calls: string): Outcome => cached(outcomes, calls, () => lintPlan(planOf('calls.sh', calls)));
+const outcomeOfCalls = (calls: string): Outcome => outcomes.getOrInsertComputed(calls, () => lintPlan(planOf('calls.sh', calls)));
 const losesService = ({ concerns }: Outcome) => concerns.some(({ rule }) => /^outage\/(?:service-unreachable|dns-resolution)$/.test(rule));
 
 export interface Judgement {

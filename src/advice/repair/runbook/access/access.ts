@@ -1,5 +1,4 @@
 /** Makes new lines reach the cluster and the hosts as the runbook's own lines do. */
-import { cached } from '../../../../model/memoize.js';
 import { actionsOf, type Plan } from '../../../../model/plan.js';
 import { type Command, NODE } from '../../../../kubernetes/platforms/command.js';
 import { nodeApiClients } from '../../../../kubernetes/platforms/names.js';
@@ -59,7 +58,7 @@ export function withAccess(
     const problems: Unclear[] = [];
 
     function accessOf(program: string): TaskAccess | Unclear {
-      if (isPlaybook) return cached(inPlaybook, program, () => accessInPlaybook(program, files));
+      if (isPlaybook) return inPlaybook.getOrInsertComputed(program, () => accessInPlaybook(program, files));
       const client = clientAt(program, script, position, program);
       return isUnclear(client) ? client : { client };
     }

@@ -1,7 +1,6 @@
 /** Simulates the permanent loss of the hosts on which some steps run. */
 import { uniqueBy } from '../../../../model/collections.js';
 import type { ImpactKind } from '../../../../model/impacts/kinds.js';
-import { cached } from '../../../../model/memoize.js';
 import type { Pair } from '../../../../model/plan.js';
 import { LIKELY_SCENARIO } from '../../engine/choices.js';
 import { simulateRun } from '../../engine/run.js';
@@ -32,6 +31,6 @@ export function damageIn({ plan, inventory }: Pair): (executions: readonly StepE
       (one) => keyHostsOf(one).join(),
     );
     if (executions.length === 0) return undefined;
-    return cached(results, executions.flatMap(keyHostsOf).join(), () => ({ kind: simulate(executions) })).kind;
+    return results.getOrInsertComputed(executions.flatMap(keyHostsOf).join(), () => ({ kind: simulate(executions) })).kind;
   };
 }

@@ -1,7 +1,7 @@
 import { isCordoned } from '../../../../kubernetes/scheduler/filters/node-unschedulable.js';
 import type { Taint } from '../../../../kubernetes/scheduler/framework.js';
 import { countOf, findNode, type Inventory, type Node } from '../../../../model/inventory.js';
-import { cached, memoize } from '../../../../model/memoize.js';
+import { memoize } from '../../../../model/memoize.js';
 import { nameOfPart, type NodePart, NodeSet, partNamed, sizeOfMembers, withoutPart } from '../../../../model/node-set.js';
 import { type Place, placeOf } from '../../../../model/place.js';
 import type { NodeLabels } from '../../nodes/labels.js';
@@ -158,7 +158,7 @@ export class CordonsAndTaints {
   /** Adds a taint to `count` nodes of a class, or to a host. A negative count removes it. */
   taint(hostOrClass: string, taint: Taint, count: number): void {
     this.#changed();
-    const taints = cached(this.#taints, hostOrClass, () => new Map());
+    const taints = this.#taints.getOrInsertComputed(hostOrClass, () => new Map());
     const id = `${taint.key} ${taint.effect}`;
     this.#hasRemovedInitialTaint ||= count < 0 && !taints.has(id);
     taints.set(id, { taint, count: Math.max(0, (taints.get(id)?.count ?? 0) + count) });
@@ -166,7 +166,7 @@ export class CordonsAndTaints {
 
   /** Records which nodes have a taint. `taint` only counts those of a class. */
   recordTaintedNodes({ parts }: Batch, taint: Taint, on: boolean): void {
-    const { nodes } = cached(this.#taintedNodes, `${taint.key} ${taint.effect}`, () => ({ taint, nodes: new NodeSet() }));
+    const { nodes } = this.#taintedNodes.getOrInsertComputed(`${taint.key} ${taint.effect}`, () => ({ taint, nodes: new NodeSet() }));
     if (on) nodes.add(parts);
     else nodes.remove(parts);
   }
@@ -198,7 +198,7 @@ export class CordonsAndTaints {
   #closedMismatching(nodeClass: string, facts: WorkloadFacts): number {
     const entries = this.#closedEntries.get(nodeClass);
     if (!entries || !(facts.nodeSelector || facts.requiredLabels || facts.nodeAffinity || facts.daemons)) return 0;
-    return cached(this.#closedMismatches, `${nodeClass} ${constraintsKey(facts)}`, () => {
+    return this.#closedMismatches.getOrInsertComputed(`${nodeClass} ${constraintsKey(facts)}`, () => {
       const passes = staticFilter(facts);
       return [...entries].reduce((sum, [node, size]) => (passes(node) ? sum : sum + size), 0);
     });
@@ -227,7 +227,7 @@ export class CordonsAndTaints {
       const { id } = this.#population.classOf.get(node)!;
       const after = sizeOfMembers(this.unschedulable.of(part.entry));
       this.#addClosed(id, after - before);
-      cached(this.#closedEntries, id, () => new Map()).set(node, after);
+      this.#closedEntries.getOrInsertComputed(id, () => new Map()).set(node, after);
     }
   }
 }

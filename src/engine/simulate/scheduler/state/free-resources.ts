@@ -1,7 +1,6 @@
 import type { Amounts } from '../../../../kubernetes/quantity.js';
 import { insufficientResources } from '../../../../kubernetes/scheduler/filters/node-resources-fit.js';
 import { increment } from '../../../../kubernetes/scheduler/pod-counts.js';
-import { cached } from '../../../../model/memoize.js';
 import type { Population } from '../../nodes/population.js';
 import type { WorkloadFacts } from '../../workload/facts.js';
 import type { FreeResources, ResourceCandidates, ResourceShortage } from '../types.js';
@@ -83,7 +82,7 @@ function shortageOf({ population, of, rescheduled }: Usage, facts: WorkloadFacts
 export function createFreeResources(population: Population): FreeResources {
   const { inventory } = population;
   const hosts = new Map<string, HostResources | undefined>();
-  const of = (name: string) => hosts.get(name) ?? cached(hosts, name, () => initialResources(population, name));
+  const of = (name: string) => hosts.get(name) ?? hosts.getOrInsertComputed(name, () => initialResources(population, name));
   const rescheduled = new RescheduledRequests();
   const usage: Usage = { population, of, rescheduled };
   /** Group nodes that were found full, with their schedulable share at that time. Valid until a pod leaves one. */

@@ -1,7 +1,7 @@
 import { type Amounts, amountsOf } from '../../../../kubernetes/quantity.js';
 import { STANDARD_RESOURCES } from '../../../../kubernetes/scheduler/filters/node-resources-fit.js';
 import { countOf, findNode, type Inventory, type Node, type Pod, type Workload } from '../../../../model/inventory.js';
-import { cached, memoize, memoizeRecent } from '../../../../model/memoize.js';
+import { memoize, memoizeRecent } from '../../../../model/memoize.js';
 import type { Population } from '../../nodes/population.js';
 import type { WorkloadFacts } from '../../workload/facts.js';
 import { constraintsKey, staticFilter } from '../static-filters.js';
@@ -33,7 +33,7 @@ export function requestsByNode(
     for (const { node, requests: own } of pods)
       if (node !== undefined)
         addAmounts(
-          cached(totals, node, () => ({})),
+          totals.getOrInsertComputed(node, () => ({})),
           podRequestsOf(own ?? requests),
         );
   return totals;
@@ -58,7 +58,7 @@ const capacities = memoize((_inventory: Inventory) => new Map<string, Capacity>(
 export function capacityOf(inventory: Inventory, node: Node, name: string): Capacity | undefined {
   if (!node.allocatable) return undefined;
   const known = capacities(inventory);
-  return known.get(name) ?? cached(known, name, () => computeCapacity(inventory, node, name));
+  return known.get(name) ?? known.getOrInsertComputed(name, () => computeCapacity(inventory, node, name));
 }
 
 function computeCapacity(inventory: Inventory, node: Node, name: string): Capacity {
@@ -128,8 +128,7 @@ const blocksOf = memoize(({ inventory, hostsOf }: Population): Block[] => {
   const { positions, blocks } = blockCache(inventory);
   const hosts = Map.groupBy([...hostsOf.values()].flat(), ({ node }) => positions.get(node));
   return Array.from({ length: Math.ceil(inventory.nodes.length / BLOCK_SIZE) }, (_, index) =>
-    cached(
-      blocks,
+    blocks.getOrInsertComputed(
       `${index} ${
         hosts
           .get(index)
@@ -154,7 +153,7 @@ const spareOfBlock = (
   facts: WorkloadFacts,
   zones?: Zones,
   key = keyOf(facts, zones),
-): SpareCapacity => sums.get(key) ?? cached(sums, key, () => sumSpareCapacity(population, nodes, facts, zones));
+): SpareCapacity => sums.get(key) ?? sums.getOrInsertComputed(key, () => sumSpareCapacity(population, nodes, facts, zones));
 
 /** The spare capacity of the last full block of entries, which most plans share. Undefined for a small inventory. */
 export function someSpareCapacityFor(population: Population, facts: WorkloadFacts, zones?: Zones): SpareCapacity | undefined {
@@ -171,7 +170,7 @@ export const isSpareCapacityKnown = (population: Population, facts: WorkloadFact
 /** Computed once for all runs and equal workloads. Linear in the inventory's entries, whatever their `count`. */
 export function spareCapacityFor(population: Population, facts: WorkloadFacts, zones?: Zones): SpareCapacity {
   const key = keyOf(facts, zones);
-  return cached(spareCapacities(population), key, () => {
+  return spareCapacities(population).getOrInsertComputed(key, () => {
     const spare = noCapacity();
     for (const block of blocksOf(population)) {
       addSpare(spare, spareOfBlock(population, block, facts, zones, key));

@@ -1,6 +1,6 @@
 import type { Amounts } from '../../../../kubernetes/quantity.js';
 import { increment } from '../../../../kubernetes/scheduler/pod-counts.js';
-import { cached, memoize } from '../../../../model/memoize.js';
+import { memoize } from '../../../../model/memoize.js';
 import type { RunningPod } from '../../workload/pod-set.js';
 import type { Zones } from '../types.js';
 import { addAmounts, type SpareCapacity, type Totals } from './node-capacity.js';
@@ -25,7 +25,12 @@ export class RescheduledRequests {
   readonly #arrivals = new Map<string, Arrivals>();
 
   add(requests: Amounts, { host, zone }: RunningPod, change: 1 | -1): void {
-    const arrivals = cached(this.#arrivals, keyOf(requests), () => ({ requests, onHosts: 0, onGroupNodes: 0, byZone: new Map() }));
+    const arrivals = this.#arrivals.getOrInsertComputed(keyOf(requests), () => ({
+      requests,
+      onHosts: 0,
+      onGroupNodes: 0,
+      byZone: new Map(),
+    }));
     arrivals[host === undefined ? 'onGroupNodes' : 'onHosts'] += change;
     if (host === undefined && zone !== undefined) increment(arrivals.byZone, zone, change);
   }

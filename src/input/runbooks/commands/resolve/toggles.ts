@@ -2,7 +2,6 @@
 import { isBalancer } from '../../../../kubernetes/balancers/vendors.js';
 import { isControlPlaneProcess } from '../../../../kubernetes/platforms/components.js';
 import { type Call, callsOf } from '../../../../model/effects.js';
-import { cached } from '../../../../model/memoize.js';
 import type { ActionStep, Plan } from '../../../../model/plan.js';
 import { coversSubject } from '../../../../model/toggle.js';
 import { definedFields, omit } from '../../../../model/values.js';
@@ -40,7 +39,7 @@ function standsFor({ effect, together }: Call, { component = '', operation }: Ac
 export function withBootEffects(plan: Plan, source: PlanSource): Plan {
   const known = new Map<string, Call[]>();
   function callsAt({ at }: ActionStep): Call[] {
-    return cached(known, `${at.file}${at.pointer}`, () => {
+    return known.getOrInsertComputed(`${at.file}${at.pointer}`, () => {
       const invoked = invocationsAt(at, source).flatMap(({ shell }) => (shell ? formatCommand(shell.command) : []));
       const typed = [...(plan.typed?.values() ?? [])].filter(({ place }) => place.pointer.startsWith(`${at.pointer}/`));
       return [...new Set([...invoked, ...typed.map(({ text }) => text)])].flatMap((text) => parseCommand(text).calls);

@@ -1,5 +1,4 @@
 /** What the steps of a runbook do, to compare its other text with. */
-import { cached } from '../../../../model/memoize.js';
 import { leavesOf, onlyWaits } from '../../groups.js';
 import type { FileSpan, RunbookStep } from '../../runbook.js';
 import { disruptionsOf, type Kind, ownNodes } from '../disruptions.js';
@@ -35,11 +34,11 @@ export function simulatedBy({ inventory }: Session, source: Excerpt, steps: read
     const own = ownNodes(step).length > 0 ? ownNodes(step) : batch;
     if (step.steps) return step.steps.forEach((inner) => record(inner, own));
     const text = step.at.file === source.at.file ? source.text.slice(step.at.start, step.at.end) : '';
-    const line = cached(lines, text, () => ({ words: new Set(wordsOf(text)), nodes: new Set<string>() }));
+    const line = lines.getOrInsertComputed(text, () => ({ words: new Set(wordsOf(text)), nodes: new Set<string>() }));
     for (const node of onlyWaits(step) ? [] : own) line.nodes.add(node);
     for (const disruption of disruptionsOf([step], inventory, batch))
       for (const node of disruption.nodes.length > 0 ? disruption.nodes : [UNNAMED]) {
-        cached(nodes, disruption.kind, () => new Set<string>()).add(node);
+        nodes.getOrInsertComputed(disruption.kind, () => new Set<string>()).add(node);
         // A workload restarts on no particular node.
         if (node !== UNNAMED || disruption.kind !== 'restart') line.nodes.add(node);
       }

@@ -2,7 +2,6 @@
  * The languages whose sentences are parsed. An entry is a pattern, or a list of whole words and phrases separated by commas. In a list, a
  * space also matches a hyphen or nothing, `*` ends a stem, and `^` ties a phrase to the start of the text. Case is ignored.
  */
-import { cached } from '../../../../model/memoize.js';
 import { en } from './en.js';
 import { zh } from './zh.js';
 
@@ -27,6 +26,7 @@ export const sourceOf = (...concepts: Concept[]): string =>
 const patterns = new Map<string, RegExp>();
 
 /** Matches any of the concepts in any of these languages. */
-export const pattern = (...concepts: Concept[]): RegExp => cached(patterns, concepts.join(), () => new RegExp(sourceOf(...concepts), 'i'));
+export const pattern = (...concepts: Concept[]): RegExp =>
+  patterns.getOrInsertComputed(concepts.join(), () => new RegExp(sourceOf(...concepts), 'i'));
 
 export const says = (text: string, ...concepts: Concept[]): boolean => pattern(...concepts).test(text);

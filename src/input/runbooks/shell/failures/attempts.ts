@@ -1,6 +1,5 @@
 /** Runs the commands that can fail, and lets one of them fail in a replay. */
 import { milliseconds } from '../../../../model/duration.js';
-import { cached } from '../../../../model/memoize.js';
 import { canTimeOut, runsSetupTool, mapLeaves, timeoutSeconds, withSite, withTimeout, writesToApi } from '../../failures.js';
 import { leavesOf } from '../../groups.js';
 import { type Consequence, FAILURE, type FailureSite, type RunbookStep } from '../../runbook.js';
@@ -18,7 +17,7 @@ const FAILED_ACTION_SECONDS = 600;
 export function siteOf(state: State, kind: string, evident: () => Consequence | undefined): FailureSite {
   const parts = [kind, exitsOnError(state), state.errorTrap?.at.start, state.at.file, state.at.start, ...callPath(state)];
   const { sites, fault } = state.session;
-  return cached(sites, parts.join(), () => ({ consequence: fault || state.isTentative ? undefined : evident() }));
+  return sites.getOrInsertComputed(parts.join(), () => ({ consequence: fault || state.isTentative ? undefined : evident() }));
 }
 
 /** Whether the latest event is the one that fails in this replay, or another attempt at it. */

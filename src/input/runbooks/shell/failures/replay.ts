@@ -1,5 +1,5 @@
 /** Finds what follows the failure of a command by interpreting its script again, with the first execution of that command failing. */
-import { cached, lazy } from '../../../../model/memoize.js';
+import { lazy } from '../../../../model/memoize.js';
 import { endsPlan } from '../../../../model/plan.js';
 import { unlessRefused } from '../../context.js';
 import { mapLeaves } from '../../failures.js';
@@ -123,7 +123,7 @@ export function resolveFailures(start: State, { history }: State, known = new Ma
     if (!site || site.consequence) continue;
     const template = nodesOfEvent(event).reduce((text, node) => text.replaceAll(node, ''), start.script.text);
     const key = [start.at.file, start.at.start, event.position, events.length, template].join();
-    site.consequence = cached(known, key, () => {
+    site.consequence = known.getOrInsertComputed(key, () => {
       const replayed = unlessRefused(() => replay(checkpointBefore(checkpoints(), event), event, events, notes));
       if (!replayed) unfollowed.push(event);
       return replayed ?? site.withoutReplay ?? UNKNOWN;

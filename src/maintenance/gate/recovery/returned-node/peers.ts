@@ -1,5 +1,5 @@
 /** The second reference of a returned node: what the other nodes of its pool have in common. */
-import { cached, memoize } from '../../../../model/memoize.js';
+import { memoize } from '../../../../model/memoize.js';
 import { poolNameOf } from '../../../../kubernetes/platforms/rollouts.js';
 import { recordOf } from '../../../../model/values.js';
 import { timeOf } from '../../../../input/read/kubectl/pod-start.js';
@@ -73,7 +73,7 @@ function peersIn(key: string, comparison: Comparison): Peers {
     );
   }
   const usual = new Map<string, Map<string, Usual>>();
-  return { objects, usualIn: (role) => cached(usual, role, () => findUsual(role)) };
+  return { objects, usualIn: (role) => usual.getOrInsertComputed(role, () => findUsual(role)) };
 }
 
 const readyGroupsIn = memoize(({ nodes }: ClusterState) =>
@@ -87,5 +87,5 @@ const knownPeers = memoize((_: Comparison) => new Map<string, Peers>());
 /** The peers of a node have its role, pool, instance type, operating system and architecture. */
 export function peersOf(node: NodeState, comparison: Comparison): Peers {
   const key = groupKeyOf(node);
-  return cached(knownPeers(comparison), key, () => peersIn(key, comparison));
+  return knownPeers(comparison).getOrInsertComputed(key, () => peersIn(key, comparison));
 }
