@@ -14,7 +14,6 @@ import { GROUPS, type Group, groupOfFile, mayHaveTests } from './runner/groups.j
 import { withLock } from './runner/lock.js';
 import { type Result, runJobs } from './runner/pool.js';
 import { BUILD_LOCK, buildNeededBy, rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
-import { LAB_SAMPLES } from './runner/slow.js';
 import type { Counts, Job } from './runner/worker.js';
 
 /** A worker costs some seconds until its code is optimised, so a run gets one for each so many seconds of tests. */
@@ -110,7 +109,6 @@ const jobs = files.map(
     usesBuild: buildNeededBy(file) !== undefined,
     verbose,
     title,
-    limit: LAB_SAMPLES[file.name],
   }),
 );
 const results = await runAll(jobs, worker, folder);

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterWith, deployment, EDITS, edited, FORMS, outcomeOf } from '../gitops/edits/applies.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing, startControlPlane } from './controllers/control-plane.js';
 
@@ -55,6 +56,6 @@ async function compare(cases: typeof CASES) {
 withControlPlane('in a sample, the dump predicts each answer, and no snapshot passes a refusal or an outage', () =>
   compare(CASES.filter((_, index) => index % 47 === 1)),
 );
-withControlPlane('the same holds for all cases', () => compare(CASES));
+long(withControlPlane)('the same holds for all cases', () => compare(CASES));
 
 test.run();

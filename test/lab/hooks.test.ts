@@ -1,6 +1,7 @@
 /** The recipes of examples/gate on a real control plane. The tests share that control plane, and run in order. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { NODES, startCluster } from './hooks/cluster.js';
@@ -29,12 +30,13 @@ async function rollOut(tool, isBad) {
 }
 
 for (const [name, tool] of Object.entries({ 'system-upgrade-controller': upgradeController, Omni: omni, Kubespray: kubespray })) {
-  labTest(`${name}: a healthy rollout ends`, async () => {
+  long(labTest)(`${name}: a healthy rollout ends`, async () => {
     const { stop, upgraded } = await rollOut(tool, false);
     assert.equal([stop, upgraded], [undefined, NODES], stop);
   });
 
-  labTest(`${name}: a bad first node stops the rollout`, async () => {
+  const declare = tool === upgradeController ? labTest : long(labTest);
+  declare(`${name}: a bad first node stops the rollout`, async () => {
     const { stop, upgraded } = await rollOut(tool, true);
     assert.equal(upgraded, ['w-1'], stop);
     assert.match(stop, /DaemonSet default\/csi has 2 of 3 pods ready/);

@@ -10,6 +10,7 @@ import * as assert from 'uvu/assert';
 import { entry } from '../cli/premortem.js';
 import { clusterOf, generated, planOf } from '../kubernetes/procedure/sites.js';
 import { locate } from '../kubernetes/procedure/stubs.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
@@ -109,7 +110,7 @@ labTest('a script drains, reboots and uncordons each node, and the gate passes a
   assert.is(stdout.match(/^PASSED/gm)?.length, 2, output);
 });
 
-labTest('a node that never returns stays cordoned although it still shows Ready, and a second run continues with it', async () => {
+long(labTest)('a node that never returns stays cordoned although it still shows Ready, and a second run continues with it', async () => {
   await reset();
   hosts.dead.add('worker-2');
   const aborted = await bash(script, { speed: 45 });
@@ -120,7 +121,7 @@ labTest('a node that never returns stays cordoned although it still shows Ready,
   assert.equal([status, hosts.reboots, await cordoned()], [0, ['worker-2'], []], output);
 });
 
-labTest('the next node is not drained while the replacement of an evicted pod stays Pending', async () => {
+long(labTest)('the next node is not drained while the replacement of an evicted pod stays Pending', async () => {
   await reset();
   const [first] = (await pods()).map(({ spec }) => spec.nodeName!);
   const taint = (suffix: string) => plane.kubectl(['taint', 'nodes', '--all', `full:NoSchedule${suffix}`]);
@@ -132,7 +133,7 @@ labTest('the next node is not drained while the replacement of an evicted pod st
   assert.match(stderr, 'Timed out: Wait until the evicted pods');
 });
 
-labTest('after a signal at any line, a node is either up and uncordoned, or reported as left cordoned', async () => {
+long(labTest)('after a signal at any line, a node is either up and uncordoned, or reported as left cordoned', async () => {
   const lines = script.split('\n');
   const [from, to] = [/^for node in/, /^done/].map((pattern) => lines.findIndex((line) => pattern.test(line)));
   const outcomes = new Set();
@@ -147,7 +148,7 @@ labTest('after a signal at any line, a node is either up and uncordoned, or repo
   assert.is(outcomes.size, 2);
 });
 
-labTest('the pods of a StatefulSet with OnDelete are restarted in turn', async () => {
+long(labTest)('the pods of a StatefulSet with OnDelete are restarted in turn', async () => {
   await reset();
   const uids = async () => (await pods()).flatMap(({ metadata }) => (metadata.name.startsWith('store') ? metadata.uid : []));
   const before = await uids();
@@ -164,7 +165,7 @@ for (const [language, requirement] of [
   ['shell', labTest],
   ['ansible', ansibleTest],
 ] as const)
-  requirement(`in ${language}, a surge restarts a Deployment only while it has a pod on the node`, async () => {
+  long(requirement)(`in ${language}, a surge restarts a Deployment only while it has a pod on the node`, async () => {
     await reset();
     const webPods = async () => (await pods()).filter(({ metadata }) => metadata.name.startsWith('web') && !metadata.deletionTimestamp);
     const node = (await webPods())[0].spec.nodeName;
@@ -180,7 +181,7 @@ for (const [language, requirement] of [
     assert.equal([moved.length, await namesAfterRun()], [3, moved]);
   });
 
-labTest('the wait for an API server ends although it refuses anonymous requests', async () => {
+long(labTest)('the wait for an API server ends although it refuses anonymous requests', async () => {
   const { port } = new URL(JSON.parse(readFileSync(plane.kubeconfig, 'utf8')).clusters[0].cluster.server);
   const cluster = clusterOf('kubeadm', { controlPlane: { apiserver: { flags: { 'anonymous-auth': 'false', 'secure-port': port } } } });
   const { script: waiting } = generated(
@@ -191,7 +192,7 @@ labTest('the wait for an API server ends although it refuses anonymous requests'
   assert.equal([status, stdout], [0, 'ok'], output);
 });
 
-ansibleTest('a playbook leaves a node that never returns cordoned, and a second run continues with it', async () => {
+long(ansibleTest)('a playbook leaves a node that never returns cordoned, and a second run continues with it', async () => {
   await reset();
   const playbook = (await emit(ROLL, 'ansible')).replace('reboot_timeout: 900', 'reboot_timeout: 15').replaceAll('delay: 5', 'delay: 1');
   writeFileSync(join(hosts.folder, 'roll.yml'), playbook);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { locate } from '../kubernetes/procedure/stubs.js';
+import { long, pairsOf, sampleOf } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { hasSshd, resetRoot } from './scripts/sshd.js';
@@ -48,22 +49,22 @@ test('a dry run makes no write to the API and runs no work', async () => {
   writeFileSync(hostFile('input/plan.yaml'), planWith('patch-host && reboot'));
   const writes = lab.writes();
   assert.ok(writes.length > 0);
-  for (const command of [
+  const commands = [
     `waves cluster.json --prepare --run 'kubectl label node "$NODE" a=b' --run 'patch-host && reboot' --run patch-host`,
     'waves cluster.json --to 1.35',
-    'waves cluster.json --to 1.35 --window 1m --part 1',
     'fix plan.yaml cluster.json',
+    'waves cluster.json --to 1.35 --window 1m --part 1',
     'fix cluster.json --run "kubectl drain worker-1 --ignore-daemonsets" --run "ssh worker-1 sudo reboot"',
-  ])
-    for (const language of LANGUAGES) {
-      const text = await printedBy(command, language);
-      const args = command.startsWith('waves') ? ['--yes', '--dry-run'] : ['--dry-run'];
-      const { status, output } = await runAs(language, text, args, ['--check', '-e', 'assume_yes=true']);
-      assert.equal([status, lab.writes(), NODES.flatMap(lab.callsOn)], [0, writes, []], `${command}: ${output}`);
-    }
+  ];
+  for (const [command, language] of pairsOf(sampleOf(commands, 2), LANGUAGES.toReversed())) {
+    const text = await printedBy(command, language);
+    const args = command.startsWith('waves') ? ['--yes', '--dry-run'] : ['--dry-run'];
+    const { status, output } = await runAs(language, text, args, ['--check', '-e', 'assume_yes=true']);
+    assert.equal([status, lab.writes(), NODES.flatMap(lab.callsOn)], [0, writes, []], `${command}: ${output}`);
+  }
 });
 
-test('what fix prints refuses another cluster, an unknown argument, and a dry run that it does not have', async () => {
+long(test)('what fix prints refuses another cluster, an unknown argument, and a dry run that it does not have', async () => {
   const writes = lab.writes();
   for (const language of LANGUAGES) {
     const text = await printedBy('fix plan.yaml cluster.json', language);
@@ -77,7 +78,7 @@ test('what fix prints refuses another cluster, an unknown argument, and a dry ru
 });
 
 for (const language of LANGUAGES) {
-  test(`fix keeps the folder and the condition of a command in ${language}, whether or not it reboots`, async () => {
+  long(test)(`fix keeps the folder and the condition of a command in ${language}, whether or not it reboots`, async () => {
     writeFileSync(
       hostFile('input/plan.yaml'),
       planWith(`cd /usr && record "$PWD" bi? {a,b} && if [[ -e ${hostFile('needed')} ]]; then reboot; fi`),
@@ -93,7 +94,7 @@ for (const language of LANGUAGES) {
     }
   });
 
-  test(`${language} keeps a node out of its load balancer until its work has succeeded`, async () => {
+  long(test)(`${language} keeps a node out of its load balancer until its work has succeeded`, async () => {
     await lab.reset();
     const own = ['leave', 'join'].flatMap((verb) => [
       `--${verb}-balancer`,
@@ -108,7 +109,7 @@ for (const language of LANGUAGES) {
     assert.equal([status, readFileSync(hostFile(`${language}.pool`), 'utf8')], [0, expected], output);
   });
 
-  test(`${language} reboots no host that would not come back, unless the operator accepts that`, async () => {
+  long(test)(`${language} reboots no host that would not come back, unless the operator accepts that`, async () => {
     await lab.reset();
     const link = `${hostFile('worker-1.root')}/etc/systemd/system/multi-user.target.wants/kubelet.service`;
     const text = await lab.emit(['worker-1', '--fail-on', 'never'], language, ['--run', `rm -f ${link}`, '--reboot']);
@@ -126,7 +127,7 @@ for (const language of LANGUAGES) {
     assert.equal([dryRun.status > 0, /kubelet.service runs but is not enabled/.test(dryRun.output)], [true, true], dryRun.output);
   });
 
-  test(`an API server that ${language} has stopped is started again if the work fails, or does not reboot`, async () => {
+  long(test)(`an API server that ${language} has stopped is started again if the work fails, or does not reboot`, async () => {
     await lab.reset();
     const text = await printedBy(
       `waves worker-2 cluster.json --tolerate 2h --run 'patch-host && if [ -e /needed ]; then reboot; fi'`,
@@ -145,7 +146,7 @@ for (const language of LANGUAGES) {
   });
 }
 
-test('a manual upgrade waits for the operator on each node, and no backup has the name of another', async () => {
+long(test)('a manual upgrade waits for the operator on each node, and no backup has the name of another', async () => {
   const command = 'waves cluster.json --to 1.35 --window 1m --part 1';
   await lab.reset();
   const unattended = await lab.play(await printedBy(command, 'ansible'), '-e', 'assume_yes=true');
@@ -155,7 +156,7 @@ test('a manual upgrade waits for the operator on each node, and no backup has th
   assert.is(new Set(readFileSync(hostFile('etcd.log'), 'utf8').match(/snapshot save \S+/g)).size, 2);
 });
 
-test('kubeadm applies an upgrade on the first control-plane node, and follows on the other', async () => {
+long(test)('kubeadm applies an upgrade on the first control-plane node, and follows on the other', async () => {
   await lab.reset();
   const patch = { status: { nodeInfo: { osImage: 'Ubuntu 24.04 LTS' } } };
   for (const name of NODES) await lab.plane.call('PATCH', `/api/v1/nodes/${name}/status`, patch, 'application/merge-patch+json');

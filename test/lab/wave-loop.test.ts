@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { locate } from '../kubernetes/procedure/stubs.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { interruptAndResume, OUTAGES, restartApiServerUnder, withTrigger } from './scripts/interruptions.js';
@@ -61,7 +62,7 @@ test('a node whose work fails stays cordoned, and a second run finishes although
   await lab.bash('kubectl delete deployment pinned');
 });
 
-test('after the gate has stopped a run, an empty state folder does not make the damage the baseline', async () => {
+long(test)('after the gate has stopped a run, an empty state folder does not make the damage the baseline', async () => {
   await lab.reset();
   const stopped = await lab.bash(script, ['--yes', '--wait', '0s', '--check', '! ls "$HOSTS"/*.calls']);
   const elsewhere = await lab.bash(script, ['--yes', '--state', 'empty']);
@@ -71,7 +72,7 @@ test('after the gate has stopped a run, an empty state folder does not make the 
   assert.equal([again.status, lab.hosts.reboots.length], [0, 3], again.output);
 });
 
-test('a deadline and a pause stop between waves, and the next run continues', async () => {
+long(test)('a deadline and a pause stop between waves, and the next run continues', async () => {
   await lab.reset();
   writeFileSync(join(lab.cwd, '.patch.sh'), script);
   const late = await lab.bash(script, ['--yes', '--deadline', '5m']);
@@ -90,23 +91,23 @@ for (const [moment, signal, change] of [
   [{ call: '^ssh .*patch-host' }, 'INT', `kubectl uncordon ${PAIR.join(' ')}; kubectl rollout restart deployment/web`],
   [{ call: 'systemctl reboot', isAfter: true }, 'KILL', ''],
 ] as const)
-  test(`after SIG${signal} at "${moment.call}", a second run reboots each node once, and only when it is drained`, async () => {
+  long(test)(`after SIG${signal} at "${moment.call}", a second run reboots each node once, and only when it is drained`, async () => {
     const { result, output, wasInterrupted } = await interruptAndResume(lab, script, moment, signal, change);
     assert.equal([wasInterrupted, result], [true, { ...FINISHED, isEmptyFolderRight: true }], output);
   });
 
-test('a run that is killed during a reboot continues with the work after that reboot', async () => {
+long(test)('a run that is killed during a reboot continues with the work after that reboot', async () => {
   const own = await lab.emit(['worker-1'], 'shell', ['--run', 'record before && reboot', '--run', 'record after']);
   const { result, output } = await interruptAndResume(lab, own, { call: '^ssh .*record. before', isAfter: true }, 'KILL');
   assert.equal([result.status, result.cordoned, lab.callsOn('worker-1')], [0, [], ['record before', 'reboot', 'record after']], output);
 });
 
-test('the script and gate --watch go on when the API server restarts during a drain', async () => {
+long(test)('the script and gate --watch go on when the API server restarts during a drain', async () => {
   const { result, output } = await restartApiServerUnder(lab, script, PAIR, OUTAGES.drain);
   assert.equal(result, { ...FINISHED, watched: 0 }, output);
 });
 
-test('a node that is uncordoned during its work is not rebooted, and neither is another machine behind its name', async () => {
+long(test)('a node that is uncordoned during its work is not rebooted, and neither is another machine behind its name', async () => {
   await lab.reset();
   const uncordoned = await lab.bash(withTrigger(script, { call: '^ssh .*patch-host' }, `command kubectl uncordon ${PAIR.join(' ')}`), [
     '--yes',
@@ -117,7 +118,7 @@ test('a node that is uncordoned during its work is not rebooted, and neither is 
   assert.match(misled.output, 'is another machine');
 });
 
-test('every connection uses the given command, user and address, and an unrecognized program may reboot its host', async () => {
+long(test)('every connection uses the given command, user and address, and an unrecognized program may reboot its host', async () => {
   await lab.reset();
   const hop = '#!/bin/sh\n[ "$1 $6" = "bastion admin@10.0.0.1" ] || exit 255\nexec ssh worker-1 "$7"\n';
   writeFileSync(hostFile('bin/hop'), hop, { mode: 0o755 });
@@ -139,14 +140,14 @@ for (const [language, declare] of [
   ['shell', test],
   ['ansible', ansibleTest],
 ] as const) {
-  declare(`generated work has the same calls, folders and environments through ${language} as in Bash`, async () => {
+  long(declare)(`generated work has the same calls, folders and environments through ${language} as in Bash`, async () => {
     const { status, output, actual, expected } = await runBothWays(lab, [3, 15, 17, 19, 20], language);
     assert.equal([status, expected.length, lab.hosts.reboots.length], [0, 5, 1], output);
     assert.equal(actual, expected);
   });
 }
 
-ansibleTest('a playbook locks the script out, and continues after Ctrl-C, failed work and a broken connection', async () => {
+long(ansibleTest)('a playbook locks the script out, and continues after Ctrl-C, failed work and a broken connection', async () => {
   await lab.reset();
   const playbook = await lab.emit(PAIR, 'ansible');
   writeFileSync(join(lab.cwd, '.patch.sh'), script);

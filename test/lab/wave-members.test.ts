@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { root } from '../cli/premortem.js';
 import { locate } from '../kubernetes/procedure/stubs.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { BALANCER_HOST, type Balancer, startBalancer } from './scripts/balancer.js';
@@ -49,7 +50,7 @@ const MOMENTS = [
   ['maint', { call: 'systemctl reboot' }, 'TERM', 'MAINT'],
 ] as const;
 
-test('a continued run knows how the first run found the member', async () => {
+long(test)('a continued run knows how the first run found the member', async () => {
   const script = await emit(['worker-1']);
   for (const [before, moment, signal, after] of MOMENTS) {
     await beginWith(before, 'ready', 'ready');
@@ -60,7 +61,7 @@ test('a continued run knows how the first run found the member', async () => {
   }
 });
 
-test('the last enabled member stays in its load balancer', async () => {
+long(test)('the last enabled member stays in its load balancer', async () => {
   const script = await emit(['worker-1']);
   await beginWith('ready', 'maint', 'drain');
   const { status, output } = await lab.bash(script, ['--yes']);
@@ -68,7 +69,7 @@ test('the last enabled member stays in its load balancer', async () => {
   assert.match(output, 'No other member of web is known to be enabled');
 });
 
-test('the operator is not asked to enable a member that was disabled already', async () => {
+long(test)('the operator is not asked to enable a member that was disabled already', async () => {
   await lab.reset();
   const script = await emit(['worker-1'], 'shell', balancer.inputs.slice(0, 2));
   const own = await lab.bash(script, ['--yes'], 'y\ny\ny\n');
@@ -78,7 +79,7 @@ test('the operator is not asked to enable a member that was disabled already', a
   assert.equal([own.status, other.status, enables], [0, 0, [true, false]], own.output + other.output);
 });
 
-test('the script of 0.10.0 stops before a member that is disabled, and otherwise finishes', async () => {
+long(test)('the script of 0.10.0 stops before a member that is disabled, and otherwise finishes', async () => {
   const released = readFileSync(join(root, 'test/released/maintenance-0.10.0/patch.sh'), 'utf8');
   const [settings] = (await emit(['worker-1'])).split('# shellcheck shell=bash');
   const script = settings.replace(/steps_version=\d+/, 'steps_version=4') + released.slice(released.indexOf('# shellcheck shell=bash'));
@@ -90,7 +91,7 @@ test('the script of 0.10.0 stops before a member that is disabled, and otherwise
   assert.equal([await outcomeOf(lab, status), balancer.states()[0]], [finished(['worker-1']), 'UP'], output);
 });
 
-ansibleTest('a playbook restores only its own member, also after failed work', async () => {
+long(ansibleTest)('a playbook restores only its own member, also after failed work', async () => {
   const playbook = await emit(PAIR, 'ansible');
   await beginWith('drain', 'ready', 'ready');
   writeFileSync(hostFile('worker-2.fails'), '');
@@ -128,18 +129,18 @@ async function stopsOnlyIfDisabled(run: () => Promise<{ status: number; output: 
   assert.equal([status, balancer.states()[0]], [0, 'UP'], output);
 }
 
-test('neither the steps nor the rollback of an emitted script enable such a member', async () => {
+long(test)('neither the steps nor the rollback of an emitted script enable such a member', async () => {
   await lab.reset();
   const script = await fixed('plan.json', JSON.stringify(PLAN), '--emit', 'shell');
   await stopsOnlyIfDisabled(() => lab.bash(script, [], 'y\n'.repeat(9)));
 });
 
-ansibleTest('the same holds for an emitted playbook', async () => {
+long(ansibleTest)('the same holds for an emitted playbook', async () => {
   const playbook = await fixed('plan.json', JSON.stringify(PLAN), '--emit', 'ansible');
   await stopsOnlyIfDisabled(() => lab.play(playbook));
 });
 
-test('the same holds for the lines that a repair adds', async () => {
+long(test)('the same holds for the lines that a repair adds', async () => {
   await fixed('patch.sh', '#!/bin/bash\nset -e\nssh worker-1 sudo reboot\n', '--write');
   await stopsOnlyIfDisabled(() => lab.bash('bash patch.sh'));
 });

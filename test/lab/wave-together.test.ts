@@ -1,10 +1,14 @@
-/** Waves of several nodes, and amended maintenances, on a real control plane with a real sshd. The waves are one node and then two. */
+/**
+ * Waves of several nodes, and amended maintenances, on a real control plane with a real sshd. The waves are one node and then two.
+ * The tests run in order.
+ */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { service, starts, writeRoot } from '../input/hosts/fake-node.js';
 import { locate } from '../kubernetes/procedure/stubs.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { hasSshd } from './scripts/sshd.js';
@@ -32,7 +36,8 @@ for (const language of ['shell', 'ansible']) {
     return language === 'shell' ? lab.bash(text, words.split(' ')) : lab.play(text, '-e', JSON.stringify({ next_options: words }));
   }
 
-  test(`${language} works on a wave at once, finishes the others if one fails, and takes a corrected command`, async () => {
+  const declare = language === 'shell' ? test : long(test);
+  declare(`${language} works on a wave at once, and finishes the others if one fails`, async () => {
     await lab.reset();
     writeFileSync(hostFile('worker-2.fails'), '');
     const meetings = ['--run-on-node', meeting(`${language}-node`), '--run-locally', meeting(`${language}-local`), '--local-jobs', '2'];
@@ -40,7 +45,9 @@ for (const language of ['shell', 'ansible']) {
     const { status, ...outcome } = await outcomeOf(lab, first.status);
     assert.equal([status > 0, outcome], [true, { reboots: ['worker-1', 'worker-3'], undrained: [], cordoned: ['worker-2'] }], first.output);
     assert.match(stateFile('worker-3.log'), /^output of worker-3\n+output of worker-3\n*$/);
+  });
 
+  long(test)(`${language} then takes a corrected command for the node that failed`, async () => {
     const baseline = stateFile('before.json');
     const corrected = await lab.emit(['worker-1'], language, ['--run-on-node', 'record corrected', '--reboot']);
     assert.match((await run(corrected, '--amend')).output, 'worker-2 is unfinished, and this script leaves it out');
@@ -53,7 +60,7 @@ for (const language of ['shell', 'ansible']) {
     assert.match(stateFile('record.txt'), /Version: [^]*Options: [^]*Amended[^]*The gate:\n {2}Check: true[^]*has the kernel/);
   });
 
-  test(`${language} goes on without a node that never returns, and stops work that takes too long`, async () => {
+  long(test)(`${language} goes on without a node that never returns, and stops work that takes too long`, async () => {
     await lab.reset();
     const text = await emit('--run-on-node', `[ ! -e ${hostFile('slow')} ] || /bin/sleep 300`, '--reboot');
     writeFileSync(hostFile('slow'), '');
@@ -73,7 +80,7 @@ for (const language of ['shell', 'ansible']) {
     assert.match(stateFile('record.txt'), /Skipped: worker-2[^]*Not maintained.*worker-2/);
   });
 
-  test(`${language} first starts what an abandoned run had stopped, and its dry run prints commands`, async () => {
+  long(test)(`${language} first starts what an abandoned run had stopped, and its dry run prints commands`, async () => {
     await lab.reset();
     await lab.bash('kubectl wait --for=condition=Ready nodes --all');
     const text = await emit('--run-on-node', 'patch-host', '--reboots', 'never');
@@ -85,7 +92,7 @@ for (const language of ['shell', 'ansible']) {
   });
 }
 
-test('a node that returns NotReady leaves the other of its wave free to finish', async () => {
+long(test)('a node that returns NotReady leaves the other of its wave free to finish', async () => {
   await lab.reset();
   const script = await lab.emit([...NODES, '--max-wave', '2', '--fail-on', 'never']);
   const notReady = 'kubectl() { [[ $* != wait*node/worker-2* ]] && command kubectl "$@"; }; export -f kubectl';
@@ -94,7 +101,7 @@ test('a node that returns NotReady leaves the other of its wave free to finish',
   assert.equal(await outcomeOf(lab, status), { status: 1, reboots: NODES, undrained: [], cordoned: ['worker-2'] }, output);
 });
 
-test('a host on which the job of an abandoned maintenance runs is not rebooted, and its old warning stops no run', async () => {
+long(test)('a host on which the job of an abandoned maintenance runs is not rebooted, and its old warning stops no run', async () => {
   await lab.reset();
   writeRoot({ ...service('ufw'), ...starts('ufw') }, hostFile('worker-1.root'));
   const script = await lab.emit(['worker-1', '--fail-on', 'never'], 'shell', ['--reboot']);

@@ -109,14 +109,3 @@ const SLOW_FILES = new Set([
 
 /** `name` is relative to `test/`. */
 export const isSlow = (name: string): boolean => SLOW_FILES.has(name) || SLOW_FOLDERS.some((folder) => name.startsWith(folder));
-
-/** How many of its first cases a long lab runs without `--long`. Later cases build on the earlier ones. */
-export const LAB_SAMPLES = {
-  'lab/wave-loop.test.ts': 2,
-  'lab/wave-forms.test.ts': 1,
-  'lab/wave-members.test.ts': 1,
-  'lab/wave-together.test.ts': 1,
-  'lab/scripts.test.ts': 1,
-  'lab/hooks.test.ts': 3,
-  'lab/applies.test.ts': 1,
-};

@@ -15,8 +15,6 @@ export interface Job {
   readonly usesBuild: boolean;
   /** Only the tests whose title contains this text are run. */
   readonly title: string;
-  /** Without `--long`, only so many of the first tests of each suite are run. */
-  readonly limit?: number;
   /** Prints the title and time of every test. */
   readonly verbose: boolean;
 }
@@ -86,7 +84,7 @@ async function runFile(job: Job): Promise<Counts> {
   if (declared.length === 0) return fail('registered no suite: is .run() missing?');
   if (declared.every(({ tests }) => tests.length === 0)) return fail('has no test');
   for (const suite of declared) {
-    const sampled = isLongRun ? suite.tests : suite.tests.slice(0, job.limit).filter(({ isLong }) => !isLong);
+    const sampled = isLongRun ? suite.tests : suite.tests.filter(({ isLong }) => !isLong);
     const named = sampled.filter(({ title }) => title.includes(job.title));
     const selected = named.filter(({ groups = ['node'] }) =>
       groups.some((group) => job.groups.includes(groupOfFile(job.name) ?? groupIn(job.name, group))),
