@@ -4,6 +4,7 @@ import { type Command, type Option, type Values } from './command.js';
 import { CommandError } from '../model/command-error.js';
 import { COMMANDS } from './commands.js';
 import { quoted } from '../model/command-error.js';
+import { ENCODING_FORMS, isEncoding } from '../model/encodings.js';
 import { isDate } from '../model/time-zone.js';
 
 /** The parsed command line. `command` is undefined if only `--help`, `help` or `--version` was given. */
@@ -145,6 +146,7 @@ function checked(option: Option, value: string | undefined, inline: boolean): st
     throw new CommandError(`--${option.name} cannot be ${quoted(value)}${didYouMean(value, option.choices)}`, hint);
   }
   if (value === '') throw new CommandError(`--${option.name} needs a value: ${option.value}`);
+  if (option.name === 'encoding' && !isEncoding(value)) throw new CommandError(`--encoding takes ${ENCODING_FORMS}, not ${quoted(value)}`);
   if (option.value === 'DATE' && !isDate(value))
     throw new CommandError(`--${option.name} takes a date such as 2026-11-24, not ${quoted(value)}`);
   return value;

@@ -31,6 +31,7 @@ export interface Values {
   readonly fullHelp?: boolean;
   readonly version?: boolean;
   readonly config?: string;
+  readonly encoding?: string;
   readonly inventory?: readonly string[];
   readonly run?: readonly string[];
   readonly drill?: readonly string[];

@@ -9,6 +9,7 @@ import { renderReached, type Simulated } from './reach.js';
 import { isSnapshotOf, renderRepository } from './targets.js';
 import type { Tools } from './render/tools.js';
 import { editsRunbook, mayAffectCluster } from './infrastructure-files.js';
+import { differs } from './tree.js';
 
 export interface RenderedRepository extends Repository {
   readonly deployments: Deployments;
@@ -121,7 +122,7 @@ function renderSides(before: Repository, after: Repository, settings: GitOpsSett
     ...head.tree.files.filter((file) => (head.ownFiles.has(file) ? mayBeRunbook(file) : editsRunbook(file, base.tree, head.tree))),
   );
   const links = [...head.tree.outsideLinks].filter(([link, target]) => base.tree.outsideLinks.get(link) !== target).map(([link]) => link);
-  const changedFiles = new Set([...links, ...[...new Set(files)].filter((file) => base.tree.text(file) !== head.tree.text(file))].sort());
+  const changedFiles = new Set([...links, ...[...new Set(files)].filter((file) => differs(file, base.tree, head.tree))].sort());
   return { base, head, settings, changedFiles, clusters: clusterChanges(base.deployments, head.deployments, head.snapshots, settings) };
 }
 

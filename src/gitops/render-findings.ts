@@ -24,7 +24,9 @@ export function renderFindings(change: RepositoryChange): Finding[] {
   const { gaps: all, renderings } = head.deployments;
   if (base === head)
     return unique([
-      ...all.map((gap) => ({ ...notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning'), doubt: {} })),
+      ...all.flatMap(
+        (gap) => decodingErrors(change, gap) ?? { ...notRendered(gap, gap.kind === 'skipped' ? 'info' : 'warning'), doubt: {} },
+      ),
       ...refusedValues(renderings, []),
     ]);
   const gaps = differingGaps(all, base.deployments.gaps).filter(({ kind }) => kind !== 'skipped');
@@ -33,10 +35,18 @@ export function renderFindings(change: RepositoryChange): Finding[] {
     [...base.deployments.gaps, ...all].filter(({ isUnchecked }) => isUnchecked),
     ({ owner }) => owner,
   );
-  const failures = [...gaps.filter(({ isUnchecked }) => !isUnchecked), ...unchecked].flatMap((gap) =>
-    broken.includes(gap) ? errorsOf(change, gap) : [notRendered(gap, gap.lacksProgram || gap.isUnchecked ? 'error' : 'warning')],
+  const failures = [...gaps.filter(({ isUnchecked }) => !isUnchecked), ...unchecked].flatMap(
+    (gap) =>
+      decodingErrors(change, gap) ??
+      (broken.includes(gap) ? errorsOf(change, gap) : [notRendered(gap, gap.lacksProgram || gap.isUnchecked ? 'error' : 'warning')]),
   );
-  const errors = [...failures, ...undeployedFindings(change), ...refusedValues(renderings, base.deployments.renderings)];
+  const undecodable = [...change.changedFiles].filter((file) => head.tree.isUndecodable(file) && head.tree.role(file) === 'invalid');
+  const errors = [
+    ...failures,
+    ...undecodable.flatMap((file) => head.tree.parsed(file).problems),
+    ...undeployedFindings(change),
+    ...refusedValues(renderings, base.deployments.renderings),
+  ];
   const places = new Set(errors.map(({ evidence }) => JSON.stringify(evidence[0].place)));
   const warnings = [...emptyBuilds(change), ...emptyPaths(change), ...overrideFindings(change), ...embeddedSyntaxFindings(change)];
   return unique([...errors, ...warnings.filter(({ evidence }) => !places.has(JSON.stringify(evidence[0].place)))]);
@@ -93,6 +103,12 @@ function isBrokenByChange({ base, head, changedFiles }: RepositoryChange, { kind
   const omissions = head.deployments.gaps.filter((gap) => isOwn(gap) && !gap.hasAllObjects && gap.error === undefined);
   const lacksOnlyCharts = omissions.length > 0 && omissions.every(({ isRemoteChart }) => isRemoteChart);
   return hasRendered && lacksOnlyCharts && error.includes('/templates/') && !NEEDS_OMITTED.test(error);
+}
+
+/** Undecodable bytes are an error even if the base has them too, because a setting is missing. Undefined if there are none. */
+function decodingErrors({ head: { tree } }: RepositoryChange, { kind, files }: OwnedGap): readonly Finding[] | undefined {
+  const undecodable = kind === 'skipped' ? [] : files.filter((file) => isDocument(file) && tree.isUndecodable(file));
+  return undecodable.length > 0 ? undecodable.flatMap((file) => tree.parsed(file).problems) : undefined;
 }
 
 function errorsOf({ head: { tree }, changedFiles }: RepositoryChange, gap: OwnedGap): readonly Finding[] {

@@ -43,6 +43,8 @@ export interface Tree {
   /** The files at or below a path. */
   list(path: string, options?: { readonly dotFiles?: boolean }): readonly string[];
   text(file: string): string | undefined;
+  /** Whether it has undecodable bytes outside its comments. `parsed` then reports them. */
+  isUndecodable(file: string): boolean;
   /** The text that git stores, or undefined for an untracked file. Outside a git checkout, it is the text itself. */
   storedText(file: string): string | undefined;
   /** The same tree, with another text for each file that the function gives one for. */
@@ -59,3 +61,7 @@ export interface Tree {
   /** The path of a file from the top of the repository. */
   rooted(file: string): string;
 }
+
+/** Whether a file is edited. Different undecodable bytes can give the same text. */
+export const differs = (file: string, before: Tree, after: Tree): boolean =>
+  before.text(file) !== after.text(file) || (after.isUndecodable(file) && Buffer.compare(before.bytes(file), after.bytes(file)) !== 0);

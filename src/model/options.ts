@@ -12,6 +12,8 @@ export interface RenderOptions {
 export interface ProjectOptions extends RenderOptions {
   /** The configuration file. Default: `premortem.yaml`, searched upward from each input. */
   readonly config?: string | undefined;
+  /** The encoding of text files without a byte-order mark, such as `gb18030`. Default: `encoding` of the configuration, else UTF-8. */
+  readonly encoding?: string | undefined;
   /** Inventories or dumps to use instead of those that the plans name. */
   readonly inventory?: readonly string[] | undefined;
   /** Values for the variables and placeholders of runbooks. */

@@ -1,6 +1,7 @@
 /** `lint` and `diff` as the library exports them: validated arguments, no output, and results without internal state. */
 import { toolMetadata } from './reporting/about.js';
 import { withRepairs } from './reporting/repairs.js';
+import { useEncodings } from './config/encodings.js';
 import { diffProject } from './diff.js';
 import { CommandError } from '../model/command-error.js';
 import { lintProject } from './lint.js';
@@ -13,7 +14,7 @@ import type { DiffResult, LintResult } from './results.js';
 export async function lint(paths: readonly string[] = [], options: LintOptions = {}): Promise<LintResult> {
   if (!Array.isArray(paths) || !paths.every(isPath)) throw new CommandError('paths must be an array of non-empty strings');
   validateOptions(options, LINT_OPTIONS);
-  const result = await enqueue(() => lintProject(paths, options, NO_PROGRESS));
+  const result = await enqueue(options, () => lintProject(paths, options, NO_PROGRESS));
   return {
     verdict: result.verdict,
     status: result.status,
@@ -34,16 +35,19 @@ export async function lint(paths: readonly string[] = [], options: LintOptions =
 export async function diff(base: string, head = '.', options: ProjectOptions = {}): Promise<DiffResult> {
   if (!isPath(base) || !isPath(head)) throw new CommandError('base and head must be non-empty strings');
   validateOptions(options, PROJECT_OPTIONS);
-  return enqueue(() => diffProject(base, head, options, NO_PROGRESS));
+  return enqueue(options, () => diffProject(base, head, options, NO_PROGRESS));
 }
 
 const isPath = (value: unknown): boolean => typeof value === 'string' && value !== '';
 
 let previous: Promise<unknown> = Promise.resolve();
 
-/** Runs one call at a time: all calls share the working directory, and `diff` changes it. */
-function enqueue<T>(task: () => Promise<T>): Promise<T> {
-  const result = previous.then(task);
+/** Runs one call at a time: all calls share the encodings and the working directory, which `diff` changes. */
+function enqueue<T>(options: ProjectOptions, task: () => Promise<T>): Promise<T> {
+  const result = previous.then(() => {
+    useEncodings(options);
+    return task();
+  });
   previous = result.then(
     () => undefined,
     () => undefined,

@@ -1,3 +1,4 @@
+import { ENCODING_FORMS, isEncoding } from '../model/encodings.js';
 import { isDate } from '../model/time-zone.js';
 import { parseTolerateOption } from '../model/toleration.js';
 import { lookUp } from '../model/values.js';
@@ -25,6 +26,7 @@ const LEVELS: readonly unknown[] = ['review-first', 'error', 'warning', 'info', 
 
 export const PROJECT_OPTIONS: Readonly<Record<keyof ProjectOptions, OptionType>> = {
   config: TEXT,
+  encoding: { expected: ENCODING_FORMS, accepts: (value) => typeof value === 'string' && isEncoding(value) },
   inventory: LIST,
   only: LIST,
   vars: { expected: 'an object of strings', accepts: (value) => !Array.isArray(value) && holdsStrings(value) },

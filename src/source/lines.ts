@@ -1,6 +1,9 @@
 import { countLeading } from '../model/collections.js';
 import type { Span } from './source.js';
 
+/** Converts a text whose lines all end with CR alone. Offsets stay the same, so the readers need to know only LF. */
+export const withLineFeeds = (text: string): string => (text.includes('\n') ? text : text.replaceAll('\r', '\n'));
+
 /** The offsets at which lines begin. Lines end with `\n` or `\r\n`, which is SARIF's default. */
 export function lineStarts(text: string): readonly number[] {
   const starts = [0];

@@ -7,7 +7,6 @@ export const LAZY_MODULES = {
   'string-width': 'string-width',
   'linear-search': findSource('linear-search.ts'),
   micromark: findSource('micromark.ts'),
-  'other-encodings': findSource('other-encodings.ts'),
   'parse-test': findSource('parse-test.ts'),
   'render-chart': findSource('render-chart.ts'),
   sheetjs: findSource('sheetjs.ts'),
@@ -22,8 +21,7 @@ export const lazyModules = (from: 'bundle' | 'chunks'): Plugin => ({
     const namespace = 'lazy-modules';
     bundle.onResolve(
       {
-        filter:
-          /^(string-width|\.\/(linear-search|micromark|other-encodings|parse-test|render-chart|sheetjs|task-runners|validate-object)\.js)$/,
+        filter: /^(string-width|\.\/(linear-search|micromark|parse-test|render-chart|sheetjs|task-runners|validate-object)\.js)$/,
         namespace: 'file',
       },
       ({ path, importer }) => (/\.tsx?$/.test(importer) ? { path: path.replaceAll(/^\.\/|\.js$/g, ''), namespace } : undefined),

@@ -234,7 +234,7 @@ test('the encoding and the line ends of a file end no acceptance, and another le
   const { folder: cwd, remove } = folderWith(accepted({ ...project(script), 'settings.ini': text }));
   const statusWith = (content: string | Buffer, file = 'settings.ini') => {
     writeFileSync(join(cwd, file), content);
-    return premortem(['lint', '--no-mitigations'], { cwd }).status;
+    return premortem(['lint', '--no-mitigations', '--encoding', 'windows-1252'], { cwd }).status;
   };
   const statuses = [
     statusWith(Buffer.from(text.replace('é', 'è'), 'latin1')),

@@ -47,16 +47,16 @@ files('reads a file that is given as an argument, whatever its name', ({ folder 
   assert.equal(walk(join(folder, 'dump')).candidates, [{ file: join(folder, 'dump'), asked: true }]);
 });
 
-files('reports the offset of the first character whose encoding is in doubt', ({ folder }) => {
+files('reports the offset of the first undecodable byte', ({ folder }) => {
   const file = join(folder, 'x.yaml');
   const at = (...parts: (string | number[])[]) => {
     writeFileSync(file, Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part) : Buffer.from(part)))));
     const content = readTextFile(file);
-    return typeof content === 'string' ? undefined : content.spoiled?.at;
+    return typeof content === 'string' ? undefined : content.undecodable?.at;
   };
   assert.is(at('name: Zürich 🚆\n'), undefined);
   assert.is(at('a: ü🚆\nname: caf', [0xe9], '\nb: 1\n'), 16);
-  assert.is(at('a: 1\n'.repeat(99_999), 'b: ', [0xe9], '\n', 'c: ü\n'), 99_999 * 5 + 3, 'beyond the sample of the detector');
+  assert.is(at('a: 1\n'.repeat(99_999), 'b: ', [0xe9], '\n', 'c: ü\n'), 99_999 * 5 + 3);
   assert.is(at('a\0', [0xe9]), undefined, 'what holds nulls is no text');
 });
 

@@ -23,7 +23,7 @@ run('the same input gives the same output and status in a fresh process and a re
   }
 });
 
-run('a file whose encoding is in doubt is reported at that character and not used, and the other files are linted', () => {
+run('a file with undecodable bytes is reported at the first of them and not used, and the other files are linted', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN });
   const file = join(folder, 'inventory-b.yaml');
   try {
@@ -31,7 +31,7 @@ run('a file whose encoding is in doubt is reported at that character and not use
     writeFileSync(join(folder, 'notes.txt'), Buffer.from('d\u00e9sol\u00e9', 'latin1'));
     const { status, stdout, stderr } = premortem(['lint', '-f', 'concise', folder]);
     assert.is(status, 2);
-    assert.match(stdout, /inventory-b\.yaml:3:21: error not UTF-8, and it may be Windows-1252 or GB18030: save it as UTF-8/);
+    assert.match(stdout, /inventory-b\.yaml:3:21: error this is not valid UTF-8: name the encoding of the file with --encoding/);
     assert.is(stdout.includes('notes.txt'), false, 'what is no document is left alone');
     assert.match(stdout, /[1-9]\d+ rules checked/);
     assert.is(/\n\s+at /.test(stderr), false);

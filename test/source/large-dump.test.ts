@@ -122,11 +122,9 @@ test('a broken dump is an error at its line, and nothing of it is used', () => {
   assert.is(readBothWays(indented.slice(0, indented.lastIndexOf(']'))).streamed.problems.length, 1);
 });
 
-test('a streamed dump may have letters of Windows-1252, and a doubtful encoding is an error', () => {
-  const withName = (name: string) =>
-    readBothWays(Buffer.from(indented.replaceAll(/[^\0-~]/g, '').replace('"Secret"', `"${name}"`), 'latin1')).streamed;
-  assert.equal(withName('Prüfer').problems, []);
-  assert.match(withName('Größe').problems[0]!.message, 'UTF-8');
+test('undecodable bytes in a streamed dump are an error', () => {
+  const { streamed } = readBothWays(Buffer.from(indented.replaceAll(/[^\0-~]/g, '').replace('"Secret"', '"Prüfer"'), 'latin1'));
+  assert.is(streamed.problems[0]!.message, 'this is not valid UTF-8: save the file as UTF-8');
 });
 
 test('a dump above the size limit is refused', () => {

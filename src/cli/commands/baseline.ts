@@ -10,6 +10,7 @@ import { didYouMean } from '../../source/nearest.js';
 import { quoted } from '../../model/command-error.js';
 import type { Values } from '../command.js';
 import { CommandError } from '../../model/command-error.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { baselinePath, loadBaselines } from '../../project/config/baselines.js';
 import { type Analysis, type AnalysisHooks, analyzeProject } from '../../project/analyze.js';
 import { prepareLint } from '../../project/gitops/gitops.js';
@@ -26,6 +27,7 @@ const ACTIONS = ['write', 'prune'];
 
 /** `write` accepts the current findings. `prune` removes resolved ones and lowers improved figures, and never adds any. */
 export async function run([action = '', ...paths]: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   if (!ACTIONS.includes(action))
     throw new CommandError(
       `baseline takes write or prune, not ${quoted(action)}${didYouMean(action, ACTIONS)}`,

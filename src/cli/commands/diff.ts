@@ -1,4 +1,5 @@
 import '../../plugins/registry/all.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { type DiffFormat, formatDiff } from '../../project/reporting/format-diff.js';
 import type { MaskedDiff } from '../../project/results.js';
 import { type Output, writeOutputs, note, printRuleProblems } from '../output.js';
@@ -12,6 +13,7 @@ import { optionsOf } from '../flags/options.js';
 
 /** Prints the differences between two versions. The exit status is 1 if a finding at or above the threshold is new or worse. */
 export async function run([base = '', head = '.']: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet ?? false);
   const result = await diffProject(base, head, optionsOf(values), progress).finally(progress.end);

@@ -1,3 +1,4 @@
+import { useEncodings } from '../../project/config/encodings.js';
 import '../../plugins/registry/all.js';
 import { assessDrains, type DrainRequest } from '../../maintenance/drainable/drainable.js';
 import { drainableJson, drainableLines, drainableMarkdown } from '../../report/maintenance/drainable.js';
@@ -19,6 +20,7 @@ type DrainableValues = SelectionValues & { readonly together?: boolean };
 
 /** Says which nodes can be drained. The exit status is 1 if one of them is not safe. */
 export async function run(words: readonly string[], values: DrainableValues): Promise<number> {
+  useEncodings(values);
   const progress = terminalProgress(values.quiet === true);
   const { cluster, nodes, named } = await selectFromArguments(words, values, progress).finally(progress.end);
   const request = requestOf(nodes, named, values);

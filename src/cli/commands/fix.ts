@@ -2,6 +2,7 @@ import '../../plugins/registry/all.js';
 import { cachingParser } from '../../gitops/parser.js';
 import type { FixContext } from '../../maintenance/linter.js';
 import type { Progress } from '../../model/progress.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { configuredInventories } from '../../project/discovery/ad-hoc-plans.js';
 import { hasAdHocPlans } from '../../model/options.js';
@@ -35,6 +36,7 @@ const CLUSTER_OPTIONS = ['live', 'context', 'kubeconfig', 'selector', 'notes', '
 
 /** Repairs the plans among the paths. A cluster without a plan gets patches instead. */
 export async function run(paths: readonly string[], values: FixValues): Promise<number> {
+  useEncodings(values);
   checkUsage(paths, values);
   if (values.migrate !== undefined) return (await import('../migrate.js')).runMigration(values.migrate, values);
   const progress = terminalProgress(values.quiet ?? false);

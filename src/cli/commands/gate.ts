@@ -5,6 +5,7 @@ import { timestamp } from '../../maintenance/gate/output/phrases.js';
 import { type Conclusion, gateText } from '../../maintenance/gate/output/text.js';
 import { hasNextStep, passes, type Question, type Verdict } from '../../maintenance/gate/verdict.js';
 import { conclusionOf } from '../../maintenance/gate/watch/view.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { type OpenedGate, openGate } from '../../project/maintenance/open-gate.js';
 import { NO_PROGRESS, type Progress } from '../../model/progress.js';
 import { pretty } from '../../report/formats/pretty.js';
@@ -30,6 +31,7 @@ import type { Rollout } from '../../maintenance/gate/watch/rollout.js';
 
 /** The exit status is 0 only if the cluster has recovered and the next step is safe. */
 export async function run([word, ...paths]: readonly string[], values: GateValues): Promise<number> {
+  useEncodings(values);
   const node = word === undefined ? undefined : nodeNameOf(word);
   checkUsage(node, values);
   const loop = loopOf(values);

@@ -2,6 +2,7 @@ import '../../plugins/registry/all.js';
 import { read } from '../../input/load/read.js';
 import { findImpacts } from '../../maintenance/impact.js';
 import type { Masked } from '../../model/masked.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
 import { glob, isGlob } from '../../project/discovery/glob.js';
@@ -19,6 +20,7 @@ import type { Configuration } from '../../engine/policy/settings.js';
 
 /** Prints what relies on an object, for each cluster that has it. */
 export async function run([object = '', ...paths]: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   const config = loadConfiguration(values.config);
   const progress = terminalProgress(values.quiet === true);
   const { parsed, problems } = discoverInputs(clusterPaths(paths, values, config), undefined, config, progress);

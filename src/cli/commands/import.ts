@@ -1,5 +1,6 @@
 import '../../plugins/registry/all.js';
 import { readInputs } from '../../check.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { loadConfiguration } from '../../project/config/settings.js';
 import { withAssumedClusters } from '../../project/discovery/assumed-clusters.js';
 import { discoverInputs, inputPaths } from '../../project/discovery/discover.js';
@@ -18,6 +19,7 @@ import type { Read } from '../../input/load/read.js';
 
 /** Prints the ChangePlan of one runbook for one cluster, which is assumed if none is given. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   const config = loadConfiguration(values.config);
   const discovered = discoverInputs(paths, values.inventory, config, NO_PROGRESS);
   const { parsed, problems, inventory } = withAssumedClusters(withRunbookOptions(discovered, runbookOptions(values)), {}, config);

@@ -4,6 +4,7 @@ import '../../plugins/registry/all.js';
 import { quoted } from '../../model/command-error.js';
 import type { Values } from '../command.js';
 import { CommandError } from '../../model/command-error.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { rulesEntry } from '../../project/config/add-entries.js';
 import { discoverInputs } from '../../project/discovery/discover.js';
 import { runbookFinder } from '../../project/discovery/folder-runbooks.js';
@@ -29,6 +30,7 @@ interface NewFile {
 
 /** Writes the starter files and prints how to collect data, or writes the files of a new rule. */
 export async function run([what, id]: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   if (what !== undefined) return initRule(what, id, values);
   const deployed = findDeployedFile('.');
   const runbooks = deployed === undefined ? runbooksHere() : [];

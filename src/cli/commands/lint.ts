@@ -1,6 +1,7 @@
 import '../../plugins/registry/all.js';
 import type { Cost } from '../../engine/judge/judge.js';
 import { sumOf } from '../../model/collections.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { Values } from '../command.js';
 import { inputPaths } from '../../project/discovery/discover.js';
@@ -21,6 +22,7 @@ import { runArguments, withOptionsInQuestions } from '../run-arguments.js';
 
 /** Lints and prints the report. The exit status is 1 if a finding is at or above the threshold. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   const progress = terminalProgress(values.quiet ?? false);
   const targets = outputTargets(values);
   const result = await lintProject(paths, optionsOf(values), progress, {

@@ -6,7 +6,7 @@ import { serve } from '../lsp/server.js';
 
 /** Serves until the client exits or closes the input. The library then ends the process. */
 export function run(_paths: readonly string[], values: Values): Promise<number> {
-  const { config, inventory } = values;
-  serve(createConnection(process.stdin, process.stdout), { config, inventory, ...runbookOptions(values) });
+  const { config, encoding, inventory } = values;
+  serve(createConnection(process.stdin, process.stdout), { config, encoding, inventory, ...runbookOptions(values) });
   return new Promise(() => undefined);
 }

@@ -13,7 +13,7 @@ import { CommandError } from '../../model/command-error.js';
 import type { FailOn } from '../../engine/policy/settings.js';
 import { settings } from '../../project/config/settings.js';
 import { signatureMismatch } from '../../project/workers/run-signature.js';
-import { readTextFile } from '../../project/discovery/files.js';
+import { readOwnFile } from '../../project/discovery/files.js';
 import { outputCapabilities, refuseOverwriting, printFailureReason } from '../output.js';
 import { loadRuleset } from '../../project/rules/ruleset.js';
 import { sortSuppressed } from '../../engine/policy/apply-policy.js';
@@ -42,7 +42,7 @@ export async function run(files: readonly string[], values: Values): Promise<num
 type Shard = PartialReport & { readonly file: string };
 
 function readShard(file: string): Shard {
-  const content = readTextFile(file);
+  const content = readOwnFile(file);
   if (typeof content !== 'string') throw new CommandError(`cannot read ${quoted(file)}: ${content.why}`);
   return { ...parsePartial(file, content), file };
 }

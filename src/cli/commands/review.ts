@@ -1,4 +1,5 @@
 import '../../plugins/registry/all.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import type { DisplayOptions } from '../../report/reporter.js';
 import type { Values } from '../command.js';
@@ -17,6 +18,7 @@ import { optionsOf } from '../flags/options.js';
 
 /** Opens the review, full screen or with `--plain` line by line. Returns 0 when the user quits. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   // ink's variable for screen readers, which need the line-based interface.
   const isPlain = values.plain === true || process.env.INK_SCREEN_READER === 'true';
   checkUsage(paths, values, isPlain);

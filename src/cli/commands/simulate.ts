@@ -14,6 +14,7 @@ import { terminalProgress } from '../terminal/progress.js';
 import { parseSeed } from '../flags/seed.js';
 import { printToStderr } from '../terminal/streams.js';
 import { runbookOptions } from '../flags/runbook-options.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { simulateProject, type SimulateRequest, type Simulations } from '../../project/simulate.js';
 import { verdictLines } from '../../report/sections/verdict.js';
 import { paint } from '../../report/text/paint.js';
@@ -23,6 +24,7 @@ import { verdictOfPlan, verdictOfReport } from '../../engine/decision/verdict.js
 
 /** Prints the predicted timelines of the named plans. The exit status is 1 if one has an open harm or doubt. */
 export async function run(paths: readonly string[], values: Values): Promise<number> {
+  useEncodings(values);
   const progress = terminalProgress(values.quiet ?? false);
   const result = await simulateProject(paths, requestOf(values), progress);
   progress.end();

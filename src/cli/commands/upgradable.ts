@@ -4,6 +4,7 @@ import { decideRun } from '../../engine/policy/outcome.js';
 import { thresholdsUnder } from '../../engine/policy/thresholds.js';
 import { withCurrentVersion } from '../../maintenance/upgrade/current-version.js';
 import { checkUpgrade } from '../../maintenance/upgrade/upgradable.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { toolMetadata } from '../../project/reporting/about.js';
 import { formatReport, type PrintableReport, type ReportFormat } from '../../project/reporting/format-report.js';
 import { upgradableLines } from '../../report/maintenance/upgradable.js';
@@ -22,6 +23,7 @@ type UpgradableValues = ClusterValues & { readonly from?: string; readonly to?: 
 
 /** Says what blocks an upgrade. The exit status is 1 if something does, or if the result is unknown. */
 export async function run(words: readonly string[], values: UpgradableValues): Promise<number> {
+  useEncodings(values);
   const { version, paths } = splitArguments(words, values);
   const targets = outputTargets(values);
   const progress = terminalProgress(values.quiet === true);

@@ -26,6 +26,7 @@ import { selectFromArguments, type SelectionValues } from '../selected-nodes.js'
 import { terminalProgress } from '../terminal/progress.js';
 import { printToStderr } from '../terminal/streams.js';
 import { isUsable, statusOfOrder } from '../../engine/decision/order.js';
+import { useEncodings } from '../../project/config/encodings.js';
 import { toolMetadata, withHtmlAssets } from '../../project/reporting/about.js';
 import { wavesPage } from '../../report/maintenance/waves-page.js';
 import { isPageFormat } from '../../report/reporters.js';
@@ -141,6 +142,7 @@ function workOf(values: WavesValues): Work {
 }
 
 export async function run(words: readonly string[], values: WavesValues): Promise<number> {
+  useEncodings(values);
   checkUsage(values);
   if (values['print-script']) return printScript(values);
   const request = requestOf(values);

@@ -5,6 +5,7 @@ import { GATE } from './cluster.js';
 import {
   color,
   config,
+  encoding,
   failOn,
   failOnUnknown,
   format,
@@ -27,6 +28,7 @@ const general: readonly Option[] = [
   { name: 'verbose', help: 'print every row and every detail' },
   quiet,
   config,
+  encoding,
   { ...inventory, help: 'use this inventory or dump, like a PATH' },
   today,
   noIgnores,

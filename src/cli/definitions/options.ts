@@ -16,6 +16,11 @@ export const config: Option = {
   value: 'FILE',
   help: 'the configuration (default: premortem.yaml, found upward from PATH)',
 };
+export const encoding: Option = {
+  name: 'encoding',
+  value: 'NAME',
+  help: 'the encoding of the files, such as gb18030 (default: UTF-8)',
+};
 export const inventory: Option = {
   name: 'inventory',
   value: 'PATH',

@@ -5,6 +5,7 @@ import {
   assumeCluster,
   color,
   config,
+  encoding,
   drill,
   failOn,
   failOnDoubt,
@@ -47,6 +48,7 @@ Exit status: 0 the plan passes; 1 it has an open mistake, harm, doubt or conditi
     { name: 'verbose', help: 'print every finding, location, fix and assumption' },
     quiet,
     config,
+    encoding,
     inventory,
     assumeCluster,
     { name: 'only-runbooks', help: 'check only the runbooks that are among the named files, or that use one' },
@@ -92,6 +94,7 @@ export const SIMULATE: Definition = {
     quiet,
     { name: 'verbose', help: 'with --now, --at or --cards: print every detail instead of a summary' },
     config,
+    encoding,
     inventory,
     variable,
     only,
@@ -150,6 +153,7 @@ edited only with --write. Without a cluster, it passes once no mistake or questi
     { name: 'verbose', help: 'print every command of a prerequisite, and every name' },
     quiet,
     config,
+    encoding,
     inventory,
     assumeCluster,
     variable,
@@ -178,6 +182,7 @@ export const REVIEW: Definition = {
     run,
     drill,
     config,
+    encoding,
     inventory,
     variable,
     only,
@@ -200,7 +205,7 @@ export const IMPORT: Definition = {
 PATH describes the cluster (default: the files beside the runbook).
 
 Exit status: 0 the plan was printed; 1 it was printed, but has errors; 2 something could not be read.`,
-  options: [output, config, inventory, variable, help],
+  options: [output, config, encoding, inventory, variable, help],
   takes: { least: 1, most: Number.POSITIVE_INFINITY, what: 'RUNBOOK' },
 };
 
@@ -211,6 +216,6 @@ export const LSP: Definition = {
   details: `An editor starts it, and speaks the Language Server Protocol on standard input and output. It checks
 the unsaved text of scripts, playbooks, Markdown runbooks and YAML plans as lint does. It accepts no
 risk, writes no file and uses no network. Relative paths start at the root of the workspace.`,
-  options: [config, inventory, variable, { name: 'stdio', help: 'use standard input and output (the default)' }, help],
+  options: [config, encoding, inventory, variable, { name: 'stdio', help: 'use standard input and output (the default)' }, help],
   takes: { least: 0, most: 0, what: '' },
 };

@@ -11,6 +11,7 @@ import { isInCi } from './ci.js';
 /** Converts parsed flags to the application's options. Throws a CommandError for an invalid value. */
 export const optionsOf = (values: Values): RunOptions => ({
   config: values.config,
+  encoding: values.encoding,
   inventory: values.inventory,
   only: values.only,
   ...runbookOptions(values),

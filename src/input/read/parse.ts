@@ -5,6 +5,7 @@ import { fromPlatforms } from '../../kubernetes/platforms/names.js';
 import { isKubectlText, openKubectlText } from '../../source/kubectl-text.js';
 import { excerptUpTo, lineTooLong } from '../../source/limits.js';
 import { linesOf, lineSource } from '../../source/line-source.js';
+import { withLineFeeds } from '../../source/lines.js';
 import { type Opened, openText } from '../../source/open.js';
 import type { SyntaxProblem } from '../../source/source.js';
 import { KUBECTL_ERROR, openCapture } from '../../source/terminal.js';
@@ -22,7 +23,8 @@ const STARTS_WITH_API_VERSION = /^(?:(?:---)?[ \t]*(?:#.*)?\r?\n)*apiVersion:/;
 type OpenedInput = Pick<Parsed, 'source' | 'syntax' | 'documents' | 'cutOff'> & { readonly problems: readonly SyntaxProblem[] };
 
 /** Parses a text in any supported syntax. Syntax errors are returned in `problems`, never thrown. */
-export function parseInput({ file, text }: Input): Parsed {
+export function parseInput({ file, text: written }: Input): Parsed {
+  const text = withLineFeeds(written);
   countRead(file, 'parsed');
   const opened = STARTS_WITH_API_VERSION.test(text) ? openDocuments(file, text) : openAnySyntax(file, text);
   return {

@@ -6,7 +6,7 @@ import { token } from '../../model/place.js';
 import type { Answer, RunbookReading } from '../../model/reading.js';
 import { excerptUpTo, isManifestFile, runbookTooLarge } from '../../source/limits.js';
 import { showUnknown } from '../../source/shell.js';
-import { firstLine } from '../../source/lines.js';
+import { firstLine, withLineFeeds } from '../../source/lines.js';
 import { locationOf } from '../../source/location.js';
 import { parseYaml } from '../../source/yaml/parse.js';
 import { withBalancerSteps } from './balancer-steps.js';
@@ -36,6 +36,7 @@ import {
 import { simplify } from './simplify.js';
 import { changesNothing, idleProblem, isOwnPurpose, unjudgedTexts } from './idle.js';
 import { type EnvironmentReading, environmentVariants, openEnvironment } from './environment.js';
+import { isShellFile } from './shell/calls.js';
 
 export interface Interpreted {
   readonly steps: readonly RunbookStep[];
@@ -58,6 +59,14 @@ const ENVIRONMENT_OPERATIONS = 4 * LIMITS.operations;
 
 function refuse(file: string, refusal: string | undefined): void {
   if (refusal !== undefined) throw new RunbookError({ file, start: 0, end: 0 }, refusal);
+}
+
+/** A trial reads on, so that the runbook is not passed over as one that changes no cluster. */
+function refuseUndecodable(used: Iterable<string>, { files, isTrial }: Runbook): void {
+  for (const file of isTrial ? [] : used) {
+    const problem = files.undecodable?.(file);
+    if (problem) throw new RunbookError({ file, start: problem.at, end: problem.at + 1 }, problem.message);
+  }
 }
 
 function checkDepth(steps: readonly RunbookStep[], depth = 0): void {
@@ -93,9 +102,12 @@ function readAnswers(file: string, text: string): ReadonlyMap<string, Answer> {
 function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Inventory): Interpreted {
   const { text } = source;
   const { reader, files, included } = runbook;
+  const used = new Set([file]);
   const read = (path: string): string | undefined => {
-    const content = files.read(path);
-    if (content === undefined) return undefined;
+    const written = files.read(path);
+    if (written === undefined) return undefined;
+    const content = isShellFile(path, written) ? written : withLineFeeds(written);
+    used.add(path);
     const refusal = runbookTooLarge(content);
     if (!included.has(path)) included.set(path, runbookText({ file: path, text: refusal ? excerptUpTo(content, 0) : content }, reader));
     if (refusal !== undefined && !isManifestFile(path, content)) refuse(path, refusal);
@@ -124,6 +136,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     const own = reader.read({ file, text }, context);
     const planned = { steps: own, problems: context.problems, invocations: context.invocations, settings: runbook.isTrial ? [] : settings };
     const variants = environmentVariants(planned, readWith, inventory);
+    refuseUndecodable(used, runbook);
     for (const problem of variants.problems) context.report(problem);
     for (const invocation of variants.invocations) context.otherInvocations.push(invocation);
     const written = withBalancerSteps(own, inventory);
@@ -175,6 +188,8 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       defaults: [...context.defaults].map(showUnknown),
     };
   } catch (error) {
+    // Such bytes may be the cause of a syntax error.
+    refuseUndecodable(used, runbook);
     throw error instanceof RangeError ? new RunbookError(at, 'the runbook is too large or too deeply nested') : error;
   }
 }

@@ -1,7 +1,7 @@
 /** A runbook as an input file. Its steps depend on the cluster, so until it is paired with one it is a plan without steps. */
 import type { AssumedCluster } from '../../model/assumed-cluster.js';
 import { excerptUpTo, runbookTooLarge } from '../../source/limits.js';
-import { firstLine } from '../../source/lines.js';
+import { firstLine, withLineFeeds } from '../../source/lines.js';
 import { withOffsets } from '../read/explain/problem.js';
 import type { Input, Parsed } from '../read/fragment.js';
 import { API_VERSION } from '../read/native/kind.js';
@@ -66,8 +66,10 @@ export function openRunbook(
   given: Partial<Pick<Runbook, 'files' | 'variables' | 'args'>> = {},
 ): Parsed {
   const refusal = runbookTooLarge(input.text);
+  // A shell does not end a line at CR, and its reader says so.
+  const text = reader.format === 'shell' ? input.text : withLineFeeds(input.text);
   return {
-    ...runbookText(refusal === undefined ? input : { ...input, text: excerptUpTo(input.text, 0) }, reader),
+    ...runbookText({ ...input, text: refusal === undefined ? text : excerptUpTo(text, 0) }, reader),
     documents: [planDocument(input.file, [])],
     runbook: {
       files: NO_FILES,

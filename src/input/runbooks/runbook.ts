@@ -154,6 +154,8 @@ export interface RepositoryFiles {
   readonly read: (file: string) => string | undefined;
   /** Reads a file without making it a part of the runbook. */
   readonly peek?: (file: string) => string | undefined;
+  /** The first bytes outside a comment that `read` could not decode. */
+  readonly undecodable?: (file: string) => { readonly at: number; readonly message: string } | undefined;
   /** A digest of a file that is not text. */
   readonly digest?: (file: string) => string | undefined;
   /** Sorted names in a folder; those of folders end with a slash. */

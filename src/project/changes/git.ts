@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { unlessThrows } from '../../model/values.js';
 import { CommandError, quoted } from '../../model/command-error.js';
 import { normalizePath } from '../discovery/files.js';
-import { decodeText } from '../system/encoding/text.js';
+import { decodeText, encodingOf } from '../system/encoding/text.js';
 
 const MAX_OUTPUT = 1 << 30;
 
@@ -110,19 +110,22 @@ export function readFilesBefore({ base, was }: ChangeSet, files: readonly string
   // The batch input is line-based.
   const names = files.filter((file) => !oldName(file).includes('\n'));
   const contents = readGitObjects(names.map((file) => `${base}:./${normalizePath(relative('.', oldName(file)))}`));
-  return new Map(names.flatMap((file, i) => (contents[i] ? [[file, decodeText(contents[i]).text] as const] : [])));
+  return new Map(names.flatMap((file, i) => (contents[i] ? [[file, decodeText(contents[i], encodingOf(file))] as const] : [])));
 }
 
 /** A file's content in a commit, following submodules to their recorded commit. Undefined if it did not exist. */
 export function readFileAtCommit(commit: string, file: string): string | undefined {
   const path = normalizePath(relative('.', file));
-  return tryGit(['show', `${commit}:./${path}`]) ?? textInModule(commit, path);
+  const bytes = tryGit(['show', `${commit}:./${path}`]) ?? bytesInModule(commit, path);
+  return bytes && decodeText(bytes, encodingOf(file));
 }
 
-function textInModule(commit: string, path: string): string | undefined {
+function bytesInModule(commit: string, path: string): Buffer | undefined {
   const [top, module] = [repositoryOf('.'), repositoryOf(dirname(path))];
   if (top === undefined || module === undefined || module === top) return undefined;
-  const pinned = tryGit(['-C', top, 'rev-parse', '--verify', '--quiet', `${commit}:${normalizePath(relative(top, module))}`])?.trim();
+  const pinned = tryGit(['-C', top, 'rev-parse', '--verify', '--quiet', `${commit}:${normalizePath(relative(top, module))}`])
+    ?.toString()
+    .trim();
   return pinned === undefined ? undefined : tryGit(['-C', module, 'show', `${pinned}:${normalizePath(relative(module, resolve(path)))}`]);
 }
 
@@ -135,6 +138,6 @@ export function repositoryOf(folder: string): string | undefined {
 }
 
 /** The output of git. Undefined if it fails. */
-function tryGit(args: readonly string[]): string | undefined {
-  return unlessThrows(() => decodeText(git(args)).text);
+function tryGit(args: readonly string[]): Buffer | undefined {
+  return unlessThrows(() => git(args));
 }

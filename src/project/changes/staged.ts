@@ -12,7 +12,7 @@ import { git, gitText, namesIn, resolveCommit } from './git.js';
 /** Facts about a running cluster, as opposed to a manifest or a plan. Only a dump is too large to be read. */
 function isObserved(file: string): boolean {
   const text = readTextFile(file);
-  if (typeof text !== 'string') return text.spoiled === undefined;
+  if (typeof text !== 'string') return text.undecodable === undefined;
   const parsed = parseInput({ file, text });
   return roleOf(parsed) === 'input' && !parsed.documents.some(isPlan);
 }

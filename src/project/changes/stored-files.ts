@@ -6,7 +6,7 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError } from '../../model/command-error.js';
 import { git, namesIn, readGitObjects, repositoryOf } from './git.js';
-import { decodeText } from '../system/encoding/text.js';
+import { decodeText, encodingOf } from '../system/encoding/text.js';
 
 /** By the absolute path of each file: the id of its blob, and a folder of the repository that has the blob. */
 export type StoredFiles = ReadonlyMap<string, { readonly object: string; readonly repository: string }>;
@@ -40,5 +40,5 @@ export function readStoredText(files: StoredFiles, path: string, text: string): 
       .digest('hex') === entry.object;
   if (isBlob(Buffer.from(text.replaceAll('\r\n', '\n'))) || isBlob(readFileSync(path))) return text;
   const [stored] = readGitObjects([entry.object], ['-C', entry.repository]);
-  return stored && decodeText(stored).text;
+  return stored && decodeText(stored, encodingOf(path));
 }

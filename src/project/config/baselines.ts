@@ -7,7 +7,7 @@ import { identified } from '../../model/wording.js';
 import { mismatches } from '../../input/read/explain/mismatch.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { parseInput } from '../../input/read/parse.js';
-import { readTextFile, normalizePath, relativeToCwd } from '../discovery/files.js';
+import { readOwnFile, normalizePath, relativeToCwd } from '../discovery/files.js';
 import { type ChangeSet, readFileAtCommit } from '../changes/git.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';
@@ -33,7 +33,7 @@ export function loadBaselines(all: readonly Settings[]): Baselines {
   const problems: Finding[] = [];
   for (const file of new Set(all.map(baselinePath))) {
     if (!existsSync(file)) continue;
-    const content = readTextFile(file);
+    const content = readOwnFile(file);
     if (typeof content !== 'string') {
       problems.push(
         fileProblem(file, identified(`cannot read the baseline ${file}: ${content.why}`, 'unreadable-file', file, content.why)),

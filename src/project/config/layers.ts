@@ -9,7 +9,7 @@ import { readConfig } from '../../input/read/config.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { parseInput } from '../../input/read/parse.js';
 import { CommandError } from '../../model/command-error.js';
-import { canonicalPath, readTextFile, normalizePath } from '../discovery/files.js';
+import { canonicalPath, readOwnFile, normalizePath } from '../discovery/files.js';
 import { isSymlink, firstProblemPosition } from '../discovery/unrecognized.js';
 import { fileProblem } from '../discovery/file-problem.js';
 import { refuseMisnamedConfiguration } from './misnamed.js';
@@ -49,7 +49,7 @@ export class Layers {
   of(file: string): readonly Layer[] {
     const known = this.#known.get(file);
     if (known) return known;
-    const content = this.#unsaved.find((one) => resolve(one.file) === resolve(file))?.text ?? readTextFile(file);
+    const content = this.#unsaved.find((one) => resolve(one.file) === resolve(file))?.text ?? readOwnFile(file);
     if (typeof content !== 'string') throw new CommandError(`cannot read the configuration ${file}: ${content.why}`);
     return this.#read(file, content, []);
   }
@@ -88,7 +88,7 @@ export class Layers {
     if (above.includes(canonicalPath(file))) return fail(`${named} extends itself through ${place.file}`);
     const known = this.#known.get(file);
     if (known) return known;
-    const content = readTextFile(file);
+    const content = readOwnFile(file);
     if (typeof content !== 'string') return fail(`cannot read ${file}, which this extends: ${content.why}`);
     const parsed = parseInput({ file, text: content });
     const { findings } = readConfig(parsed);

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { CommandError } from '../../model/command-error.js';
-import { normalizePath, readTextFile } from '../discovery/files.js';
+import { normalizePath, readOwnFile } from '../discovery/files.js';
 
 /** A top-level key of a configuration. A workflow or a playbook of the same name has none of them. */
 const SETTING =
-  /^\{?\s?["']?(?:extends|rules|versions|severity|disable|ignores|tolerate|workloads|assumeCluster|failOnDoubt|failOn|locked|drills|inventory|plans|baseline|staleFactsAfter|gitops|overrides)["']?\s*:|^kind:\s*["']?Config\b/m;
+  /^\{?\s?["']?(?:extends|rules|versions|severity|disable|ignores|tolerate|workloads|assumeCluster|failOnDoubt|failOn|locked|drills|inventory|plans|baseline|encoding|staleFactsAfter|gitops|overrides)["']?\s*:|^kind:\s*["']?Config\b/m;
 
 const textOf = (file: string): string => {
-  const content = existsSync(file) ? readTextFile(file) : '';
+  const content = existsSync(file) ? readOwnFile(file) : '';
   return typeof content === 'string' ? content : '';
 };
 

@@ -157,7 +157,7 @@ interface Part {
 }
 
 /** A configuration, followed by its `overrides` that match a file. */
-function partsOf(layer: Layer, file: string): Part[] {
+export function partsOf(layer: Layer, file: string): Part[] {
   const overrides = (layer.config.overrides ?? []).flatMap((document, i): Part[] =>
     [document.paths].flat().some((pattern) => isFor(pattern, layer, file))
       ? [{ document: document as ConfigDocument, layer, pointer: `/0/overrides/${i}` }]

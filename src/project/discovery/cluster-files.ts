@@ -72,5 +72,5 @@ const MAX_PEEKED_BYTES = 1024 * 1024;
 export function mayDescribeCluster(file: string): boolean {
   if (SNAPSHOT_NAME.test(basename(file)) || bundleOf(file) || statSync(file).size > MAX_PEEKED_BYTES) return true;
   const content = readTextFile(file);
-  return NAMES_NODES.test(typeof content === 'string' ? content : (content.spoiled?.text ?? ''));
+  return NAMES_NODES.test(typeof content === 'string' ? content : (content.undecodable?.text ?? ''));
 }

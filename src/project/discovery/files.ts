@@ -7,7 +7,11 @@ import { fileView } from './file-view.js';
 import { LOG_START } from '../../source/dump-logs.js';
 import { CommandError } from '../../model/command-error.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from './git-ignore.js';
-import { decodeText } from '../system/encoding/text.js';
+import { firstUndecodable } from '../../input/read/undecodable.js';
+import { lineSource } from '../../source/line-source.js';
+import { withLineFeeds } from '../../source/lines.js';
+import { locationOf } from '../../source/location.js';
+import { decodeText, type Encoding, encodingOf, isDecodable, undecodableMessage } from '../system/encoding/text.js';
 import { describeSystemError } from '../system/error-message.js';
 
 /** A file to read. `asked`: an argument or a plan names it directly, so it must be of a supported format. */
@@ -20,8 +24,8 @@ export interface Candidate {
 export interface Unreadable {
   readonly file: string;
   readonly why: string;
-  /** For text that is not UTF-8: the decoded text and the offset of the first invalid byte. */
-  readonly spoiled?: { readonly text: string; readonly at: number };
+  /** For undecodable bytes outside comments: the decoded text, the offset of the first of them, and `why` without that position. */
+  readonly undecodable?: { readonly text: string; readonly at: number; readonly message: string };
 }
 
 /** The name of standard input in findings. */
@@ -168,22 +172,28 @@ export function containsInputs(folder: string): boolean {
 }
 
 /** The text of a file, or why it cannot be read. File system errors are returned, not thrown. */
-export function readTextFile(file: string): string | Unreadable {
+export const readTextFile = (file: string): string | Unreadable => readIn(file, encodingOf(file));
+
+/** Reads a configuration, a rule or a report, to which no `encoding` applies. */
+export const readOwnFile = (file: string): string | Unreadable => readIn(file, undefined);
+
+function readIn(file: string, encoding: Encoding): string | Unreadable {
   const view = fileView();
-  return view ? (view.unsaved(file) ?? view.remember(file, 'text', () => readFromDisk(file))) : readFromDisk(file);
+  const read = (): string | Unreadable => readFromDisk(file, encoding);
+  return view ? (view.unsaved(file) ?? view.remember(file, `text in ${encoding}`, read)) : read();
 }
 
-function readFromDisk(file: string): string | Unreadable {
+function readFromDisk(file: string, encoding: Encoding): string | Unreadable {
   try {
-    if (file === STDIN) return decode(file, readFileSync(0));
+    if (file === STDIN) return decode(file, readFileSync(0), encoding);
     const handle = openSync(file, 'r');
     try {
       const small = readIfSmall(handle);
-      if (small) return decode(file, small);
+      if (small) return decode(file, small, encoding);
       const { size } = fstatSync(handle);
       if (size > MAX_TEXT_BYTES) return { file, why: tooLarge(size) };
       const bytes = readFileSync(handle);
-      return bytes.length > MAX_TEXT_BYTES ? { file, why: tooLarge(bytes.length) } : decode(file, bytes);
+      return bytes.length > MAX_TEXT_BYTES ? { file, why: tooLarge(bytes.length) } : decode(file, bytes, encoding);
     } finally {
       closeSync(handle);
     }
@@ -207,11 +217,22 @@ export function tooLarge(size: number): string {
   return `it has ${megabytes} MB; the limit is 4096 MB for a file written by kubectl get -o json, and 512 MB for other input. Run premortem collect for a smaller snapshot`;
 }
 
-function decode(file: string, bytes: Buffer): string | Unreadable {
-  const { text, problem } = decodeText(bytes);
-  // A container may log any bytes, and a dump may be cut off within a character.
-  if (problem === undefined || text.includes(LOG_START)) return text;
-  return { file, why: problem.why, spoiled: { text, at: problem.at } };
+/** Each ASCII character of UTF-16 has a NUL byte, which is valid in the other encodings. */
+const STARTS_AS_UTF_16 = /^(?:[\t-~]\0){2}|^(?:\0[\t-~]){2}/;
+const LACKS_MARK = 'this looks like UTF-16 without a byte-order mark: pass --encoding utf-16le or utf-16be, or save the file as UTF-8';
+
+function decode(file: string, bytes: Buffer, encoding: Encoding): string | Unreadable {
+  const text = decodeText(bytes, encoding);
+  if (STARTS_AS_UTF_16.test(text)) return undecodable(file, text, 0, encoding ? LACKS_MARK : undecodableMessage(bytes));
+  // The parsers report a binary file. A container may log any bytes, and a dump may be cut off within a character.
+  if (isDecodable(bytes, encoding) || text.includes('\0') || text.includes(LOG_START)) return text;
+  const at = firstUndecodable({ file, text });
+  return at === undefined ? text : undecodable(file, text, at, undecodableMessage(bytes, encoding));
+}
+
+function undecodable(file: string, text: string, at: number, message: string): Unreadable {
+  const { line, column } = locationOf(lineSource(file, withLineFeeds(text)), { start: at, end: at });
+  return { file, why: `${file}:${line}:${column}: ${message}`, undecodable: { text, at, message } };
 }
 
 /** A path with forward slashes and without `./`. */

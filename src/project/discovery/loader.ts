@@ -129,17 +129,17 @@ export function createLoader(configuration: Configuration, progress: Progress, b
     const found = unreadable ?? (workbook && 'text' in workbook ? workbook.text : (streamed?.source.text ?? readTextFile(file)));
     const content = asked && typeof found === 'string' && isLfsPointer(found) ? { file, why: UNFETCHED } : found;
     let result: Parsed | undefined;
-    const text = typeof content === 'string' ? content : content.spoiled?.text;
+    const text = typeof content === 'string' ? content : content.undecodable?.text;
     const runbook = factsOnly || streamed || isZip(text ?? '') ? undefined : loadRunbook(file, content, asked && !place, configuration);
-    const isSpoiledRunbook = typeof content !== 'string' && text !== undefined && isRunbookText(file, text);
+    const isUndecodableRunbook = typeof content !== 'string' && text !== undefined && isRunbookText(file, text);
     const unsupported =
-      asked && !runbook && !isSpoiledRunbook && !streamed && text !== undefined ? unsupportedFormat(file, text) : undefined;
+      asked && !runbook && !isUndecodableRunbook && !streamed && text !== undefined ? unsupportedFormat(file, text) : undefined;
     if (runbook) result = workbook && 'sheets' in workbook ? withSheets(runbook, workbook) : runbook;
     else if (unsupported && !isRecognized(parseInput({ file, text: text! })))
       problems.push(fileProblem(file, cannotRead(file, unsupported), place));
-    else if (typeof content !== 'string' && content.spoiled) {
-      const whole = parseInput({ file, text: content.spoiled.text });
-      const broken = invalidInput(whole, content.spoiled.at, content.why);
+    else if (typeof content !== 'string' && content.undecodable) {
+      const whole = parseInput({ file, text: content.undecodable.text });
+      const broken = invalidInput(whole, content.undecodable.at, content.undecodable.message);
       if (place && asked && isUnrecognized(whole) && !looksLikeInput(broken)) refuse(file, place, content.why);
       else if (asked || isRecognized(whole) || looksLikeInput(broken)) result = broken;
       else unrecognized.push(broken);

@@ -5,7 +5,7 @@ import type { RepositoryFiles } from '../../input/runbooks/runbook.js';
 import { digestOf } from '../../model/digest.js';
 import { isWorkbookName } from '../../source/sheets.js';
 import { mirroredFolder } from '../changes/checkout-root.js';
-import { canonicalPath, readTextFile } from './files.js';
+import { canonicalPath, readTextFile, type Unreadable } from './files.js';
 
 export function isWithin(folder: string, path: string): boolean {
   const below = relative(folder, path);
@@ -29,6 +29,7 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
   // A checkout has links to the ignored files of the working tree.
   const roots = [root, mirroredFolder(root) ?? root];
   const texts = new Map<string, string | undefined>();
+  const undecodable = new Map<string, Unreadable['undecodable']>();
   const digests = new Map<string, string | undefined>();
   const listings = new Map<string, readonly string[]>();
   function access<T>(path: string, use: (real: string) => T): T | undefined {
@@ -46,11 +47,13 @@ export function repositoryFiles(runbook: string): RepositoryFiles {
         // A workbook has no text to include, but must be found when `plans:` names it.
         const textOf = (real: string): ReturnType<typeof readTextFile> => (isWorkbookName(file) ? '' : readTextFile(real));
         const content = access(file, (real) => (statSync(real).isFile() ? textOf(real) : undefined));
-        const text = typeof content === 'string' ? content : content?.spoiled?.text;
+        const text = typeof content === 'string' ? content : content?.undecodable?.text;
+        if (typeof content === 'object') undecodable.set(file, content.undecodable);
         texts.set(file, text?.includes('\0') ? undefined : text);
       }
       return texts.get(file);
     },
+    undecodable: (file) => undecodable.get(file),
     digest: (file) => digests.getOrInsertComputed(file, () => access(file, digestOfFile)),
     list: (folder) =>
       listings.getOrInsertComputed(folder, () =>

@@ -29,14 +29,17 @@ interface Reading {
 function readingOf(file: string, { args, vars = {} }: ProjectOptions, config: Configuration, callsOthers = false): Reading | undefined {
   if (isWorkbookName(file)) return undefined;
   const content = readTextFile(file);
-  // A runbook with a doubtful encoding is selected too, so that the run reports that.
-  const parsed = loadRunbook(file, typeof content === 'string' ? content : (content.spoiled?.text ?? content), true, config);
+  // A runbook with undecodable bytes is selected too, so that the run reports that.
+  const parsed = loadRunbook(file, typeof content === 'string' ? content : (content.undecodable?.text ?? content), true, config);
   if (!parsed?.runbook) return undefined;
   const runbook = {
     ...parsed.runbook,
     args: args ?? parsed.runbook.args,
     variables: new Map([...parsed.runbook.variables, ...Object.entries(vars)]),
   };
+  // The commands of a script can be told among undecodable bytes, but steps in words cannot.
+  const mayHideSteps = typeof content !== 'string' && (runbook.reader.isProse || parsed.source.text.includes('\0'));
+  if (mayHideSteps) return { file, path: canonicalPath(file), parts: new Set(), isIncomplete: false };
   if (!isReadableAlone(runbook) || !(callsOthers || mayTouchCluster(parsed, runbook))) return undefined;
   const { trial, variables } = assumeCluster(parsed, runbook);
   if (!touchesCluster(trial, runbook)) return undefined;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { Finding } from '../../model/finding.js';
 import { yamlFlow } from '../../advice/repair/write.js';
-import { readTextFile, normalizePath } from './files.js';
+import { readOwnFile, normalizePath } from './files.js';
 import { fileNote } from './file-problem.js';
 
 /** Whether a file is named like a rule or a rule's test case, and its folder has a `rule.yaml`. */
@@ -11,7 +11,7 @@ export const isBesideRule = (file: string): boolean =>
 
 /** Whether the `rule.yaml` beside a file is a premortem rule. Prometheus and other tools use that file name too. */
 export function isRuleFile(file: string): boolean {
-  const content = readTextFile(join(dirname(file), 'rule.yaml'));
+  const content = readOwnFile(join(dirname(file), 'rule.yaml'));
   return typeof content === 'string' && /^for:/m.test(content) && /^say:/m.test(content);
 }
 

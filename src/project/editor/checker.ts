@@ -7,6 +7,7 @@ import type { Progress } from '../../model/progress.js';
 import { annotationsOf } from '../../report/editor/annotations.js';
 import { hoversOf } from '../../report/editor/hovers.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
+import { useEncodings } from '../config/encodings.js';
 import { loadConfiguration } from '../config/settings.js';
 import { withFileView } from '../discovery/file-view.js';
 import { runbooksFor } from '../discovery/select-runbooks.js';
@@ -39,6 +40,7 @@ async function lintDocument(request: CheckRequest, parse: Parser): Promise<Docum
 
 async function checkDocument(request: CheckRequest, parse: Parser): Promise<DocumentCheck> {
   const { stage, file, options } = request;
+  useEncodings(options);
   if (stage === 'search') return { ...NO_PLAN, runbooks: runbooksFor([file], options, loadConfiguration(options.config)) };
   const check = stage === 'text' ? checkText : lintDocument;
   const checks = await Array.fromAsync(request.runbooks, (runbook) => check({ ...request, file: runbook }, parse));

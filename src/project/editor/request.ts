@@ -22,7 +22,7 @@ export interface CheckRequest {
   readonly cancelled: Int32Array;
 }
 
-export type EditorOptions = Pick<ProjectOptions, 'config' | 'inventory' | 'vars' | 'today'>;
+export type EditorOptions = Pick<ProjectOptions, 'config' | 'encoding' | 'inventory' | 'vars' | 'today'>;
 
 export interface DocumentCheck {
   /** Absent if the file touches no cluster. */

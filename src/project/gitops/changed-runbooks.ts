@@ -1,7 +1,7 @@
 /** The scripts and playbooks that no configuration lists, and that a change edits or whose cluster it edits. */
 import { posix } from 'node:path';
 import { editedSnapshots, type RepositoryChange } from '../../gitops/change.js';
-import type { Tree } from '../../gitops/tree.js';
+import { differs, type Tree } from '../../gitops/tree.js';
 import { isPage } from '../../gitops/areas/runbooks.js';
 import { editsRunbook } from '../../gitops/infrastructure-files.js';
 import type { Unjudged } from '../../gitops/unjudged.js';
@@ -36,7 +36,7 @@ function candidatesIn(tree: Tree, search: RunbookSearch, { settings }: Repositor
 
 export function changedRunbooks(change: RepositoryChange, searches: Sides<RunbookSearch>): ChangedRunbooks {
   const { base, head, clusters } = change;
-  const isEdited = (file: string): boolean => base.tree.text(file) !== head.tree.text(file);
+  const isEdited = (file: string): boolean => differs(file, base.tree, head.tree);
   const redeployed = clusters.flatMap(({ snapshot, changed }) => (snapshot && changed.length > 0 ? snapshot : []));
   const snapshots = [...redeployed, ...editedSnapshots(change, 'head')];
   const candidates = { base: candidatesIn(base.tree, searches.base, change), head: candidatesIn(head.tree, searches.head, change) };

@@ -4,7 +4,8 @@ import { type FileRole, onlyDeclaresObjects, roleOf } from '../../gitops/desired
 import { isEqual, unlessThrows } from '../../model/values.js';
 import type { Parsed } from '../../input/read/fragment.js';
 import { bundleOf } from '../discovery/bundles.js';
-import { isSkippedName, normalizePath, readTextFile } from '../discovery/files.js';
+import { isSkippedName, normalizePath, readTextFile, type Unreadable } from '../discovery/files.js';
+import { invalidInput } from '../../input/read/parse.js';
 import { isDocument } from '../../source/file-names.js';
 import { type Ignores, ignoresOf, inFolder, isIgnored } from '../discovery/git-ignore.js';
 import { trackedIgnoredFiles } from '../changes/git.js';
@@ -37,6 +38,7 @@ export class FolderTree implements Tree {
   private readonly declaring = new Map<string, boolean>();
   private reads: TreeReads[number][] | undefined;
   private readonly texts = new Map<string, string | undefined>();
+  private readonly undecodable = new Map<string, Unreadable['undecodable']>();
   private readonly contents = new Map<string, Buffer>();
   private readonly storedTexts = new Map<string, string | undefined>();
   private readonly stored: StoredFiles | undefined;
@@ -131,10 +133,17 @@ export class FolderTree implements Tree {
   text(file: string): string | undefined {
     const text = this.texts.getOrInsertComputed(file, () => {
       const content = this.kind(file) === 'file' ? readTextFile(this.absolute(file)) : undefined;
-      return typeof content === 'object' ? content.spoiled?.text : content;
+      if (typeof content !== 'object') return content;
+      this.undecodable.set(file, content.undecodable);
+      return content.undecodable?.text;
     });
     this.reads?.push((other) => other.text(file) === text);
     return text;
+  }
+
+  isUndecodable(file: string): boolean {
+    const text = this.text(file);
+    return text !== undefined && this.undecodable.get(file)?.text === text;
   }
 
   storedText(file: string): string | undefined {
@@ -160,7 +169,9 @@ export class FolderTree implements Tree {
   }
 
   parsed(file: string): Parsed {
-    return this.parse({ file, text: this.text(file) ?? '' });
+    const parsed = this.parse({ file, text: this.text(file) ?? '' });
+    const problem = this.isUndecodable(file) ? this.undecodable.get(file) : undefined;
+    return problem ? invalidInput(parsed, problem.at, problem.message) : parsed;
   }
 
   role(file: string): FileRole {

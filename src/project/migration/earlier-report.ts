@@ -4,7 +4,7 @@ import { CommandError, errorWith } from '../../model/command-error.js';
 import type { Bounds } from '../../model/concern.js';
 import { type Json, listAt, numberAt, recordOf, recordsOf, stringOf, textAt } from '../../model/values.js';
 import { locator } from '../../source/location.js';
-import { readTextFile } from '../discovery/files.js';
+import { readOwnFile } from '../discovery/files.js';
 
 export interface Position {
   readonly file: string;
@@ -67,7 +67,7 @@ function lossesOf(finding: Json): ToleratedLoss[] {
 
 /** Takes a report of `lint` or of `diff`. Throws a CommandError for any other file. */
 export function readEarlierReport(file: string): EarlierReport {
-  const text = readTextFile(file);
+  const text = readOwnFile(file);
   if (typeof text !== 'string') throw new CommandError(`cannot read the report ${file}: ${text.why}`, HOW_TO_REPORT);
   const { documents, problems, source } = parseInput({ file, text });
   if (problems.length > 0) throw errorWith(`cannot read the report ${file}`, problems, locator(new Map([[file, source]])));

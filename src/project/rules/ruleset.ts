@@ -5,7 +5,7 @@ import { loadPrepared } from '../../engine/judge/rule/prepared.js';
 import type { Example } from '../../report/rules/explain.js';
 import type { RuleCase } from './cases.js';
 import { CommandError } from '../../model/command-error.js';
-import { readTextFile, normalizePath } from '../discovery/files.js';
+import { readOwnFile, normalizePath } from '../discovery/files.js';
 import { describeSystemError } from '../system/error-message.js';
 import type { Ruleset } from '../../engine/judge/rule/ruleset.js';
 
@@ -62,7 +62,7 @@ export function casesIn(folder: string): RuleCase[] {
 function readWithin(folder: string, file: string, what: string): string {
   if (existsSync(file) && !realpathSync(file).startsWith(`${realpathSync(folder)}${sep}`))
     throw new CommandError(`the ${what} ${file} is a link to a file outside ${folder}: it is not read`);
-  const content = readTextFile(file);
+  const content = readOwnFile(file);
   if (typeof content !== 'string') throw new CommandError(`cannot read the ${what} ${file}: ${content.why}`);
   return content;
 }

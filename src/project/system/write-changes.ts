@@ -1,7 +1,9 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';
 import type { Change } from '../../advice/repair/change.js';
 import { CommandError } from '../../model/command-error.js';
-import { decodeText, encodeLike } from './encoding/text.js';
+import { withLineFeeds } from '../../source/lines.js';
+import { encodeEdit } from './encoding/encode.js';
+import { decodeText, encodingIn, encodingOf, isDecodable } from './encoding/text.js';
 import { describeSystemError } from './error-message.js';
 import { type FileWrite, writeFiles } from './writing/write-files.js';
 
@@ -28,11 +30,16 @@ function contentOf({ file, before, after }: Change): Buffer {
   const refusal = (why: string): CommandError => new CommandError(`${file} ${why}: nothing was written to it`);
   const bytes = bytesOf(file);
   if (bytes === undefined && before === undefined) return Buffer.from(after);
-  if (bytes === undefined || decodeText(bytes).text !== before) throw refusal('has changed on disk since it was read');
+  const encoding = encodingOf(file);
+  const text = bytes ? decodeText(bytes, encoding) : '';
+  if (!bytes || (before !== text && before !== withLineFeeds(text))) throw refusal('has changed on disk since it was read');
   if (isReadOnly(file)) throw refusal('is read-only');
-  const content = encodeLike(bytes, after);
+  const endsLinesWithCr = withLineFeeds(text) !== text;
+  const content = encodeEdit(bytes, encoding, endsLinesWithCr ? after.replaceAll('\n', '\r') : after);
   if (content) return content;
-  throw refusal('has an encoding that cannot hold its new text, so save it as UTF-8 first');
+  const name = encodingIn(bytes, encoding).toUpperCase();
+  if (isDecodable(bytes, encoding)) throw refusal(`is in ${name}, which cannot hold its new text, so save it as UTF-8 first`);
+  throw refusal(`would lose bytes that are not valid ${name}, so name its encoding with --encoding or save it as UTF-8 first`);
 }
 
 /** Undefined if there is no such file. */

@@ -9,6 +9,7 @@ import { type Edits, editsInSlices } from '../review/edits.js';
 import { createPacker, type PortableRead } from '../review/portable-read.js';
 import { withUnsaved } from '../review/unsaved.js';
 import { lazy } from '../../model/memoize.js';
+import { useEncodings } from '../config/encodings.js';
 import { loadConfiguration } from '../config/settings.js';
 import { discoverPlans } from '../discovery/plans.js';
 import { NO_PROGRESS } from '../../model/progress.js';
@@ -18,6 +19,7 @@ import { loadRuleset } from '../rules/ruleset.js';
 import type { WorkerData } from './start.js';
 
 const { paths, options, folders } = (workerData as WorkerData<NodeTask>).task;
+useEncodings(options);
 
 // Messages stay queued until there is a listener.
 void loadRuleset(folders).then((ruleset) => {

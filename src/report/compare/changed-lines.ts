@@ -1,5 +1,6 @@
 import type { Finding } from '../../model/finding.js';
 import { longestIncreasing } from '../../model/collections.js';
+import { withLineFeeds } from '../../source/lines.js';
 import type { Locate, Location } from '../../source/source.js';
 
 /** The numbers of the added or changed lines of a file. Undefined if the file is not part of the change. */
@@ -42,7 +43,7 @@ export function touchedLines(before: string | undefined, after: string): Readonl
 }
 
 /** Ignores the style of line endings. */
-const linesOf = (text: string): string[] => text.split(/\r?\n/);
+const linesOf = (text: string): string[] => withLineFeeds(text).split(/\r?\n/);
 
 interface Sides {
   readonly old: readonly string[];

@@ -46,10 +46,14 @@ export function parseYaml(file: string, text: string): Parsed {
   return { source: yamlSource(file, outline, kept, end), documents, problems: atMost(problems), complete };
 }
 
+/** Among undecodable bytes, two can form a control character by chance. YAML forbids those even in a comment. */
+const withoutStrayControls = (text: string): string =>
+  text.includes('\uFFFD') ? text.replaceAll(/#[^\n]*/g, (comment) => comment.replaceAll(/[\x80-\x9F\uFFFE\uFFFF]/g, '\uFFFD')) : text;
+
 /** The events of a text or, after a syntax error, of the complete documents up to `end`. */
 function readEvents(text: string, problems: SyntaxProblem[]): { events: Event[]; end: number } {
   try {
-    return { events: parseEvents(text, { maxDepth: MAX_NESTING }), end: text.length };
+    return { events: parseEvents(withoutStrayControls(text), { maxDepth: MAX_NESTING }), end: text.length };
   } catch (error) {
     if (!isReadable(error)) throw error;
     const events = isUnderIndented(error) ? parseUnderIndented(text) : undefined;

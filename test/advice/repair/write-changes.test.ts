@@ -18,7 +18,7 @@ test.after.each(({ remove }) => remove());
 
 function edit(file) {
   const content = readTextFile(file);
-  const before = typeof content === 'string' ? content : content.spoiled.text;
+  const before = typeof content === 'string' ? content : content.undecodable.text;
   return writeChanges([{ file, before, after: before.replace('1', '2') }]);
 }
 
@@ -30,10 +30,16 @@ test('UTF-16 stays UTF-16, in either byte order', ({ file }) => {
   }
 });
 
-test('a file whose encoding cannot be told is not changed', ({ file }) => {
+test('undecodable bytes in a comment stay as they are', ({ file }) => {
   writeFileSync(file, Buffer.from('a: 1 # é\n', 'latin1'));
-  assert.match(edit(file), /save it as UTF-8 first/);
-  assert.is(readFileSync(file, 'latin1'), 'a: 1 # é\n');
+  assert.is(edit(file), undefined);
+  assert.is(readFileSync(file, 'latin1'), 'a: 2 # é\n');
+});
+
+test('an edit that would lose undecodable bytes is refused', ({ file }) => {
+  writeFileSync(file, Buffer.from('a: 1é\n', 'latin1'));
+  assert.match(edit(file), /would lose bytes that are not valid UTF-8.*--encoding/);
+  assert.is(readFileSync(file, 'latin1'), 'a: 1é\n');
 });
 
 test('writing to a read-only file is refused', ({ file }) => {

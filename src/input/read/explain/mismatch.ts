@@ -3,6 +3,7 @@ import { firstOf, list } from '../../../model/list.js';
 import type { Finding } from '../../../model/finding.js';
 import { token } from '../../../model/place.js';
 import { ACTIONS } from '../../../model/plan.js';
+import { ENCODING_FORMS } from '../../../model/encodings.js';
 import { zoneNames } from '../../../model/time-zone.js';
 import { identified } from '../../../model/wording.js';
 import { didYouMean, nearest } from '../../../source/nearest.js';
@@ -180,6 +181,7 @@ function sentence(
           : identified(`"${zone}" is not a time zone: use a name such as Europe/Berlin or UTC`, 'unknown-time-zone', zone);
         return [{ pointer, ...message, ...instead(zone, zoneNames()) }];
       }
+      if (params['format'] === 'encoding') return [{ pointer, message: `"${String(data)}" is not ${ENCODING_FORMS}` }];
       if (params['format'] === 'local-time')
         return [{ pointer, ...identified(`"${String(data)}" is not a valid time`, 'invalid-time', String(data)) }];
       return [{ pointer, message: `"${String(data)}" is longer than a year (${MAX_DURATION / 3_600_000}h), the maximum duration` }];

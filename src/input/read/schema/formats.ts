@@ -1,4 +1,5 @@
 import { MAX_DURATION, milliseconds } from '../../../model/duration.js';
+import { isEncoding } from '../../../model/encodings.js';
 import { isZone, localTime } from '../../../model/time-zone.js';
 
 /** The checks behind the `format` keywords of the schemas. The generated validators call them by name. */
@@ -9,4 +10,6 @@ export const formats = {
   'local-time': (text: string): boolean => localTime(text) !== undefined,
   /** The name of a time zone that the platform knows. */
   'time-zone': isZone,
+  /** A label of the Encoding Standard. */
+  encoding: isEncoding,
 };

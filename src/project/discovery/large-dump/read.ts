@@ -9,7 +9,7 @@ import { LOG_START } from '../../../source/dump-logs.js';
 import { parseJson } from '../../../source/json/parse.js';
 import type { SyntaxProblem } from '../../../source/source.js';
 import type { Progress } from '../../../model/progress.js';
-import { decodeText } from '../../system/encoding/text.js';
+import { decodeText, isDecodable, undecodableMessage } from '../../system/encoding/text.js';
 import { describeSystemError } from '../../system/error-message.js';
 import { fileView } from '../file-view.js';
 import { MAX_DUMP_BYTES, MAX_TEXT_BYTES, tooLarge, type Unreadable } from '../files.js';
@@ -97,13 +97,13 @@ class DumpBuilder {
 
   /** Returns what is wrong with the piece, at its offset in the file. */
   add(piece: Piece): SyntaxProblem | undefined {
-    const { text, problem } = decodeText(piece.bytes);
+    const text = decodeText(piece.bytes);
     const offset = this.index.offsets.at(-1)!;
     const problemAt = (start: number, message: string) => ({ message, span: { start: offset + start, end: offset + start + 1 } });
     this.#hash.update(piece.bytes);
     this.#envelope += piece.isItem ? `{"item":${this.items.length}}` : text;
     this.#record(piece, text);
-    if (problem) return problemAt(problem.at, problem.why);
+    if (!isDecodable(piece.bytes)) return problemAt(text.indexOf('\uFFFD'), undecodableMessage(piece.bytes));
     if (!piece.isItem) {
       // The API server writes the kind of a typed list before its items.
       if (text.includes('[')) this.#listKind = /"kind"\s*:\s*"(\w+)List"[^}]*"metadata"/.exec(text)?.[1] ?? '';

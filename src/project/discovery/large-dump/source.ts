@@ -27,7 +27,7 @@ export function rereader(path: string, { size, mtimeMs }: Stats): (start: number
       if (current.size !== size || current.mtimeMs !== mtimeMs) return '';
       const bytes = Buffer.alloc(end - start);
       const length = readSync(handle, bytes, 0, bytes.length, start);
-      return decodeText(bytes.subarray(0, length)).text;
+      return decodeText(bytes.subarray(0, length));
     } finally {
       closeSync(handle);
     }
