@@ -13,6 +13,7 @@ import { clausesIn, commandsIn, mentionsDisruption } from './cells.js';
 import { checkSteps, commandLines, commandSteps, reportRow, type StepRow, waitSteps, withDetails } from './row-details.js';
 import { type RowReading, withAnswer } from './row-guess.js';
 import { type Commented, replacesText } from '../markdown/comment-scope.js';
+import { splitTranscript } from '../markdown/transcript.js';
 
 const NOT_A_NODE = /^(?:bastion|jump ?(?:host|box)?|workstation|local(?:host)?|cluster|etcd|跳板机|堡垒机|集群)$/i;
 
@@ -51,6 +52,9 @@ function readingOf(row: StepRow, listed: Target | undefined): RowReading | undef
       changes || listed || [fields.action, fields.notes].some(mentionsDisruption) || all.some(definiteTarget) ? 'error' : 'warning',
       'this row is not understood and is not simulated',
     );
+  // A sentence in the column of commands would be dropped as their output.
+  if (!fields.action && splitTranscript(commandLines(commands, row.cells.command), true).typed.length === 0)
+    return refuse(mentionsDisruption(commands) ? 'error' : 'warning', 'this row is not understood and is not simulated');
   const isUncovered = commands ? all.some(({ verb, text }) => !verb && DISRUPTION.test(text)) && !DISRUPTION.test(commands) : !changes;
   if (isUncovered && DISRUPTION.test(fields.action))
     reportRow(

@@ -26,6 +26,7 @@ const CSV = [
   ['Шаг,Что,Где\n1,Перезагрузить,cp-1', 'reboot cp-1'],
   ['Action,Notes\nReboot cp-1,reboot cp-2', 'reboot cp-1; warning@2'],
   ['Action,Notes\nReboot cp-1,kubectl delete node cp-2', 'reboot cp-1; warning@2'],
+  ['Step,Command\n1,ssh cp-1 sudo reboot\n2,Диви Зупаби\n3,Tell the team', 'reboot cp-1; warning@3; warning@4'],
   ['Action,Check\nDrain cp-1,Reboot cp-2', 'drain cp-1; warning@2'],
 ];
 for (const [text, expected] of CSV)
