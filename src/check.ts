@@ -36,6 +36,7 @@ import { gapFindings } from './input/runbooks/plan/gaps.js';
 import { withConditions } from './engine/decision/conditions.js';
 import { harmsBehindBlock } from './advice/hidden-harms/behind-block.js';
 import { findingsOfOtherBranches } from './advice/hidden-harms/other-branches.js';
+import { harmsOfOtherPaths } from './advice/hidden-harms/assumed-paths.js';
 import { harmfulRecoveries } from './advice/hidden-harms/recoveries.js';
 import { isUserFile } from './input/load/discovered-inputs.js';
 import { assumedGracefulStops } from './advice/hidden-harms/assumed-graceful.js';
@@ -130,12 +131,18 @@ export function* judgeText(pair: Pair, options: Options = {}): SimulationTask<Ju
   return { plan, timeline, judged, diagnosis: yield* diagnose(pair, written, undefined) };
 }
 
-/** Without a cluster, the mistakes come from the text. One run shows the harms that any cluster has. */
+/** Without a cluster, the mistakes come from the text. One run of each path shows the harms that any cluster has. */
 function* judgeProcedure(pair: Pair, rules: readonly Rule[], options: Options): SimulationTask<JudgedPair> {
-  const followed = yield* simulateAndJudge(pair, rules, { ...options, scenarios: [], pods: false, answers: false });
+  const oneRun: Options = { ...options, scenarios: [], pods: false, answers: false };
+  const followed = yield* simulateAndJudge(pair, rules, oneRun);
   const { diagnosis } = yield* diagnosePair(pair, followed, rules, options);
   const { plan, timeline, judged } = followed;
-  return { plan, timeline, judged, ...(diagnosis && { diagnosis }) };
+  const result = { plan, timeline, judged, ...(diagnosis && { diagnosis }) };
+  if (options.skipsHiddenHarms || !rules.some(reportsHarms)) return result;
+  const ofOtherPaths = yield* harmsOfOtherPaths(pair, asLinted(result), function* (changed) {
+    return asLinted(yield* judgeVariation(changed, rules, oneRun));
+  });
+  return withMoreFindings(result, ofOtherPaths);
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Concern } from './concern.js';
 import type { AcceptedBy, Harm } from './decision.js';
 import type { Attribution, Mistake } from './mistake.js';
 import type { Place } from './place.js';
+import type { ActionStep } from './plan.js';
 import type { GuessSummary } from './reading.js';
 import type { Impact } from './timeline.js';
 import type { ImpactKind } from './impacts/kinds.js';
@@ -102,6 +103,8 @@ export interface Finding {
   readonly steps?: readonly string[];
   /** For a finding of a branch that the timeline does not show: the steps of the timeline at which it is announced. */
   readonly announcedAt?: readonly string[];
+  /** On an assumed cluster, for a finding of another branch or of a recovery: its steps, which the timeline lacks. */
+  readonly causes?: readonly ActionStep[];
   /** The workloads or Services that it is about. The message may name only some. */
   readonly targets?: readonly string[];
   /** Further places at which an ignore comment accepts it: the patches and values behind a rendered object. */

@@ -2,7 +2,7 @@ import type { EarlyEnd } from './deadline.js';
 import type { AssumedCluster } from './assumed-cluster.js';
 import type { Answers } from './answers.js';
 import type { DrainFlagName } from './drain-flags.js';
-import type { Certainty } from './finding.js';
+import type { Certainty, Finding } from './finding.js';
 import type { Audience } from './impacts/audience.js';
 import type { CauseCode } from './impacts/cause-codes.js';
 import type { ImpactKind } from './impacts/kinds.js';
@@ -431,3 +431,7 @@ export interface Timeline {
   /** The points at which a run can stop, in the order of the plan. */
   readonly earlyEnds?: readonly EarlyEnd[];
 }
+
+/** The steps that a finding is about. */
+export const causesOf = (finding: Finding, { steps }: Timeline): readonly ActionStep[] =>
+  finding.causes ?? steps.flatMap(({ id, step }) => (finding.steps?.some((own) => own === id || own === step.id) ? step : []));

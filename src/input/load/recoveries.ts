@@ -1,12 +1,13 @@
 /** Prepares the recoveries of a runbook for their simulation, and reports what is not understood in them. */
 import { identityText } from '../../model/wording.js';
 import { type Call, callsOf, isHarmlessCall, risksOf } from '../../model/effects.js';
-import { type Finding, isMoreSevere } from '../../model/finding.js';
+import { type Finding, isMoreSevere, REQUIREMENT_REMOVED } from '../../model/finding.js';
 import type { WorkRisk } from '../../model/footprint.js';
 import { samePlace } from '../../model/place.js';
 import { type ActionStep, actionsOf, type Pair, type Plan } from '../../model/plan.js';
 import { isContainedByDrain, isStepOf, type Recovery, withCondition } from '../../model/recovery.js';
 import { omit } from '../../model/values.js';
+import { overlaps } from '../read/explain/problem.js';
 import { stepContent, stepUses, usesAt } from '../runbooks/content/step-uses.js';
 import { type PlanSource, withWorkContent } from '../runbooks/content/work-content.js';
 import type { WrittenRecovery } from '../runbooks/recovery/plans.js';
@@ -83,6 +84,12 @@ function asOfBranch(finding: Finding, stepIds: readonly string[], { name }: Plan
   return { ...omit(withoutStepId(finding, stepIds), ['steps']), plan: name, ...(doubt && { doubt: omit(doubt, ['hostWork']) }) };
 }
 
+/** The report of an assumed cluster asks about a missing target if its step is disruptive, and the timeline lacks these steps. */
+function withCauses(finding: Finding, variant: Pair): Finding {
+  if (!variant.inventory.assumed || finding.rule !== 'input/reference') return finding;
+  return { ...finding, causes: actionsOf(variant.plan.steps).filter(({ at }) => overlaps(at, finding.evidence[0].place)) };
+}
+
 /** `planned` are the findings of the plan itself, which a recovery does not repeat. */
 export function prepareRecoveries(
   { plan, inventory }: Pair,
@@ -98,21 +105,24 @@ export function prepareRecoveries(
     const { condition, stepIds, source } = one;
     const resolved = resolve({ ...one.plan, name: plan.name }, source);
     const variant = { plan: resolved.plan, inventory };
+    const ofSteps = resolved.findings.map((finding) => withCauses(finding, variant));
     if (condition.isBranch) {
       const { steps, endsEarly = false, outline } = resolved.expanded;
       recoveries.push({ condition, steps, stepIds, contained: [], doubt: one.doubt, endsEarly, outline });
-      for (const finding of condition.isOptional ? [] : [...one.findings, ...resolved.findings])
+      for (const finding of condition.isOptional ? [] : [...one.findings, ...ofSteps])
         if (isNewInBranch(finding, [...planned, ...findings])) findings.push(withCondition(asOfBranch(finding, stepIds, plan), condition));
       continue;
     }
     const contained = one.isRepetition ? stepIds : containedSteps(variant, plan, one.continues);
-    const counts = ({ doubt, severity, evidence }: Finding): boolean => {
+    const counts = ({ rule, doubt, severity, evidence }: Finding): boolean => {
       const steps = usesAt(evidence[0].place, variant).filter(([{ id }]) => isStepOf(id, stepIds));
-      return doubt ? steps.some(([{ id }]) => !contained.includes(id)) : steps.length > 0 && severity === 'error';
+      const isUncontained = steps.some(([{ id }]) => !contained.includes(id));
+      if (doubt) return isUncontained;
+      return (steps.length > 0 && severity === 'error') || (isUncontained && rule === REQUIREMENT_REMOVED);
     };
     const doubt = harmDoubt(one, variant, source);
     const isSimulated = recoveries.filter((other) => !other.condition.isBranch).length < MAX_SIMULATED;
-    const own = one.isRepetition ? [] : [...withWorkContent(one.findings, variant, source), ...resolved.findings.filter(counts)];
+    const own = one.isRepetition ? [] : [...withWorkContent(one.findings, variant, source), ...ofSteps.filter(counts)];
     const found = [...own, ...(isSimulated ? [] : [doubt])];
     for (const finding of found)
       if (!isReported(finding)) findings.push(withCondition({ ...withoutStepId(finding, stepIds), plan: plan.name }, condition));

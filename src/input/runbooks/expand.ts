@@ -13,7 +13,7 @@ import { runbookSteps } from './interpret.js';
 import { commandsOnOtherHosts } from './new-hosts.js';
 import { planName, type Runbook } from './open.js';
 import { outlineOf } from './outline.js';
-import { asksOf, placeAt, problemFinding, unresolvedFindings } from './problems.js';
+import { locatedFinding, placeAt, unresolvedFindings } from './problems.js';
 import { unconfirmedFindings } from './readings/guesses.js';
 import { recoveriesOf, type WrittenRecovery } from './recovery/plans.js';
 import { planOfSteps } from './step-plan.js';
@@ -37,16 +37,9 @@ export const pendingPlan = ({ file, factsOnly }: Parsed): Reading => ({
   invalid: false,
 });
 
-/** A single command that is not reached is left out on purpose. The end of the whole runbook is not. */
-const isAlwaysAsked = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook, isDestructive }: RunbookProblem): boolean =>
-  isDestructive === true || (severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true));
-
-const asAlwaysAsked = (finding: Finding): Finding => ({ ...finding, doubt: { ...finding.doubt, isAlwaysAsked: true } });
-
 /** Tasks that are no steps are judged as work that directly follows the drains of their nodes. */
 function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
-  const plain = { ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) };
-  const finding = isAlwaysAsked(problem) ? asAlwaysAsked(plain) : plain;
+  const finding = locatedFinding(problem);
   if (!plan || !problem.drains?.length) return finding;
   const places = problem.drains.map(placeAt);
   const drains = actionsOf(plan.steps).filter(({ action, at }) => action === 'drain' && places.some((place) => samePlace(place, at)));

@@ -59,6 +59,16 @@ export function problemFinding(problem: Omit<RunbookProblem, 'at'>, place: Place
   return finding.doubt && members ? { ...finding, doubt: { content: { subject: 'tasks', texts: [], members } } } : finding;
 }
 
+/** A single command that is not reached is left out on purpose. The end of the whole runbook is not. */
+const isAlwaysAsked = ({ severity, hidesNoNodeWork, isAboutReach, endsRunbook, isDestructive }: RunbookProblem): boolean =>
+  isDestructive === true || (severity === 'error' && !hidesNoNodeWork && (!isAboutReach || endsRunbook === true));
+
+/** The finding at the problem's own place, with what it asks for. */
+export function locatedFinding(problem: RunbookProblem): Finding {
+  const finding = { ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) };
+  return isAlwaysAsked(problem) ? { ...finding, doubt: { ...finding.doubt, isAlwaysAsked: true } } : finding;
+}
+
 /** What `import` could not turn into steps stays a finding of the imported plan, until its entry under `unresolved` is deleted. */
 export function unresolvedFindings(document: unknown, { file, pointer }: Place): Finding[] {
   const { unresolved } = (document as { spec?: { unresolved?: Unresolved[] } } | undefined)?.spec ?? {};

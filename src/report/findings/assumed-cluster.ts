@@ -49,7 +49,7 @@ function generalFinding(finding: ReportedFinding, timeline: Timeline): ReportedF
   const [first, ...others] = finding.evidence.map((one) => ({ ...one, label: withoutInventedNames(one.label) }));
   const { remediation, mistake } = finding;
   return {
-    ...omit(finding, ['attributions', 'impacts', 'leadImpacts', 'harms', 'targets', 'concerns', 'fix', 'causeOf']),
+    ...omit(finding, ['attributions', 'impacts', 'leadImpacts', 'harms', 'targets', 'concerns', 'fix', 'causeOf', 'causes']),
     message: withoutInventedNames(finding.rule.startsWith('input/') ? finding.message : withoutFigures(finding.message, timeline)),
     ...(mistake && { mistake: generalMistake(mistake) }),
     identity: identityText(finding),
@@ -79,8 +79,9 @@ function isUnknownHost({ rule, evidence: [{ place }] }: ReportedFinding, { steps
 const DRAINS = new Set<Action>(['drain']);
 
 /** Whether a finding says that the assumed cluster lacks what a disruptive step acts on. */
-function lacksTarget({ rule, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
-  return rule === 'input/reference' && steps.some(({ step }) => isDisruptive(step) && overlaps(step.at, place));
+function lacksTarget({ rule, causes, evidence: [{ place }] }: ReportedFinding, { steps }: Timeline): boolean {
+  if (rule !== 'input/reference') return false;
+  return (causes ?? steps.map(({ step }) => step)).some((step) => isDisruptive(step) && overlaps(step.at, place));
 }
 
 const isUnread = ({ rule, doubt, guess, severity }: ReportedFinding): boolean =>

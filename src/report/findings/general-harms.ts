@@ -3,7 +3,7 @@ import { hasTrait } from '../../model/actions.js';
 import { deletesOf } from '../../model/effects.js';
 import type { ReportedFinding } from '../../model/finding.js';
 import type { ActionStep } from '../../model/plan.js';
-import type { Timeline } from '../../model/timeline.js';
+import { causesOf, type Timeline } from '../../model/timeline.js';
 
 /** The worst first. One of them names the harm, and a snapshot shows the rest. */
 const OUTAGES = ['api-unavailable', 'etcd-no-quorum', 'dns-resolution', 'pod-network', 'service-unreachable'].map(
@@ -28,17 +28,16 @@ export function isDisruptive(step: ActionStep): boolean {
 export function outageOfAnyCluster(
   findings: readonly ReportedFinding[],
   accepted: readonly ReportedFinding[],
-  { steps, stuck }: Timeline,
+  timeline: Timeline,
 ): ReportedFinding | undefined {
   const hasAcceptedMistake = accepted.some(({ mistake }) => mistake);
-  const causesOf = (finding: ReportedFinding): ActionStep[] => steps.flatMap(({ id, step }) => (finding.steps?.includes(id) ? step : []));
-  const isExplained = (finding: ReportedFinding): boolean => hasAcceptedMistake && causesOf(finding).every(isNodeWork);
+  const isExplained = (finding: ReportedFinding): boolean => hasAcceptedMistake && causesOf(finding, timeline).every(isNodeWork);
   // The length of a defragmentation depends on the size of the database, which is invented.
-  const dependsOnSize = (finding: ReportedFinding): boolean => causesOf(finding).some(({ action }) => action === 'defrag');
+  const dependsOnSize = (finding: ReportedFinding): boolean => causesOf(finding, timeline).some(({ action }) => action === 'defrag');
   const errors = findings.filter((finding) => finding.severity === 'error' && !isExplained(finding) && !dependsOnSize(finding));
   // The simulation ends at a removal that etcd refuses, before the outage.
   const isRemoval = (step: ActionStep): boolean => step.action === 'etcd-member' && step.operation === 'remove';
-  const endsAtRemoval = ({ rule }: ReportedFinding): boolean =>
-    rule === 'plan/step-never-ends' && steps.some(({ step }) => isRemoval(step) && step.id === stuck?.step);
+  const endsAtRemoval = (finding: ReportedFinding): boolean =>
+    finding.rule === 'plan/step-never-ends' && causesOf(finding, timeline).some(isRemoval);
   return OUTAGES.flatMap((rule) => errors.filter((finding) => finding.rule === rule))[0] ?? errors.find(endsAtRemoval);
 }

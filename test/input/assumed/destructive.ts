@@ -100,6 +100,14 @@ const OTHER_STEP = 'kubectl label node worker-1 maintained=true';
 const script = (body: string): Files => ({ 'plan.sh': `#!/bin/bash\nset -e\n${OTHER_STEP}\n${body}\n` });
 const page = (body: string): Files => ({ 'plan.md': `# Maintenance\n\n\`\`\`bash\n${OTHER_STEP}\n${body}\n\`\`\`\n` });
 
+/** The timeline shows the arm with the drain. */
+export const inOtherArm = (command: string): Files =>
+  script(
+    `if ssh cp-1 test -f /x; then\n  kubectl drain worker-1 --ignore-daemonsets\n  kubectl uncordon worker-1\nelse\n  ${command}\n  sleep 600\nfi`,
+  );
+export const afterFailure = (command: string): Files =>
+  script(`kubectl drain worker-1 --ignore-daemonsets || {\n  ${command}\n  sleep 600\n  exit 1\n}\nkubectl uncordon worker-1`);
+
 const HOSTS = { cp: 'control_plane', worker: 'workers' };
 const playbook = (task: string, role: string): Files => ({
   'plan.yml': `- hosts: ${HOSTS[role]}\n  become: true\n  tasks:\n    - { command: '${OTHER_STEP}', delegate_to: localhost, run_once: true }\n    - ${task}\n`,
@@ -115,7 +123,12 @@ const STYLES: Record<string, (command: string, role: string) => Files> = {
     ),
   'a parameter': (command) => script(`ssh "$1" sudo ${command}`),
   'on the node itself': (command) => script(`sudo ${command}`),
+  'another branch': (command, role) => inOtherArm(`for node in ${role}-1 ${role}-2 ${role}-3; do ssh "$node" sudo ${command}; done`),
+  'a rollback': (command, role) => afterFailure(`ssh ${role}-2 sudo ${command}`),
   'a playbook': (command, role) => playbook(`shell: ${command}`, role),
+  'a condition of a task': (command, role) =>
+    playbook(`{ stat: { path: /x }, register: marker }\n    - { shell: '${command}', when: not marker.stat.exists }`, role),
+  'a rescue': (command, role) => playbook(`{ block: [{ command: uptime }], rescue: [{ shell: '${command}' }] }`, role),
   'a page': (command, role) => page(`ssh ${role}-1 sudo ${command}\nssh ${role}-2 sudo ${command}`),
 };
 
@@ -135,9 +148,14 @@ export const DESTRUCTIVE: Case[] = [
   ...MODULES.map((task) => ({ name: `${task} (a module)`, files: playbook(task, 'cp') })),
   ...THROUGH_API.flatMap((command) => [
     { name: `${command} (a script)`, files: script(command) },
+    { name: `${command} (another branch)`, files: inOtherArm(command) },
+    { name: `${command} (a rollback)`, files: afterFailure(command) },
     { name: `${command} (a page)`, files: page(command) },
   ]),
 ];
+
+/** A rollback is not searched for a component that it leaves stopped. Only the example's load balancer makes an outage of this one. */
+export const KNOWN_FAILURES = ['rm -f /etc/kubernetes/manifests/kube-apiserver.yaml (a rollback)'];
 
 export const HARMLESS: Case[] = inEveryStyle(ORDINARY, 'worker');
 

@@ -90,8 +90,8 @@ const inventoryFor = ({ file }: Parsed, outline: Outline): Parsed =>
 const WORKLOAD = /^(?:(?<namespace>[a-z\d-]+)\/)?(?:(?<kind>Deployment|StatefulSet|DaemonSet)\/)?(?<name>[a-z\d.-]+)$/;
 
 /** kube-system has the components of the cluster, which are no applications. */
-function workloadsIn({ steps }: Trial): NamedWorkload[] {
-  const names = actionsOf(steps).flatMap(({ workload }) => workload ?? []);
+function workloadsIn({ steps, otherSteps }: Trial): NamedWorkload[] {
+  const names = actionsOf([...steps, ...otherSteps]).flatMap(({ workload }) => workload ?? []);
   return [...new Set(names)].flatMap((written) => {
     const { namespace = 'default', kind = 'Deployment', name } = WORKLOAD.exec(written)?.groups ?? {};
     const isApplication = name !== undefined && name !== 'coredns' && namespace !== 'kube-system' && namespace !== ASSUMED;

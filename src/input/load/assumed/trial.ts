@@ -1,5 +1,7 @@
 /** Reads a runbook for a draft of its cluster, to see which hosts, versions and workloads it names. Nothing is simulated. */
+import { uniqueBy } from '../../../model/collections.js';
 import type { Finding } from '../../../model/finding.js';
+import type { Inventory } from '../../../model/inventory.js';
 import { machinesOf } from '../../../model/machines.js';
 import { type ActionStep, actionsOf, type Step } from '../../../model/plan.js';
 import type { Parsed } from '../../read/fragment.js';
@@ -9,7 +11,7 @@ import { resolveCommands } from '../../runbooks/commands/resolve/resolve.js';
 import { pendingPlan, expandRunbooks } from '../../runbooks/expand.js';
 import { resolveHost } from '../../runbooks/hosts.js';
 import type { Runbook } from '../../runbooks/open.js';
-import type { ListedHost } from '../../runbooks/runbook.js';
+import type { Invocation, ListedHost } from '../../runbooks/runbook.js';
 import { readFile } from '../documents.js';
 import { hostsInProse } from './prose-hosts.js';
 
@@ -37,6 +39,8 @@ export interface Trial {
   /** False if the runbook is invalid. */
   readonly isRead: boolean;
   readonly steps: readonly Step[];
+  /** Those of other branches and of recoveries. */
+  readonly otherSteps: readonly Step[];
   readonly findings: readonly Finding[];
   readonly uses: readonly HostUse[];
   readonly upgrades: readonly Upgrade[];
@@ -64,6 +68,20 @@ function upgradesIn(steps: readonly Step[]): Upgrade[] {
     .map((step) => ({ to: step.to, hosts: (targets.get(step) ?? []).map(({ name }) => name) }));
 }
 
+/** `mentioned` are further names, on which nothing need run. */
+function usesIn(steps: readonly Step[], invocations: readonly Invocation[], inventory: Inventory, mentioned: readonly string[]): HostUse[] {
+  const calls = invocations.flatMap((call) => call.hosts.map((host) => ({ name: host.slice(host.lastIndexOf('@') + 1), call })));
+  const callsByHost = Map.groupBy(calls, ({ name }) => name);
+  const stepsByHost = Map.groupBy(targetsOf(steps), ({ name }) => name);
+  const machines = machinesOf(inventory);
+  return [...new Set([...mentioned, ...stepsByHost.keys(), ...callsByHost.keys()])].map((name) => ({
+    name,
+    isKnown: resolveHost(inventory, name) !== undefined || machines.has(name),
+    steps: (stepsByHost.get(name) ?? []).map(({ step }) => step),
+    commands: (callsByHost.get(name) ?? []).map(({ call }) => call.texts().join(' ')),
+  }));
+}
+
 export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed, skipsHiddenVariables = true): Trial {
   const inventory = joinFragments(readFile(draft).fragments).inventories[0]!;
   const inventories = new Map<string, readonly ListedHost[]>();
@@ -81,21 +99,25 @@ export function readOnDraft(parsed: Parsed, runbook: Runbook, draft: Parsed, ski
   const plan = pair && resolveCommands(pair.plan, inventory);
   const steps = plan?.steps ?? [];
   const upgrades = plan ? upgradesIn(withSetupToolUpgrades(plan, inventory).steps) : [];
-  const calls = (pair?.source?.invocations ?? []).flatMap((call) =>
-    call.hosts.map((host) => ({ name: host.slice(host.lastIndexOf('@') + 1), call })),
-  );
-  const callsByHost = Map.groupBy(calls, ({ name }) => name);
-  const machines = machinesOf(inventory);
-  const stepsByHost = Map.groupBy(targetsOf(steps), ({ name }) => name);
   const isProse = runbook.reader.isProse === true;
-  const inProse = isProse ? hostsInProse(parsed.source.text) : [];
-  const uses = [...new Set([...inProse, ...stepsByHost.keys(), ...callsByHost.keys()])].map((name) => ({
-    name,
-    isKnown: resolveHost(inventory, name) !== undefined || machines.has(name),
-    steps: (stepsByHost.get(name) ?? []).map(({ step }) => step),
-    commands: (callsByHost.get(name) ?? []).map(({ call }) => call.texts().join(' ')),
-  }));
+  const ofPlan = usesIn(steps, pair?.source?.invocations ?? [], inventory, isProse ? hostsInProse(parsed.source.text) : []);
+  const otherPaths = (pair?.recoveries ?? []).map((other) => ({ ...other, plan: resolveCommands(other.plan, inventory) }));
+  const ofOtherPaths = otherPaths.flatMap((other) => usesIn(other.plan.steps, other.source.invocations, inventory, []));
+  const otherSteps = otherPaths.flatMap((other) => other.plan.steps);
+  const uses = uniqueBy([...ofPlan, ...ofOtherPaths], ({ name }) => name);
   const [listedIn, listed] = [...inventories][0] ?? [];
   const text = [parsed, ...own.included.values()].map(({ source }) => source.text).join('\n');
-  return { text, included: own.included, isProse, isRead: pair !== undefined, steps, findings, uses, upgrades, listedIn, listed };
+  return {
+    text,
+    included: own.included,
+    isProse,
+    isRead: pair !== undefined,
+    steps,
+    otherSteps,
+    findings,
+    uses,
+    upgrades,
+    listedIn,
+    listed,
+  };
 }

@@ -11,7 +11,7 @@ import { withIds } from '../documents.js';
 import { leavesOf } from '../groups.js';
 import { planName } from '../open.js';
 import { outlineOf } from '../outline.js';
-import { asksOf, placeAt, problemFinding } from '../problems.js';
+import { locatedFinding, placeAt, problemFinding } from '../problems.js';
 import { drainedAfter } from './record.js';
 import type { RecoverySteps, RunbookProblem, RunbookStep } from '../runbook.js';
 import { simplify } from '../simplify.js';
@@ -55,7 +55,7 @@ export function recoveriesOf(notes: readonly RunbookProblem[], parsed: Parsed, i
     const before = prepared(recovery.before);
     const steps = withIds([...before, ...prepared(recovery.steps)]);
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
-    const found = recovery.problems.map((problem) => ({ ...problemFinding(problem, placeAt(problem.at)), ...asksOf(problem) }));
+    const found = recovery.problems.map(locatedFinding);
     return {
       condition: {
         text: recovery.condition,

@@ -56,7 +56,13 @@ export function reportChoice(state: State, taken: State, others: readonly State[
     const own =
       values[index] !== undefined && inputs.length === 1 ? `pass --var ${inputs[0]}=${values[index]} to choose this branch` : advice;
     for (const step of otherDisruptions(taken, other))
-      report(state, 'warning', 'this command may run, but another branch of its condition is simulated', own, step.at);
+      report(
+        state,
+        'warning',
+        'this command may run, but another branch of its condition is simulated',
+        { advice: own, isDestructive: true },
+        step.at,
+      );
   }
   for (const other of others) if (other.jump) notePossibleJump(state, other, { at, advice, skipped: stepsBeyond(taken, other) });
   // In `./prepare.sh && reboot`, the unrecognized command is reported, and its success goes without saying.

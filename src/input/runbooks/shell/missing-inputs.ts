@@ -99,9 +99,12 @@ export function missingInput(
 export const isSevere = (command: SimpleCommand, documents: readonly StepDocument[]): boolean =>
   executesDisruptiveInput(command) || REBOOTS_HOST.test(command.input ?? '') || documents.some((document) => isDisruptive({ document }));
 
-/** Whether a disruptive command that is left out acts on a host, or on all objects of a kind. Its missing value then decides the harm. */
+/** Whether a disruptive command that is left out acts on a host, or maybe on all objects of a kind. Its missing value then decides the harm. */
 export function mayDestroy(state: State, command: SimpleCommand): boolean {
-  if (traitsOf(baseName(command.words[0]!)).callsApi) return command.words.includes('--all');
+  if (traitsOf(baseName(command.words[0]!)).callsApi) {
+    const deletesInLoop = command.words.includes('delete') && state.iteration !== '';
+    return deletesInLoop || command.words.includes('--all');
+  }
   const risks = risksOfCommand(formatCommand(command), { hosts: SOME_HOST, inventory: state.session.context.inventory });
   const resetsNode = parseCommand(formatCommand(command)).calls.some(({ effect }) =>
     ['reset-node', 'uninstall-node'].includes(effect.kind),
