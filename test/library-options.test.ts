@@ -7,6 +7,7 @@ const test = suite('the options of the library');
 test('each option accepts only values of its type', () => {
   for (const [name, valid, ...invalid] of [
     ['config', 'premortem.yaml', '', 1],
+    ['encoding', 'GBK', 'ansi', 1252],
     ['only', ['dns/*'], [''], 'dns/*'],
     ['vars', { NODE: 'cp-1' }, { COUNT: 1 }, ['NODE=cp-1'], null],
     ['args', ['--check', ''], [1], { 0: '--check' }],

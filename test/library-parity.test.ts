@@ -1,4 +1,5 @@
 /** The built library and the built command give the same output and status. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { suite } from 'uvu';
@@ -82,6 +83,13 @@ test('the library and the command agree on diff, also when calls overlap', () =>
     );
     for (const format of ['pretty', 'markdown', 'github', 'json', 'sarif'])
       assert.is(formatDiff(results[0], format), command('diff', 'a', 'b', '-f', format).stdout);
+  }));
+
+test('the encoding of one call does not apply to the next', () =>
+  inProject({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN }, async () => {
+    writeFileSync('plan.yaml', Buffer.from(PLAN.replace('id: only', 'id: only, description: prüfen'), 'latin1'));
+    const statusWith = async (encoding?: string) => (await lint([], { today, only: [RULE], encoding })).status;
+    assert.equal([await statusWith('latin1'), await statusWith()], [0, 2]);
   }));
 
 test('the library rejects invalid options', async () => {

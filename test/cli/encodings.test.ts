@@ -7,11 +7,10 @@ import { createSinglebyteEncoder } from '@exodus/bytes/single-byte.js';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { firstUndecodable } from '../../src/input/read/undecodable.js';
-import { lint } from '../../src/project/api.js';
 import { useEncodings } from '../../src/project/config/encodings.js';
 import { encodeEdit } from '../../src/project/system/encoding/encode.js';
 import { decodeText, encodingOf, isDecodable } from '../../src/project/system/encoding/text.js';
-import '../../src/plugins/registry/all.js';
+import '../../src/plugins/registry/traits.js';
 import { startEditor } from './lsp/client.js';
 import { folderWith, premortem } from './premortem.js';
 
@@ -159,13 +158,10 @@ test('comments in another encoding, and lines that end with CR, give the report 
   }
   const clean = reportWith((text) => text);
   assert.match(clean, /^e\.csv:2:.*left-cordoned/m);
+  const withCr = (text: string, file: string) => (file === 'a.sh' ? text : text.replaceAll('\n', '\r'));
   // As UTF-8, these bytes contain a control character, and end with a backslash.
   assert.is(
-    reportWith((text) => shiftJis(text.replaceAll('REMARK', 'いつも表'))),
-    clean,
-  );
-  assert.is(
-    reportWith((text, file) => (file === 'a.sh' ? text : text.replaceAll('\n', '\r'))),
+    reportWith((text, file) => shiftJis(withCr(text, file).replaceAll('REMARK', 'いつも表'))),
     clean,
   );
 });
@@ -184,13 +180,13 @@ test('undecodable text is an error at its place: in a step, a sourced file and U
 });
 
 test('fix --write keeps undecodable comments, and line ends of CR', () => {
-  const plan = (end: string) => cyrillic(`#!/bin/bash\n# узел\nkubectl drain w-1 --ignore-daemonsets${end} # да\nssh w-1 sudo reboot\n`);
-  const playbook = '- hosts: localhost\r  tasks:\r    - command: kubectl drain w-1\r    - command: kubectl uncordon w-1\r';
-  const { folder, run } = project({ 'a.sh': plan(''), 'b.yml': playbook });
-  run('fix', '--write', 'a.sh', 'inventory.yaml');
-  run('fix', '--write', 'b.yml', 'inventory.yaml');
-  assert.match(decodeText(readFileSync(join(folder, 'a.sh')), 'windows-1251'), /^#!\/bin\/bash\n# узел\n.* \|\| exit 1 # да\n/);
-  assert.is(readFileSync(join(folder, 'b.yml'), 'utf8'), playbook.replace('drain', 'drain --ignore-daemonsets'));
+  const playbook = (options: string) =>
+    cyrillic(
+      `# узел\r- hosts: localhost\r  tasks:\r    - command: kubectl drain${options} w-1 # да\r    - command: kubectl uncordon w-1\r`,
+    );
+  const { folder, run } = project({ 'a.yml': playbook('') });
+  run('fix', '--write', 'a.yml', 'inventory.yaml');
+  assert.equal(readFileSync(join(folder, 'a.yml')), Buffer.from(playbook(' --ignore-daemonsets')));
 });
 
 test('diff refuses an undecodable manifest, and reads both revisions once the change adds the setting', () => {
@@ -202,19 +198,17 @@ test('diff refuses an undecodable manifest, and reads both revisions once the ch
   git('add', '.');
   git('commit', '-qm', 'base');
   write('room.yaml', manifest('cafè'));
-  const refused = run('diff', 'HEAD');
+  const refused = run('diff', 'HEAD', '--only', RULE);
   assert.equal([refused.status, /room\.yaml:4:18.*--encoding/.test(refused.stdout)], [2, true], refused.stdout);
   write('premortem.yaml', 'encoding: windows-1252\n');
-  assert.match(run('diff', 'HEAD').stdout, /update +ConfigMap x\/a: data\.room/);
+  assert.match(run('diff', 'HEAD', '--only', RULE).stdout, /update +ConfigMap x\/a: data\.room/);
 });
 
-test('standard input, the library and the editor take the encoding', async () => {
+test('standard input and the editor take the encoding', async () => {
   const script = western(`#!/bin/bash\necho größe\n${CORDON}\n`);
   const { folder } = project({ 'a.sh': script });
   const piped = premortem(['import', '-', '--encoding', 'windows-1252'], { cwd: folder, input: Buffer.from(script) });
   assert.match(piped.stdout, 'cordon');
-  const paths = [join(folder, 'a.sh'), join(folder, 'inventory.yaml')];
-  assert.equal([(await lint(paths, { encoding: 'latin1', only: [RULE] })).status, (await lint(paths)).status], [0, 2]);
   const editor = await startEditor(folder, { args: ['--encoding', 'windows-1252'] });
   try {
     await editor.type('b.sh', '#!/bin/bash\n. ./a.sh\nkubectl cordon w-2\n');
@@ -250,7 +244,7 @@ test('the entries and baselines of 0.11.0 apply once the encoding is set', () =>
   });
   assert.is(concise().status, 2);
   write('premortem.yaml', `${config}encoding: gb18030\noverrides: [{ paths: de*, encoding: windows-1252 }]\n`);
-  const { status, stdout } = concise();
+  const { status, stdout } = concise('--only', RULE);
   assert.equal([status, /\d+ suppressed/.exec(stdout)[0]], [0, '6 suppressed'], stdout);
 });
 
