@@ -2,6 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { CLIENT_SETTINGS, SERVER_SETTINGS } from './controllers/control-plane.js';
 import { kubeconfig, trusting, type Write } from './controllers/credentials.js';
 import { ADDRESS, type Network, PORT } from './network.js';
 
@@ -50,7 +51,7 @@ export async function startApiServers(
     const child = spawn('ip', ['netns', 'exec', space, program, ...args], {
       cwd: folder,
       stdio: ['ignore', 'pipe', 'ignore'],
-      env: { ...process.env, ...env },
+      env: { ...process.env, ...SERVER_SETTINGS, ...env },
     });
     child.on('error', () => undefined);
     children.add(child);
@@ -79,6 +80,7 @@ export async function startApiServers(
   const ask = (space: string, address: string, args: readonly string[], input?: unknown) =>
     spawnSync('ip', ['netns', 'exec', space, 'kubectl', '--kubeconfig', `${address}.conf`, ...args], {
       cwd: folder,
+      env: { ...process.env, ...CLIENT_SETTINGS },
       input: input === undefined ? '' : JSON.stringify(input),
       encoding: 'utf8',
       timeout: 20_000,
@@ -86,7 +88,9 @@ export async function startApiServers(
   async function start(space: string, address: string) {
     const server = serve(space, address);
     write(`${address}.conf`, kubeconfig(`https://${address}:${PORT}`));
-    await until(`${address} did not answer`, () => {
+    await until(`${address} did not answer`, async () => {
+      // Each kubectl costs CPU time that the starting server needs.
+      await pause(1000);
       if (server.exitCode !== null) throw new Error(`the API server at ${address} exited with ${server.exitCode}`);
       return ask(space, address, ['get', '--raw', '/readyz']).status === 0;
     });

@@ -1,10 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { isLongRun } from '../long.js';
 import { requires } from '../requires.js';
 import { canObserve, observe, predict } from './balancer-edits/compare.js';
 import { editOf } from './balancer-edits/edits.js';
 
-const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+/** The sample has one edit of each effect. */
+const SEEDS = isLongRun ? [1, 2, 3, 4, 5, 6, 7, 8] : [2, 3, 6];
 
 requires(
   test,

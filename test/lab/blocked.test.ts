@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith } from '../cli/premortem.js';
+import { isLongRun } from '../long.js';
 import { requires } from '../requires.js';
 import { compareBlocked } from './answers/blocked.js';
 import { missing } from './controllers/control-plane.js';
@@ -12,7 +13,7 @@ const withControlPlane = requires(test, 'a control plane', missing() === undefin
 withControlPlane('a node with unusual pods is blocked exactly when kubectl fails to drain it', async () => {
   const { folder, remove } = folderWith({});
   try {
-    const seeds = Array.from({ length: 16 }, (_, index) => index + 1);
+    const seeds = isLongRun ? Array.from({ length: 16 }, (_, index) => index + 1) : [1, 4, 6, 9];
     const results = await compareBlocked(seeds, folder);
     assert.equal(
       results.filter(({ verdict }) => verdict.startsWith('FALSE')),

@@ -7,6 +7,7 @@ import * as assert from 'uvu/assert';
 import { entry, folderWith, premortem, root } from '../cli/premortem.js';
 import { BUDGET, COREDNS, DRAIN, NODES, POD, SECRET, STATEFUL_SET } from '../input/collect/cluster.js';
 import { APPLICATION, EXTENSIONS } from '../input/collect/application.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 
@@ -90,7 +91,7 @@ labTest('with the documented role, the snapshot gives the findings of a raw dump
   assert.equal(result, lint('raw'));
 });
 
-labTest('a restricted user gets a snapshot that says what is missing', () => {
+long(labTest)('a restricted user gets a snapshot that says what is missing', () => {
   assert.is(collectAs('restricted').status, 0);
   const { sources } = JSON.parse(readFileSync(join(work.folder, 'restricted/snapshot.json'), 'utf8'));
   assert.equal(
@@ -114,7 +115,7 @@ const flatten = ({ id, evidence, dependents }: Tree): string[] => [
 const impact = (user: string, object: string): string[] =>
   flatten(JSON.parse(run(user, 'impact', object, '-f', 'json').stdout).clusters[0].objects[0]);
 
-labTest('references are stored, and none of the planted credentials', async () => {
+long(labTest)('references are stored, and none of the planted credentials', async () => {
   await kubectl('apply --validate=false -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...APPLICATION, ...EXTENSIONS] }));
   const { status, stderr } = collectAs('administrator', '--secret-names', '--no-kubelets');
   assert.is(status, 0, stderr);
@@ -137,7 +138,7 @@ labTest('references are stored, and none of the planted credentials', async () =
   ]);
 });
 
-labTest('with the role of the previous release, collect succeeds and says what the role lacks', () => {
+long(labTest)('with the role of the previous release, collect succeeds and says what the role lacks', () => {
   const { status, stderr } = collectAs('released', '--helm-releases', '--no-kubelets');
   assert.is(status, 0, stderr);
   assert.match(stderr, /the role lacks jobs\.batch, .*networkpolicies.*apiservices/);
@@ -174,7 +175,7 @@ stringData: { password: "{{ .Values.password }}" }
   ]);
 });
 
-labTest('drainable and upgradable collect first with --live', () => {
+long(labTest)('drainable and upgradable collect first with --live', () => {
   const live = ['--live', '--kubeconfig', plane.kubeconfig, '-f', 'json'];
   assert.equal(JSON.parse(run('live', 'drainable', ...live).stdout).nodes.length, NODES.length);
   const { upgrade } = JSON.parse(run('live', 'upgradable', '--helm-releases', ...live).stdout);
@@ -182,7 +183,7 @@ labTest('drainable and upgradable collect first with --live', () => {
   assert.equal([upgrade.path.length, upgrade.unchecked], [1, ['the version of kube-proxy on worker-1 and worker-2']]);
 });
 
-labTest('a user without permissions gets an error', () => {
+long(labTest)('a user without permissions gets an error', () => {
   const { status, stderr } = collectAs('nobody');
   assert.match(stderr, 'forbidden to list any resource');
   assert.is(status, 2);

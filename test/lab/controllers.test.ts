@@ -6,8 +6,9 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { isLongRun } from '../long.js';
 import { carryOut } from './controllers/carry-out.js';
-import { type Case, CASES, OWN } from './controllers/cases.js';
+import { type Case, CASES as ALL_CASES, OWN } from './controllers/cases.js';
 import { contradictions, type CaseResult } from './controllers/compare.js';
 import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
@@ -15,6 +16,10 @@ import { type Dumped, isReady, type Pod } from './controllers/objects.js';
 import { startWatcher, type Watcher } from './controllers/observe.js';
 
 const test = suite('lab: prediction and real controllers');
+
+/** Short cases with a different kind of harm each. All cases run at once, so more of them also make the machine late. */
+const IN_CI = new Set(['budget-blocks', 'long-stop', 'apart', 'only-copy', 'data', 'tainted', 'recreated', 'dead']);
+const CASES = ALL_CASES.filter(({ id }) => isLongRun || IN_CI.has(id));
 
 /** kubectl's own list of what a user would dump. */
 const KINDS = 'nodes,pods,deployments,statefulsets,daemonsets,poddisruptionbudgets,services,endpointslices';

@@ -1,6 +1,7 @@
 /** Random clusters, drained on a real control plane. `differential/run.ts` runs many more. */
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { startCluster } from './differential/cluster.js';
@@ -14,7 +15,7 @@ const withControlPlane = requires(test, 'a control plane', missing() === undefin
 
 const SEEDS = [1, 2, 3, 5, 7, 20, 27, 28];
 
-withControlPlane('drains finish, block or leave pods Pending as predicted', async () => {
+long(withControlPlane)('drains finish, block or leave pods Pending as predicted', async () => {
   const plane = await startCluster();
   const observations = await observe(plane, SEEDS.map(generateCase)).finally(plane.stop);
   assert.equal([...new Set(observations.map(({ outcome }) => outcome))].sort(), ['blocks', 'finishes', 'pending']);

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, root } from '../cli/premortem.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { CLIENT_SETTINGS, type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { type Kubelets, startFakeKubelets } from './controllers/kubelets.js';
@@ -13,7 +14,8 @@ import { isReady, type Pod } from './controllers/objects.js';
 
 const test = suite('lab: gate');
 const reason = missing();
-const labTest = requires(test, `a control plane (${reason})`, !reason);
+/** In CI, `hooks.test.ts` and `scripts.test.ts` run the gate on a control plane. */
+const labTest = long(requires(test, `a control plane (${reason})`, !reason));
 
 const NODES = ['worker-1', 'worker-2', 'worker-3'];
 const MERGE = 'application/merge-patch+json';

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { entry, folderWith } from '../cli/premortem.js';
 import type { Item } from '../maintenance/gate/cluster.js';
 import { autoscaler, PROBE, server } from '../advice/patches/cluster.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing, startControlPlane } from './controllers/control-plane.js';
 import { startFakeKubelets } from './controllers/kubelets.js';
@@ -28,7 +29,7 @@ const APPS = [
   server('default/members', [1, 1], { kind: 'StatefulSet', container: PROBE, spec: { terminationGracePeriodSeconds: 2 } }),
 ];
 
-withControlPlane('the printed script runs, and afterwards every node is drainable and nothing more is asked for', async () => {
+long(withControlPlane)('the printed script runs, and afterwards every node is drainable and nothing more is asked for', async () => {
   const { folder, remove } = folderWith({});
   const plane = await startControlPlane();
   const kubelets = startFakeKubelets(plane, { starts: 500, ends: 200, looks: 300 });

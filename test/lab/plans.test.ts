@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith } from '../cli/premortem.js';
+import { long, sampleOf } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './controllers/control-plane.js';
 import { ENDINGS } from './plans/endings/family.js';
@@ -19,8 +20,13 @@ const OUTCOMES = { 57: 'loses a Service', 79: 'harmless', 93: 'harmless' };
 withControlPlane('a script passes if, and only if, it runs to its end without losing a Service', async () => {
   const { folder, remove } = folderWith({});
   try {
-    await observePlans({ generate: generatePlan }, Object.keys(OUTCOMES).map(Number), folder);
-    for (const [seed, expected] of Object.entries(OUTCOMES)) {
+    const cases = sampleOf(Object.entries(OUTCOMES), 2);
+    await observePlans(
+      { generate: generatePlan },
+      cases.map(([seed]) => Number(seed)),
+      folder,
+    );
+    for (const [seed, expected] of cases) {
       const { outcome, passes, findings } = judgePlan(Number(seed), folder);
       assert.equal(
         { outcome, passes },
@@ -36,7 +42,7 @@ withControlPlane('a script passes if, and only if, it runs to its end without lo
 /** One script ends at a deadline, one at a refused call, and one reboots a single node to the end. */
 const LAST_LINES = { 4: 6, 17: 9, 21: undefined };
 
-withControlPlane('a script ends at the predicted line, and leaves the predicted nodes cordoned', async () => {
+long(withControlPlane)('a script ends at the predicted line, and leaves the predicted nodes cordoned', async () => {
   const { folder, remove } = folderWith({});
   try {
     await observePlans(ENDINGS, Object.keys(LAST_LINES).map(Number), folder);

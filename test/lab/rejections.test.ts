@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { manifest, UPDATES } from '../gitops/merge/updates.js';
 import { PETS, VERDICTS } from '../gitops/validation/verdicts.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { type ControlPlane, missing, startControlPlane } from './controllers/control-plane.js';
 import { CONTEXT, MANIFESTS, mutatedCases } from './validation/cases.js';
@@ -47,14 +48,14 @@ withServer('diff reports what the API server refuses or warns about in mutated m
   assert.ok(missed.length <= 0.05 * (refused.length + warned.length), missed.map(describeCase).join('\n'));
 });
 
-withServer('diff reports each refused update of a field of a PersistentVolume, and no error in the others', async () => {
+long(withServer)('diff reports each refused update of a field of a PersistentVolume, and no error in the others', async () => {
   const volumes = MANIFESTS.filter(({ kind }) => kind === 'PersistentVolume');
   const { refused, accepted, missed, falseErrors } = compare(await updateCases(await connect(await controlPlane(), CONTEXT), volumes));
   assert.ok(refused.length > 20 && accepted.length > 20);
   assert.equal([...missed, ...falseErrors].map(describeCase), []);
 });
 
-withServer('the API server gives the recorded verdicts', async () => {
+long(withServer)('the API server gives the recorded verdicts', async () => {
   // The other tests define another kind of the same name.
   const plane = await startControlPlane({ controllers: false, serverFlags: SERVER_FLAGS });
   try {

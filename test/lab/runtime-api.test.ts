@@ -1,5 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { sampleOf } from '../long.js';
 import { requiresPrograms } from '../requires.js';
 import { compare } from './runtime-api/compare.js';
 import { compareSilence } from './runtime-api/silence.js';
@@ -10,7 +11,8 @@ requiresPrograms(
   'socat',
   'bash',
 )('the servers of HAProxy are in the simulated states after each runtime command', async () => {
-  for (let seed = 1; seed <= 12; seed++) assert.equal(await compare(seed), [...Array(5).fill('agrees'), 'doubt']);
+  const seeds = Array.from({ length: 12 }, (_, index) => index + 1);
+  for (const seed of sampleOf(seeds, 4)) assert.equal(await compare(seed), [...Array(5).fill('agrees'), 'doubt']);
 });
 
 requiresPrograms(

@@ -22,33 +22,36 @@ const LABELLINGS = [
   'pod one app-',
   'pod one a= missing-',
 ];
+const JSON_PATCH = 'application/json-patch+json';
+const SHOP = '/api/v1/namespaces/shop';
 const PODS = { one: { app: 'web' }, two: { app: 'db' } };
 
 withControlPlane('set selector replaces the selector, and label changes the pods that it selects', async () => {
   const plane = await startControlPlane({ controllers: false });
-  const kubectl = (words: string[], input?: object) => plane.kubectl(['-n', 'shop', ...words], JSON.stringify(input));
-  const stored = async (object: string, path: string) => valueAt(JSON.parse((await kubectl(['get', object, '-o', 'json'])).out), path);
+  const kubectl = (words: string[]) => plane.kubectl(['-n', 'shop', ...words]);
+  const stored = async (object: string, path: string) =>
+    valueAt(JSON.parse((await plane.ask('GET', `${SHOP}/${object}`, undefined, 'application/json')).text), path);
   try {
     await kubectl(['create', 'namespace', 'shop']);
     await kubectl(['create', 'serviceaccount', 'default']);
     for (const [index, expression] of EXPRESSIONS.entries()) {
       const name = `web-${index}`;
       const service = { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec: { selector: { old: 'x' }, ports: [{ port: 80 }] } };
-      await kubectl(['create', '-f', '-'], service);
+      assert.is(await plane.call('POST', `${SHOP}/services`, service), 201);
       const { status } = await kubectl(['set', 'selector', 'service', name, expression]);
-      const real = status === 0 ? await stored(`service/${name}`, 'spec.selector') : undefined;
+      const real = status === 0 ? await stored(`services/${name}`, 'spec.selector') : undefined;
       assert.equal(valueAt(selectorChange(expression)?.(service), 'spec.selector'), real, expression);
     }
     for (const name of Object.keys(PODS)) await kubectl(['run', name, '--image=app']);
     for (const labelling of LABELLINGS) {
       for (const [name, value] of Object.entries(PODS))
-        await kubectl(['patch', 'pod', name, '--type=json', '-p', JSON.stringify([{ op: 'add', path: '/metadata/labels', value }])]);
+        assert.is(await plane.call('PATCH', `${SHOP}/pods/${name}`, [{ op: 'add', path: '/metadata/labels', value }], JSON_PATCH), 200);
       await kubectl(['label', ...labelling.split(' ')]);
       const edit = parseCommand(`kubectl -n shop label ${labelling}`).calls[0]!.podLabels!;
       for (const [name, labels] of Object.entries(PODS))
         assert.equal(
           labelsAfter(edit, { name, namespace: 'shop' }, labels),
-          (await stored(`pod/${name}`, 'metadata.labels')) ?? {},
+          (await stored(`pods/${name}`, 'metadata.labels')) ?? {},
           labelling,
         );
     }

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith } from '../cli/premortem.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { missing } from './traffic/programs.js';
 import { judgeFolder } from './traffic/results.js';
@@ -33,7 +34,7 @@ const WELL_BUILT: Workload = {
   preStop: { action: 'sleep', seconds: 15 },
 };
 
-withNodes('a well-built workload is safe and loses no request, and a single slow replica has the predicted downtime', async () => {
+long(withNodes)('a well-built workload is safe and loses no request, and a single slow replica has the predicted downtime', async () => {
   const { folder, remove } = folderWith({});
   try {
     await runInSandbox('main.ts', { batches: [[WELL_BUILT, SINGLE]], folder, withAdvice: false }, 'ignore');

@@ -43,7 +43,7 @@ test('a refusal, a wrong argument, another cluster and a held lock change no nod
   assert.match(locked.output, 'Cannot take the lock of ops@bastion 42');
 });
 
-test('a node whose work fails stays cordoned, and a second run finishes although a pod waits for that node', async () => {
+long(test)('a node whose work fails stays cordoned, and a second run finishes although a pod waits for that node', async () => {
   await lab.deploy('pinned', 1, { nodeSelector: { 'kubernetes.io/hostname': 'worker-2' } });
   await lab.reset();
   writeFileSync(hostFile('worker-2.fails'), '');

@@ -5,19 +5,21 @@ import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { lazy } from '../../../src/model/memoize.js';
 import { freePort } from '../../ports.js';
 import { kubeconfig, trusting } from './credentials.js';
 
 /** The programs of a control plane. Nothing of them is a dependency: who has none skips what needs them. */
 const PROGRAMS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubectl'] as const;
 
+const absentPrograms = lazy(() =>
+  PROGRAMS.filter((program) => spawnSync(program, [program === 'kubectl' ? '--help' : '--version'], { timeout: 20_000 }).error),
+);
+
 /** What is missing of a control plane; undefined where nothing is. */
 export function missing(): string | undefined {
   if (process.platform !== 'linux') return 'no Linux';
-  const gone = PROGRAMS.filter(
-    (program) => spawnSync(program, [program === 'kubectl' ? '--help' : '--version'], { timeout: 20_000 }).error,
-  );
-  return gone.length === 0 ? undefined : `no ${gone.join(', ')}`;
+  return absentPrograms().length === 0 ? undefined : `no ${absentPrograms().join(', ')}`;
 }
 
 /** How soon the controllers act, seconds: shortened, so that a case takes less than a minute. Every other setting is upstream's default. */
@@ -27,7 +29,7 @@ export const FLAGS = {
 } as const;
 
 /** Small Go programs use less CPU time with one thread and fewer garbage collections. */
-const SERVER_SETTINGS = { GOGC: '400', GOMAXPROCS: '1' };
+export const SERVER_SETTINGS = { GOGC: '400', GOMAXPROCS: '1' };
 export const CLIENT_SETTINGS = { GOGC: 'off', GOMAXPROCS: '1' };
 
 export type Json = Record<string, unknown>;
