@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { repository } from '../cli/git.js';
 import { premortem, root } from '../cli/premortem.js';
+import { long } from '../long.js';
 
 const test = suite('install');
 
@@ -44,7 +45,10 @@ function withCopyingBuild(clone: string): string {
   manifest.devDependencies = { tsx: manifest.devDependencies.tsx };
   manifest.scripts.build = 'tsx copy.cjs';
   writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest));
-  writeFileSync(join(clone, 'copy.cjs'), `require('node:fs').cpSync(${JSON.stringify(join(root, 'dist'))}, 'dist', { recursive: true });`);
+  // Packing takes long, so the copy has neither the bytecode nor the library and the single file.
+  const options = '{ recursive: true, filter: (path) => !/dist.(cli.code-|library|premortem)/.test(path) }';
+  const copy = `fs.cpSync(${JSON.stringify(join(root, 'dist'))}, 'dist', ${options});`;
+  writeFileSync(join(clone, 'copy.cjs'), `const fs = require('node:fs');\n${copy}`);
   return clone;
 }
 
@@ -75,7 +79,7 @@ test('npm install -g git+file://... installs a working command', () => {
   assertLints('git');
 });
 
-test('npm ci && npm pack, then a global install of the tarball, gives a working command', () => {
+long(test)('npm ci && npm pack, then a global install of the tarball, gives a working command', () => {
   const clone = withCopyingBuild(unbuiltClone('packed'));
   npm(clone, 'ci');
   install('packed', folder, join(clone, npm(clone, 'pack').trim()));

@@ -2,8 +2,8 @@
  * The single-file build, the package, the pre-commit hook, the GitLab job and the image. Each is run as its system would run it,
  * without npm or the network.
  */
-import { spawnSync } from 'node:child_process';
-import { chmodSync, copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { chmodSync, copyFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { load, loadAll } from 'js-yaml';
 import { suite } from 'uvu';
@@ -11,7 +11,7 @@ import * as assert from 'uvu/assert';
 import { lazy } from '../../src/model/memoize.js';
 import { runStep } from './action-steps.js';
 import { git, put, repository } from '../cli/git.js';
-import { folderWith, premortem, root } from '../cli/premortem.js';
+import { entry, folderWith, premortem, root } from '../cli/premortem.js';
 import { requires, requiresPrograms } from '../requires.js';
 
 const test = suite('packaging');
@@ -20,24 +20,27 @@ const example = 'examples/master-reboot';
 const text = (name: string) => readFileSync(join(root, name), 'utf8');
 const manifest = JSON.parse(text('package.json')) as { version: string; bin: Record<string, string>; files: string[] };
 
-/** What `npm pack` prints, and the folder that it writes to. */
+/** What `npm pack` prints, and the tarball that it writes. */
 const packing = lazy(() => {
   const { folder, remove } = folderWith({});
   process.on('exit', remove);
   const { stdout } = spawnSync('npm', ['pack', '--pack-destination', folder], { cwd: root, encoding: 'utf8' });
-  return { folder, stdout, tarball: join(folder, stdout.trim()) };
+  return { stdout, tarball: join(folder, stdout.trim()) };
 });
 
-/** The package without its dependencies, which no test may download. All of their code that runs is bundled (`library.test.ts`). */
-function packed(): string {
-  const { folder, tarball } = packing();
-  const alone = join(folder, 'alone.tar');
-  if (existsSync(alone)) return alone;
-  spawnSync('tar', ['-xzf', tarball, '-C', folder]);
-  writeFileSync(join(folder, 'package/package.json'), JSON.stringify({ ...manifest, dependencies: undefined }));
-  spawnSync('tar', ['-cf', alone, '-C', folder, 'package']);
-  return alone;
-}
+/**
+ * A tarball of the command line, without its dependencies, which no test may download. All of their code that runs is bundled
+ * (`library.test.ts`). npm reads a tarball at each call, so this one is not compressed and has no bytecode. `install.test.ts` has the real one.
+ */
+const packed = lazy(() => {
+  const { folder, remove } = folderWith({ 'package/package.json': JSON.stringify({ ...manifest, dependencies: undefined }) });
+  process.on('exit', remove);
+  symlinkSync(join(root, 'dist'), join(folder, 'package/dist'));
+  const paths = ['package.json', 'dist/cli.cjs', 'dist/cli'].map((path) => `package/${path}`);
+  execFileSync('tar', ['-cf', 'alone.tar', '--exclude=code-*', ...paths], { cwd: folder });
+  return join(folder, 'alone.tar');
+});
+
 /** What npm needs to install the packed file without a network, in a cache of its own. */
 const offline = (folder: string) => ({
   npm_config_offline: 'true',
@@ -157,7 +160,9 @@ requiresPrograms(
   for (const name of [...job.artifacts.paths, ...Object.values(job.artifacts.reports)]) assert.ok(existsSync(join(folder, name)), name);
 
   repository(folder);
-  const request = { CI_MERGE_REQUEST_DIFF_BASE_SHA: git(folder, 'rev-parse', 'HEAD').trim() };
+  // These runs have premortem on the PATH, as in its image, which saves the calls of npm.
+  symlinkSync(entry, join(folder, 'bin/premortem'));
+  const request = { CI_MERGE_REQUEST_DIFF_BASE_SHA: git(folder, 'rev-parse', 'HEAD').trim(), PREMORTEM_PACKAGE: '', PATH: env['PATH']! };
   assert.is(carriedOut(request).status, 0, 'what a merge request does not touch does not fail it');
   assert.not.equal(JSON.parse(readFileSync(join(folder, 'gl-code-quality-report.json'), 'utf8')), [], 'and stands in its code quality');
   put(folder, { 'premortem.yaml': 'disable: [outage/*]\n', 'plans/plan.yaml': `# again\n${text(`${example}/plan.yaml`)}` });
