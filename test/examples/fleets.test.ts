@@ -11,6 +11,7 @@ import * as assert from 'uvu/assert';
 import { git, put, repository as committed } from '../cli/git.js';
 import { entry, folderWith, INVENTORY, premortem, root } from '../cli/premortem.js';
 import { drill, texts } from '../gitops/pull-request.js';
+import { sampleOf } from '../long.js';
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops: fleets');
@@ -96,10 +97,11 @@ withShell('the parallel GitLab jobs check changed files on a merge request and a
     const jobs = ci('gitlab-fleet.yml') as Record<string, { readonly parallel?: number; readonly script: readonly string[] }>;
     const { parallel, script } = jobs['premortem-shard']!;
     const base = git(folder, 'rev-parse', 'HEAD^').trim();
-    for (const [env, since] of [
-      [{}, []],
+    const pipelines = [
       [{ CI_MERGE_REQUEST_DIFF_BASE_SHA: base }, ['--changed-since', base]],
-    ] as const) {
+      [{}, []],
+    ] as const;
+    for (const [env, since] of sampleOf(pipelines, 1)) {
       for (let index = 1; index <= parallel!; index++) {
         const { status, stderr } = run(script.join('\n'), { ...env, CI_NODE_INDEX: String(index), CI_NODE_TOTAL: String(parallel) });
         assert.is(status, 0, stderr);

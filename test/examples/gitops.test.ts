@@ -7,6 +7,7 @@ import { git, repository } from '../cli/git.js';
 import { entry, folderWith, premortem, root } from '../cli/premortem.js';
 import { textOf } from '../docs/pages.js';
 import { agrees } from '../docs/transcript.js';
+import { isLongRun } from '../long.js';
 import { requiresPrograms } from '../requires.js';
 
 const test = suite('examples/gitops');
@@ -43,7 +44,6 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
     const red = check();
     assert.is(red.status, 1, red.stderr);
     assert.is(red.stderr, '');
-    assert.is(check({ FAIL_ON: 'never' }).status, 0, 'as action.yml has it');
     assert.match(red.comment, /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: [^\n]+ \(and \d+ more findings?\)\.\n\n- \*\*New error:/);
     assert.match(
       red.comment,
@@ -51,14 +51,17 @@ withShell('check.sh fails a branch that makes the plan worse, explains why in th
     );
     assert.match(red.comment, /^- new +changes\/patch-control-plane\/plan\.yaml:.* error .*etcd-no-quorum/m);
     assert.match(red.stdout, /^ {2}new +changes\/patch-control-plane\/plan\.yaml:\d+:\d+: error the API is unavailable/m);
-    const summary = join(folder, '.git/summary');
-    const { stdout } = check({ FORMAT: 'github', GITHUB_STEP_SUMMARY: summary });
-    assert.match(
-      stdout,
-      /^::error file=changes\/patch-control-plane\/plan\.yaml,line=\d+,.*,title=plan\/too-many-at-once::.*etcd has no quorum/m,
-    );
-    assert.not.match(stdout, /title=outage\/pod-eviction/, 'it was there before');
-    assert.is(readFileSync(summary, 'utf8'), red.comment);
+    if (isLongRun) {
+      assert.is(check({ FAIL_ON: 'never' }).status, 0, 'as action.yml has it');
+      const summary = join(folder, '.git/summary');
+      const { stdout } = check({ FORMAT: 'github', GITHUB_STEP_SUMMARY: summary });
+      assert.match(
+        stdout,
+        /^::error file=changes\/patch-control-plane\/plan\.yaml,line=\d+,.*,title=plan\/too-many-at-once::.*etcd has no quorum/m,
+      );
+      assert.not.match(stdout, /title=outage\/pod-eviction/, 'it was there before');
+      assert.is(readFileSync(summary, 'utf8'), red.comment);
+    }
 
     commit(`# The review asked for one host at a time.\n${written}`, 'one at a time again');
     const green = check();

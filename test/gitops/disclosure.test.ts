@@ -95,7 +95,7 @@ function published(folder: string, ...more: string[]) {
 }
 
 property('a private marker is in no published output, and a committed one is shown', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 24 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 24, inCi: 6 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const word = () => Array.from({ length: 14 }, () => 'bcdfghjklmnpqrstvwxz'[below(20)]).join('');
     const [origin, route] = [ORIGINS[seed % ORIGINS.length], ROUTES[Math.floor(seed / ORIGINS.length) % ROUTES.length]];

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
+import { long } from '../long.js';
 import { requiresPrograms } from '../requires.js';
 import { CHART, release } from './chart.js';
 import { bumpWithFault, deployedFrom, remoteDiff, serveVersions, SOURCES } from './faulty-servers.js';
@@ -17,7 +18,8 @@ const withServer = (title, use) =>
   });
 
 for (const source of SOURCES) {
-  withTools(`a bump by ${source} is tried again, and asks no other server`, async () => {
+  const declare = source === 'http' ? withTools : long(withTools);
+  declare(`a bump by ${source} is tried again, and asks no other server`, async () => {
     const { status, output, otherRequests } = await bumpWithFault({ source, version: '1.0.1', fault: 429, at: 0 });
     assert.equal([status, otherRequests], [0, []], output);
     assert.match(output, 'replicas 2 to 3');

@@ -8,6 +8,7 @@ import * as assert from 'uvu/assert';
 import type { Report } from '../../src/model/report.js';
 import { folderWith } from '../cli/premortem.js';
 import { HANG_TIMEOUT_MS } from '../hang-timeout.js';
+import { sampleOf } from '../long.js';
 import { requires } from '../requires.js';
 import { plain } from './build.js';
 import { reporters } from './formats.js';
@@ -116,7 +117,7 @@ it('is readable without scripts, in dark mode and in print', async (context) => 
 it('prints the signature and the worst risk on the first page, however many risks there are', async (context) => {
   // Letter is the shorter paper. Its printable area, in CSS pixels, with margins of 0.4 inches.
   const viewport = { width: 718, height: 979 };
-  for (const count of [0, 3, 6, 9, 60]) {
+  for (const count of sampleOf([60, 9, 6, 3, 0], 2)) {
     const findings = Array.from({ length: count }, (_, n) => ({ ...incident.findings.at(-1), rule: `a/b-${n}`, severity: 'error' }));
     const { page } = await open(context, { ...incident, findings: [...incident.findings, ...findings] }, sources, { viewport });
     await page.emulateMedia({ media: 'print' });
@@ -129,7 +130,7 @@ it('prints the signature and the worst risk on the first page, however many risk
 });
 
 it('shows carets and labels without horizontal scrolling at every window width', async (context) => {
-  for (const columns of [400, 900, 1100]) {
+  for (const columns of sampleOf([400, 900, 1100], 1)) {
     const { page } = await open(context, incident, sources, { viewport: { width: columns, height: 900 } });
     const label = page.locator('details[open] pre:visible', { hasText: 'stops abruptly' }).first();
     assert.match((await label.innerText()).replaceAll(/[\s|]+/g, ' '), /\^{2,} T\+1m stops abruptly: kube-proxy on ~15 nodes is stale/);
@@ -145,7 +146,7 @@ it('shows carets and labels without horizontal scrolling at every window width',
 });
 
 it('hostile text runs no script and loads no resource', async (context) => {
-  for (const seed of [24, 25, 27, 29].map((n) => n % NASTY.length)) {
+  for (const seed of sampleOf([24, 25, 27, 29], 2).map((n) => n % NASTY.length)) {
     const { page, wrong } = await open(context, poison(incident, { next: seed, seed }), nastySources(seed));
     await page.waitForTimeout(20);
     assert.equal(wrong, []);

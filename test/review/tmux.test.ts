@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, premortem, root } from '../cli/premortem.js';
+import { long } from '../long.js';
 import { requires } from '../requires.js';
 import { hasTmux, openTmux, pick, type Session } from './tmux.js';
 
@@ -112,7 +113,7 @@ function longPlan(folder: string): void {
   writeFileSync(join(folder, 'plan.yaml'), `${plan.slice(0, plan.indexOf('  steps:'))}  steps:\n${steps.join('')}`);
 }
 
-test('keys work during a long simulation, and Ctrl-C restores the terminal', async (context) => {
+long(test)('keys work during a long simulation, and Ctrl-C restores the terminal', async (context) => {
   longPlan(context.folder);
   const session = openTmux(review, { columns: 100, rows: 30, cwd: context.folder });
   context.session = session;
@@ -138,7 +139,7 @@ test('a signal restores the terminal', async (context) => {
   await assertTerminalRestored(session, 143);
 });
 
-test('Ctrl-Z restores the terminal until the shell resumes the job', async (context) => {
+long(test)('Ctrl-Z restores the terminal until the shell resumes the job', async (context) => {
   const session = openTmux(review, { columns: 80, rows: 24, cwd: context.folder });
   context.session = session;
   await session.wait(/DNS lookups fail on/);

@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
+import { sampleOf } from '../../long.js';
 import { requires } from '../../requires.js';
 import { active, enabled, type Files, grubMenu, kernel, program, ROOT_MOUNT, runScript, service, starts, WORKER } from './fake-node.js';
 import { verdictOfReport } from '../../../src/engine/decision/verdict.js';
@@ -234,7 +235,7 @@ const HARMFUL: [string, Files, RegExp, boolean, object?][] = [
   ['a removed runtime', { 'usr/bin/containerd': undefined }, /^error .*its program is gone/, false],
 ];
 
-for (const [title, files, expected, hasCommands, cluster] of HARMFUL)
+for (const [title, files, expected, hasCommands, cluster] of sampleOf(HARMFUL, 16))
   test(`finds ${title}${hasCommands ? ', unless the plan runs its commands on that node' : ''}`, () => {
     const output = runScript({ ...WORKER, ...files });
     const [finding, ...others] = risksIn(lint(output, cluster));
@@ -306,7 +307,7 @@ const HARMLESS: [string, Files, object?][] = [
   ['patches of the kubelet and the runtime', { ...program('kubelet', '1.34.3'), ...program('containerd', '1.8.0') }],
 ];
 
-for (const [title, files, cluster] of HARMLESS)
+for (const [title, files, cluster] of sampleOf(HARMLESS, 5))
   test(`has no finding for ${title}, and lacks no fact`, () => {
     const output = runScript({ ...WORKER, ...files });
     assert.equal(

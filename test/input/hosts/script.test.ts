@@ -6,6 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { certificatesOf } from '../../../src/input/read/hosts/facts.js';
 import { readReports } from '../../../src/input/read/hosts/records.js';
+import { sampleOf } from '../../long.js';
 import { requires } from '../../requires.js';
 import { enabled, type Files, keyAndCertificate, kubeconfig, PLAIN, runScript, SCRIPT } from './fake-node.js';
 
@@ -135,7 +136,8 @@ withShell('detects whether swap is enabled at boot', () => {
     [unit('SourcePath=/etc/fstab'), 'false'],
     [{ 'proc/swaps': 'Filename\n/var/swap file 1 0 -2\n' }, 'unknown'],
   ];
-  for (const [files, expected] of cases) assert.is(swapAtBoot(runScript({ ...PLAIN, ...files })), expected, JSON.stringify(files));
+  for (const [files, expected] of sampleOf(cases, 5))
+    assert.is(swapAtBoot(runScript({ ...PLAIN, ...files })), expected, JSON.stringify(files));
 });
 
 withShell('detects unattended upgrades with apt and dnf', () => {
@@ -155,7 +157,7 @@ withShell('detects unattended upgrades with apt and dnf', () => {
     [{ ...dnf, ...enabled('dnf-automatic-install.timer') }, 'true'],
     [{ 'etc/apt': undefined }, 'unknown'],
   ];
-  for (const [files, expected] of cases) assert.is(factOf('unattended-upgrades', files), expected, JSON.stringify(files));
+  for (const [files, expected] of sampleOf(cases, 5)) assert.is(factOf('unattended-upgrades', files), expected, JSON.stringify(files));
 });
 
 withShell('detects the cgroup version and whether systemd-networkd manages foreign routing rules', () => {

@@ -8,6 +8,7 @@ import { commandsOfAction } from '../../../src/kubernetes/procedure/steps.js';
 import { actionsOf } from '../../../src/model/plan.js';
 import { scriptInsertion } from '../../../src/advice/repair/runbook/shell-insertion.js';
 import { fix } from '../../advice/repair/fix-project.js';
+import { sampleOf } from '../../long.js';
 import { requires } from '../../requires.js';
 import { clusterOf, F5, generated, pairOf, rollingReboot } from './sites.js';
 import { locate, stubs } from './stubs.js';
@@ -71,7 +72,7 @@ test('the test harness detects the leftover state of a script without its traps'
 test('a signal at any line of a generated script rolls back all temporary changes', () => {
   const variants = interruptions(script, /^# Step/);
   assert.ok(variants.length > 35);
-  for (const variant of variants) {
+  for (const variant of sampleOf(variants, 12)) {
     const { status, left } = lab.run(variant);
     assert.equal([status, left], [null, []], variant);
   }
@@ -79,7 +80,7 @@ test('a signal at any line of a generated script rolls back all temporary change
 
 test('a failure of any command of a generated script rolls back all temporary changes', () => {
   const { calls } = lab.run(script);
-  for (const [index, call] of calls.entries()) {
+  for (const [index, call] of sampleOf([...calls.entries()], 12)) {
     const { status, left } = lab.run(script, { FAIL_AT: String(index + 1) });
     assert.equal(left, [], call);
     // Pods are listed both once and in a loop that retries.
@@ -166,7 +167,7 @@ for (const [name, steps] of Object.entries({
 }))
   test(`after a signal at any line, a second run reboots no node with pods: ${name}`, () => {
     const { script: text } = generated(steps, cluster);
-    for (const variant of interruptions(text, /^# Step/)) {
+    for (const variant of sampleOf(interruptions(text, /^# Step/), 5)) {
       const [first, second] = [lab.run(variant), lab.run(text, { RESUMES: 'yes' })];
       const calls = [...first.calls, ...second.calls];
       const isRebooted = (node: string) => calls.includes(`ok ${node} systemctl reboot`);

@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith } from '../../../cli/premortem.js';
+import { pairsOf } from '../../../long.js';
 import { requiresPrograms } from '../../../requires.js';
 import { entriesFor, planOf, script, statusWith } from './plans.js';
 
@@ -62,19 +63,18 @@ function valuesInBash(text) {
   }
 }
 
-for (const [carrier, [make, use]] of Object.entries(CARRIERS))
-  for (const [family, scriptsOf] of Object.entries(FAMILIES))
-    requiresPrograms(test, 'bash')(`an entry for ${carrier} in ${family} holds only while the same calls share a value`, () => {
-      const texts = scriptsOf(make, use).map((lines) => script(...lines));
-      const values = texts.map(valuesInBash);
-      assert.ok(new Set(values).size > 1);
-      for (const [index, reviewed] of texts.entries()) {
-        const entries = entriesFor(planOf(reviewed));
-        const statuses = texts.map((text) => statusWith(entries, text));
-        const expected = values.map((received) => Number(received !== values[index]));
-        assert.equal(statuses, expected, reviewed);
-      }
-    });
+for (const [[carrier, [make, use]], [family, scriptsOf]] of pairsOf(Object.entries(CARRIERS), Object.entries(FAMILIES)))
+  requiresPrograms(test, 'bash')(`an entry for ${carrier} in ${family} holds only while the same calls share a value`, () => {
+    const texts = scriptsOf(make, use).map((lines) => script(...lines));
+    const values = texts.map(valuesInBash);
+    assert.ok(new Set(values).size > 1);
+    for (const [index, reviewed] of texts.entries()) {
+      const entries = entriesFor(planOf(reviewed));
+      const statuses = texts.map((text) => statusWith(entries, text));
+      const expected = values.map((received) => Number(received !== values[index]));
+      assert.equal(statuses, expected, reviewed);
+    }
+  });
 
 test('an entry for a value that is made for each node also covers a run for one node', () => {
   const [make, use] = CARRIERS['an argument'];
