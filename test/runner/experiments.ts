@@ -91,6 +91,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       purpose: 'Lints public procedures without a cluster, and counts named and false mistakes, and needless questions',
       command: 'tsx test/pairs/run-checkouts.ts',
     },
+    mutants: { purpose: 'Plants mistakes in public procedures, and counts the named ones', command: 'tsx test/pairs/mutants/run.ts' },
     discovery: { purpose: 'Counts the public procedures that lint finds in their folders', command: 'tsx test/pairs/run-discovery.ts' },
     repairs: {
       purpose: 'Runs careless scripts and playbooks before and after fix, with Bash and Ansible',
