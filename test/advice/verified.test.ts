@@ -29,14 +29,14 @@ function audit(pair: Pair, checked: () => void) {
 }
 
 property('drains and reboots of workers', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 16, minChecked: 4 }, (seed, checked) => audit(workerCase(seed), checked));
+  forSeeds({ seed: 1, cases: 16, inCi: 6, minChecked: 4 }, (seed, checked) => audit(workerCase(seed), checked));
 });
 
 property('reboots of the control plane', async ({ forSeeds }) => {
   const pending = new Map();
-  forSeeds({ seed: 1, cases: 4 }, (seed, checked) => checked(pending.set(seed, controlPlaneCase(seed))));
+  forSeeds({ seed: 1, cases: 4, inCi: 1 }, (seed, checked) => checked(pending.set(seed, controlPlaneCase(seed))));
   const pairs = new Map(await Array.fromAsync(pending, async ([seed, pair]) => [seed, await pair]));
-  forSeeds({ seed: 1, cases: 4, minChecked: 2 }, (seed, checked) => audit(pairs.get(seed), checked));
+  forSeeds({ seed: 1, cases: 4, inCi: 1, minChecked: 2 }, (seed, checked) => audit(pairs.get(seed), checked));
 });
 
 test('the examples that have a plan', () => {

@@ -8,6 +8,7 @@ import { folderWith, premortem } from '../cli/premortem.js';
 import { type Files, json, run } from '../engine/decision/cluster.js';
 import { DISPLAY, hostOf, NO_LISTENER, pressed, SMALL } from '../review/open.js';
 import { type Change, changeOf, filesBefore, filesOf, HARMFUL, HARMLESS, PLAN_FILES } from './changes.js';
+import { isLongRun } from '../long.js';
 
 export const STRICT = 'failOn: review-first\n';
 
@@ -96,7 +97,8 @@ function withDrillAccepted(files: Files): Files {
   return { ...files, 'premortem.yaml': config + (config.includes('ignores:\n') ? '' : 'ignores:\n') + entry };
 }
 
-async function trialsOfWay(change: Change, way: string): Promise<Trial[]> {
+/** `isTried` selects edits by their index. */
+async function trialsOfWay(change: Change, way: string, isTried: (index: number) => boolean): Promise<Trial[]> {
   const original = filesOf(change);
   const plans = ['shell', 'ansible'].includes(change.format) ? `plans: [${PLAN_FILES[change.format]}]\n` : '';
   const files = { ...original, 'premortem.yaml': STRICT + plans };
@@ -116,7 +118,8 @@ async function trialsOfWay(change: Change, way: string): Promise<Trial[]> {
     output: stdout + stderr,
   });
   const trialsOfEdits = (kind: Trial['kind'], edits: typeof HARMFUL) =>
-    Object.entries(edits).flatMap(([name, edit]) => {
+    Object.entries(edits).flatMap(([name, edit], index) => {
+      if (!isTried(index)) return [];
       const edited = filesOf({ ...change, ...edit(change) });
       if (JSON.stringify(edited) === JSON.stringify(original)) return [];
       if (way === 'comments') edited['change.yaml'] = withComments(edited['change.yaml'], original['change.yaml'], accepted['change.yaml']);
@@ -132,10 +135,15 @@ async function trialsOfWay(change: Change, way: string): Promise<Trial[]> {
   ];
 }
 
+/** CI tries each way once, and the ways of a format share its edits. A long run tries each way that a format has, with all edits. */
+const WAYS_IN_CI = { yaml: ['comments'], shell: ['paste', 'review'], ansible: ['json', 'baseline'], manifest: ['pull request'] };
+
 export async function trialsOf(seed: number): Promise<Trial[]> {
   const change = changeOf(seed);
   const ofPlans = Object.keys(WAYS).filter((way) => way !== 'comments' || change.format === 'yaml');
+  const ways = isLongRun ? [...(change.format === 'manifest' ? [] : ofPlans), 'pull request'] : WAYS_IN_CI[change.format];
   const trials: Trial[] = [];
-  for (const way of [...(change.format === 'manifest' ? [] : ofPlans), 'pull request']) trials.push(...(await trialsOfWay(change, way)));
+  for (const [turn, way] of ways.entries())
+    trials.push(...(await trialsOfWay(change, way, (index) => isLongRun || index % ways.length === turn)));
   return trials;
 }

@@ -1,6 +1,6 @@
 /**
  * The cases of the rules under every threshold, through every command that can judge them. The expected status is computed here, from the
- * table in docs/reference/verdicts.md. Every case goes through `lint` under the default, and every STRIDE-th through all the rest.
+ * table in docs/reference/verdicts.md. In a long run, every case goes through `lint` under the default, and every STRIDE-th through all the rest.
  * `npm run oracle -- thresholds` leaves none out.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -10,9 +10,10 @@ import { load } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../cli/premortem.js';
+import { isLongRun, sampleOf } from '../long.js';
 
 const test = suite('approval: the status follows from the verdict and the settings');
-const STRIDE = Number(process.env.STRIDE ?? 37);
+const STRIDE = Number(process.env.STRIDE ?? (isLongRun ? 37 : 15));
 const CLEAN = 'no-impact-predicted';
 const TODAY = '2026-11-24';
 const SEVERITIES = ['info', 'warning', 'error'];
@@ -107,7 +108,7 @@ async function checkCase(file: string, settings, isThorough: boolean) {
   }
 }
 
-for (const [index, file] of cases.entries())
+for (const [index, file] of sampleOf(cases, 30).entries())
   test(file, async () => {
     const isThorough = index % STRIDE === 0;
     const codes = new Set();

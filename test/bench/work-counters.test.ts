@@ -9,6 +9,7 @@ import { folderWith, root } from '../cli/premortem.js';
 import { golden } from '../report/golden.js';
 import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
 import { branchingScript } from './runbook.js';
+import { long } from '../long.js';
 
 const test = suite('work counters');
 
@@ -51,23 +52,28 @@ function section(title, ...columns) {
   return `${title}\n${counters.map((counter) => `  ${counter.padEnd(22)}${cells(counter)}\n`).join('')}`;
 }
 
-let example;
-const clusters = [];
-
-test.before(async () => {
+async function inFolder(count) {
   const { folder, remove } = folderWith({});
   try {
-    example = await countsOf(['lint', join(root, 'examples/master-reboot')], folder);
-    for (const workers of WORKERS) clusters.push(await countsOfCluster(workers, folder));
+    return await count(folder);
   } finally {
     remove();
   }
+}
+
+const countsAt = new Map();
+const countsOfSize = (workers) => countsAt.getOrInsertComputed(workers, () => inFolder((folder) => countsOfCluster(workers, folder)));
+
+test('the counts of the example are those of the golden file', async () => {
+  const counts = await inFolder((folder) => countsOf(['lint', join(root, 'examples/master-reboot')], folder));
+  golden('work-counters.txt', section('lint of the example', counts));
 });
 
-test('the counts are those of the golden file', () => {
+long(test)('the counts of the generated clusters are those of the golden file', async () => {
+  const clusters = await Array.fromAsync(WORKERS, countsOfSize);
   const columnsOf = (name) => clusters.map((counts) => counts[name]);
   const sections = Object.keys(clusters[0]).map((name) => section(`${name} (${WORKERS.join(', ')} workers)`, ...columnsOf(name)));
-  golden('work-counters.txt', [section('lint of the example', example), ...sections].join('\n'));
+  golden('work-growth.txt', sections.join('\n'));
 });
 
 const excessiveCounts = (small, large) =>
@@ -77,12 +83,12 @@ const excessiveCounts = (small, large) =>
       .map((counter) => `${name}: ${counter}`),
   );
 
-test('three times the workers give at most four times each count', () => {
-  assert.equal(excessiveCounts(clusters[1], clusters[2]), []);
+long(test)('three times the workers give at most four times each count', async () => {
+  assert.equal(excessiveCounts(await countsOfSize(WORKERS[1]), await countsOfSize(WORKERS[2])), []);
 });
 
-test('known failure: where screening begins, waves takes many more runs, each with a sample of the workloads', () => {
-  assert.equal(excessiveCounts(clusters[0], clusters[1]), ['waves: runs for scenarios']);
+long(test)('known failure: where screening begins, waves takes many more runs, each with a sample of the workloads', async () => {
+  assert.equal(excessiveCounts(await countsOfSize(WORKERS[0]), await countsOfSize(WORKERS[1])), ['waves: runs for scenarios']);
 });
 
 test('four conditions that choose the nodes cost at most three times the runs of a fixed list', async () => {

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { entry, root } from '../cli/premortem.js';
 import { PAGES, textOf } from './pages.js';
 import { countCommands, replay } from './transcript.js';
+import { long } from '../long.js';
 
 const test = suite('the output in the manual');
 
@@ -18,7 +19,7 @@ for (const page of PAGES.filter((name) => countCommands(textOf(name)) > 0))
 
 const guides = PAGES.filter((page) => /^docs\/(?:guides\/|tutorial)/.test(page));
 
-test('the tutorial and the guides work one after another in one shell, and each returns to the folder of the examples', () => {
+long(test)('the tutorial and the guides work one after another in one shell, and each returns to the folder of the examples', () => {
   const index = textOf('docs/README.md');
   const positionOf = (page: string) => index.indexOf(`(${page.replace('docs/', '')})`);
   const pages = guides.toSorted((a, b) => positionOf(a) - positionOf(b));

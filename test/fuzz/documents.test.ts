@@ -162,7 +162,7 @@ const CASES = 240;
 /** A mutation counts as checked if it is still valid enough to be simulated. */
 function fuzzWith(forSeeds, make: (text: string, pick: (below: number) => number) => string): void {
   let findings = 0;
-  forSeeds({ seed: 0, cases: CASES, minChecked: CASES / 12 }, (seed, checked) => {
+  forSeeds({ seed: 0, cases: CASES, inCi: CASES / 4, minChecked: CASES / 12 }, (seed, checked) => {
     const text = make(seeds[seed % seeds.length]!, randomIntegers(seed));
     try {
       const outputs = everything(text);

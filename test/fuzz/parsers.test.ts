@@ -11,7 +11,7 @@ const test = suite('fuzzing the parsers');
 propertyTests(test)('no mutated sample of any format makes a parser throw', async ({ forAll }) => {
   const byFormat = samplesByFormat();
   for (const format of ['shell', 'ansible', 'markdown', 'yaml', 'json', 'lines', 'haproxy']) assert.ok(byFormat.has(format), format);
-  await forAll(mutatedSamples(byFormat), { seed: 1, cases: 400 }, (sample, checked) => {
+  await forAll(mutatedSamples(byFormat), { seed: 1, cases: 400, inCi: 100 }, (sample, checked) => {
     readSample(sample);
     checked();
   });

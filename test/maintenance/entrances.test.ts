@@ -123,7 +123,7 @@ test('fix takes a node out of its balancer, and puts it back only after the rebo
 const waves = (files, ...args) => json(files, 'waves', ...Object.keys(files), '--max-wave', '3', ...args);
 
 property('no wave holds all members of a balancer, or all nodes of a DaemonSet', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 8, minChecked: 8 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 8, inCi: 2, minChecked: 8 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const first = below(4);
     const pair = [first, (first + 1 + below(3)) % 4].map((index) => index + 1);

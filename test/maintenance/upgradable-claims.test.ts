@@ -214,7 +214,7 @@ propertyTests(test)(
   async ({ forAll }) =>
     await forAll(
       upgrades,
-      { seed: 1, cases: 60, minChecked: 50, shrink: false },
+      { seed: 1, cases: 60, inCi: 15, minChecked: 50, shrink: false },
       ({ minor, minors, patch, lags, node, ...more }, checked) => {
         const [kubeletVersion, kubeProxyVersion] = lags.map((lag) => `v1.${minor - lag}.2${more.build}`);
         const text = clusterOf(minor, { ...more, node: { ...node, kubeletVersion, kubeProxyVersion } });

@@ -63,7 +63,7 @@ const summarizeImpact = ({ kind, class: key, from, to, fraction, pinned, certain
 
 property('skipping combinations of independent unknowns changes no certainty, interval or worst case', async ({ forAll }) => {
   let saved = 0;
-  await forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 42, minChecked: 15, shrink: false }, ([made, gap], checked) => {
+  await forAll(fc.tuple(cases, gaps), { seed: 20261124, cases: 42, inCi: 10, minChecked: 15, shrink: false }, ([made, gap], checked) => {
     const { inventory, plan } = forget({ ...made, moves: made.moves.slice(0, 4) }, gap);
     const full = runToCompletion(explore(inventory, plan, FULL, { always: 'product' }));
     if (full.factorised || full.runs.length < 12) return;
@@ -80,7 +80,7 @@ property(
   'drains and reboots of workers get the answer of the full product, and at least half of them with half of its runs',
   ({ forSeeds }) => {
     const shares: number[] = [];
-    forSeeds({ seed: 1, cases: 40, minChecked: 3 }, (seed, checked) => {
+    forSeeds({ seed: 1, cases: 40, inCi: 12, minChecked: 3 }, (seed, checked) => {
       const { inventory, plan } = workerCase(seed);
       const usual = runToCompletion(explore(inventory, plan, FULL));
       if (!usual.factorised || !usual.exhaustive) return;

@@ -72,7 +72,7 @@ function rebootsOf(text: string, inventory: string): string[] {
 property('a fix adds or worsens no error, keeps all maintenance steps and comments, and is idempotent', async ({ forAll }) => {
   await forAll(
     fc.tuple(workloads, fc.array(step, { minLength: 1, maxLength: 2 }), fc.constantFrom(undefined, '10m')),
-    { ...SAMPLE, cases: 12, minChecked: 3, shrink: false },
+    { ...SAMPLE, cases: 12, inCi: 2, minChecked: 3, shrink: false },
     ([apps, groups, window], checked) => {
       const steps = groups.flat();
       const inventory = cluster(apps);

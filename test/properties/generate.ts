@@ -214,4 +214,4 @@ export const predicted = (inventory: Inventory, plan: Plan): Impact[] =>
   aggregateImpacts(runToCompletion(explore(inventory, plan, 256)), buildPopulation(inventory, plan).total);
 
 /** The usual sample of generated clusters. */
-export const SAMPLE = { seed: 20261124, cases: 36 } as const;
+export const SAMPLE = { seed: 20261124, cases: 36, inCi: 12 } as const;

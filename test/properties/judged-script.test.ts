@@ -50,7 +50,7 @@ function caseOf(seed: number) {
 
 property('an order that passes has a script that passes, in which lint finds no harm that the forecast does not name', ({ forSeeds }) => {
   const counts = { cases: 0, refusedFirst: 0, withoutOrder: 0, harms: 0 };
-  forSeeds({ seed: 1, cases: 8, minChecked: 7 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 8, inCi: 1, minChecked: 7 }, (seed, checked) => {
     const { text, args, language } = caseOf(seed);
     const { folder, remove } = folderWith({ 'cluster.json': text });
     const policy: string[] = [];

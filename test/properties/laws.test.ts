@@ -77,7 +77,7 @@ property('concurrent impacts of one kind never count more nodes than the cluster
 });
 
 property('the same input gives the same bytes', async ({ forAll }) => {
-  await forAll(cases, { ...SAMPLE, cases: 12 }, (made, checked) => {
+  await forAll(cases, { ...SAMPLE, cases: 12, inCi: 3 }, (made, checked) => {
     assert.is(JSON.stringify(simulateCase(made)), JSON.stringify(simulateCase(made)));
     checked();
   });
@@ -115,7 +115,7 @@ property('renaming inputs changes only the names in the result', async ({ forAll
 });
 
 property('the result does not depend on node order, or on whether nodes are grouped', async ({ forAll }) => {
-  await forAll(cases, { ...SAMPLE, cases: 30, minChecked: 20 }, (made, checked) => {
+  await forAll(cases, { ...SAMPLE, cases: 30, inCi: 8, minChecked: 20 }, (made, checked) => {
     const plan = planDocument(made);
     const plain = inventoryDocument(made);
     const spec = plain.spec as { nodes: { name: string; count?: number }[] };

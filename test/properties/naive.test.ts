@@ -27,7 +27,7 @@ const NEAR = 40;
 
 property('simulating node classes and single nodes gives the same counts of stale watches and failing DNS lookups', async ({ forAll }) => {
   let compared = 0;
-  await forAll(plain, { ...SAMPLE, cases: 150, minChecked: 140 }, (made, checked) => {
+  await forAll(plain, { ...SAMPLE, cases: 150, inCi: 50, minChecked: 140 }, (made, checked) => {
     const events = planEventsOf(made);
     const impacts = impactsOf(made);
     const recoveries = impacts.flatMap(({ from, to }) => [from / 1000, ...(to === null ? [] : [to / 1000])]);

@@ -57,7 +57,7 @@ function harmsIn(snapshot: Item): { harms: string[]; notes: string[] } {
 const together = (nodes: string[], used: string[]) => nodes.find((node) => used.includes(node)) ?? nodes[0]!;
 
 property('the printed commands remove what they claim, add nothing, and are all needed', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 5, minChecked: 4 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 5, inCi: 1, minChecked: 4 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const files = { 'cluster.json': snapshotOf(generate(below)) };
     const snapshot = JSON.parse(files['cluster.json']);

@@ -47,7 +47,7 @@ function randomApps(seed: number): Item[][] {
 const harmed = (harms: Item[]): string[] => harms.filter(({ result }) => result !== 'safe').map(({ target }) => target);
 
 property('with the printed commands, the avoided harms are gone and no other is new', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 12, minChecked: 5 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 12, inCi: 4, minChecked: 5 }, (seed, checked) => {
     const files = filesOf(randomApps(seed));
     const { harms, preparation } = drainable(files, 'worker-1');
     if (preparation.commands.length === 0) return assert.equal(preparation.avoids, []);

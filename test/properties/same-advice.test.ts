@@ -37,7 +37,7 @@ const SETTINGS = [
 const namedIn = (texts, pattern) => NAMES.filter((name) => texts.some((text) => pattern.test(text) && text.includes(name.slice(4))));
 
 property('drainable, waves, lint and both forms of fix advise alike', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 10, minChecked: 7 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 10, inCi: 2, minChecked: 7 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const drawn = NAMES.map((name) => {
       const [[program, allowed], [setting, excluded]] = [PROGRAMS[below(PROGRAMS.length)], SETTINGS[below(SETTINGS.length)]];

@@ -86,7 +86,7 @@ function generate(seed: number): Cluster {
 }
 
 property('a drain has the same harms, pods and times with only the workloads that it reaches', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 40, minChecked: 30 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 40, inCi: 10, minChecked: 30 }, (seed, checked) => {
     const { pick, chance } = randomOf(-seed);
     const cluster = assessorOf(generate(seed));
     const { inventory } = cluster;
@@ -110,7 +110,7 @@ property('a drain has the same harms, pods and times with only the workloads tha
 });
 
 property('a patched cluster has the same drains if only the patched namespace is read again', ({ forSeeds }) => {
-  forSeeds({ seed: 1, cases: 12, minChecked: 4 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 12, inCi: 3, minChecked: 4 }, (seed, checked) => {
     const cluster = generate(seed);
     const work = patchesFor(cluster, APPS.slice(0, 4));
     let step = work.next();

@@ -20,7 +20,7 @@ function outcome(text: string) {
 }
 
 property('reordering or renaming the workers changes no impact of a drain or a reboot', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 60, minChecked: 40 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 60, inCi: 10, minChecked: 40 }, (seed, checked) => {
     const { pick, chance } = randomOf(seed + 1);
     const documents = JSON.parse(JSON.stringify(workerDocuments(seed)));
     const { nodes, workloads } = documents[0].spec;

@@ -58,7 +58,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
   oracle: {
     acceptances: {
       purpose: 'Checks that only harmful edits end an acceptance',
-      command: 'SEEDS=${SEEDS:-40} tsx test/run.ts approval/acceptances',
+      command: 'SEEDS=${SEEDS:-40} tsx test/run.ts --long approval/acceptances',
     },
     apis: { purpose: 'Compares the table of removed APIs with Pluto and the API sources', command: 'tsx test/lab/removed-apis.ts' },
     'balancer-edits': {
@@ -101,7 +101,7 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
     accepted: { purpose: 'Lints planted mistakes with the entries of their sound plans', command: 'tsx test/pairs/run-accepted.ts' },
     thresholds: {
       purpose: 'Runs each rule case under every threshold and command',
-      command: 'STRIDE=1 tsx test/run.ts approval/thresholds',
+      command: 'STRIDE=1 tsx test/run.ts --long approval/thresholds',
     },
     waits: {
       purpose: 'Runs polling scripts in Bash against servers in every state',

@@ -82,7 +82,7 @@ const counted = (harms) => harms.filter(({ result }) => result !== 'safe');
 const summaryOf = ({ result, harms }) => [result, counted(harms).map((harm) => `${harm.result} ${harm.target} ${harm.seconds}`)];
 
 property('lint, drainable, the gate, review and waves reach the same decision about the same drain', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 12 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 12, inCi: 2 }, (seed, checked) => {
     const { node, options, hasBaseline, ...generated } = randomCase(seed);
     const files = hasBaseline ? withBaseline(generated.files, node) : generated.files;
     const named = drainable(files, node, ...options);

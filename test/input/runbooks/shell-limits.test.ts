@@ -70,7 +70,7 @@ const damaged = fc
   .map(([text, at, noise]) => text.slice(0, at) + noise + text.slice(at + 1));
 
 property('any script gives steps, an error or the note that it changes nothing, with locations inside the file', async ({ forAll }) => {
-  await forAll(fc.oneof(script(1), script(3), damaged), { seed: 25, cases: 300, minChecked: 75 }, (text: string, checked) => {
+  await forAll(fc.oneof(script(1), script(3), damaged), { seed: 25, cases: 300, inCi: 75, minChecked: 75 }, (text: string, checked) => {
     const { pairs, findings, sources } = read([runbook('run.sh', text), cluster]);
     assert.ok(
       pairs[0]?.plan.steps.length || findings.some(({ severity, message }) => severity === 'error' || message.startsWith('no step of')),
@@ -95,7 +95,7 @@ const LANGUAGES = {
 property('any program for a text filter gives output or an unknown value', async ({ forAll }) => {
   for (const [command, vocabulary] of Object.entries(LANGUAGES)) {
     const programs = fc.array(fc.constantFrom(...vocabulary.split(' ')), { maxLength: 9 });
-    await forAll(programs, { seed: 25, cases: 60 }, (tokens, checked) => {
+    await forAll(programs, { seed: 25, cases: 60, inCi: 15 }, (tokens, checked) => {
       const text = `kubectl get no cp-1 cp-2 -o json | ${command} '${tokens
         .join(' ')
         .replaceAll('~.', ' .')

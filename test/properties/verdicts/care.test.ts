@@ -93,7 +93,7 @@ function assertStatus(plan, expected) {
 }
 
 property('only the aim of a program decides', ({ forSeeds }) =>
-  forSeeds({ seed: 11_000, cases: 12 }, (seed, checked) => {
+  forSeeds({ seed: 11_000, cases: 12, inCi: 3 }, (seed, checked) => {
     const choices = choicesOf(seed);
     const { pick, some } = choices;
     const planWith = randomPlan(choices);

@@ -52,7 +52,7 @@ test.after(() => {
 
 for (const [title, edit] of Object.entries(EDITS))
   property(title, ({ forSeeds }) =>
-    forSeeds({ seed: 9700, cases: 8, minChecked: 5 }, (seed, checked) => {
+    forSeeds({ seed: 9700, cases: 8, inCi: 2, minChecked: 5 }, (seed, checked) => {
       const choices = choicesOf(seed);
       const cluster = randomCluster(choices);
       const { nodes, lines } = randomLoop(choices, cluster);

@@ -94,7 +94,7 @@ function verdictOf(form: keyof typeof FORMS, { live, pods, manifest, lines }) {
 }
 
 property('a snapshot never gives a better verdict than the dump, unless it says that it is incomplete', ({ forSeeds }) =>
-  forSeeds({ seed: 11_100, cases: 16, minChecked: 5 }, (seed, checked) => {
+  forSeeds({ seed: 11_100, cases: 16, inCi: 5, minChecked: 5 }, (seed, checked) => {
     const given = randomCase(seed);
     const dump = verdictOf('dump', given);
     if (dump.code === 'no-impact-predicted') return;

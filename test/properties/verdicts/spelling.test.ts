@@ -99,7 +99,7 @@ const PAIRS = {
 
 for (const [title, spell] of Object.entries(PAIRS))
   property(title, ({ forSeeds }) =>
-    forSeeds({ seed: 8100, cases: 5 }, (seed, checked) => {
+    forSeeds({ seed: 8100, cases: 5, inCi: 1 }, (seed, checked) => {
       const choices = choicesOf(seed);
       const cluster = randomCluster(choices);
       const rounds = randomRounds(choices, cluster);

@@ -111,7 +111,7 @@ function lint(files) {
 
 for (const [title, mutate] of Object.entries(MUTATIONS))
   property(title, ({ forSeeds }) =>
-    forSeeds({ seed: 8200, cases: 5, minChecked: 3 }, (seed, checked) => {
+    forSeeds({ seed: 8200, cases: 5, inCi: 1, minChecked: 3 }, (seed, checked) => {
       const choices = choicesOf(seed);
       const inputs = mutate(choices, randomCluster(choices));
       const [known, unknown] = inputs.map(lint);

@@ -40,7 +40,7 @@ const PLANS = {
 
 for (const [title, worsen] of Object.entries(PLANS))
   property(title, ({ forSeeds }) =>
-    forSeeds({ seed: 8300, cases: 5 }, (seed, checked) => {
+    forSeeds({ seed: 8300, cases: 5, inCi: 1 }, (seed, checked) => {
       const choices = choicesOf(seed);
       const { pick } = choices;
       const cluster = randomCluster(choices);
@@ -88,7 +88,7 @@ const COMMANDS = [
 
 for (const [title, worsen] of Object.entries(WORKLOADS))
   property(title, ({ forSeeds }) =>
-    forSeeds({ seed: 8400, cases: 3 }, (seed, checked) => {
+    forSeeds({ seed: 8400, cases: 3, inCi: 1 }, (seed, checked) => {
       const choices = choicesOf(seed);
       const cluster = { ...randomCluster(choices), version: 'v1.34.0' };
       const victim = {

@@ -69,7 +69,7 @@ property('any playbook is either read or refused with a location', async ({ forA
   const header = fc.oneof(fc.constant({}), mapping('hosts serial order strategy vars vars_files roles handlers'));
   await forAll(
     fc.tuple(header, task, task, fc.array(inventoryLine, { maxLength: 2 })),
-    { seed: 1, cases: 600, minChecked: 250 },
+    { seed: 1, cases: 600, inCi: 150, minChecked: 250 },
     ([keywords, first, second, lines], checked) => {
       const text = `- hosts: localhost\n- ${JSON.stringify({ hosts: 'all', tasks: [first, second], ...keywords })}`;
       try {

@@ -90,7 +90,7 @@ property('any justfile or Taskfile gives steps or an error, with locations insid
       'task templates ZONE=$A NAMES=$B',
     ]),
   );
-  await forAll(inputs, { seed: 25, cases: 200, minChecked: 150 }, ({ call, files }, checked) => {
+  await forAll(inputs, { seed: 25, cases: 200, inCi: 50, minChecked: 150 }, ({ call, files }, checked) => {
     try {
       for (const { at } of stepsOf('run.sh', call, { files }).problems)
         assert.ok(at.start >= 0 && at.start <= at.end && at.end <= (files[at.file] ?? call).length);

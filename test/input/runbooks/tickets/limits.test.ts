@@ -30,7 +30,7 @@ for (const [file, header] of [
   ['a.csv', 'Action,Node,Command,Check\n'],
 ])
   property(`any ${file} is read or rejected, and all locations are within the file`, async ({ forAll }) => {
-    await forAll(soup, { seed: 25, cases: 600, minChecked: 450 }, (text, checked) => {
+    await forAll(soup, { seed: 25, cases: 600, inCi: 100, minChecked: 450 }, (text, checked) => {
       const places = placesIn(file, header + text);
       for (const { start, end } of places) assert.ok(start >= 0 && start <= end && end <= (header + text).length);
       if (places.length > 0) checked();
@@ -55,7 +55,7 @@ property('an instruction to stop a node is a step, a warning or an error', async
     fc.constantFrom(' cp-1', ' the node', ' all masters', ' it'),
     fc.constantFrom('', '.', ' twice', ' to avoid trouble', ' (5 min)'),
   );
-  await forAll(sentence, { seed: 25, cases: 600 }, (parts, checked) => {
+  await forAll(sentence, { seed: 25, cases: 600, inCi: 100 }, (parts, checked) => {
     // The order of Chinese words does not tell an instruction from a description, so a guess is enough.
     const isGuessed = parts[2] === '重启' && guessedLines(parts.join('')).length > 0;
     if (!isGuessed) assert.match(summary('a.md', parts.join('')), /reboot|shutdown|warning|error/);
