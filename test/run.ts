@@ -10,9 +10,9 @@ import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bundleTests, root } from './runner/bundle.js';
 import { expectedSeconds, recordDurations } from './runner/durations.js';
-import { GROUPS, type Group, groupOfFile, mayHaveTests } from './runner/groups.js';
+import { GROUPS, type Group, groupOfFile, mayBelongTo, mayHaveTests } from './runner/groups.js';
 import { withLock } from './runner/lock.js';
-import { type Result, runJobs } from './runner/pool.js';
+import { type Result, runJobs, type Setup } from './runner/pool.js';
 import { BUILD_LOCK, buildNeededBy, rebuildIfStale, regenerateIfStale } from './runner/rebuild.js';
 import type { Counts, Job } from './runner/worker.js';
 
@@ -46,7 +46,7 @@ function testFiles(parts: readonly string[]): string[] {
 }
 
 /** Starts the longest files first, so that the workers end together. */
-async function runAll(jobs: readonly Job[], script: string, folder: string): Promise<Result[]> {
+async function runAll(jobs: readonly Job[], setup: Setup): Promise<Result[]> {
   const seconds = ({ name, groups }: Job) => expectedSeconds(name, groups);
   const sorted = jobs.toSorted((a, b) => seconds(b) - seconds(a));
   const busy = sorted.filter(({ name }) => groupOfFile(name) !== 'lab');
@@ -54,10 +54,10 @@ async function runAll(jobs: readonly Job[], script: string, folder: string): Pro
   const sensitive = sorted.filter(({ name }) => TIMING_SENSITIVE.test(name));
   const useful = Math.ceil(busy.reduce((sum, job) => sum + seconds(job), 0) / SECONDS_PER_WORKER);
   const together = await Promise.all([
-    runJobs(busy, Math.min(useful, availableParallelism(), MAX_WORKERS), script, folder),
-    runJobs(waiting, LAB_WORKERS, script, folder),
+    runJobs(busy, Math.min(useful, availableParallelism(), MAX_WORKERS), setup),
+    runJobs(waiting, LAB_WORKERS, setup),
   ]);
-  return [...together.flat(), ...(await runJobs(sensitive, 1, script, folder))];
+  return [...together.flat(), ...(await runJobs(sensitive, 1, setup))];
 }
 
 const { values: options, positionals: parts } = parseArgs({
@@ -81,7 +81,7 @@ if (options.group === 'properties') {
   process.env.PREMORTEM_FRESH_RUN = JSON.stringify(freshRun);
 } else if ((options.seed ?? options.count) !== undefined) stop('--seed and --count are options of npm run test:properties');
 if (options.long || options.group === 'properties') process.env.PREMORTEM_LONG = '1';
-const names = testFiles(parts).filter((name) => groups.includes(groupOfFile(name) ?? groups[0]!));
+const names = testFiles(parts).filter((name) => groups.some((group) => mayBelongTo(name, group)));
 
 mkdirSync(join(root, '.tmp'), { recursive: true });
 const folder = mkdtempSync(join(root, '.tmp/tests-'));
@@ -97,9 +97,10 @@ const { files, worker } = await withLock(BUILD_LOCK, async () => {
   await regenerateIfStale();
   const bundled = await bundleTests(names, folder).catch(() => stop('the tests could not be bundled'));
   const selected = bundled.files.filter(({ name, imports }) => groups.some((group) => mayHaveTests(name, imports, group)));
-  rebuildIfStale(new Set(selected.map(buildNeededBy)));
   return { files: selected, worker: bundled.worker };
 });
+// The files that import the sources start meanwhile.
+const built = withLock(BUILD_LOCK, () => rebuildIfStale(new Set(files.map(buildNeededBy)))).catch(() => stop('the build failed'));
 const { verbose, title } = options;
 const jobs = files.map(
   (file): Job => ({
@@ -111,7 +112,8 @@ const jobs = files.map(
     title,
   }),
 );
-const results = await runAll(jobs, worker, folder);
+const results = await runAll(jobs, { script: worker, folder, built });
+await built;
 if (options.record) recordDurations(groups[0]!, results);
 
 const total = (key: keyof Counts) => results.reduce((sum, result) => sum + result[key], 0);

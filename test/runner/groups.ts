@@ -17,6 +17,12 @@ export function groupOfFile(name: string): Group | undefined {
   return name === 'tooling/install.test.ts' ? 'install' : undefined;
 }
 
+/** Whether the name of a file allows tests of a group. Other files need not be bundled. */
+export function mayBelongTo(name: string, group: Group): boolean {
+  const whole = groupOfFile(name);
+  return whole === undefined ? group === groupIn(name, 'node') || group in DECLARED_BY : whole === group;
+}
+
 /** Whether a file may have tests of a group. `imports` are the modules of `test/` that it loads, directly or not. */
 export function mayHaveTests(name: string, imports: ReadonlySet<string>, group: Group): boolean {
   const whole = groupOfFile(name);

@@ -11,6 +11,15 @@ export interface Result extends Counts {
   readonly seconds: number;
 }
 
+export interface Setup {
+  /** The bundle of the worker. */
+  readonly script: string;
+  /** Keeps the logs. */
+  readonly folder: string;
+  /** Resolves once `dist/` is up to date. */
+  readonly built: Promise<void>;
+}
+
 /** A file that takes this many seconds prints its time. */
 const SLOW = 5;
 
@@ -27,11 +36,13 @@ function ask(worker: ChildProcess, job: Job): Promise<Counts | undefined> {
 }
 
 /** Runs jobs until there are none. A file's output is printed when it ends, so that files do not interleave. */
-async function drain(take: () => Job | undefined, script: string, logFile: string): Promise<Result[]> {
+async function drain(take: () => Job | undefined, { script, folder, built }: Setup): Promise<Result[]> {
   const results: Result[] = [];
+  const logFile = join(folder, `${crypto.randomUUID()}.log`);
   const log = openSync(logFile, 'a');
   let worker: ChildProcess | undefined;
   for (let job = take(); job !== undefined; job = take()) {
+    if (job.usesBuild) await built;
     // An explicit `execArgv` keeps tsx out of the worker.
     worker ??= fork(script, { execArgv: NODE_FLAGS, stdio: ['ignore', log, log, 'ipc'] });
     const started = performance.now();
@@ -52,18 +63,18 @@ async function drain(take: () => Job | undefined, script: string, logFile: strin
 }
 
 /**
- * Starts the jobs in their order, on `workers` processes that run `script`. Their logs are kept in `folder`.
+ * Starts the jobs in their order, on `workers` processes.
  * V8 spends about as much time optimising the simulation as running it, and does so again for every copy of the code. So half of the
  * workers prefer the files that use the build, and the others those that import the sources.
  */
-export async function runJobs(jobs: readonly Job[], workers: number, script: string, folder: string): Promise<Result[]> {
+export async function runJobs(jobs: readonly Job[], workers: number, setup: Setup): Promise<Result[]> {
   const queue = [...jobs];
   function take(prefersBuild: boolean): Job | undefined {
     const preferred = workers === 1 ? 0 : queue.findIndex(({ usesBuild }) => usesBuild === prefersBuild);
     return queue.splice(Math.max(preferred, 0), 1)[0];
   }
   const lanes = Array.from({ length: workers }, (_, index) =>
-    drain(() => take(index % 2 === 0), script, join(folder, `${crypto.randomUUID()}.log`)),
+    drain(() => take(index % 2 === 0), setup),
   );
   return (await Promise.all(lanes)).flat();
 }

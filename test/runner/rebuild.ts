@@ -1,5 +1,6 @@
 /** Brings `src/generated/` and `dist/` up to date for the tests. Both builds date their output to the moment at which they started. */
-import { execFileSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
@@ -30,7 +31,10 @@ export function isStale(outputs: readonly string[], inputs: readonly string[]): 
   return inputs.some((path) => (stat(path)?.ctimeMs ?? Infinity) >= builtAt);
 }
 
-const runTool = (...args: string[]) => execFileSync(process.execPath, ['--import', 'tsx', ...args], { cwd: root, stdio: 'inherit' });
+async function runTool(...args: string[]): Promise<void> {
+  const [status] = await once(spawn(process.execPath, ['--import', 'tsx', ...args], { cwd: root, stdio: 'inherit' }), 'exit');
+  if (status !== 0) throw new Error(`${args[0]} failed`);
+}
 
 export async function regenerateIfStale(): Promise<void> {
   writeIndexes();
@@ -38,9 +42,9 @@ export async function regenerateIfStale(): Promise<void> {
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
   const generated = ['documents.ts', 'validators.js', 'maintain.ts', 'footprints.ts'].map((name) => `src/generated/${name}`);
-  if (isStale(generated, [...MANIFESTS, ...sources, ...footprintFiles(), ...tree('src/kubernetes/procedure/waves')])) runTool(GENERATOR);
+  if (isStale(generated, [...MANIFESTS, ...sources, ...footprintFiles(), ...tree('src/kubernetes/procedure/waves')])) await runTool(GENERATOR);
   const tables = [TABLE_COMPILER, 'src/input/read/version-checks.ts', 'src/generated/validators.js', ...tree('versions')];
-  if (isStale(['src/generated/versions.ts'], tables)) runTool(TABLE_COMPILER);
+  if (isStale(['src/generated/versions.ts'], tables)) await runTool(TABLE_COMPILER);
 }
 
 const textOf = (name: string) => readFileSync(join(root, 'test', name), 'utf8');
@@ -52,9 +56,9 @@ export function buildNeededBy({ imports }: BundledFile): 'all' | 'cli' | undefin
   return texts.some((text) => /^import [^;]*(\*|\bpremortem\b|\bentry\b)[^;]* from '.*\/premortem\.js'/m.test(text)) ? 'cli' : undefined;
 }
 
-export function rebuildIfStale(needs: ReadonlySet<ReturnType<typeof buildNeededBy>>): void {
+export async function rebuildIfStale(needs: ReadonlySet<ReturnType<typeof buildNeededBy>>): Promise<void> {
   if (!needs.has('all') && !needs.has('cli')) return;
   const outputs = needs.has('all') ? ['dist/cli.cjs', 'dist/library.mjs'] : ['dist/cli.cjs'];
   if (isStale(outputs, [...MANIFESTS, ...tree('src'), ...tree('rules')]))
-    runTool('src/tooling/build.ts', ...(needs.has('all') ? [] : ['--cli-only']));
+    await runTool('src/tooling/build.ts', ...(needs.has('all') ? [] : ['--cli-only']));
 }

@@ -7,5 +7,5 @@ import { BUILD_LOCK, rebuildIfStale, regenerateIfStale } from './rebuild.js';
 mkdirSync(dirname(BUILD_LOCK), { recursive: true });
 await withLock(BUILD_LOCK, async () => {
   await regenerateIfStale();
-  rebuildIfStale(new Set(['all']));
+  await rebuildIfStale(new Set(['all']));
 });
