@@ -14,14 +14,27 @@ const cpuLimit = (unmutatedSeconds: number): number => Math.ceil(15 + 3 * unmuta
 const ELAPSED_PER_CPU_SECOND = 20;
 const UNMUTATED_CPU_LIMIT = 600;
 
-function runWorker(worker: string, folder: string, job: Job, cpuSeconds: number) {
+export interface Setup {
+  readonly worker: string;
+  readonly folder: string;
+  /** The tests of a long run count too. */
+  readonly isLong: boolean;
+}
+
+function runWorker({ worker, folder, isLong }: Setup, job: Job, cpuSeconds: number) {
   const jobFile = join(folder, 'job.json');
   writeFileSync(jobFile, JSON.stringify(job));
   // A test that fails or is stopped may leave its temporary files.
   const temporary = mkdtempSync(join(tmpdir(), 'mutant-'));
   try {
     return spawnSync('sh', ['-c', `ulimit -c 0; ulimit -t ${cpuSeconds}; exec "$@"`, 'sh', process.execPath, worker, jobFile], {
-      env: { ...process.env, MUTATION_FOLDER: folder, TMPDIR: temporary, NODE_OPTIONS: '--max-old-space-size=1024' },
+      env: {
+        ...process.env,
+        ...(isLong && { PREMORTEM_LONG: '1' }),
+        MUTATION_FOLDER: folder,
+        TMPDIR: temporary,
+        NODE_OPTIONS: '--max-old-space-size=1024',
+      },
       stdio: ['ignore', 'ignore', 'pipe'],
       encoding: 'utf8',
       timeout: cpuSeconds * ELAPSED_PER_CPU_SECOND * 1000,
@@ -32,9 +45,9 @@ function runWorker(worker: string, folder: string, job: Job, cpuSeconds: number)
 }
 
 /** Throws unless the unmutated tests pass. The result judges a mutant by the tests that reach it, the quickest first. */
-export function prepareJudge(worker: string, bundles: readonly string[], folder: string): (mutant: Mutant) => Outcome {
-  const output = join(folder, 'measured.json');
-  const unmutated = runWorker(worker, folder, { bundles, output }, UNMUTATED_CPU_LIMIT);
+export function prepareJudge(setup: Setup, bundles: readonly string[]): (mutant: Mutant) => Outcome {
+  const output = join(setup.folder, 'measured.json');
+  const unmutated = runWorker(setup, { bundles, output }, UNMUTATED_CPU_LIMIT);
   if (unmutated.status !== 0) throw new Error(`the tests fail without a mutant:\n${withSourcePositions(unmutated.stderr)}`);
   const measured: MeasuredTest[] = JSON.parse(readFileSync(output, 'utf8'));
   measured.sort((a, b) => a.seconds - b.seconds);
@@ -42,7 +55,7 @@ export function prepareJudge(worker: string, bundles: readonly string[], folder:
     const reaching = measured.filter(({ reached }) => isStatic || reached.includes(id));
     if (reaching.length === 0) return 'not reached';
     const job = { mutant: id, tests: reaching.map(({ bundle, index }) => ({ bundle, index })) };
-    const { status, signal } = runWorker(worker, folder, job, cpuLimit(reaching.reduce((sum, { seconds }) => sum + seconds, 0)));
+    const { status, signal } = runWorker(setup, job, cpuLimit(reaching.reduce((sum, { seconds }) => sum + seconds, 0)));
     if (signal === 'SIGINT') throw new Error('interrupted');
     return status === 0 ? 'survived' : signal ? 'timed out' : 'killed';
   };

@@ -1,11 +1,12 @@
 /**
- * Usage: npm run mutation -- [--seed N] [--count N] [--file PART] [AREA ...]
+ * Usage: npm run mutation -- [--seed N] [--count N] [--file PART] [--long] [AREA ...]
  *
  * Samples mutants of each area and reports those that its tests do not kill. CONTRIBUTING.md describes the method.
  */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import { lazy } from '../../src/model/memoize.js';
 import { root } from '../runner/bundle.js';
 import { regenerateIfStale } from '../runner/rebuild.js';
 import { AREAS } from './areas.js';
@@ -32,7 +33,12 @@ function summarize(outcomes: readonly Outcome[]): string {
 }
 
 const { values: options, positionals } = parseArgs({
-  options: { seed: { type: 'string', default: '1' }, count: { type: 'string', default: '50' }, file: { type: 'string', default: '' } },
+  options: {
+    seed: { type: 'string', default: '1' },
+    count: { type: 'string', default: '50' },
+    file: { type: 'string', default: '' },
+    long: { type: 'boolean', default: false },
+  },
   allowPositionals: true,
 });
 for (const name of ['seed', 'count'] as const) if (!/^[1-9]\d*$/.test(options[name])) stop(`--${name} must be a positive integer`);
@@ -66,14 +72,20 @@ const { worker, files } = await bundleMutants(
   folder,
 );
 const total: Outcome[] = [];
+let killedOnlyByLongRun = 0;
 for (const { name, tests, population, mutants } of areas) {
   const bundles = files.filter((file) => tests.includes(file.name)).map(({ bundle }) => bundle);
-  const judge = prepareJudge(worker, bundles, folder);
+  const judge = prepareJudge({ worker, folder, isLong: false }, bundles);
+  const longJudge = lazy(() => prepareJudge({ worker, folder, isLong: true }, bundles));
   const outcomes: Outcome[] = [];
   for (const mutant of mutants) {
     const outcome = judge(mutant);
     if (outcome !== 'killed') console.log(`${outcome}: ${mutant.description}`);
     outcomes.push(outcome);
+    if (options.long && !isKill(outcome) && isKill(longJudge()(mutant))) {
+      console.log('  a long run kills it');
+      killedOnlyByLongRun++;
+    }
     // Lets the signal handlers run.
     await new Promise(setImmediate);
   }
@@ -82,4 +94,5 @@ for (const { name, tests, population, mutants } of areas) {
 }
 const percent = (100 * total.filter(isKill).length) / total.length;
 console.log(`seed ${options.seed}: ${summarize(total)}: ${percent.toFixed(1)}%, and the target is ${TARGET_PERCENT}%`);
+if (options.long) console.log(`a long run kills ${killedOnlyByLongRun} more`);
 process.exitCode = percent >= TARGET_PERCENT ? 0 : 1;

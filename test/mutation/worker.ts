@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Callback } from 'uvu';
+import { isLongRun } from '../long.js';
 import { type DeclaredSuite, type DeclaredTest, declared } from '../runner/declare.js';
 import { mutation } from './switch.js';
 
@@ -37,7 +38,9 @@ async function load(bundle: string): Promise<LoadedTest[]> {
   await import('../../src/plugins/registry/all.js');
   await import(pathToFileURL(bundle).href);
   const all = declared.splice(0).flatMap((suite) => suite.tests.map((test) => ({ ...test, suite })));
-  const tests = all.filter(({ groups = ['node'], missing, isLong }) => groups.includes('node') && missing === undefined && !isLong);
+  const tests = all.filter(
+    ({ groups = ['node'], missing, isLong }) => groups.includes('node') && missing === undefined && (isLongRun || !isLong),
+  );
   files.set(bundle, tests);
   for (const suite of new Set(tests.map((test) => test.suite))) {
     started.add(suite);

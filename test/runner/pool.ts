@@ -73,8 +73,6 @@ export async function runJobs(jobs: readonly Job[], workers: number, setup: Setu
     const preferred = workers === 1 ? 0 : queue.findIndex(({ usesBuild }) => usesBuild === prefersBuild);
     return queue.splice(Math.max(preferred, 0), 1)[0];
   }
-  const lanes = Array.from({ length: workers }, (_, index) =>
-    drain(() => take(index % 2 === 0), setup),
-  );
+  const lanes = Array.from({ length: workers }, (_, index) => drain(() => take(index % 2 === 0), setup));
   return (await Promise.all(lanes)).flat();
 }

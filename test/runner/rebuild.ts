@@ -42,7 +42,8 @@ export async function regenerateIfStale(): Promise<void> {
   const { metafile } = await build({ ...options, absWorkingDir: root, entryPoints: [GENERATOR] });
   const sources = Object.keys(metafile.inputs).map((input) => input.replace(/ with \{.*$/, ''));
   const generated = ['documents.ts', 'validators.js', 'maintain.ts', 'footprints.ts'].map((name) => `src/generated/${name}`);
-  if (isStale(generated, [...MANIFESTS, ...sources, ...footprintFiles(), ...tree('src/kubernetes/procedure/waves')])) await runTool(GENERATOR);
+  if (isStale(generated, [...MANIFESTS, ...sources, ...footprintFiles(), ...tree('src/kubernetes/procedure/waves')]))
+    await runTool(GENERATOR);
   const tables = [TABLE_COMPILER, 'src/input/read/version-checks.ts', 'src/generated/validators.js', ...tree('versions')];
   if (isStale(['src/generated/versions.ts'], tables)) await runTool(TABLE_COMPILER);
 }
