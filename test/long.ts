@@ -5,8 +5,16 @@ import { declaring } from './runner/declare.js';
 /** The runner sets this for `--long`. */
 export const isLongRun = process.env.PREMORTEM_LONG !== undefined;
 
+type Register<T> = (title: string, body: Callback<T>) => void;
+
 /** Registers tests that only a long run has. `test` is a suite, or the result of `requires` or `corpusTests`. */
-export const long = <T>(test: (title: string, body: Callback<T>) => void) => declaring(test, { isLong: true });
+export const long = <T>(test: Register<T>) => declaring(test, { isLong: true });
+
+/** `long` for the rows of a table. CI has those whose title contains one of the parts. */
+export const longExcept =
+  <T>(test: Register<T>, parts: readonly string[]): Register<T> =>
+  (title, body) =>
+    (parts.some((part) => title.includes(part)) ? test : long(test))(title, body);
 
 /** All cases in a long run. Otherwise `count` of them, evenly spaced from the first. */
 export function sampleOf<T>(cases: readonly T[], count: number): readonly T[] {

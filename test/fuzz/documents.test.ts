@@ -162,17 +162,19 @@ const CASES = 240;
 /** A mutation counts as checked if it is still valid enough to be simulated. */
 function fuzzWith(forSeeds, make: (text: string, pick: (below: number) => number) => string): void {
   let findings = 0;
+  let cases = 0;
   forSeeds({ seed: 0, cases: CASES, inCi: CASES / 4, minChecked: CASES / 12 }, (seed, checked) => {
     const text = make(seeds[seed % seeds.length]!, randomIntegers(seed));
     try {
       const outputs = everything(text);
+      cases++;
       findings += outputs.findings;
       if (outputs.timelines > 0) checked();
     } catch (error) {
       throw new Error(`${(error as Error).stack}\n\n${text}`, { cause: error });
     }
   });
-  assert.ok(findings > CASES, `${findings} findings: the mutations hardly reach anything`);
+  assert.ok(findings > cases, `${findings} findings: the mutations hardly reach anything`);
 }
 
 const fuzz = suite('fuzzing');
