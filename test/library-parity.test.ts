@@ -6,6 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FORMATS } from '../src/report/reporters.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem, root } from './cli/premortem.js';
+import { long, longExcept } from './long.js';
 
 const { CommandError, diff, formatDiff, formatReport, lint } = await import(pathToFileURL(join(root, 'dist/library.mjs')).href);
 const test = suite('library and command');
@@ -41,12 +42,12 @@ async function lintBoth(paths, options = {}, flags: string[] = [], formats: read
 
 // A ChangePlan, a runbook, a snapshot and a GitOps repository.
 for (const name of ['master-reboot', 'runbooks/table', 'shop', 'gitops'])
-  test(`the library and the command agree on examples/${name}`, async () => {
+  longExcept(test, ['master-reboot'])(`the library and the command agree on examples/${name}`, async () => {
     const { simulated } = await lintBoth([join(root, 'examples', name)]);
     assert.ok(simulated.length > 0);
   });
 
-test('the library and the command agree on ignore comments and baselines, in every format', () =>
+long(test)('the library and the command agree on ignore comments and baselines, in every format', () =>
   inProject(
     { 'plan.yaml': REBOOT, 'inventory.yaml': FRAGILE.replace('1.10 }', `1.10 } # premortem-ignore: ${RULE} -- moves next week`) },
     async () => {
@@ -57,9 +58,10 @@ test('the library and the command agree on ignore comments and baselines, in eve
       const unsuppressed = await lintBoth([], { noIgnores: true }, ['--no-ignores']);
       assert.equal([unsuppressed.status, unsuppressed.report.suppressed.length], [1, 0]);
     },
-  ));
+  ),
+);
 
-test('the library and the command agree on the configuration and on rules that do not load', () =>
+long(test)('the library and the command agree on the configuration and on rules that do not load', () =>
   inProject(
     {
       'plan.yaml': REBOOT,
@@ -72,9 +74,10 @@ test('the library and the command agree on the configuration and on rules that d
       assert.equal([status, ruleProblems[0].rule], [2, 'a/b']);
       assert.not.ok(report.findings.some(({ rule }) => rule === RULE));
     },
-  ));
+  ),
+);
 
-test('the library and the command agree on diff, also when calls overlap', () =>
+long(test)('the library and the command agree on diff, also when calls overlap', () =>
   inProject({ 'a/plan.yaml': REBOOT, 'a/inventory.yaml': INVENTORY, 'b/plan.yaml': REBOOT, 'b/inventory.yaml': FRAGILE }, async () => {
     const results = await Promise.all([diff('a', 'b', { today }), diff('b', 'a', { today, failOn: 'error' }), lint(['a'], { today })]);
     assert.equal(
@@ -83,7 +86,8 @@ test('the library and the command agree on diff, also when calls overlap', () =>
     );
     for (const format of ['pretty', 'markdown', 'github', 'json', 'sarif'])
       assert.is(formatDiff(results[0], format), command('diff', 'a', 'b', '-f', format).stdout);
-  }));
+  }),
+);
 
 test('the encoding of one call does not apply to the next', () =>
   inProject({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN }, async () => {

@@ -8,6 +8,7 @@ import { drainable, drainCommand, filesOf, json, run, snapshotOf } from '../engi
 import { at, node, pod } from '../maintenance/gate/cluster.js';
 import { fix, fixOf, PROBE, SLEEP, server } from './patches/cluster.js';
 import { collected } from '../kubernetes/admission/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('advice on the cluster as it is');
 
@@ -31,13 +32,13 @@ function offers(...apps) {
   return [preparation.commands.length > 0, forGood.changes.length > 0];
 }
 
-test('a probe that a webhook has added counts', () => {
+long(test)('a probe that a webhook has added counts', () => {
   const items = admitted(server('shop/web', [1], { container: SLEEP }), PROBE);
   assert.equal(offers(items), [true, true]);
   assert.not.match(fixOf(items).changes[0].commands.join(), 'tcpSocket');
 });
 
-test('a quota counts init containers and the defaults of a LimitRange, and refuses a pod without limits', () => {
+long(test)('a quota counts init containers and the defaults of a LimitRange, and refuses a pod without limits', () => {
   const memory = (hard) => quota({ hard: { 'limits.memory': hard } }, { 'limits.memory': '2Gi' });
   const withInit = server('shop/web', [1], {
     container: { ...PROBE, ...SLEEP, ...limited('1Mi') },
@@ -51,7 +52,7 @@ test('a quota counts init containers and the defaults of a LimitRange, and refus
   assert.equal(offers(server('shop/web', [1]), memory('6Gi')), [false, false]);
 });
 
-test('a quota applies only within its scopes', () => {
+long(test)('a quota applies only within its scopes', () => {
   const surges = (scope) => offers(server('shop/web', [1]), quota({ hard: { pods: '1' }, ...scope }, { pods: '1' }))[0];
   const ofClass = (operator) => ({ scopeSelector: { matchExpressions: [{ scopeName: 'PriorityClass', operator, values: ['high'] }] } });
   assert.equal(
@@ -66,7 +67,7 @@ test('the new replicas of several workloads share their quota', () => {
   assert.match(remaining[0].reason, 'ResourceQuota q');
 });
 
-test('under Flux, a restart has its field manager, and no patch is printed for pasting', () => {
+long(test)('under Flux, a restart has its field manager, and no patch is printed for pasting', () => {
   const items = server('shop/web', [1]);
   items[0].metadata.labels = { 'kustomize.toolkit.fluxcd.io/name': 'apps', 'kustomize.toolkit.fluxcd.io/namespace': 'flux-system' };
   const files = filesOf([items]);
@@ -101,7 +102,7 @@ test('the target of a proportional autoscaler is not scaled, also after collect'
   }
 });
 
-test('the wait for a rollout outlasts minReadySeconds', () => {
+long(test)('the wait for a rollout outlasts minReadySeconds', () => {
   const files = filesOf([server('shop/web', [1], { workload: { minReadySeconds: 900 } })]);
   const text =
     run(files, 'drainable', 'worker-1', 'cluster.json').stdout +
@@ -143,7 +144,7 @@ test('a single pod whose volume was not seen is not safe within a duration', () 
   assert.match(unseen.harms[0].message, 'PersistentVolume');
 });
 
-test('a default start time is called assumed', () => {
+long(test)('a default start time is called assumed', () => {
   const items = server('shop/web', [1]);
   delete items[1].status.containerStatuses;
   assert.match(json(filesOf([items]), 'drainable', 'worker-1', 'cluster.json').assumed[0], /assumed.*shop\/web/);
@@ -191,7 +192,7 @@ test('a soak time counts only if it covers the slow starts in the dump', () => {
   assert.equal(severities, ['warning', 'info']);
 });
 
-test('the toleration that waves suggests leaves nothing to accept, also without a readiness probe', () => {
+long(test)('the toleration that waves suggests leaves nothing to accept, also without a readiness probe', () => {
   const files = filesOf([server('shop/web', [1], { container: {} })]);
   const suggestion = (...args) => /^To accept that: (.*)/m.exec(run(files, 'waves', 'cluster.json', ...args).stdout)?.[1];
   assert.is(suggestion(...suggestion().split(' ')), undefined);

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, DATA, filesOf, run } from '../engine/decision/cluster.js';
 import { confirmed, container, web } from '../maintenance/volumes.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('advice that would lose data');
 
@@ -31,7 +32,7 @@ for (const [title, items, consent] of [
     );
 
   for (const command of ['lint', 'fix']) {
-    test(`${command} adds a drain without the flag for ${title}`, () => {
+    longExcept(test, ['lint adds a drain without the flag for an'])(`${command} adds a drain without the flag for ${title}`, () => {
       isWrittenAfterConsent({ 'patch.sh': loop(REBOOT) }, (files) => {
         const added = addedLines(outputOf(files, command, 'patch.sh'));
         assert.match(added, 'kubectl drain');
@@ -54,20 +55,23 @@ for (const [title, items, consent] of [
   });
 
   for (const source of [['plan.json'], ['--drill', 'patch-in-batches']])
-    test(`fix ${source.join(' ')} --emit has no flag for ${title}, whatever the threshold`, () => {
-      const more = source.length === 1 ? { 'plan.json': CAREFUL } : {};
-      const emitted = (files) => run(files, 'fix', ...source, 'cluster.json', '--emit', 'shell', '--fail-on', 'never').stdout;
-      isWrittenAfterConsent(more, emitted);
-      assert.is(outputOf({ ...filesOf([items]), ...more }, 'fix', ...source, '--emit', 'shell'), '');
-    });
+    longExcept(test, ['patch-in-batches --emit has no flag for an'])(
+      `fix ${source.join(' ')} --emit has no flag for ${title}, whatever the threshold`,
+      () => {
+        const more = source.length === 1 ? { 'plan.json': CAREFUL } : {};
+        const emitted = (files) => run(files, 'fix', ...source, 'cluster.json', '--emit', 'shell', '--fail-on', 'never').stdout;
+        isWrittenAfterConsent(more, emitted);
+        assert.is(outputOf({ ...filesOf([items]), ...more }, 'fix', ...source, '--emit', 'shell'), '');
+      },
+    );
 }
 
-test('a new drain has no flag if no pod needs it', () => {
+long(test)('a new drain has no flag if no pod needs it', () => {
   const added = addedLines(outputOf({ ...filesOf([web({})]), 'patch.sh': loop(REBOOT) }, 'fix', 'patch.sh'));
   assert.match(added, 'kubectl drain "$node" --ignore-daemonsets --timeout');
 });
 
-test('fix prints what lets it add the flag', () => {
+long(test)('fix prints what lets it add the flag', () => {
   const more = { 'patch.sh': loop('kubectl get node "$node"', REBOOT) };
   assert.match(
     outputOf({ ...filesOf([web()]), ...more }, 'fix', 'patch.sh'),
@@ -76,7 +80,7 @@ test('fix prints what lets it add the flag', () => {
   assert.match(outputOf({ ...filesOf([STORE]), ...more }, 'fix', 'patch.sh'), '--tolerate shop/web=data-loss');
 });
 
-test('fix --emit writes no script for a reported loss, also if the plan has the flag itself', () => {
+long(test)('fix --emit writes no script for a reported loss, also if the plan has the flag itself', () => {
   const own = CAREFUL.replace('"action": "drain"', '"action": "drain", "flags": { "ignoreDaemonsets": true, "deleteEmptydirData": true }');
   const { stdout, stderr } = run(
     { ...filesOf([STORE]), 'plan.json': own },
@@ -91,7 +95,7 @@ test('fix --emit writes no script for a reported loss, also if the plan has the 
   assert.equal([stdout, stderr.includes('--tolerate shop/web=data-loss')], ['', true]);
 });
 
-test('no drain is added that moves a pod away from its data', () => {
+long(test)('no drain is added that moves a pod away from its data', () => {
   const spec = { volumes: [{ name: 'data', hostPath: { path: '/srv/db' } }], containers: [container({ data: '/var/lib/db' })] };
   const files = { ...filesOf([app('shop/db', [1], { kind: 'StatefulSet', spec }), web({})]), 'patch.sh': loop(REBOOT) };
   for (const command of ['lint', 'fix']) {
@@ -102,7 +106,7 @@ test('no drain is added that moves a pod away from its data', () => {
   assert.match(addedLines(outputOf(files, 'fix', 'patch.sh', '--tolerate', 'shop/db=data-loss')), 'kubectl drain');
 });
 
-test('a dry run is not made real if that loses data', () => {
+long(test)('a dry run is not made real if that loses data', () => {
   const script = loop(
     'kubectl drain "$node" --ignore-daemonsets --delete-emptydir-data --dry-run=client',
     REBOOT,

@@ -5,6 +5,7 @@ import { pickFields } from '../../src/kubernetes/kept-fields.js';
 import { POD_SPEC } from '../../src/input/read/kubectl/allow-lists/pod-spec.js';
 import { drainable, filesOf, json, lintDrain, run } from '../engine/decision/cluster.js';
 import { fix, PROBE, SLEEP, server } from './patches/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('evidence for advice');
 
@@ -76,7 +77,7 @@ test('a volume that may be storage rules out a surge, and the doubt is said', ()
   assert.match(harms[0].message, 'shop/web may keep data in emptyDir volume v');
 });
 
-test('a rolling restart does not hide the loss, and a reboot erases a container too', () => {
+long(test)('a rolling restart does not hide the loss, and a reboot erases a container too', () => {
   const files = filesOf([single({ image: 'redis:7' })]);
   for (const command of ['kubectl -n shop rollout restart deployment/web', 'ssh worker-1 sudo reboot']) {
     const { findings } = json(files, 'lint', 'cluster.json', '--run', command);

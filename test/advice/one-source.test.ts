@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { isWorse } from '../../src/advice/compare.js';
 import { app, DATA, filesOf, lintDrain, run } from '../engine/decision/cluster.js';
 import { fix, PROBE, SLEEP, server } from './patches/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('one source of advice');
 
@@ -24,7 +25,7 @@ test('a harm is worse if any one of its measures is', () => {
   assert.equal([isWorse(slightly, known), isWorse(slightly, known, 'exact'), isWorse(known, known, 'exact')], [false, true, false]);
 });
 
-test('fix names the data that a new drain may delete', () => {
+long(test)('fix names the data that a new drain may delete', () => {
   const fixed = (spec) => run(rebootOf(spec), 'fix', 'cluster.json', 'plan.yaml').stdout;
   const addsDrain = /^\+.*action: drain/m;
   assert.match(fixed(undefined), addsDrain);

@@ -15,6 +15,7 @@ import { root } from '../cli/premortem.js';
 import { onFiles } from '../maintenance/shop.js';
 import { lintPair } from './oracle.js';
 import { withSuggestion } from './repair/suggestion.js';
+import { long } from '../long.js';
 
 const example = (name) => readFileSync(join(root, 'examples/master-reboot', name), 'utf8');
 /** The command that deletes connections needs the addresses, which the report does not give. */
@@ -56,13 +57,13 @@ test('the commands that lint prints remove the DNS outage', () => {
   expectCured(scriptOf([...commands, ...WRITTEN.values()]), commands.join());
 });
 
-test('the lines that fix suggests remove the DNS outage', () => {
+long(test)('the lines that fix suggests remove the DNS outage', () => {
   const printed = run(SCRIPT, 'fix', '--mitigate');
   const written = applyPatch(SCRIPT, printed.slice(printed.indexOf('--- a/')));
   expectCured(withSuggestion(written, printed), printed);
 });
 
-test('so do the commands of every other change that prevents the outage in the plan', () => {
+long(test)('so do the commands of every other change that prevents the outage in the plan', () => {
   const { timeline } = lintPair(incident);
   const { behind } = proposalsOf(incident, timeline);
   const fixes = timeline.counterfactuals.filter(({ kind, remains }) => kind === 'step' && !('dns-resolution' in remains));

@@ -5,6 +5,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { fixesOf, fixSentence } from '../../src/report/findings/verified-fixes.js';
 import { catalogueRules } from '../engine/judge/rules.js';
 import { cluster, plan, workload } from './repair/fix-project.js';
+import { long } from '../long.js';
 
 const test = suite('advice: the second lint');
 
@@ -50,7 +51,7 @@ test('general advice asks for a drain timeout only if the drain has none', () =>
   );
 });
 
-test('general advice asks for the DNS replicas and the spread that are missing', () => {
+long(test)('general advice asks for the DNS replicas and the spread that are missing', () => {
   function general(...nodes: string[]) {
     const inventory = JSON.parse(cluster());
     inventory.spec.dns = { provider: 'coredns', pods: nodes.map((node, index) => ({ name: `dns-${index}`, node })) };

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { drainCommand, filesOf, run } from '../engine/decision/cluster.js';
 import { PROBE, SLEEP, server } from './patches/cluster.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('every printed surge cordons its nodes first');
 
@@ -25,14 +26,14 @@ for (const [command, file, ...args] of [
   ['fix', 'surge.yaml', '--emit', 'shell'],
   ['simulate', 'surge.yaml', '--cards'],
 ])
-  test(`${command} ${file}`, () => {
+  longExcept(test, ['simulate'])(`${command} ${file}`, () => {
     const files = { ...filesOf([server('shop/web', [1], { container: { ...PROBE, ...SLEEP } })]), [file]: RUNBOOKS[file] };
     const { stdout, stderr } = run(files, command, file, 'cluster.json', ...args);
     const verbs = stdout.match(/kubectl cordon|rollout restart/g) ?? [];
     assert.equal(verbs.slice(0, 2), ['kubectl cordon', 'rollout restart'], stdout + stderr);
   });
 
-test('a script that cannot be edited gets both steps in words, and no restart to paste', () => {
+long(test)('a script that cannot be edited gets both steps in words, and no restart to paste', () => {
   const files = { ...filesOf([server('shop/web', [1], { container: { ...PROBE, ...SLEEP } })]), 'both.sh': RUNBOOKS['both.sh'] };
   const { stdout } = run(files, 'fix', 'both.sh', 'cluster.json', '--mitigate');
   assert.match(stdout, 'with a cordon and a rolling restart before the drain');

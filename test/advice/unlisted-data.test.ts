@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { POD_SPEC } from '../../src/input/read/kubectl/allow-lists/pod-spec.js';
 import { embeddedStoreOf } from '../../src/kubernetes/software/embedded-store.js';
 import { app, drainable, filesOf, json, run } from '../engine/decision/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('advice: general evidence');
 
@@ -52,7 +53,7 @@ test('a claim above the volume of an image stays empty', () => {
   assert.equal([postgres('17.2-alpine'), postgres(18), postgres(17, '/data'), postgres(17, '', moved)], [true, false, false, false]);
 });
 
-test('unknown data is named beside the restart, and for a StatefulSet', () => {
+long(test)('unknown data is named beside the restart, and for a StatefulSet', () => {
   assert.match(run(filesOf([single()]), 'waves', 'cluster.json', '--prepare').stdout, 'unknown whether there is data in shop/a');
   assert.match(json(filesOf([single({}, undefined, 'StatefulSet')]), 'drainable', 'cluster.json').assumed.join(), 'a StatefulSet without');
 });
@@ -80,7 +81,7 @@ test('only a known program makes a port a scraped one, or the first port that of
   );
 });
 
-test('a question is asked only if a yes leads to a patch', () => {
+long(test)('a question is asked only if a yes leads to a patch', () => {
   const asks = (cpu) => {
     const spec = { containers: [{ ...MAIN, resources: { requests: { cpu } } }], nodeSelector: { pool: 'small' } };
     const cluster = JSON.parse(

@@ -9,6 +9,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { propertyTests } from '../property.js';
 import { controlPlaneCase, workerCase } from './generate.js';
 import { auditAdvice } from './oracle.js';
+import { long } from '../long.js';
 
 const test = suite('advice: verified fixes hold, and nothing is asked for twice');
 const property = propertyTests(test);
@@ -39,7 +40,7 @@ property('reboots of the control plane', async ({ forSeeds }) => {
   forSeeds({ seed: 1, cases: 4, inCi: 1, minChecked: 2 }, (seed, checked) => audit(pairs.get(seed), checked));
 });
 
-test('the examples that have a plan', () => {
+long(test)('the examples that have a plan', () => {
   const textsOf = (folder: string) =>
     readdirSync(folder)
       .filter((file) => /\.(?:yaml|json)$/.test(file) && file !== 'observed.yaml')

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { CLUSTER, IGNORED_DRAIN, SOUND } from './default-plans.js';
 import { onFiles } from '../maintenance/shop.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('approval: the default threshold');
 
@@ -23,13 +24,14 @@ const under = (folder: string, files: Record<string, string>) =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
 const change = (base: Record<string, string>, head: Record<string, string>) => ({ ...under('base', base), ...under('head', head) });
 
-test('a mistake that is a warning fails, and passes under the earlier threshold', () =>
+long(test)('a mistake that is a warning fails, and passes under the earlier threshold', () =>
   inFolder({ 'sound.sh': SOUND, 'careless.sh': IGNORED_DRAIN, 'cluster.yaml': CLUSTER }, (run) => {
     assert.is(run('lint', 'sound.sh').status, 0);
     assert.is(run('lint', 'careless.sh').status, 1);
     assert.is(run('lint', 'careless.sh', '--fail-on', 'error').status, 0);
     assert.is(run('lint', 'careless.sh', '--fail-on-doubt').status, 0);
-  }));
+  }),
+);
 
 test('a doubt fails, and keeps its severity', () =>
   inFolder({ 'plan.sh': `${SOUND}./notify.sh done\n`, 'cluster.yaml': CLUSTER }, (run) => {
@@ -52,14 +54,15 @@ test('a wait that cannot wait fails although it harms nothing here, until its en
   inFolder({ 'plan.sh': script, 'cluster.yaml': CLUSTER, 'premortem.yaml': entries }, (run) => assert.is(run('lint', 'plan.sh').status, 0));
 });
 
-test('without a cluster, a mistake or a question gives 1, and a sound script passes only on request', () =>
+long(test)('without a cluster, a mistake or a question gives 1, and a sound script passes only on request', () =>
   inFolder({ 'sound.sh': SOUND, 'careless.sh': IGNORED_DRAIN, 'unread.sh': `${SOUND}./finish.sh w-1\n` }, (run) => {
     const statuses = (file: string) =>
       [[], ['--assume-cluster'], ['--fail-on', 'error']].map((flags) => run('lint', file, ...flags).status);
     assert.equal(statuses('careless.sh'), [1, 1, 2]);
     assert.equal(statuses('unread.sh'), [1, 1, 2]);
     assert.equal(statuses('sound.sh'), [2, 0, 2]);
-  }));
+  }),
+);
 
 const SINGLE = CLUSTER.replace('replicas: 2', 'replicas: 1')
   .replace(', { name: pay-2, node: w-2 }', '')
@@ -71,18 +74,21 @@ for (const args of [
   ['waves', 'w-1', 'cluster.yaml'],
   ['fix', 'plan.sh'],
 ])
-  test(`${args[0]} exits with 1 for an open harm, and with 0 for an accepted one or under the earlier threshold`, () => {
-    const statusUnder = (config: object) => {
-      let status;
-      inFolder({ 'plan.sh': SOUND, 'cluster.yaml': SINGLE, 'premortem.yaml': JSON.stringify(config) }, (run) => {
-        status = run(...args).status;
-      });
-      return status;
-    };
-    assert.is(statusUnder({}), 1);
-    assert.is(statusUnder({ tolerate: [{ workloads: ['shop/pay'], downtime: 'any', reason: 'agreed' }] }), 0);
-    assert.is(statusUnder({ failOn: 'error' }), 0);
-  });
+  longExcept(test, ['drainable'])(
+    `${args[0]} exits with 1 for an open harm, and with 0 for an accepted one or under the earlier threshold`,
+    () => {
+      const statusUnder = (config: object) => {
+        let status;
+        inFolder({ 'plan.sh': SOUND, 'cluster.yaml': SINGLE, 'premortem.yaml': JSON.stringify(config) }, (run) => {
+          status = run(...args).status;
+        });
+        return status;
+      };
+      assert.is(statusUnder({}), 1);
+      assert.is(statusUnder({ tolerate: [{ workloads: ['shop/pay'], downtime: 'any', reason: 'agreed' }] }), 0);
+      assert.is(statusUnder({ failOn: 'error' }), 0);
+    },
+  );
 
 test('waves still writes the script for an order with downtime, because the script asks', () =>
   inFolder({ 'cluster.yaml': SINGLE }, (run) => {
@@ -116,7 +122,7 @@ test('diff passes a doubt about manifests, names it, and has the same verdict un
   });
 });
 
-test('diff judges an edited plan as a plan, and leaves an unchanged one alone', () => {
+long(test)('diff judges an edited plan as a plan, and leaves an unchanged one alone', () => {
   const base = { 'patch.sh': IGNORED_DRAIN, 'cluster.yaml': CLUSTER, 'premortem.yaml': 'plans: [patch.sh]' };
   inFolder(change(base, { ...base, 'notes.txt': 'new' }), (run) => assert.is(run('diff', 'base', 'head').status, 0));
   inFolder(change(base, { ...base, 'patch.sh': `${IGNORED_DRAIN}echo done\n` }), (run) => {
@@ -144,7 +150,7 @@ for (const [title, config] of [
     },
   ],
 ] as const)
-  test(`${title} satisfies only a threshold on severities, and changes no verdict`, () =>
+  longExcept(test, ['the placeholder of'])(`${title} satisfies only a threshold on severities, and changes no verdict`, () =>
     inFolder({ 'plan.sh': SOUND, 'cluster.yaml': SINGLE, 'premortem.yaml': JSON.stringify(config) }, (run) => {
       const results = [[], ['--fail-on', 'warning']].map((flags) => run('lint', 'plan.sh', '-f', 'json', ...flags));
       assert.equal(
@@ -152,7 +158,8 @@ for (const [title, config] of [
         [1, 0],
       );
       assert.equal(results.map(verdictOf), ['review-first', 'review-first']);
-    }));
+    }),
+  );
 
 test('an entry that is too wide gives a change the same verdict under every threshold', () => {
   const base = { 'cluster.yaml': CLUSTER, 'premortem.yaml': 'plans: []' };
@@ -169,7 +176,7 @@ test('an entry that is too wide gives a change the same verdict under every thre
 const INCIDENT = readFileSync(join(root, 'examples/master-reboot/inventory.yaml'), 'utf8');
 const HAZARDS = [/Action\s+On\s+Service\s+Down\s+to\s+Reject/, /[Mm]ove CoreDNS to workers/, /87615[^]*upgrade kubelets/];
 
-test('a cluster alone is warned of what the next reboot of its control plane would meet', () => {
+long(test)('a cluster alone is warned of what the next reboot of its control plane would meet', () => {
   inFolder({ 'inventory.yaml': INCIDENT }, (run) => {
     const { status, stdout } = run('lint');
     assert.is(status, 1);
@@ -181,13 +188,14 @@ test('a cluster alone is warned of what the next reboot of its control plane wou
   inFolder({ 'cluster.yaml': CLUSTER }, (run) => assert.is(run('lint').status, 0));
 });
 
-test('a hazard that no repair removes is shown and counted, although its outage is listed under a mistake', () =>
+long(test)('a hazard that no repair removes is shown and counted, although its outage is listed under a mistake', () =>
   inFolder({ 'inventory.yaml': INCIDENT }, (run) => {
     run('init');
     const { stdout } = run('lint');
     for (const hazard of HAZARDS) assert.match(stdout, hazard);
     assert.match(stdout, '2 errors, 1 warning;');
-  }));
+  }),
+);
 
 test('a doubt that is only a note is shown as a question, because it fails the plan', () => {
   const tasks = [

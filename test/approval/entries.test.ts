@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { app, DATA, drainCommand, type Files, filesOf, json, run, snapshotOf } from '../engine/decision/cluster.js';
 import { diff, pasted, STRICT } from './accepting.js';
+import { long } from '../long.js';
 
 const test = suite('approval: entries');
 
@@ -25,7 +26,7 @@ const project = (script: string, apps = []): Files => ({
 
 const withUid = (uid: string) => snapshotOf([...SINGLE, [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'kube-system', uid } }]]);
 
-test('an entry follows the uid of its cluster into a new snapshot, and into no other cluster', () => {
+long(test)('an entry follows the uid of its cluster into a new snapshot, and into no other cluster', () => {
   const files = { 'premortem.yaml': STRICT, 'plan.sh': DRAIN, 'may/a.json': withUid('1'), 'june/b.json': withUid('1') };
   const settled = accepted(files, 'plan.sh', '--inventory', 'may');
   assert.match(settled['premortem.yaml'], "plan: plan.sh, clusterUid: '1', target: shop/web");
@@ -37,7 +38,7 @@ test('an entry follows the uid of its cluster into a new snapshot, and into no o
 
 const named = (name: string) => `apiVersion: premortem.dev/v1alpha1\nkind: ClusterInventory\nmetadata: { name: ${name} }\nspec: {}\n`;
 
-test('an entry names the cluster that an inventory names, and the block says so if nothing does', () => {
+long(test)('an entry names the cluster that an inventory names, and the block says so if nothing does', () => {
   const files = project(DRAIN, SINGLE);
   assert.match(textOf(files), 'The input does not identify its cluster');
   const settled = accepted({ ...files, 'name.yaml': named('staging') });
@@ -58,19 +59,19 @@ test('an entry applies to its own plan from any folder, and not to a plan of the
 const changePlan = (name: string) =>
   `apiVersion: premortem.dev/v1alpha1\nkind: ChangePlan\nmetadata: { name: ${name} }\nspec:\n  steps:\n    - { action: drain, node: worker-1, flags: { ignoreDaemonsets: true } }\n    - { action: uncordon, node: worker-1 }\n`;
 
-test('an entry applies to one plan of a file, unless it names only the file', () => {
+long(test)('an entry applies to one plan of a file, unless it names only the file', () => {
   const settled = accepted({ ...filesOf(SINGLE), 'premortem.yaml': STRICT, 'plans.yaml': changePlan('may') });
   assert.match(settled['premortem.yaml'], 'plan: plans.yaml#may,');
   const both = { ...settled, 'plans.yaml': `${changePlan('may')}---\n${changePlan('june')}` };
   assert.equal([lint(settled).status, lint(both).status, lint(withEntries(both, '#may', '')).status], [0, 1, 0]);
 });
 
-test('the entry of a plan also applies to the translation that fix checks', () => {
+long(test)('the entry of a plan also applies to the translation that fix checks', () => {
   const settled = accepted({ ...filesOf(SINGLE), 'premortem.yaml': STRICT, 'plan.yaml': changePlan('may') });
   assert.is(run(settled, 'fix', 'plan.yaml', 'cluster.json', '--emit', 'shell').status, 0);
 });
 
-test('a stored entry still applies to every plan and cluster, and gets its narrow form', () => {
+long(test)('a stored entry still applies to every plan and cluster, and gets its narrow form', () => {
   const settled = accepted({ ...project(DRAIN, SINGLE), 'name.yaml': named('prod') });
   assert.not.match(textOf(settled), 'narrow form');
   const stored = withEntries(settled, 'plan: plan.sh, cluster: prod, ', '');
@@ -90,7 +91,7 @@ test('an id covers the workloads that its message leaves out', () => {
   assert.is.not(one.accept[0].finding, other.accept[0].finding);
 });
 
-test('an accepted harm has its predicted and its granted size', () => {
+long(test)('an accepted harm has its predicted and its granted size', () => {
   const files = project(DRAIN, [app('shop/web', [1], { spec: DATA })]);
   const sizesOf = (own: Files, ...args: string[]) => {
     const { findings, suppressed } = json(own, 'lint', '--no-mitigations', ...args);
@@ -135,7 +136,7 @@ test('the entry for an edit is bound to both sides, and is listed once the edit 
 
 const freed = (script: string, argument: string) => withEntries(accepted(project(script)), argument, '*');
 
-test('a free argument matches another value, and never an option, a path or a second command', () => {
+long(test)('a free argument matches another value, and never an option, a path or a second command', () => {
   const files = freed('ssh worker-1 "fwctl install 1.2.3"\n', '1.2.3');
   assert.match(files['premortem.yaml'], `command: "ssh <node> 'fwctl install *'"`);
   const statusWith = (value: string) => lint({ ...files, 'plan.sh': `ssh worker-1 "fwctl install ${value}"\n` }).status;
@@ -198,7 +199,7 @@ test('a pattern that frees a program or an option is an error at its position', 
   }
 });
 
-test('neither the words of an entry nor its id have a credential', () => {
+long(test)('neither the words of an entry nor its id have a credential', () => {
   for (const script of [
     'ssh worker-1 fwctl --password VALUE',
     'ssh worker-1 "fwctl --token=VALUE"',
@@ -215,7 +216,7 @@ test('neither the words of an entry nor its id have a credential', () => {
   }
 });
 
-test('a reason with punctuation arrives whole, and the placeholder satisfies only a severity', () => {
+long(test)('a reason with punctuation arrives whole, and the placeholder satisfies only a severity', () => {
   const reason = "the owner's word, see: {ticket} #12";
   const files = accepted(project(`${DRAIN}fwctl apply\n`, SINGLE));
   const { status, suppressed } = json(withEntries(files, 'reviewed', reason), 'lint', '--no-mitigations');

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { app, DATA, type Files, filesOf, run } from '../engine/decision/cluster.js';
 import { diff, pasted, STRICT } from './accepting.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('approval: what a change may excuse');
 
@@ -49,7 +50,7 @@ for (const [what, excuse, strict, released] of [
   ['a disabled area', 'disable: [outage/*]\n', 1, 1],
   ['a lower severity', 'severity: { outage/*: info }\n', 1, 1],
 ] as const)
-  test(`${what}: status ${strict} under review-first, is listed first, and yields to a lock`, () => {
+  longExcept(test, ['any downtime'])(`${what}: status ${strict} under review-first, is listed first, and yields to a lock`, () => {
     const text = typeof excuse === 'string' ? excuse : excuse();
     const under = (before: string, after = before) =>
       statusOf({ ...CLUSTER, 'premortem.yaml': before }, { 'plan.yaml': PLAN, 'premortem.yaml': after + text });
@@ -66,7 +67,7 @@ test('a narrow entry for the concern of a later change fails', () => {
   assert.is(statusOf({ ...CLUSTER, 'premortem.yaml': STRICT }, { 'premortem.yaml': STRICT + PRINTED() }), 1);
 });
 
-test('a change to only the file that an accepted command uses fails', () => {
+long(test)('a change to only the file that an accepted command uses fails', () => {
   const files = {
     ...CLUSTER,
     'premortem.yaml': STRICT,

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, DATA, drainable, drainCommand, type Files, filesOf, json, run } from '../engine/decision/cluster.js';
 import { pasted, STRICT } from './accepting.js';
+import { long } from '../long.js';
 
 const test = suite('approval: narrow acceptances');
 
@@ -63,7 +64,7 @@ for (const [where, script, more] of [
 
 const ROLL = `for n in worker-1 worker-2; do\n${drainCommand('$n')}\nssh $n fwctl apply\nkubectl uncordon $n\ndone`;
 
-test('a drain whose failure is ignored ranks between a checked drain and none', () => {
+long(test)('a drain whose failure is ignored ranks between a checked drain and none', () => {
   const scripts = [`set -e\n${ROLL}`, ROLL, ROLL.replace(drainCommand('$n'), 'kubectl cordon $n')].map((text) => withScript(text));
   const lapses = scripts
     .map((files) => accepted(files))
@@ -75,7 +76,7 @@ test('a drain whose failure is ignored ranks between a checked drain and none', 
   ]);
 });
 
-test('other node names and a narrower use stay accepted, and a lapse names its entry and the difference', () => {
+long(test)('other node names and a narrower use stay accepted, and a lapse names its entry and the difference', () => {
   const files = accepted(withScript(`set -e\n${ROLL}`));
   assert.is(run(replaced(files, 'worker-', 'ip-10-0-0-'), 'lint').status, 0);
   const undrained = edited(files, drainCommand('$n'), 'kubectl cordon $n');
@@ -89,7 +90,7 @@ const PINNED = [app('shop/billing', [1], { spec: { nodeSelector: { 'kubernetes.i
 const DRAIN = drainCommand('worker-1');
 const scale = (replicas: number) => `kubectl -n shop scale deploy/billing --replicas=${replicas}`;
 
-test('the entries that waves prints also accept its plan, its script and its next wave', () => {
+long(test)('the entries that waves prints also accept its plan, its script and its next wave', () => {
   const files = { ...filesOf([app('shop/worker', [1, 1], { service: false })]), 'premortem.yaml': STRICT };
   const refused = run(files, 'waves', 'cluster.json');
   assert.is(refused.status, 1);
@@ -104,7 +105,7 @@ test('the entries that waves prints also accept its plan, its script and its nex
   assert.match(next.stdout, 'worker-1');
 });
 
-test('until-node-returns accepts the absence of a node, and no other outage', () => {
+long(test)('until-node-returns accepts the absence of a node, and no other outage', () => {
   const option = 'shop/billing=until-node-returns';
   assert.equal(drainable(filesOf(PINNED), 'worker-1').tolerate, [option]);
   assert.is(drainable(filesOf(PINNED), 'worker-1', '--tolerate', option).result, 'safe');

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { DRAIN, type Files, lint, loop, PAUSE, READY, REBOOT, run, UNCORDON } from '../advice/mistakes/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('the position of accepted work');
 
@@ -41,7 +42,7 @@ test('the entry that the report prints can be pasted', () => {
   assert.equal(outcome(at(4), { 'premortem.yaml': `ignores:\n${entries.join('').replaceAll('REASON', 'agreed')}` }), [0, undefined]);
 });
 
-test('the entry survives comments, harmless lines, other nodes and a further wait', () => {
+long(test)('the entry survives comments, harmless lines, other nodes and a further wait', () => {
   const config = accepting(at(4));
   for (const files of [
     at(5),

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, type Files, run, snapshotOf } from '../engine/decision/cluster.js';
 import { pasted, STRICT } from './accepting.js';
+import { long } from '../long.js';
 
 const test = suite('approval: a routine');
 
@@ -68,7 +69,7 @@ const HARMFUL_EDITS: readonly (readonly [file: string, from: string | RegExp, to
   ['cluster.json', /"shop"/g, '"bank"'],
 ];
 
-test('each harmful edit still fails in the last month, and so does another plan', () => {
+long(test)('each harmful edit still fails in the last month, and so does another plan', () => {
   const files = { ...filesOfMonth(6), 'premortem.yaml': firstEntries() };
   for (const [file, from, to] of HARMFUL_EDITS) assert.is(lint({ ...files, [file]: files[file].replace(from, to) }).status, 1, to);
   assert.is(lint({ ...files, 'other/patch.sh': files['patch.sh'] }, 'other/patch.sh').status, 1);

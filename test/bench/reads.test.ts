@@ -15,6 +15,7 @@ import { loadRuleset } from '../../src/project/rules/ruleset.js';
 import { put, repository } from '../cli/git.js';
 import { folderWith, root } from '../cli/premortem.js';
 import { planOf, rollingPatch, sampleNodes, writeDump } from './production-cluster.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('reads of each input');
 
@@ -100,14 +101,16 @@ async function expectReads(expected, use) {
 }
 
 for (const [args, expected] of CASES)
-  test(args.join(' '), () =>
-    inRepository(args, async () => {
-      if (args[1] === 'prune') await run(['baseline', 'write', 'prod']);
-      await expectReads(expected, () => run(args));
-    }),
+  longExcept(test, ['lint prod/cluster.json facts/version.json', 'gate worker-1 --since', 'baseline prune prod/plan.json'])(
+    args.join(' '),
+    () =>
+      inRepository(args, async () => {
+        if (args[1] === 'prune') await run(['baseline', 'write', 'prod']);
+        await expectReads(expected, () => run(args));
+      }),
   );
 
-test('review of a drill', () =>
+long(test)('review of a drill', () =>
   inRepository([], () =>
     expectReads({ [DUMP]: ONCE }, async () => {
       const ruleset = await loadRuleset([]);
@@ -118,7 +121,8 @@ test('review of a drill', () =>
         host.close();
       }
     }),
-  ));
+  ),
+);
 
 test('the language server, over several edits, and again once the dump has changed', () =>
   inRepository([], async () => {

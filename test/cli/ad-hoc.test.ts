@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('--run and --drill');
 const REBOOT = 'ssh cp-1 sudo reboot';
@@ -26,7 +27,7 @@ function lint(files, ...args) {
   };
 }
 
-test('--run reports the same findings as a plan file with the same commands, except plan/left-cordoned', () => {
+long(test)('--run reports the same findings as a plan file with the same commands, except plan/left-cordoned', () => {
   const plan = `${PLAN.replace('restart-dns', 'command-line').split('  window')[0]}  steps:\n    - action: run\n      command: ${CORDON}\n    - action: run\n      command: ${REBOOT}\n`;
   const result = lint({ 'inventory.yaml': FRAGILE }, '--run', CORDON, '--run', REBOOT);
   assert.is(result.status, 1);
@@ -36,7 +37,7 @@ test('--run reports the same findings as a plan file with the same commands, exc
   assert.equal(result, { ...rest, findings: others });
 });
 
-test('with --run or --drill, other plans and configured drills are not simulated', () => {
+long(test)('with --run or --drill, other plans and configured drills are not simulated', () => {
   const files = {
     'inventory.yaml': INVENTORY,
     'plan.yaml': PLAN,
@@ -58,7 +59,7 @@ test('clusters are selected by path, --inventory or the configuration', () => {
   assert.equal(lint({ ...files, 'premortem.yaml': 'inventory: [b/*.yaml]\n' }, '--run', CORDON).simulated, other);
 });
 
-test("--run applies the configuration in the inventory's directory", () => {
+long(test)("--run applies the configuration in the inventory's directory", () => {
   assert.is(lint({ 'a/inventory.yaml': FRAGILE, 'a/premortem.yaml': 'failOn: never\n' }, 'a', '--run', REBOOT).status, 0);
 });
 
@@ -79,7 +80,7 @@ test('--run and --drill exit with 2 if the request cannot be simulated', () => {
   }
 });
 
-test('review also accepts --run', () => {
+long(test)('review also accepts --run', () => {
   const { status, stdout } = run({ 'inventory.yaml': FRAGILE }, ['review', '--plain', '--run', REBOOT], { input: 'q\n' });
   assert.is(status, 0);
   assert.match(stdout, /outage\/dns|DNS|names fail/);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/baseline');
 
@@ -16,7 +17,7 @@ const files = (minutes: number) => ({
 });
 const lint = (cwd: string, ...args: string[]) => premortem(['lint', '-f', 'concise', '--today', '2026-11-24', ...args], { cwd });
 
-test('baseline write makes lint pass, a worse impact is reported again, and prune removes fixed findings', () => {
+long(test)('baseline write makes lint pass, a worse impact is reported again, and prune removes fixed findings', () => {
   const { folder, remove } = folderWith(files(2));
   try {
     assert.is(lint(folder).status, 1);
@@ -64,7 +65,7 @@ test('baseline write makes lint pass, a worse impact is reported again, and prun
   }
 });
 
-test('a baseline entry that is larger than its finding is reported until prune lowers it', () => {
+long(test)('a baseline entry that is larger than its finding is reported until prune lowers it', () => {
   const { folder, remove } = folderWith(files(4));
   try {
     const second = (of: string) => writeFileSync(join(folder, 'second.yaml'), of.replace('restart-dns', 'second'));
@@ -90,7 +91,7 @@ test('a baseline entry that is larger than its finding is reported until prune l
   }
 });
 
-test("a baseline entry still matches after its step is renamed, but not after the step's nodes change", () => {
+long(test)("a baseline entry still matches after its step is renamed, but not after the step's nodes change", () => {
   const { folder, remove } = folderWith(files(2));
   const lintPlan = (plan: string) => {
     writeFileSync(join(folder, 'plan.yaml'), plan);
@@ -114,7 +115,7 @@ test("a baseline entry still matches after its step is renamed, but not after th
   }
 });
 
-test('findings of a locked rule cannot be baselined; an invalid baseline is reported at its line and suppresses nothing', () => {
+long(test)('findings of a locked rule cannot be baselined; an invalid baseline is reported at its line and suppresses nothing', () => {
   const { folder, remove } = folderWith({ ...files(2), 'premortem.yaml': 'locked: [outage/*]\n' });
   try {
     const { stderr } = premortem(['baseline', 'write'], { cwd: folder });
@@ -139,7 +140,7 @@ test('baseline write writes nothing if an input is unreadable', () => {
   assert.not.ok(there);
 });
 
-test('prune removes only entries that the run covered, not those of other folders or of a plan of the same name elsewhere', () => {
+long(test)('prune removes only entries that the run covered, not those of other folders or of a plan of the same name elsewhere', () => {
   const { folder, remove } = folderWith({ ...files(2), 'premortem.yaml': 'failOn: error\n', 'other/inventory.yaml': INVENTORY });
   const file = join(folder, 'premortem-baseline.json');
   const prune = (cwd: string, ...paths: string[]) => premortem(['baseline', 'prune', ...paths], { cwd });
@@ -167,7 +168,7 @@ test('prune removes only entries that the run covered, not those of other folder
   }
 });
 
-test('a baselined outage is reported again if it affects more nodes, and prune never makes a passing run fail', () => {
+long(test)('a baselined outage is reported again if it affects more nodes, and prune never makes a passing run fail', () => {
   const { folder, remove } = folderWith(files(4));
   try {
     premortem(['baseline', 'write'], { cwd: folder });

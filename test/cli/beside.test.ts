@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const beside = suite('cli/beside');
 
@@ -46,24 +47,27 @@ beside('a plan without an inventory reference uses the inventory in its director
   });
 });
 
-beside('an inventory can be referenced by absolute path; a file that is not an inventory is rejected without showing its content', () => {
-  within({ 'facts/inventory.yaml': INVENTORY, 'plans/notes.txt': 'a secret of this machine\n' }, (folder) => {
-    const named = (name: string) =>
-      premortem(['simulate', '-'], { cwd: folder, input: PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, name)}`) });
-    assert.is(named('facts/inventory.yaml').status, 0);
-    const plan = PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, 'plans/notes.txt')}`);
-    writeFileSync(join(folder, 'plans/plan.yaml'), plan);
-    const { status, stdout } = premortem(['lint', 'plans/plan.yaml'], { cwd: folder });
-    assert.is(status, 2);
-    assert.match(stdout, /plans\/notes\.txt cannot be used here/);
-    assert.not.match(stdout, /a secret of/);
-    writeFileSync(
-      join(folder, 'plans/plan.yaml'),
-      PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, 'facts/inventory.yaml')}`),
-    );
-    assert.is(premortem(['lint', 'plans/plan.yaml'], { cwd: folder }).status, 0);
-  });
-});
+long(beside)(
+  'an inventory can be referenced by absolute path; a file that is not an inventory is rejected without showing its content',
+  () => {
+    within({ 'facts/inventory.yaml': INVENTORY, 'plans/notes.txt': 'a secret of this machine\n' }, (folder) => {
+      const named = (name: string) =>
+        premortem(['simulate', '-'], { cwd: folder, input: PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, name)}`) });
+      assert.is(named('facts/inventory.yaml').status, 0);
+      const plan = PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, 'plans/notes.txt')}`);
+      writeFileSync(join(folder, 'plans/plan.yaml'), plan);
+      const { status, stdout } = premortem(['lint', 'plans/plan.yaml'], { cwd: folder });
+      assert.is(status, 2);
+      assert.match(stdout, /plans\/notes\.txt cannot be used here/);
+      assert.not.match(stdout, /a secret of/);
+      writeFileSync(
+        join(folder, 'plans/plan.yaml'),
+        PLAN.replace('inventory: inventory.yaml', `inventory: ${join(folder, 'facts/inventory.yaml')}`),
+      );
+      assert.is(premortem(['lint', 'plans/plan.yaml'], { cwd: folder }).status, 0);
+    });
+  },
+);
 
 beside('files that each hold a plan and its inventory are not merged, but a dump in their directory is used', () => {
   const bad = `${INVENTORY}---\n${FREE}`;
@@ -108,7 +112,7 @@ beside("reports inputs in the plan's directory that its inventory reference excl
   });
 });
 
-beside('the files that init writes add no sample nodes to the real cluster', () => {
+long(beside)('the files that init writes add no sample nodes to the real cluster', () => {
   within({ 'nodes.json': NODES }, (folder) => {
     premortem(['init'], { cwd: folder });
     const { stdout } = premortem(['lint', '-f', 'json'], { cwd: folder });

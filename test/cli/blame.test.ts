@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { madeBy, nodes, pod, serviceOf } from '../engine/simulate/dumps.js';
 import { folderWith, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('what a report blames');
 const DRAIN = ['--run', 'kubectl drain n1 --ignore-daemonsets --delete-emptydir-data'];
@@ -57,7 +58,7 @@ test('a broken workload does not fail a harmless plan', () => {
   assert.match(stdout, /Already broken .*\n {2}- db\/web has no Ready pod/);
 });
 
-test('a complete dump has no invented Service or pod', () => {
+long(test)('a complete dump has no invented Service or pod', () => {
   const overQuota = {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -97,7 +98,7 @@ test('33 webhooks on one node are one warning, and each keeps its fingerprint', 
   }
 });
 
-test('an outage has one count, and names the same victim first in the heading, the list and the chart', () => {
+long(test)('an outage has one count, and names the same victim first in the heading, the list and the chart', () => {
   const pairs = ['a', 'b', 'c', 'd'].flatMap((name) => app(name, ['n1', 'n2']));
   const items = [...HEALTHY, ...pairs, ...app('only', ['n1'])];
   const text = run(items, ['lint', '--verbose', 'plan.sh'], script('for n in n1 n2; do ssh $n sudo reboot; sleep 600; done')).stdout;
@@ -113,7 +114,7 @@ test('a continue token of "null" is none, and the command of --run is in no fold
   assert.match(run([...HEALTHY, ...app('web', ['n1'])], ['lint', ...DRAIN]).stdout, /--> <run>:7:16\n +7 \| +command: "kubectl drain/);
 });
 
-test("an operator's etcd loses its quorum and data to drains that do not wait, and retired nodes are not left down", () => {
+long(test)("an operator's etcd loses its quorum and data to drains that do not wait, and retired nodes are not left down", () => {
   const containers = [{ name: 'etcd', image: 'quay.io/coreos/etcd:v3.5.0', volumeMounts: [{ name: 'data', mountPath: '/var/etcd' }] }];
   const spec = { containers, volumes: [{ name: 'data', emptyDir: {} }] };
   const items = [...HEALTHY, ...nodes(['n4', 'n5']), ...app('store', ['n1', 'n4', 'n5'], { spec, kind: 'EtcdCluster' })];

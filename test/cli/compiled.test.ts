@@ -8,6 +8,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { bytecodePath } from '../../src/cli/compiled.js';
 import { entry, premortem, root } from './premortem.js';
+import { long } from '../long.js';
 
 const compiled = suite('compiled code');
 const chunks = join(root, 'dist/cli');
@@ -20,13 +21,13 @@ compiled('V8 accepts the cache that the build wrote', () => {
   assert.is(rejected, 'false,false\n');
 });
 
-compiled('the chunks are pure ASCII, and their regular expressions still match non-ASCII characters', () => {
+long(compiled)('the chunks are pure ASCII, and their regular expressions still match non-ASCII characters', () => {
   for (const name of readdirSync(chunks).filter((one) => one.endsWith('.cjs'))) assert.ok(isAscii(readFileSync(join(chunks, name))), name);
   const input = `❯ kubectl get nodes -o json\n${JSON.stringify({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'w-1' } })}\n`;
   assert.is(premortem(['lint', '-'], { input }).status, 0);
 });
 
-compiled("the bytecode cache is not used after an edit that keeps the bundle's length", () => {
+long(compiled)("the bytecode cache is not used after an edit that keeps the bundle's length", () => {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
   try {
     cpSync(dirname(entry), folder, { recursive: true });
@@ -40,7 +41,7 @@ compiled("the bytecode cache is not used after an edit that keeps the bundle's l
   }
 });
 
-compiled('a truncated, incompatible or missing bytecode cache does not change the output', () => {
+long(compiled)('a truncated, incompatible or missing bytecode cache does not change the output', () => {
   const folder = mkdtempSync(join(tmpdir(), 'premortem-'));
   try {
     cpSync(dirname(entry), folder, { recursive: true });

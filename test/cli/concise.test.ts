@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { CARELESS } from './lsp/samples.js';
 import { folderWith, INVENTORY, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli: the concise format');
 
@@ -29,7 +30,7 @@ for (const [name, { files, paths }] of Object.entries(RUNS))
     }
   });
 
-test('a mistake precedes its harms, and the notes come last', () => {
+long(test)('a mistake precedes its harms, and the notes come last', () => {
   const lines = premortem(['lint', 'examples/runbooks/ansible', '-f', 'concise']).stdout.split('\n');
   assert.equal(
     lines.slice(0, 3).map((line) => /\[(.*)\]$/.exec(line)[1]),
@@ -38,7 +39,7 @@ test('a mistake precedes its harms, and the notes come last', () => {
   assert.ok(lines.slice(3, -2).every((line) => line.includes(': info ')));
 });
 
-test('a harm that either of two repairs removes belongs to the line that is wrong on any cluster', () => {
+long(test)('a harm that either of two repairs removes belongs to the line that is wrong on any cluster', () => {
   const [first, second] = premortem(['lint', 'examples/runbooks/shell', '-f', 'concise']).stdout.split('\n');
   assert.match(first, /:12:3: error .*\[plan\/wrong-wait\]$/);
   assert.match(second, '[outage/api-unavailable]');

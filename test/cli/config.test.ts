@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/config');
 
@@ -84,7 +85,7 @@ test('an unknown rule in an ignore comment is reported with the closest match', 
   assert.match(stdout, WINDOW);
 });
 
-test('an ignore comment suppresses only its own location of a finding with several locations', () => {
+long(test)('an ignore comment suppresses only its own location of a finding with several locations', () => {
   const plan = PLAN.replace('{ id: only, action: wait, duration: 1m }', '{ id: a, action: reboot, node: cp-1, duration: 1m }');
   const run = (text: string) => lint({ 'inventory.yaml': text, 'plan.yaml': plan }, '--only', 'dns/replicas-on-control-plane').stdout;
   const accept = '# premortem-ignore: dns/replicas-on-control-plane -- moved next week';
@@ -225,7 +226,7 @@ test('the configured inventory is the default for plans that name none, and a mi
   assert.match(gone.stdout, /premortem\.yaml:1:13: error cannot read clusters\/c\.yaml/);
 });
 
-test('custom rules apply only below the configuration that lists their directory', () => {
+long(test)('custom rules apply only below the configuration that lists their directory', () => {
   const made = folderWith({ 'a/premortem.yaml': 'rules: own\n', 'a/inventory.yaml': INVENTORY, 'b/inventory.yaml': INVENTORY });
   mkdirSync(join(made.folder, 'a/own'), { recursive: true });
   premortem(['init', 'rule', 'own/two-at-once'], { cwd: join(made.folder, 'a') });

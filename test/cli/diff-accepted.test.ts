@@ -8,6 +8,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository } from './git.js';
 import { folderWith, FRAGILE, FRAGILE_TWICE, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/diff-accepted');
 
@@ -33,7 +34,7 @@ function diff(before: Files, after: Files, ...args: readonly string[]) {
   return { ...text, json: JSON.parse(json.stdout) };
 }
 
-test('a worse outage with a new ignore comment is reported as accepted and worse, not as fixed, and passes', () => {
+long(test)('a worse outage with a new ignore comment is reported as accepted and worse, not as fixed, and passes', () => {
   const { stdout, status, json } = diff(files(2), files(4, ACCEPTS));
   assert.is(status, 0, stdout);
   assert.match(stdout, /^restart-dns on small: .*a DNS outage gets worse \(it lasts \d+m, was \d+m.*\), accepted in this change/m);
@@ -70,7 +71,7 @@ test('a new ignore comment or a first baseline that accepts unchanged findings i
   assert.equal([summary.gone, summary.acceptedWorse], [0, 0]);
 });
 
-test('an accepted finding that gets worse is reported; removing a suppression reveals its findings', () => {
+long(test)('an accepted finding that gets worse is reported; removing a suppression reveals its findings', () => {
   const worse = diff(files(2, ACCEPTS), files(4, ACCEPTS));
   assert.is(worse.status, 0);
   assert.match(worse.stdout, /a DNS outage gets worse \(.*\), accepted before/);
@@ -84,7 +85,7 @@ test('an accepted finding that gets worse is reported; removing a suppression re
   assert.match(opened.stdout, /^0 new, 0 worse, .*\d+ no longer accepted/m);
 });
 
-test('a change that relaxes failOn, severity or disable is still checked with the previous settings', () => {
+long(test)('a change that relaxes failOn, severity or disable is still checked with the previous settings', () => {
   const never = diff(files(2), { ...files(4), 'premortem.yaml': 'failOn: never\n' });
   assert.is(never.status, 1);
   assert.match(
@@ -105,7 +106,7 @@ test('a change that relaxes failOn, severity or disable is still checked with th
   assert.is(locked.status, 1, 'unlocked and accepted in one change');
 });
 
-test('a baseline grows if it is rewritten with larger figures, edited or moved, but not by prune or a renamed step', () => {
+long(test)('a baseline grows if it is rewritten with larger figures, edited or moved, but not by prune or a renamed step', () => {
   const { folder, remove } = folderWith({});
   const [a, b] = [join(folder, 'a'), join(folder, 'b')];
   const compare = () => premortem(['diff', 'a', 'b', '-q'], { cwd: folder });
@@ -151,7 +152,7 @@ test('a baseline grows if it is rewritten with larger figures, edited or moved, 
   }
 });
 
-test('lint --changed-since sees a baseline that was raised', () => {
+long(test)('lint --changed-since sees a baseline that was raised', () => {
   const { folder, remove } = folderWith(files(2));
   const NAME = join(folder, 'premortem-baseline.json');
   const since = () => premortem(['lint', '--changed-since', 'HEAD', '-f', 'concise'], { cwd: folder });
@@ -168,7 +169,7 @@ test('lint --changed-since sees a baseline that was raised', () => {
   }
 });
 
-test('a plan that the change makes unreadable is reported first, and its findings do not count as fixed', () => {
+long(test)('a plan that the change makes unreadable is reported first, and its findings do not count as fixed', () => {
   const { stdout, status, json } = diff(files(2), { ...files(2), 'plan.yaml': `${files(2)['plan.yaml']}  x: [\n` });
   assert.is(status, 2);
   assert.not.match(stdout, /^ {2}gone|is gone/m);
@@ -181,7 +182,7 @@ test('a plan that the change makes unreadable is reported first, and its finding
   assert.is(mended.status, 1);
 });
 
-test('a comment on one of two locations is reported as accepted, and nothing counts as fixed', () => {
+long(test)('a comment on one of two locations is reported as accepted, and nothing counts as fixed', () => {
   const before = { ...files(1), 'inventory.yaml': FRAGILE };
   const comment = '# premortem-ignore: dns/replicas-on-control-plane -- moves next week';
   const after = { ...before, 'inventory.yaml': FRAGILE.replace(/^(.*coredns-a.*)$/m, `$1 ${comment}`) };

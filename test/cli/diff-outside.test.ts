@@ -8,6 +8,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './git.js';
 import { folderWith, FRAGILE, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/diff-outside');
 
@@ -43,7 +44,7 @@ function unchanged(
   }
 }
 
-test('a git-ignored inventory that a plan references is read from the working tree for both sides', () => {
+long(test)('a git-ignored inventory that a plan references is read from the working tree for both sides', () => {
   const { stdout, status } = unchanged({}, { 'plan.yaml': plan('facts/inventory.yaml'), '.gitignore': 'facts/\nlocal.yaml\n' }, (repo) =>
     put(repo, { 'facts/inventory.yaml': FRAGILE, 'local.yaml': plan('nowhere.yaml') }),
   );
@@ -54,7 +55,7 @@ test('a git-ignored inventory that a plan references is read from the working tr
   );
 });
 
-test('inventories and configurations outside the repository are used as they are now', () => {
+long(test)('inventories and configurations outside the repository are used as they are now', () => {
   const { stdout, status } = unchanged(
     {
       'premortem.yaml': 'locked: [outage/*]\n',
@@ -71,7 +72,7 @@ test('inventories and configurations outside the repository are used as they are
   );
 });
 
-test('a ** glob finds inventories outside the repository', () => {
+long(test)('a ** glob finds inventories outside the repository', () => {
   const { stdout, status } = unchanged({ 'shared/clusters/a/inventory.yaml': FRAGILE }, { 'plan.yaml': plan("'../../**/inventory.yaml'") });
   assert.is(status, 0, stdout);
   assert.match(
@@ -94,25 +95,28 @@ test('a tracked symlink to a file outside the repository is followed only if the
   assert.is(other.status, 1, 'what the working tree does not lead to is not read');
 });
 
-test('an unchanged repository has no diff with symlinked directories, HAProxy configuration, extensionless files and git filters', () => {
-  const haproxy = 'frontend api\n  bind 10.0.0.5:6443\n  default_backend api\nbackend api\n  server cp-1 cp-1:6443 check\n';
-  const { stdout, status } = unchanged(
-    {},
-    { 'plan.yaml': plan('[clusters/prod/facts, clusters/prod/haproxy.cfg]'), 'real/prod/haproxy.cfg': haproxy },
-    (repo) => {
-      git(repo, 'config', 'filter.other.clean', 'tr a-z b-za');
-      git(repo, 'config', 'filter.other.smudge', 'tr b-za a-z');
-      put(repo, { '.gitattributes': 'facts filter=other\n', 'real/prod/facts': FRAGILE });
-      symlinkSync('real', join(repo, 'clusters'));
-      git(repo, 'add', '-A');
-      git(repo, 'commit', '-qm', 'second');
-    },
-  );
-  assert.is(status, 0, stdout);
-  assert.match(stdout, /^No finding has changed: [1-9]\d* findings as before\.\n(\d+) of \1 plan steps? simulated after the change\.\n$/);
-});
+long(test)(
+  'an unchanged repository has no diff with symlinked directories, HAProxy configuration, extensionless files and git filters',
+  () => {
+    const haproxy = 'frontend api\n  bind 10.0.0.5:6443\n  default_backend api\nbackend api\n  server cp-1 cp-1:6443 check\n';
+    const { stdout, status } = unchanged(
+      {},
+      { 'plan.yaml': plan('[clusters/prod/facts, clusters/prod/haproxy.cfg]'), 'real/prod/haproxy.cfg': haproxy },
+      (repo) => {
+        git(repo, 'config', 'filter.other.clean', 'tr a-z b-za');
+        git(repo, 'config', 'filter.other.smudge', 'tr b-za a-z');
+        put(repo, { '.gitattributes': 'facts filter=other\n', 'real/prod/facts': FRAGILE });
+        symlinkSync('real', join(repo, 'clusters'));
+        git(repo, 'add', '-A');
+        git(repo, 'commit', '-qm', 'second');
+      },
+    );
+    assert.is(status, 0, stdout);
+    assert.match(stdout, /^No finding has changed: [1-9]\d* findings as before\.\n(\d+) of \1 plan steps? simulated after the change\.\n$/);
+  },
+);
 
-test('files outside a sparse checkout are reported, and do not count as removed', () => {
+long(test)('files outside a sparse checkout are reported, and do not count as removed', () => {
   const all = { 'clusters/a.yaml': FRAGILE, 'clusters/b.yaml': FRAGILE.replace('name: small', 'name: other') };
   const { stdout, status } = unchanged({}, { 'plan.yaml': plan("'clusters/*.yaml'"), ...all }, (repo) =>
     git(repo, 'sparse-checkout', 'set', '--no-cone', '/*', '!/clusters/b.yaml'),
@@ -124,7 +128,7 @@ test('files outside a sparse checkout are reported, and do not count as removed'
   );
 });
 
-test('each side uses its own commit of a submodule, and a missing one is reported', () => {
+long(test)('each side uses its own commit of a submodule, and a missing one is reported', () => {
   const { folder, remove } = folderWith({ 'mod/plan.yaml': plan('inventory.yaml'), 'mod/inventory.yaml': FRAGILE, 'repo/README': '' });
   const [mod, repo] = [join(folder, 'mod'), join(folder, 'repo')];
   const diff = (...revisions: string[]) => premortem(['diff', ...revisions], { cwd: repo });

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/diff');
 
@@ -24,7 +25,7 @@ const ONLY_NEW_ERRORS = { 'premortem.yaml': 'failOn: error\n' };
 const good = { ...ONLY_NEW_ERRORS, 'inventory.yaml': FRAGILE, 'plan.yaml': plan(move, second, stop) };
 const bad = { ...good, 'plan.yaml': plan(stop, move, second) };
 
-test('diff of two directories summarizes the change and its effect, and exits with 1 only for new findings', () => {
+long(test)('diff of two directories summarizes the change and its effect, and exits with 1 only for new findings', () => {
   const { folder, remove } = folderWith({});
   put(join(folder, 'a'), good);
   put(join(folder, 'b'), bad);
@@ -45,7 +46,7 @@ test('diff of two directories summarizes the change and its effect, and exits wi
   assert.match(markdown, /^<!-- premortem diff -->\n\n### THIS CHANGE FAILS: [^\n]*DNS[^\n]*\.\n\n- \*\*New error:/);
 });
 
-test('a longer outage is reported as worse, with the inventory fields that changed', () => {
+long(test)('a longer outage is reported as worse, with the inventory fields that changed', () => {
   const { folder, remove } = folderWith({});
   put(join(folder, 'a'), bad);
   put(join(folder, 'b'), {
@@ -63,7 +64,7 @@ test('a longer outage is reported as worse, with the inventory fields that chang
   assert.is(back.status, 0, back.stdout);
 });
 
-test('renaming a step or changing its batch size creates no new findings', () => {
+long(test)('renaming a step or changing its batch size creates no new findings', () => {
   const { folder, remove } = folderWith({});
   const two = stop.replace('node: cp-1', 'nodes: [cp-1, worker-3], batch: 2');
   put(join(folder, 'a'), { ...bad, 'plan.yaml': plan(two.replace('batch: 2', 'batch: 1'), move) });
@@ -77,7 +78,7 @@ test('renaming a step or changing its batch size creates no new findings', () =>
   assert.not.match(batches.stdout, /^ {2}(new|gone) /m);
 });
 
-test('detects a renamed node, load balancer or cluster, but treats one with further differences as new', () => {
+long(test)('detects a renamed node, load balancer or cluster, but treats one with further differences as new', () => {
   const { folder, remove } = folderWith({});
   put(join(folder, 'a'), bad);
   const compare = (edit: (text: string) => string) => {
@@ -100,7 +101,7 @@ test('detects a renamed node, load balancer or cluster, but treats one with furt
   assert.match(other.stdout, /^patch on prod: is new/m);
 });
 
-test('detects a renamed plan, even if one step changed, but treats a plan with different steps as new', () => {
+long(test)('detects a renamed plan, even if one step changed, but treats a plan with different steps as new', () => {
   const { folder, remove } = folderWith({});
   const other = plan('{ id: wait, action: wait, duration: 1m }').replace('name: patch', 'name: other');
   const compare = (text: string) => {
@@ -146,7 +147,7 @@ test('a plan that lost its inventory does not count as removed, and a reference 
   assert.match(named.stdout, /^AFTER THE CHANGE cannot read clusters: .* \(premortem\.yaml\): it is not compared/m);
 });
 
-test('removing a fact from an inventory neither fixes a finding nor hides a regression in the plan', () => {
+long(test)('removing a fact from an inventory neither fixes a finding nor hides a regression in the plan', () => {
   const { folder, remove } = folderWith({});
   const unsaid = { 'inventory.yaml': FRAGILE.replace(/ {4}pods:\n( {6}- .*\n)+/, '') };
   assert.not.match(unsaid['inventory.yaml'], /coredns-/);
@@ -170,7 +171,7 @@ test('removing a fact from an inventory neither fixes a finding nor hides a regr
   assert.match(worse.stdout, /^ {2}new +plan\.yaml:.* error DNS lookups fail .*\[outage\/dns-resolution\]$/m);
 });
 
-test('only the clusters that a change touches are simulated; a changed configuration touches all', () => {
+long(test)('only the clusters that a change touches are simulated; a changed configuration touches all', () => {
   const { folder, remove } = folderWith({});
   const wait = plan('{ id: wait, action: wait, duration: 1m }');
   const all = Object.fromEntries(
@@ -192,7 +193,7 @@ test('only the clusters that a change touches are simulated; a changed configura
   assert.not.match(every.stdout, /were not simulated/);
 });
 
-test('a second cluster or plan with an existing name is reported as new, and the original as unchanged', () => {
+long(test)('a second cluster or plan with an existing name is reported as new, and the original as unchanged', () => {
   const { folder, remove } = folderWith({});
   const files = { 'eu/inventory.yaml': FRAGILE, 'eu/plan.yaml': bad['plan.yaml'] };
   put(join(folder, 'a'), files);
@@ -220,7 +221,7 @@ test('a second cluster or plan with an existing name is reported as new, and the
   assert.is(copy.status, 1);
 });
 
-test('a drill that the change removes from the configuration is still run', () => {
+long(test)('a drill that the change removes from the configuration is still run', () => {
   const { folder, remove } = folderWith({});
   put(join(folder, 'a'), { 'inventory.yaml': INVENTORY, 'premortem.yaml': 'drills: [control-plane-reboots]\n' });
   put(join(folder, 'b'), { 'inventory.yaml': FRAGILE, 'premortem.yaml': 'drills: []\n' });
@@ -251,7 +252,7 @@ test('a window is reported in minutes; one run writes several formats; the most 
   assert.ok(new Set(grades).size > 1);
 });
 
-test('diff of git revisions leaves the index, the working tree and the temporary directory unchanged', () => {
+long(test)('diff of git revisions leaves the index, the working tree and the temporary directory unchanged', () => {
   const { folder, remove } = folderWith({
     ...Object.fromEntries(Object.entries(good).map(([name, text]) => [`ops/${name}`, text])),
     'src/ignored.ts': '',

@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { DRILLS } from '../../src/input/read/native/drills.js';
 import { put } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/drills');
 
@@ -32,7 +33,7 @@ const lint = (cwd: string, ...args: string[]) => {
   return { status, stderr, report: JSON.parse(stdout) as Report };
 };
 
-test("built-in drills run against every inventory below the configuration, and their findings point to the user's files", () => {
+long(test)("built-in drills run against every inventory below the configuration, and their findings point to the user's files", () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': ALL,
     'clusters/a/inventory.yaml': TINY_FRAGILE,
@@ -119,7 +120,7 @@ test('a custom drill is a file relative to the configuration, and runs once agai
   );
 });
 
-test('diff reports the effect of an inventory change on each drill', () => {
+long(test)('diff reports the effect of an inventory change on each drill', () => {
   const { folder, remove } = folderWith({});
   for (const [side, text] of Object.entries({ a: INVENTORY, b: FRAGILE }))
     put(join(folder, side), { 'premortem.yaml': 'drills: [control-plane-reboots, patch-in-batches]\n', 'inventory.yaml': text });
@@ -144,7 +145,7 @@ test('facts older than staleFactsAfter get a note at their line', () => {
   assert.equal([first!.severity, first!.location.line, more.length, short, never], ['info', 25, 0, 2, 0]);
 });
 
-test('line-oriented formats name the drill of a finding if several drills ran', () => {
+long(test)('line-oriented formats name the drill of a finding if several drills ran', () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': 'drills: [control-plane-reboots, dns-restarted]\n',
     'inventory.yaml': TINY,
@@ -164,7 +165,7 @@ test('line-oriented formats name the drill of a finding if several drills ran', 
   assert.not.match(alone, /\(during/, 'with one plan there is nothing to tell apart');
 });
 
-test('after init, lint simulates one plan, and the drills once their lines are uncommented', () => {
+long(test)('after init, lint simulates one plan, and the drills once their lines are uncommented', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': TINY });
   const plans = () => lint(folder, '.').report.timelines.map(({ plan }) => plan);
   premortem(['init'], { cwd: folder });
@@ -177,7 +178,7 @@ test('after init, lint simulates one plan, and the drills once their lines are u
   assert.equal(withDrills.toSorted(), [...STANDARD, ...atFirst].toSorted());
 });
 
-test('a drill that no configuration lists gets a note, and runs only if it is given as an argument', () => {
+long(test)('a drill that no configuration lists gets a note, and runs only if it is given as an argument', () => {
   const own =
     'apiVersion: premortem.dev/v1alpha1\nkind: Drill\nmetadata: { name: own }\nspec:\n  steps:\n    - { id: a, action: reboot, node: cp-1, mode: graceful, duration: 3m }\n';
   const { folder, remove } = folderWith({
@@ -230,7 +231,7 @@ test('a provenance entry that matches no field, or has an invalid or future date
   ]);
 });
 
-test('the summary counts no rule as checked if nothing was simulated', () => {
+long(test)('the summary counts no rule as checked if nothing was simulated', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY });
   const { stdout } = premortem(['lint', '-f', 'concise'], { cwd: folder });
   assert.match(stdout, /; 0 rules checked, 0 unknown; NO VERDICT: 0 of 0 plan steps simulated$/m);

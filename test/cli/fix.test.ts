@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { cluster, fix, plan } from '../advice/repair/fix-project.js';
 import { hostOf, pressed, screen, stateOf } from '../review/open.js';
 import { folderWith, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('premortem fix');
 const contents = (folder: string) =>
@@ -44,7 +45,7 @@ test('invalid input exits 2 with its location', () => {
   assert.match(stdout, /plan.yaml:5:\d+/);
 });
 
-test('the F key in review offers the same edit as fix, and refuses a file that changed meanwhile', async () => {
+long(test)('the F key in review offers the same edit as fix, and refuses a file that changed meanwhile', async () => {
   const written = plan('\n    - { action: reboot, nodes: [cp-1, cp-2], mode: graceful, duration: 3m }');
   for (const meanwhile of ['', '# edited\n']) {
     const folder = copyOf({ 'plan.yaml': written, 'cluster.json': cluster() });

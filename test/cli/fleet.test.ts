@@ -9,6 +9,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { runToCompletion } from '../../src/engine/simulate/explore/work.js';
 import { repository } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, PLAN, premortem, root } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/fleet');
 
@@ -26,7 +27,7 @@ const fleet = (action = step) =>
       'severity: { dns/replicas-on-control-plane: error }\nignores: [{ rule: dns/flows-outlive-pods, reason: none }, { rule: certificate/*, reason: in vain }]\n',
   });
 
-test('merged shards give the same bytes and exit status as one run, in every format and order', () => {
+long(test)('merged shards give the same bytes and exit status as one run, in every format and order', () => {
   const { folder, remove } = fleet();
   try {
     const run = (...args: string[]) => premortem([...args, '--color', 'never'], { cwd: folder });
@@ -79,7 +80,7 @@ test('merged shards give the same bytes and exit status as one run, in every for
   }
 });
 
-test('merge --fail-on-unknown ignores unknown facts on unchanged lines', () => {
+long(test)('merge --fail-on-unknown ignores unknown facts on unchanged lines', () => {
   const unsaid = INVENTORY.replaceAll(', kubeProxyVersion: v1.29.4', '');
   const { folder, remove } = folderWith({
     'a/inventory.yaml': unsaid,
@@ -174,7 +175,7 @@ test('diff and baseline reject --shard with a reason', () => {
   }
 });
 
-test('worker threads produce the same timelines as a single thread', async () => {
+long(test)('worker threads produce the same timelines as a single thread', async () => {
   const files = Array.from({ length: 4 }, (_, i) => parseInput({ file: `c${i}/inventory.yaml`, text: FRAGILE.replace('small', `c${i}`) }));
   const plan = parseInput({
     file: 'plan.yaml',

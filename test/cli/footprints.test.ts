@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { checkedLoop, CLUSTER_FILES, DRAIN, loop, onNode, UNCORDON } from '../input/runbooks/footprints/plans.js';
 import { planText } from '../properties/verdicts/spellings.js';
 import { folderWith, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('work that is not simulated');
 const UPGRADE = onNode('sudo apt-get -y upgrade');
@@ -34,7 +35,7 @@ test('turning forwarding off fails by default, whatever the plan checks', () => 
   assert.match(text, 'error[node/requirement-removed]');
 });
 
-test('only a plan for several nodes needs a check after routine work, and each needs a drain', () => {
+long(test)('only a plan for several nodes needs a check after routine work, and each needs a drain', () => {
   const settle = 'kubectl -n shop rollout status deploy/web --timeout=5m';
   assert.is(lint(loop([DRAIN, settle, UPGRADE, UNCORDON], 'worker-1'), ...STRICT).status, 0);
   assert.is(lint(loop([UPGRADE], 'worker-1'), ...STRICT).status, 1);
@@ -55,7 +56,7 @@ for (const work of ['sudo sysctl -w net.ipv4.ip_forward=0', 'sudo ufw enable', '
     assert.match(stderr, /^(?:NOT FIXED|EDIT THE RUNBOOK): lint fails/m);
   });
 
-test('fix does not call a plan fixed while a doubt about its work remains', () => {
+long(test)('fix does not call a plan fixed while a doubt about its work remains', () => {
   const steps = (command) => [{ each: { nodes: ['worker-1', 'worker-2'] }, steps: [{ action: 'run', command }, { action: 'reboot' }] }];
   const fix = (command) => run(planText(steps(command)), 'fix', '--fail-on', 'error').text;
   assert.match(fix('/opt/harden.sh'), /Doubts that no edit answers: - \S+ runs an unrecognized command .* PARTLY FIXED: lint passes/);

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/foreign');
 
@@ -83,7 +84,7 @@ test("the content of a symlink's target that is not a premortem input is never p
   }
 });
 
-test("source lines are shown for premortem's own documents and for files given on the command line", () => {
+long(test)("source lines are shown for premortem's own documents and for files given on the command line", () => {
   const { folder, remove } = folderWith({
     'a.yaml': NETRC,
     'plan.yaml': PLAN.replace('window', 'windwo'),

@@ -7,6 +7,7 @@ import { CLUSTER, IGNORED_DRAIN, SOUND } from '../approval/default-plans.js';
 import { onFiles } from '../maintenance/shop.js';
 import { git, put, repository } from './git.js';
 import { folderWith, premortem } from './premortem.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('runbooks in a folder');
 
@@ -30,7 +31,7 @@ function reportOf(run, ...args: string[]) {
   return { status, plans: timelines.map(({ plan, cluster }) => `${plan} on ${cluster}`), named };
 }
 
-test('a playbook for the cluster is named if its role is missing, and prose in a code block is no command', () => {
+long(test)('a playbook for the cluster is named if its role is missing, and prose in a code block is no command', () => {
   const files = {
     'cluster.yaml': CLUSTER,
     'upgrade.yml': '- hosts: k8s\n  pre_tasks:\n    - pause: { seconds: 5 }\n  roles: [upgrade]\n',
@@ -40,10 +41,11 @@ test('a playbook for the cluster is named if its role is missing, and prose in a
   inFolder(files, (run) => assert.equal(reportOf(run).named, ['upgrade.yml']));
 });
 
-test('a playbook that only restarts an application is no plan', () =>
+long(test)('a playbook that only restarts an application is no plan', () =>
   inFolder({ 'cluster.yaml': CLUSTER, 'web.yml': '- hosts: all\n  tasks:\n    - service: { name: nginx, state: restarted }\n' }, (run) =>
     assert.equal(reportOf(run).plans, []),
-  ));
+  ),
+);
 
 for (const [title, files, plan] of [
   ['a script that only uses ssh', { 'patch.sh': ALL_AT_ONCE }, 'patch'],
@@ -56,10 +58,11 @@ for (const [title, files, plan] of [
     'all',
   ],
 ] as const)
-  test(`lint finds ${title}`, () =>
+  longExcept(test, ['a script whose'])(`lint finds ${title}`, () =>
     inFolder({ ...files, 'cluster.yaml': CLUSTER }, (run) => {
       for (const args of [[], ['.']]) assert.equal(reportOf(run, ...args), { status: 1, plans: [`${plan} on small`], named: [] });
-    }));
+    }),
+  );
 
 test('scripts that take no node down are left alone', () => {
   const files = { 'sound.sh': SOUND, 'build.sh': 'docker build .\necho "reboot your laptop"\n', 'pods.sh': 'kubectl get pods -A\n' };
@@ -108,7 +111,7 @@ for (const [title, clusters] of [
   ['that is the only one, apart from examples', { 'clusters/a/state.yaml': CLUSTER, 'examples/cluster.yaml': OTHER }],
   ['that is the only one nearby', { 'prod/state/cluster.yaml': CLUSTER, 'staging/state/cluster.yaml': OTHER }],
 ] as const)
-  test(`a runbook gets the cluster ${title}, however it is selected`, () =>
+  longExcept(test, ['the cluster above'])(`a runbook gets the cluster ${title}, however it is selected`, () =>
     inFolder({ ...clusters, 'prod/ops/sound.sh': SOUND }, (run, folder) => {
       git(folder, 'init', '-q');
       const below = (...args: string[]) => premortem(args, { cwd: join(folder, 'prod/ops') });
@@ -119,7 +122,8 @@ for (const [title, clusters] of [
         reportOf(below, 'sound.sh'),
       ];
       for (const { plans } of reports) assert.equal(plans, ['sound on small']);
-    }));
+    }),
+  );
 
 test('of several clusters none is guessed, and a damaged snapshot above is not passed over', () => {
   inFolder({ 'a/cluster.yaml': CLUSTER, 'b/cluster.yaml': OTHER, 'ops/sound.sh': SOUND }, (run) => {
@@ -133,7 +137,7 @@ test('of several clusters none is guessed, and a damaged snapshot above is not p
     );
 });
 
-test('a list of hosts is no damaged snapshot, but the output of a failed command is', () => {
+long(test)('a list of hosts is no damaged snapshot, but the output of a failed command is', () => {
   const statusWith = (file: string, text: string): number =>
     onFiles({ 'sound.sh': SOUND, [file]: text }, 'lint', 'sound.sh', '--assume-cluster').status;
   const lists = [
@@ -156,7 +160,7 @@ test('a list of hosts is no damaged snapshot, but the output of a failed command
   assert.is(statusWith('nodes.yaml', 'apiVers'), 2);
 });
 
-test('plans says which runbooks count', () => {
+long(test)('plans says which runbooks count', () => {
   const files = { 'patch.sh': ALL_AT_ONCE, 'sound.sh': SOUND, 'steps.md': '1. Reboot w-1.\n', 'cluster.yaml': CLUSTER };
   inFolder({ ...files, 'premortem.yaml': 'plans: [sound.sh]' }, (run) =>
     assert.equal(reportOf(run), { status: 0, plans: ['sound on small'], named: [] }),
@@ -164,25 +168,28 @@ test('plans says which runbooks count', () => {
   inFolder({ ...files, 'premortem.yaml': 'plans: []' }, (run) => assert.equal(reportOf(run), { status: 0, plans: [], named: [] }));
 });
 
-test('a folder that supplies the cluster of a named plan is not searched', () =>
+long(test)('a folder that supplies the cluster of a named plan is not searched', () =>
   inFolder({ 'sound.sh': SOUND, 'prod/patch.sh': ALL_AT_ONCE, 'prod/cluster.yaml': CLUSTER }, (run) => {
     assert.equal(reportOf(run, 'sound.sh', 'prod').plans, ['sound on small']);
     assert.equal(reportOf(run, 'prod').plans, ['patch on small']);
-  }));
+  }),
+);
 
-test('a script without a cluster is checked for mistakes, also by the hook', () =>
+long(test)('a script without a cluster is checked for mistakes, also by the hook', () =>
   inFolder({ 'patch.sh': ALL_AT_ONCE.replaceAll('cp-', 'node') }, (run) => {
     assert.is(run('lint').status, 1);
     assert.is(run('lint', '--only-runbooks', '--assume-cluster', 'patch.sh').status, 1);
-  }));
+  }),
+);
 
-test('init writes no sample plan beside a runbook', () =>
+long(test)('init writes no sample plan beside a runbook', () =>
   inFolder({ 'patch.sh': ALL_AT_ONCE }, (run, folder) => {
     assert.match(run('init').stdout, 'No sample plan was written, because this directory has patch.sh');
     assert.not(existsSync(join(folder, 'plan.yaml')));
     put(folder, { 'inventory.yaml': CLUSTER });
     assert.equal(reportOf(run), { status: 1, plans: ['patch on small'], named: [] });
-  }));
+  }),
+);
 
 const MANIFEST = { 'apps/web.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: web }\ndata: { a: b }\n' };
 
@@ -197,7 +204,7 @@ function afterChange(base: Record<string, string>, edits: Record<string, string>
   return result;
 }
 
-test('diff judges a runbook that the change adds, or whose role it edits', () => {
+long(test)('diff judges a runbook that the change adds, or whose role it edits', () => {
   const cluster = { 'clusters/prod/cluster.yaml': CLUSTER };
   assert.match(afterChange(cluster, { 'ops/patch.sh': IGNORED_DRAIN }).stdout, /drain\/failure-ignored[^]*THIS CHANGE FAILS/);
   assert.is(afterChange(cluster, { 'ops/patch.sh': SOUND }, '--fail-on', 'review-first').status, 0);
@@ -205,7 +212,7 @@ test('diff judges a runbook that the change adds, or whose role it edits', () =>
   assert.is(afterChange({ ...cluster, ...harmless }, ROLE).status, 1);
 });
 
-test('diff judges a runbook in a hidden folder, and lists those that it does not lint', () => {
+long(test)('diff judges a runbook in a hidden folder, and lists those that it does not lint', () => {
   const cluster = { 'cluster.yaml': CLUSTER };
   assert.is(afterChange(cluster, { '.ci/patch.sh': ALL_AT_ONCE }).status, 1);
   assert.is(afterChange({ ...cluster, '.archive/patch.sh': ALL_AT_ONCE }, { 'build.sh': 'make\n' }).status, 0);
@@ -214,10 +221,11 @@ test('diff judges a runbook in a hidden folder, and lists those that it does not
   assert.equal(unjudged.map(({ file }) => file).sort(), Object.keys(others).sort());
 });
 
-test('a change cannot take its own runbook out of the check', () =>
-  assert.is(afterChange({ 'cluster.yaml': CLUSTER }, { 'patch.sh': IGNORED_DRAIN, 'premortem.yaml': 'plans: []' }).status, 1));
+long(test)('a change cannot take its own runbook out of the check', () =>
+  assert.is(afterChange({ 'cluster.yaml': CLUSTER }, { 'patch.sh': IGNORED_DRAIN, 'premortem.yaml': 'plans: []' }).status, 1),
+);
 
-test('without a cluster, diff fails a mistake, and passes a sound runbook only on request', () => {
+long(test)('without a cluster, diff fails a mistake, and passes a sound runbook only on request', () => {
   assert.is(afterChange({}, { 'patch.sh': IGNORED_DRAIN }).status, 1);
   const { status, stdout } = afterChange({}, { 'patch.sh': SOUND });
   assert.is(status, 2);
@@ -226,7 +234,7 @@ test('without a cluster, diff fails a mistake, and passes a sound runbook only o
   assert.is(afterChange({ 'premortem.yaml': 'assumeCluster: true' }, { 'patch.sh': SOUND }).status, 0);
 });
 
-test('a commit that changes no runbook passes, however wrong or invalid those are', () => {
+long(test)('a commit that changes no runbook passes, however wrong or invalid those are', () => {
   const runbooks = { 'patch.sh': ALL_AT_ONCE, 'broken.sh': 'for n in w-1; do\n  ssh "$n" sudo reboot\n' };
   const edit = { 'apps/web.yaml': MANIFEST['apps/web.yaml'].replace('a: b', 'a: c'), 'build.sh': 'make\n' };
   for (const cluster of [{}, { 'cluster.yaml': CLUSTER }]) assert.is(afterChange({ ...runbooks, ...cluster }, edit).status, 0);

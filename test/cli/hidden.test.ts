@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './git.js';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/hidden');
 
@@ -25,7 +26,7 @@ function changed(change: (folder: string) => void, ...paths: readonly string[]) 
   }
 }
 
-test('a plan that was replaced by unrecognized content counts as unreadable', () => {
+long(test)('a plan that was replaced by unrecognized content counts as unreadable', () => {
   const text = `text: |\n${PLAN.replace(/^/gm, '  ')}\n`;
   const { since, diff, statuses } = changed((folder) => put(folder, { 'plans/plan.yaml': text }));
   assert.equal(statuses, [2, 2]);
@@ -38,7 +39,7 @@ test('a plan that was replaced by unrecognized content counts as unreadable', ()
   assert.is(changed((folder) => put(folder, { 'plans/plan.yaml': text }), 'inventory.yaml').since.status, 0, 'it was not asked for');
 });
 
-test('a plan that was moved to a directory that lint skips is reported', () => {
+long(test)('a plan that was moved to a directory that lint skips is reported', () => {
   const { since, statuses } = changed((folder) => {
     mkdirSync(join(folder, '.done'));
     git(folder, 'mv', 'plans/plan.yaml', '.done/plan.yaml');

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { CONTROL_CHARACTERS, CI_COMMANDS } from '../report/nasty.js';
 import { folderWith, INVENTORY, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli: hostile text');
 
@@ -17,7 +18,7 @@ const harmless = ({ stdout, stderr, status }: ReturnType<typeof premortem>, name
   }
 };
 
-test('error messages escape terminal sequences and workflow commands in arguments', () => {
+long(test)('error messages escape terminal sequences and workflow commands in arguments', () => {
   const commands = (word: string) => [
     [word],
     ['lint', word],

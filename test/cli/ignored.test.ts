@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { walk } from '../../src/project/discovery/files.js';
 import { git, put, repository } from './git.js';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli: git-ignored files');
 
@@ -83,7 +84,7 @@ test('a directory that a nested .gitignore re-includes is read, and outer patter
   assert.equal(found, ['c/out/a.yaml']);
 });
 
-test('ignored files are read if git tracks them or an argument names them; the rest is reported', () => {
+long(test)('ignored files are read if git tracks them or an argument names them; the rest is reported', () => {
   const { folder, remove } = folderWith({
     'plan.yaml': PLAN,
     'inventory.yaml': INVENTORY,

@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './git.js';
 import { folderWith, FRAGILE, INVENTORY, premortem } from './premortem.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('cli/lowered');
 
@@ -84,27 +85,33 @@ const LOWERED: readonly (readonly [what: string, before: Files, after: Files])[]
 ];
 
 for (const [what, before, after] of LOWERED)
-  test(`a regression fails even if the same change weakens ${what}`, () => {
-    const { since, diff } = change(before, after);
-    assert.is(since.status, 1, since.stdout);
-    assert.match(since.stdout, / error (DNS lookups fail|nobody reboots)|fails? under the failOn threshold/m);
-    assert.is(diff.status, 1, diff.stdout);
-    assert.match(diff.stdout, /^THIS CHANGE FAILS: it introduces \d errors?( and \d warnings?)?, new or worse than before\.$/m);
-    assert.match(diff.stdout, /^ {2}(new|worse|accepted) .*(DNS lookups fail|nobody reboots)/m);
-  });
+  longExcept(test, ['the configured inventories, through', 'the directory of', 'the list of'])(
+    `a regression fails even if the same change weakens ${what}`,
+    () => {
+      const { since, diff } = change(before, after);
+      assert.is(since.status, 1, since.stdout);
+      assert.match(since.stdout, / error (DNS lookups fail|nobody reboots)|fails? under the failOn threshold/m);
+      assert.is(diff.status, 1, diff.stdout);
+      assert.match(diff.stdout, /^THIS CHANGE FAILS: it introduces \d errors?( and \d warnings?)?, new or worse than before\.$/m);
+      assert.match(diff.stdout, /^ {2}(new|worse|accepted) .*(DNS lookups fail|nobody reboots)/m);
+    },
+  );
 
 const lenient = { ...two, 'premortem.yaml': `${two['premortem.yaml']}failOn: error\n` };
 
-test('with failOn: error, a change that only relaxes the configuration passes, and so does a regression that is ignored with a reason', () => {
-  const before = { ...lenient, ...worse };
-  const alone = change(before, { 'premortem.yaml': `${lenient['premortem.yaml']}disable: [outage/*]\n` });
-  assert.equal([alone.since.status, alone.diff.status], [0, 0], alone.since.stdout + alone.diff.stdout);
-  const ignored = `${lenient['premortem.yaml']}ignores: [{ rule: outage/*, reason: everybody knows }]\n`;
-  const accepted = change(lenient, { ...worse, 'premortem.yaml': ignored });
-  assert.equal([accepted.since.status, accepted.diff.status], [0, 0], accepted.since.stdout + accepted.diff.stdout);
-});
+long(test)(
+  'with failOn: error, a change that only relaxes the configuration passes, and so does a regression that is ignored with a reason',
+  () => {
+    const before = { ...lenient, ...worse };
+    const alone = change(before, { 'premortem.yaml': `${lenient['premortem.yaml']}disable: [outage/*]\n` });
+    assert.equal([alone.since.status, alone.diff.status], [0, 0], alone.since.stdout + alone.diff.stdout);
+    const ignored = `${lenient['premortem.yaml']}ignores: [{ rule: outage/*, reason: everybody knows }]\n`;
+    const accepted = change(lenient, { ...worse, 'premortem.yaml': ignored });
+    assert.equal([accepted.since.status, accepted.diff.status], [0, 0], accepted.since.stdout + accepted.diff.stdout);
+  },
+);
 
-test('a first baseline accepts existing findings, but not new ones from the same change', () => {
+long(test)('a first baseline accepts existing findings, but not new ones from the same change', () => {
   const { folder, remove } = folderWith({ ...two, 'clusters/c/inventory.yaml': cluster('c') });
   const since = () => premortem(['lint', '--changed-since', 'HEAD', '-f', 'concise'], { cwd: folder });
   try {
@@ -123,7 +130,7 @@ test('a first baseline accepts existing findings, but not new ones from the same
   }
 });
 
-test('ignoring a cluster in git or renaming its inventory does not count as a fix', () => {
+long(test)('ignoring a cluster in git or renaming its inventory does not count as a fix', () => {
   const before = { ...two, [PLAN]: steps('ChangePlan', STOP) };
   const text = before['clusters/b/inventory.yaml'];
   const renamed = change(before, { 'clusters/b/inventory.yaml': undefined, 'clusters/b/inventory.yaml.bak': text }).diff;

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { maskedLines } from '../../src/report/masking/redact.js';
 import { withoutSecrets } from '../../src/source/secrets/find.js';
 import { parseInput } from '../../src/input/read/parse.js';
+import { long } from '../long.js';
 
 const redact = suite('cli/redact');
 const lineWithoutSecrets = (line: string, spaced: boolean) => withoutSecrets(line, { syntax: spaced ? 'settings' : 'data' });
@@ -114,7 +115,7 @@ key: |
   assert.match(text, /value: fast/);
 });
 
-redact('masks a very large single-line dump without slowing down on repetitive text', () => {
+long(redact)('masks a very large single-line dump without slowing down on repetitive text', () => {
   // Were the time to grow faster than the text, each of these would take minutes or hours, and the run end there.
   const pod = (index: number) => ({
     metadata: { name: `app-${index}`, annotations: { password: `hunter${index}` } },
@@ -147,9 +148,9 @@ redact('masks a very large single-line dump without slowing down on repetitive t
     '#',
     ',',
   ]) {
-    const long = part.repeat(40_000);
-    assert.is(lineWithoutSecrets(`password: hunter ${long}`, true).includes('hunter'), false, part);
-    assert.match(lineWithoutSecrets(`${long} token=hunter`, false).slice(-9), /^[ =]\*{8}$/, part);
+    const lengthy = part.repeat(40_000);
+    assert.is(lineWithoutSecrets(`password: hunter ${lengthy}`, true).includes('hunter'), false, part);
+    assert.match(lineWithoutSecrets(`${lengthy} token=hunter`, false).slice(-9), /^[ =]\*{8}$/, part);
   }
 });
 

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, INVENTORY, PLAN, premortem, root } from './premortem.js';
+import { long } from '../long.js';
 
 const review = suite('review');
 
@@ -15,7 +16,7 @@ review('without a terminal, review exits with 2 and suggests lint', () => {
   assert.is(premortem(['review', '-', '--plain']).status, 2);
 });
 
-review('a dump with pods and without nodes is refused, and not shown as free of errors', () => {
+long(review)('a dump with pods and without nodes is refused, and not shown as free of errors', () => {
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { nodeName: 'worker-1', containers: [] } };
   const { folder, remove } = folderWith({ 'pods.json': JSON.stringify(pod) });
   const { status, stderr } = premortem(['review', '--plain', 'pods.json'], { cwd: folder, input: 'quit\n' });
@@ -24,7 +25,7 @@ review('a dump with pods and without nodes is refused, and not shown as free of 
   assert.match(stderr, 'the input has pods on worker-1, but no Node objects');
 });
 
-review('--plain reads commands line by line and works without a terminal', () => {
+long(review)('--plain reads commands line by line and works without a terminal', () => {
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN });
   try {
     const { status, stdout, stderr } = premortem(['review', '--plain', 'plan.yaml', '--today', '2026-11-24'], {

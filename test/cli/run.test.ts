@@ -5,18 +5,19 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, INVENTORY, PLAN, premortem, root } from './premortem.js';
 import { requires } from '../requires.js';
+import { long } from '../long.js';
 
 const example = 'examples/master-reboot';
 const run = suite('cli/run');
 
-run('findings go to standard output, and an error finding gives exit status 1', () => {
+long(run)('findings go to standard output, and an error finding gives exit status 1', () => {
   const { status, stdout, stderr } = premortem(['lint', '--verbose', example]);
   assert.is(status, 1);
   assert.match(stdout, /dns\/replicas-on-control-plane/);
   assert.is(stderr, '');
 });
 
-run('the same input gives the same output and status in a fresh process and a reused one', () => {
+long(run)('the same input gives the same output and status in a fresh process and a reused one', () => {
   for (const format of ['pretty', 'concise', 'json']) {
     const args = ['lint', '-f', format, example];
     assert.equal(premortem(args, { alone: true }), premortem(args));
@@ -41,25 +42,25 @@ run('a file with undecodable bytes is reported at the first of them and not used
   }
 });
 
-run('lint is the default command', () => {
+long(run)('lint is the default command', () => {
   assert.equal(premortem([example]), premortem(['lint', example]));
 });
 
-run('--fail-on sets the severity threshold', () => {
+long(run)('--fail-on sets the severity threshold', () => {
   assert.is(premortem(['lint', '--fail-on', 'never', example]).status, 0);
   const { folder, remove } = folderWith({ 'inventory.yaml': INVENTORY, 'plan.yaml': PLAN });
   assert.is(premortem(['lint', folder]).status, 0);
   remove();
 });
 
-run('-f json prints JSON with the documented structure', () => {
+long(run)('-f json prints JSON with the documented structure', () => {
   const report = JSON.parse(premortem(['lint', '-f', 'json', example]).stdout);
   assert.is(report.version, 1);
   assert.ok(report.findings.length > 0 && report.timelines.length === 1);
   for (const key of ['error', 'warning', 'info', 'causes', 'suppressed']) assert.type(report.summary[key], 'number');
 });
 
-run('reads documents from standard input', () => {
+long(run)('reads documents from standard input', () => {
   const { status, stdout } = premortem(['lint', '-f', 'json', '-'], {
     input: `${INVENTORY}---\n${PLAN.replace('  inventory: inventory.yaml\n', '')}`,
   });
@@ -299,7 +300,7 @@ run('--help shows the usual options, and the command help shows all of them', ()
   assert.is(premortem(['help', 'init']).stdout, premortem(['init', '--help']).stdout);
 });
 
-run('schema, rules, explain and simulate print to standard output, or to the file given with -o', () => {
+long(run)('schema, rules, explain and simulate print to standard output, or to the file given with -o', () => {
   const { folder, remove } = folderWith({});
   for (const args of [
     ['schema', 'plan'],
@@ -395,7 +396,7 @@ run("explain lists the rules of an area, and --only suggests the area's glob", (
   assert.match(premortem(['lint', '--only', 'dns', example]).stderr, /there is no rule "dns"; did you mean "dns\/\*"\?/);
 });
 
-run('-o replaces a file atomically, keeps symlinks and modes, and leaves no temporary file', () => {
+long(run)('-o replaces a file atomically, keeps symlinks and modes, and leaves no temporary file', () => {
   const { folder, remove } = folderWith({ 'old.json': 'x'.repeat(1_000_000) });
   chmodSync(join(folder, 'old.json'), 0o600);
   symlinkSync('old.json', join(folder, 'link.json'));
@@ -424,7 +425,7 @@ run('exits quietly when the output pipe is closed', async () => {
   assert.is(status, 1, 'the exit status stays what the findings say');
 });
 
-run('uses colour only on request or on a terminal', () => {
+long(run)('uses colour only on request or on a terminal', () => {
   const escape = '\u001b[';
   const shown = (args: string[], env: Record<string, string> = {}) =>
     premortem(['lint', ...args, example], { env }).stdout.includes(escape);

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { put, repository } from './git.js';
 import { folderWith, premortem, root } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('command line: runbooks');
 
@@ -20,13 +21,13 @@ function inFolder(files, use) {
   }
 }
 
-test('the example runbook loses the etcd quorum unless it waits for the shutdown', () => {
+long(test)('the example runbook loses the etcd quorum unless it waits for the shutdown', () => {
   const lint = (...args) => premortem(['lint', 'examples/runbooks/shell', '-f', 'concise', ...args], { cwd: root });
   assert.match(lint().stdout, /reboot-control-plane\.sh:8:3: .*etcd-no-quorum/);
   assert.is(lint('--var', 'WAIT_FOR_SHUTDOWN=yes', '--fail-on', 'error').status, 0);
 });
 
-test('the plan that import prints has the same findings as its runbook', () =>
+long(test)('the plan that import prints has the same findings as its runbook', () =>
   inFolder(
     {
       'roll.sh': 'for n; do ssh $n reboot; done\nssh $OTHER reboot\n./tool --password=hunter2\nssh cp-3 "echo hunter2 | sudo -S reboot"\n',
@@ -45,16 +46,18 @@ test('the plan that import prints has the same findings as its runbook', () =>
       assert.match(direct.join(), OUTAGE);
       assert.equal(findings('plan.yaml'), direct);
     },
-  ));
+  ),
+);
 
-test('linting a directory reads the runbooks that take nodes down', () =>
+long(test)('linting a directory reads the runbooks that take nodes down', () =>
   inFolder({ 'ops/roll.sh': 'ssh cp-1 reboot; ssh cp-2 reboot', 'build.sh': 'make' }, (run) => {
     const { stdout } = run('lint', '-f', 'concise');
     assert.match(stdout, OUTAGE);
     assert.not.match(stdout, 'build.sh');
-  }));
+  }),
+);
 
-test('a change to an included file is a change to its runbook', () =>
+long(test)('a change to an included file is a change to its runbook', () =>
   inFolder(
     {
       'ops/premortem.yaml': 'inventory: ../cluster.yaml\nplans: [{ path: "*.sh", vars: { A: cp-1 }, args: [cp-2] }]',
@@ -69,7 +72,8 @@ test('a change to an included file is a change to its runbook', () =>
       assert.equal([status, stderr], [1, '']);
       assert.match(stdout, OUTAGE);
     },
-  ));
+  ),
+);
 
 test('a runbook cannot include files outside the repository', () =>
   inFolder(

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { sincePlanStart } from '../../src/cli/flags/times.js';
 import type { Plan } from '../../src/model/plan.js';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/simulate');
 const EXAMPLE = 'examples/master-reboot/plan.yaml';
@@ -75,7 +76,7 @@ test('--at, --cards and --rehearse add their sections to text and JSON', () => {
   assert.ok(json.rehearsals!.length > 0);
 });
 
-test('--fault simulates a host failure, and --explore limits the number of runs and reports the limit', () => {
+long(test)('--fault simulates a host failure, and --explore limits the number of runs and reports the limit', () => {
   const faulty = premortem(['simulate', EXAMPLE, '--fault', 'master-2@reboot-master-1']);
   assert.is(faulty.status, 1);
   assert.match(faulty.stdout, /failure of master-2/);
@@ -86,7 +87,7 @@ test('--fault simulates a host failure, and --explore limits the number of runs 
   assert.ok(few.scope.bound);
 });
 
-test('a host lost through --fault stays down: later steps skip it, and no mitigation targets the failure', () => {
+long(test)('a host lost through --fault stays down: later steps skip it, and no mitigation targets the failure', () => {
   const later = premortem(['simulate', EXAMPLE, '--fault', 'master-2@reboot-master-1', '--at', '20m', '--verbose']);
   assert.match(later.stdout, /^AT T\+20m .*\n( .*\n)*? {4}hosts +master-2 is down since/m);
   assert.not.match(later.stdout, /in failure of master-2|after failure of master-2, /);
@@ -130,7 +131,7 @@ test('a script that does not wait for a reboot continues at the same time, wheth
   for (const screen of screens) assert.match(screen, /all#2 begins 10m after all#1 has begun: likely at 02:10 /);
 });
 
-test('--now without --started states the assumed start time and the next action', () => {
+long(test)('--now without --started states the assumed start time and the next action', () => {
   const { stdout } = premortem(['simulate', EXAMPLE, '--now', '02:27']);
   assert.match(stdout, /^ {4}assumed +the plan began now: no step has a start time \(--started STEP=TIME\)$/m);
   assert.match(stdout, /^ {4}do {8}\S/m);
@@ -163,7 +164,7 @@ test("rule findings appear in the timeline, on their step's card and in --now be
   assert.not.match(reasoned.stdout, known);
 });
 
-test('--cards and --rehearse alone print only their own section', () => {
+long(test)('--cards and --rehearse alone print only their own section', () => {
   for (const flag of ['--cards', '--rehearse']) {
     const { stdout } = premortem(['simulate', EXAMPLE, flag]);
     assert.match(stdout, flag === '--cards' ? /^STEP 1 / : /^REHEARSE 1 /);

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { git, put, repository } from './git.js';
 import { folderWith, INVENTORY, PLAN, premortem } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('cli/since');
 
@@ -17,7 +18,7 @@ const lint = (cwd: string, ...args: string[]) => {
   };
 };
 
-test('--changed-since lints only changed files and the files that they reference', () => {
+long(test)('--changed-since lints only changed files and the files that they reference', () => {
   const { folder, remove } = folderWith({
     'a/plan.yaml': plan('in-a'),
     'a/inventory.yaml': INVENTORY,
@@ -50,7 +51,7 @@ test('--changed-since lints only changed files and the files that they reference
   }
 });
 
-test('unknown facts on unchanged lines do not fail the run, whatever the options', () => {
+long(test)('unknown facts on unchanged lines do not fail the run, whatever the options', () => {
   const { folder, remove } = folderWith({ 'plan.yaml': plan('one'), 'inventory.yaml': INVENTORY });
   try {
     repository(folder);
@@ -69,7 +70,7 @@ test('unknown facts on unchanged lines do not fail the run, whatever the options
   }
 });
 
-test('--changed-since runs no drill on an unchanged cluster, and does not report its ignore comments as unused', () => {
+long(test)('--changed-since runs no drill on an unchanged cluster, and does not report its ignore comments as unused', () => {
   const fragile = INVENTORY.replace('node: worker-1,', 'node: cp-1,').replace(
     'node: worker-2, ip: 10.244.2.10 }',
     'node: cp-2, ip: 10.244.2.10 }  # premortem-ignore: dns/replicas-on-control-plane -- moved next week',
@@ -111,7 +112,7 @@ const assertSameAsFullLint = (folder: string, what: string) => {
   assert.equal(wrong(since.stdout), wrong(whole.stdout), what);
 };
 
-test('deleting or renaming an inventory selects the plans that use it', () => {
+long(test)('deleting or renaming an inventory selects the plans that use it', () => {
   const { folder, remove } = folderWith(TREE);
   try {
     repository(folder);
@@ -138,7 +139,7 @@ test('deleting or renaming an inventory selects the plans that use it', () => {
   }
 });
 
-test('deleting the configured inventory is detected, and a changed baseline of any name selects every plan', () => {
+long(test)('deleting the configured inventory is detected, and a changed baseline of any name selects every plan', () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': 'inventory: inv/cluster.yaml\nbaseline: accepted.json\n',
     'inv/cluster.yaml': INVENTORY,
@@ -157,7 +158,7 @@ test('deleting the configured inventory is detected, and a changed baseline of a
   }
 });
 
-test('changing an inventory symlink or its target selects the plan that uses it', () => {
+long(test)('changing an inventory symlink or its target selects the plan that uses it', () => {
   const { folder, remove } = folderWith({
     'a/plan.yaml': plan('linked').replace('inventory.yaml', '../here/cluster.yaml'),
     'one/cluster.yaml': INVENTORY,
@@ -225,7 +226,7 @@ test('--fail-on-unknown fails for a fact that the change removes, but not for on
   }
 });
 
-test('with --changed-since, an unrecognized command fails --fail-on-unknown only if the change adds it', () => {
+long(test)('with --changed-since, an unrecognized command fails --fail-on-unknown only if the change adds it', () => {
   const run = `${plan('one')}    - { id: by-hand, action: run, command: ./patch.sh, duration: 10m, affects: { nodes: [worker-1] } }\n`;
   const { folder, remove } = folderWith({ 'plan.yaml': plan('one'), 'inventory.yaml': INVENTORY });
   try {

@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entry, folderWith, premortem, root } from './premortem.js';
 import { requires, requiresPrograms } from '../requires.js';
+import { long } from '../long.js';
 
 const test = suite('cli/streams');
 const example = join(root, 'examples/master-reboot');
@@ -37,7 +38,7 @@ requiresPrograms(test, 'bash')('a closed output pipe ends the output without an 
   assert.is(stderr, '');
 });
 
-test('a slow pipe reader receives the complete output', () => {
+long(test)('a slow pipe reader receives the complete output', () => {
   const whole = premortem(['lint', example, '-f', 'html']).stdout;
   const { stdout } = shell('"$1" "$2" lint "$3" -f html | (sleep 0.5; wc -c)');
   assert.is(Number(stdout), Buffer.byteLength(whole));

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from './premortem.js';
+import { long } from '../long.js';
 
 const test = suite('premortem test');
 
@@ -252,13 +253,13 @@ test('lint --stats reports the cost of each rule separately from the findings', 
   assert.not.match(stdout, /steps\s+ms/);
 });
 
-test('lint --verbose ends with the number of checked rules and the commands that collect missing data', () => {
+long(test)('lint --verbose ends with the number of checked rules and the commands that collect missing data', () => {
   const { stdout } = premortem(['lint', '--verbose', join(root, 'examples/master-reboot')]);
   assert.match(stdout, /\d+ rules: \d+ checked, \d+ need more data/);
   assert.match(stdout, '$ kubectl get ');
 });
 
-test('a misspelt effect is a warning at its line, and the rule still applies', () => {
+long(test)('a misspelt effect is a warning at its line, and the rule still applies', () => {
   for (const search of [
     '"back-up-etcd" in step.effectsBefore',
     'step.effectsBefore.exists(e, "back-up-etcd" == e)',

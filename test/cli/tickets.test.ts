@@ -4,6 +4,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { CLUSTER } from '../input/runbooks/helpers.js';
 import { folderWith, premortem, root } from './premortem.js';
+import { long, longExcept } from '../long.js';
 
 const UNSUPPORTED = {
   'change.docx': ['PK\x03\x04\0secret', 'Word'],
@@ -24,7 +25,7 @@ test.before(() => {
 });
 test.after(() => scratch.remove());
 
-test('the ticket of the incident predicts its DNS outage', () => {
+long(test)('the ticket of the incident predicts its DNS outage', () => {
   const args = ['lint', 'ticket.md', 'nodes.txt', 'pods.txt', 'f5.txt', '--format', 'json'];
   const { status, stdout } = premortem(args, { cwd: join(root, 'examples/master-reboot-ticket') });
   const { findings, summary } = JSON.parse(stdout);
@@ -50,7 +51,7 @@ test('findings in a workbook name the sheet and the row', () => {
 });
 
 for (const [name, [, expected]] of Object.entries(UNSUPPORTED))
-  test(`${name} is refused with the formats that work, and without its content`, () => {
+  longExcept(test, ['roll.py'])(`${name} is refused with the formats that work, and without its content`, () => {
     const { status, stdout } = lint(name, 'cluster.yaml', '-f', 'concise');
     assert.is(status, 2);
     assert.match(stdout, expected);

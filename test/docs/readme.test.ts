@@ -8,6 +8,7 @@ import { RESULTS } from '../../src/model/decision.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { filesIn, PAGES, textOf } from './pages.js';
 import { shopPrograms } from './shop-kubectl.js';
+import { long } from '../long.js';
 
 const readme = suite('README and docs');
 
@@ -42,7 +43,7 @@ const OUTCOMES = [
   ['review --plain', 0, '8 of 11 nodes'],
 ] as const;
 
-readme('a snapshot in the current folder is all that the commands need', () => {
+long(readme)('a snapshot in the current folder is all that the commands need', () => {
   const bin = shopPrograms();
   const { folder, remove } = folderWith({});
   try {

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { root } from '../cli/premortem.js';
 import { INVENTORY, STYLES } from '../lab/balancer-edits/styles.js';
 import { diffOf, IDLE_DRILL, object } from './pull-request.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('gitops: edited cluster files');
 
@@ -26,7 +27,7 @@ const FIXES: Record<string, (text: string) => string> = {
 const fixed = (rules: string[]) => ({ 'inventory.yaml': rules.reduce((text, rule) => FIXES[rule](text), INCIDENT) });
 
 for (const cause of Object.keys(FIXES))
-  test(`diff names ${cause} when a change brings that cause of the incident back`, () => {
+  longExcept(test, ['dns/replicas-on-control-plane'])(`diff names ${cause} when a change brings that cause of the incident back`, () => {
     const others = Object.keys(FIXES).filter((rule) => rule !== cause);
     for (const kept of [[], others]) {
       const { status, rules, json } = diffOf(fixed([cause, ...kept]), fixed(kept), STRICT);
@@ -49,7 +50,7 @@ test('an edit with an unknown effect is named, fails review-first at its line, a
   assert.equal(diffOf(base, { 'haproxy.cfg': edit['haproxy.cfg'].replace('hunter2', 'hunter3') }, STRICT).findings, strict.findings);
 });
 
-test('a renamed load balancer keeps its outages, and fails only if they grow', () => {
+long(test)('a renamed load balancer keeps its outages, and fails only if they grow', () => {
   const { text } = STYLES[2];
   const base = { 'inventory.json': INVENTORY, 'haproxy.cfg': text };
   const renamed = text.replace('listen ingress', 'listen main');
@@ -57,7 +58,7 @@ test('a renamed load balancer keeps its outages, and fails only if they grow', (
   assert.is(diffOf(base, { 'haproxy.cfg': `${renamed} fall 9` }, STRICT).status, 1);
 });
 
-test("an edit of the DaemonSet that holds the API's virtual IP is not judged, and neither is its removal", () => {
+long(test)("an edit of the DaemonSet that holds the API's virtual IP is not judged, and neither is its removal", () => {
   const labels = { app: 'kube-vip' };
   const kubeVip = (address: string, more = {}) => {
     const containers = [

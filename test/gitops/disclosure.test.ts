@@ -11,6 +11,7 @@ import { requires } from '../requires.js';
 import { CHART, configMapOf, release, withChart } from './chart.js';
 import { application, fluxKustomization, prepared } from './prepared.js';
 import { BLOCKS, budget, deployment, type Files, hasRenderers, object, texts } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: what a report discloses');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -177,7 +178,7 @@ rendering('an ignored values file is used on both sides, and masked on both', ()
   }
 });
 
-test('an uncommitted edit is judged in every format, and shown only in the terminal or on request', () => {
+long(test)('an uncommitted edit is judged in every format, and shown only in the terminal or on request', () => {
   const web = (replicas: number, value: string) => deployment(replicas, { containers: [{ name: 'web', image: `web:${value}` }] });
   const { folder, remove } = folderWith(texts({ 'web.yaml': [web(2, 'old'), budget({ minAvailable: 1 })] }));
   try {

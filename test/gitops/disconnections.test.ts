@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { BLOCKS, budget, CONTROL_PLANE, deployment, diffOf, object, snapshot } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: objects that stop working together');
 const service = (app = 'web') => object('v1', 'Service', 'web', { selector: { app } });
@@ -20,7 +21,7 @@ test('a PodDisruptionBudget that is deleted or selects nothing is reported, unle
   );
 });
 
-test('a Service that loses its pods is an error only if a snapshot shows that nothing else matches', () => {
+long(test)('a Service that loses its pods is an error only if a snapshot shows that nothing else matches', () => {
   const rule = 'manifest/service-without-pods';
   const typo = diffOf(observed, { 'service.yaml': service('typo') }, ['--fail-on', 'error']);
   assert.equal([typo.status, typo.lineOf(rule)], [1, 'service.yaml: app: typo']);
@@ -52,7 +53,7 @@ test('manifests that the API server would reject fail the check', () => {
   assert.equal(diffOf(base, { 'web.yaml': mismatched }).rules, ['manifest/rejected']);
 });
 
-test('a rolling update stalls if anti-affinity leaves no node for its surge', () => {
+long(test)('a rolling update stalls if anti-affinity leaves no node for its surge', () => {
   const spread = (term: object, strategy?: object) => {
     const required = [{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web' } }, ...term }];
     const web = deployment(2, { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } } });

@@ -5,6 +5,7 @@ import { requires } from '../requires.js';
 import { CHART, release } from './chart.js';
 import { annotated, application } from './prepared.js';
 import { deployment, diffOf, type Files, hasRenderers, IDLE_DRILL, object, snapshot } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: which unjudged edits are doubts');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -165,7 +166,7 @@ test('the verdict names the age of the snapshot, and that the change edits it', 
   );
 });
 
-test('a manifest of a Node, or of a Pod on one, is no snapshot', () => {
+long(test)('a manifest of a Node, or of a Pod on one, is no snapshot', () => {
   const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gpu-1' }, spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } };
   const pod = object('v1', 'Pod', 'probe', { nodeName: 'gpu-1', containers: [{ name: 'probe', image: 'example.com/probe:1' }] });
   for (const manifest of [node, [node, pod], { apiVersion: 'v1', kind: 'List', items: [node] }]) {

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { application, prepared } from './prepared.js';
 import { budget, deployment, diffOf, IDLE_DRILL, object, snapshot } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: the edit itself');
 
@@ -28,7 +29,7 @@ test('an edit of the API pool fails if no member reaches an API server, and is a
   assert.equal(severities({ ...pool(6443, 'cp-1:6433', 'cp-2:6433'), ...accepted }), []);
 });
 
-test('one replica of CoreDNS fails beside an unrelated plan too', () => {
+long(test)('one replica of CoreDNS fails beside an unrelated plan too', () => {
   const dns = (replicas) => ({ 'apps/dns.yaml': deployment(replicas, {}, 'coredns', 'kube-system') });
   const guard = { ...budget({ maxUnavailable: 1 }, 'coredns'), metadata: { name: 'coredns', namespace: 'kube-system' } };
   const [alone, beside] = [{}, PLAN].map((plan) => diffOf({ 'cluster.json': snapshot(guard), ...dns(2), ...plan }, dns(1)));

@@ -7,6 +7,7 @@ import { folderWith, premortem } from '../cli/premortem.js';
 import { requires } from '../requires.js';
 import { application, prepared } from './prepared.js';
 import { deployment, diffOf, hasRenderers, object, texts } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: checks that cannot run');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -25,10 +26,11 @@ function diffWith(scripts, files = {}, args = []) {
   return result;
 }
 
-test('a wrapper script finds its interpreter', () =>
-  assert.match(diffWith({ kustomize: KUSTOMIZE }).stdout, /update +Deployment shop\/web/));
+long(test)('a wrapper script finds its interpreter', () =>
+  assert.match(diffWith({ kustomize: KUSTOMIZE }).stdout, /update +Deployment shop\/web/),
+);
 
-test('a program that cannot start fails the check', () => {
+long(test)('a program that cannot start fails the check', () => {
   for (const kustomize of ['#!/nonexistent\n', '#!/bin/sh\necho no version is set >&2; exit 126\n']) {
     const { status, stderr } = diffWith({ kustomize });
     assert.is(status, 2);
@@ -36,7 +38,7 @@ test('a program that cannot start fails the check', () => {
   }
 });
 
-test('a build that times out on both sides fails the check', () => {
+long(test)('a build that times out on both sides fails the check', () => {
   const { status, stdout } = diffWith({ kustomize: '#!/bin/sh\nexec sleep 20\n' }, {}, ['--render-timeout', '1']);
   assert.is(status, 1);
   assert.match(stdout, /error cannot render .*time limit of 1s/);
@@ -73,7 +75,7 @@ rendering('a root that fails on one side creates and deletes nothing that its Ap
   }
 });
 
-test('a version manager gets only a version number from the repository', () => {
+long(test)('a version manager gets only a version number from the repository', () => {
   const manager = '#!/bin/sh\n[ "$1" = which ] && read -r name version < .tool-versions && echo "$INSTALLS/$version/$name"\n';
   const installed = { '5.4.1/kustomize': KUSTOMIZE, 'path:own/kustomize': KUSTOMIZE };
   const asdf = { ...installed, asdf: manager, kustomize: '#!/bin/sh\nexec asdf exec "kustomize" "$@"\n' };

@@ -47,7 +47,7 @@ property('a file pattern finds what git ls-files finds', ({ forSeeds }) => {
   const paths = ['a.y', 'a/a.y', 'a/b/a.y', 'a/b/c.j', 'ab/c.y', 'b/a/b.y', 'c'];
   const { folder, remove } = folderWith(Object.fromEntries(paths.map((path) => [path, ''])));
   repository(folder);
-  forSeeds({ seed: 1, cases: 200 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 200, inCi: 40 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const names = ['a', 'b', '*', '**', '?', '*.y', 'a*', '[a-b]', '[!a]*', '[^b]?*', 'a.y'];
     const pattern = Array.from({ length: 1 + below(3) }, () => names[below(names.length)]).join('/');

@@ -6,6 +6,7 @@ import { folderWith, premortem } from '../cli/premortem.js';
 import { clusterScoped } from './merge/predict.js';
 import { configMap, CONTAINER, release, repository, web } from './merge/repository.js';
 import { budget, diffOf, drill, type Files, running, snapshot, texts } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: the heading of a comment');
 
@@ -47,7 +48,7 @@ test('it names the harm, and a doubt stays in view beside it', () => {
   assert.match(inView, /Questions for the reviewer.*apps\/storage.yaml/s);
 });
 
-test('a harm behind a new block is not gone', () => {
+long(test)('a harm behind a new block is not gone', () => {
   const steps = ['w-1', 'w-2'].flatMap((nodes) => [
     { action: 'drain', nodes },
     { action: 'reboot', nodes },

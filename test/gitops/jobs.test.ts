@@ -7,6 +7,7 @@ import { git, put, repository } from '../cli/git.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { propertyTests, randomIntegers } from '../property.js';
 import { budget, deployment, texts } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: in a CI job');
 const property = propertyTests(test);
@@ -47,7 +48,7 @@ const EDITS = [
 ];
 
 property('with a change of the README only, no edit of the job has an effect', ({ forSeeds }) =>
-  forSeeds({ seed: 1, cases: 10 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 10, inCi: 2 }, (seed, checked) => {
     const below = randomIntegers(seed);
     const edits = { ...EDITS[below(EDITS.length)]('web'), ...EDITS[below(EDITS.length)]('db'), ...(below(2) && { 'README.md': 'more' }) };
     const { folder, run, effects } = checkout(README, edits);
@@ -61,18 +62,18 @@ property('with a change of the README only, no edit of the job has an effect', (
   }),
 );
 
-test('uncommitted edits count outside CI, and against HEAD itself', () => {
+long(test)('uncommitted edits count outside CI, and against HEAD itself', () => {
   const { run, effects } = checkout(README, EDITS[0]('web'));
   assert.equal([effects('HEAD^', '').length, effects('HEAD^', 'false').length, effects('HEAD').length], [1, 1, 1]);
   assert.match(run('diff HEAD^ -f json').stdout, "The job's edits of apps/web.yaml are no part of the change");
 });
 
-test('an edit of the job does not hide a committed change of the same file', () => {
+long(test)('an edit of the job does not hide a committed change of the same file', () => {
   const { effects } = checkout({ 'apps/web.yaml': withImage('two') }, { 'apps/web.yaml': withImage('one') });
   assert.match(effects('HEAD^')[0].details.join(), /app:one to .*two/);
 });
 
-test('a Terraform output of the job is part of the change', () => {
+long(test)('a Terraform output of the job is part of the change', () => {
   const { run } = checkout(README, { 'state.json': '{"terraform_version": "1.9.0", "values": {}}' });
   assert.match(run('diff HEAD^').stdout, 'state.json');
 });
@@ -87,7 +88,7 @@ test("nothing is written through a link into the user's folders", () => {
   assert.is(readFileSync(join(folder, 'private/key.txt'), 'utf8'), 'kept');
 });
 
-test("a value that git does not store is in neither the job's log nor a file", () => {
+long(test)("a value that git does not store is in neither the job's log nor a file", () => {
   const { folder, run } = checkout(README, { 'apps/budget.yaml': budget({ maxUnavailable: 0 }, 'quince', 'web') });
   for (const command of ['diff HEAD', 'lint --gitops']) {
     assert.match(run(command, '').stdout, 'quince');

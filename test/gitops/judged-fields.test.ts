@@ -6,6 +6,7 @@ import { linkedKinds } from '../../src/kubernetes/linked-kinds.js';
 import { AGENT, exempting, GUARDED, type Harm, OF_FIELDS, OF_KINDS, webhook } from './harmful-edits.js';
 import { CONTAINER, edited, NAMESPACE, repository, web } from './merge/repository.js';
 import { CONTROL_PLANE, diffOf, IDLE_DRILL, snapshot } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: a field is judged only if some value of it fails');
 
@@ -57,7 +58,7 @@ const onNodes = (operator: string, ...values: string[]) => ({
   ],
 });
 
-test('an agent of the cluster must keep its nodes, and that of an application need not', () => {
+long(test)('an agent of the cluster must keep its nodes, and that of an application need not', () => {
   assert.match(ofAgent(onNodes('NotIn', 'w-2')), 'DaemonSet: it leaves w-2');
   assert.is(ofAgent(onNodes('In', 'cp-1', 'w-1', 'w-2')), '');
   assert.is(ofAgent(onNodes('NotIn', 'w-2'), { ...web({ 'spec.replicas': undefined, 'metadata.name': 'logs' }), kind: 'DaemonSet' }), '');
@@ -77,7 +78,7 @@ test('an ingress controller must keep its host ports, and the nodes that have th
 
 const ofWebhook = (before: object, after: object) => failureOf({ old: webhook(before), now: webhook(after), ...GUARDED });
 
-test('a webhook may exempt more, but must not begin to admit what its backend needs', () => {
+long(test)('a webhook may exempt more, but must not begin to admit what its backend needs', () => {
   const updating = (group: string, resource: string) => ({
     namespaceSelector: exempting('shop'),
     rules: [{ apiGroups: [group], apiVersions: ['v1'], operations: ['UPDATE'], resources: [resource] }],

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { annotated, application, fluxKustomization, prepared } from './prepared.js';
 import { budget, deployment, object } from './pull-request.js';
+import { long } from '../long.js';
 
 const test = suite('gitops: pruning');
 const BUDGET = 'PodDisruptionBudget shop/web';
@@ -33,7 +34,7 @@ const FATES: [object, object, string, string][] = [
   [argo({ ...PRUNES, syncOptions: ['Prune=confirm'] }, FINALIZER), { 'helm.sh/resource-policy': 'keep' }, 'pending', 'kept'],
 ];
 
-test('Flux and Argo CD each prune and cascade deletions by their own rules', () => {
+long(test)('Flux and Argo CD each prune and cascade deletions by their own rules', () => {
   for (const [deployer, annotations, ...expected] of FATES) {
     const base = {
       ...repository(deployer, annotations),

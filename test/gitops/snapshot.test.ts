@@ -16,6 +16,7 @@ import {
   snapshot,
   snapshotWithDnsOn,
 } from './pull-request.js';
+import { long } from '../long.js';
 
 const UNDATED = /^The verdict rests on the snapshot of \w+ \(age unknown\)\.\n?/;
 
@@ -44,7 +45,7 @@ const hpa = object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
   maxReplicas: 5,
 });
 
-test('a budget with maxUnavailable 0 fails at its line, whatever its file is called', () => {
+long(test)('a budget with maxUnavailable 0 fails at its line, whatever its file is called', () => {
   for (const file of ['budget.yaml', 'pdb.yaml', 'apps/web-pdb.yaml']) {
     const result = diffOf({ ...quickCluster, [file]: budget({ minAvailable: 1 }) }, { [file]: budget({ maxUnavailable: 0 }) });
     assert.is(result.status, 1);
@@ -52,25 +53,25 @@ test('a budget with maxUnavailable 0 fails at its line, whatever its file is cal
   }
 });
 
-test("scaling down to a budget's minAvailable fails at the replicas line, also without configuration", () => {
+long(test)("scaling down to a budget's minAvailable fails at the replicas line, also without configuration", () => {
   const result = diffOf({ 'cluster.json': snapshot(), ...manifests }, { 'apps/web.yaml': deployment(1) });
   assert.is(result.lineOf('outage/drain-blocked'), 'apps/web.yaml: replicas: 1');
   assert.is(result.lineOf(BLOCKS), 'apps/web.yaml: replicas: 1');
 });
 
-test('an HPA controls the replica count, and without one an omitted count defaults to 1', () => {
+long(test)('an HPA controls the replica count, and without one an omitted count defaults to 1', () => {
   assert.equal(diffOf(repository, { 'apps/web.yaml': [deployment(undefined), hpa] }).rules, []);
   assert.equal(diffOf({ ...repository, 'cluster.json': quickSnapshot(hpa) }, { 'apps/web.yaml': deployment(1) }).rules, []);
   assert.ok(diffOf(repository, { 'apps/web.yaml': deployment(undefined) }).rules.includes(BLOCKS));
 });
 
-test('a renamed budget replaces the old one in the snapshot instead of overlapping with it', () => {
+long(test)('a renamed budget replaces the old one in the snapshot instead of overlapping with it', () => {
   const renamed = budget({ minAvailable: 1 }, 'other', 'web');
   assert.equal(diffOf(repository, { 'apps/pdb.yaml': renamed }).rules, []);
   assert.match(diffOf(repository, { 'apps/other.yaml': renamed }).lineOf(BLOCKS), /^apps\/other\.yaml/);
 });
 
-test('moving a workload to a tainted pool is reported unless it has the toleration', () => {
+long(test)('moving a workload to a tainted pool is reported unless it has the toleration', () => {
   const pool = { ...repository, 'cluster.json': quickSnapshot(node('infra-1', 'infra'), node('infra-2', 'infra')) };
   const nodeSelector = { infra: '' };
   assert.equal(
@@ -80,7 +81,7 @@ test('moving a workload to a tainted pool is reported unless it has the tolerati
   assert.is(diffOf(pool, { 'apps/web.yaml': deployment(2, { nodeSelector }) }).lineOf(UNSCHEDULABLE), "apps/web.yaml: infra: ''");
 });
 
-test('reports requests and anti-affinity that leave pods Pending in a rollout or drain', () => {
+long(test)('reports requests and anti-affinity that leave pods Pending in a rollout or drain', () => {
   const requesting = (cpu: number) => ({
     'apps/web.yaml': deployment(2, { containers: [{ name: 'web', image: 'example.com/web:1', resources: { requests: { cpu } } }] }),
   });
@@ -93,12 +94,12 @@ test('reports requests and anti-affinity that leave pods Pending in a rollout or
   assert.match(findings.find(({ rule }) => rule === UNSCHEDULABLE)!.message, /^1 of 3 pods .* anti-affinity/);
 });
 
-test('without a budget, the replicas of a new workload meet on one of two workers, and are then evicted together', () => {
+long(test)('without a budget, the replicas of a new workload meet on one of two workers, and are then evicted together', () => {
   const { status, rules } = diffOf(repository, { 'apps/api.yaml': deployment(2, {}, 'api') });
   assert.equal([status, rules], [1, ['workload/no-ready-pod', 'workload/replicas-on-one-node']]);
 });
 
-test('harmless manifest changes cause no finding', () => {
+long(test)('harmless manifest changes cause no finding', () => {
   for (const change of [
     { 'apps/web.yaml': deployment(4) },
     { 'apps/web.yaml': deployment(2, { containers: [{ name: 'web', image: 'example.com/web:2' }] }) },
@@ -160,7 +161,7 @@ test('an ignore comment at the reported line suppresses the finding', () => {
   assert.ok(json.summary.accepted >= 2);
 });
 
-test('manifests are matched to a snapshot by their directory name or by the configuration', () => {
+long(test)('manifests are matched to a snapshot by their directory name or by the configuration', () => {
   const clustersOf = (result: ReturnType<typeof diffOf>) =>
     result.json.differences.filter((one) => one.plan && one.new.length > 0).map((one) => one.cluster);
   const base = {
@@ -174,7 +175,7 @@ test('manifests are matched to a snapshot by their directory name or by the conf
   assert.equal(clustersOf(diffOf({ ...base, 'premortem.yaml': config }, { 'apps/pdb.yaml': budget({ maxUnavailable: 0 }) })), ['east']);
 });
 
-test('an uncommitted snapshot is used for both sides of the diff', () => {
+long(test)('an uncommitted snapshot is used for both sides of the diff', () => {
   const { folder, remove } = folderWith(texts({ 'a/pdb.yaml': budget({ minAvailable: 1 }) }));
   commitAll(folder);
   put(

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deployment, drainOf, lintScript, runOn, workers } from '../plugins/addons/cli-lint.js';
 import type { Json } from '../plugins/addons/helpers.js';
+import { long } from '../long.js';
 
 const test = suite('a node that reports a maintenance');
 
@@ -11,7 +12,7 @@ const cluster = (type: string, status = 'True', host = 'n2', spec: Json = {}): J
 ];
 const hasDoubt = (items: readonly Json[], node = 'n1'): boolean => /reports a maintenance/.test(lintScript(items, drainOf(node)).lines);
 
-test('is a doubt for the disruption of another node while the work is in progress', () => {
+long(test)('is a doubt for the disruption of another node while the work is in progress', () => {
   for (const type of ['MaintenanceInProgress', 'DrainInProgress', 'GracefulNodeShutdownInProgress'])
     assert.ok(hasDoubt(cluster(type)), type);
   for (const items of [cluster('MaintenanceInProgress', 'False'), cluster('MaintenancePlanned'), cluster('Drained')])

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, filesOf, json } from '../engine/decision/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('protection must arrive and last');
 
@@ -42,7 +43,7 @@ test('a manifest beside a snapshot protects only if a step applies it', () => {
   passes(lint(script('kubectl apply -f pdb.yaml', DRAIN, UNCORDON), ...beside));
 });
 
-test('a drain behind a confirmation is a doubt only if other work may rely on it', () => {
+long(test)('a drain behind a confirmation is a doubt only if other work may rely on it', () => {
   const confirmed = (...later) =>
     lint(script('read -p "Continue? " -r', `if [[ $REPLY = y ]]; then ${DRAIN}; fi`, ...later), [web([1, 2, 3])]);
   passes(confirmed(UNCORDON));
@@ -73,7 +74,7 @@ const playbook = (...tasks) => ({
 });
 const commandTasks = (lines) => lines.map((command) => ({ command }));
 
-test('a command for another context or kubeconfig is a doubt, wherever it stands', () => {
+long(test)('a command for another context or kubeconfig is a doubt, wherever it stands', () => {
   const staging = inContext('staging');
   for (const lines of [
     [CORDON, staging(SCALE), WAIT],
@@ -87,7 +88,7 @@ test('a command for another context or kubeconfig is a doubt, wherever it stands
   passes(lint(script('kubectl config use-context staging', CORDON, staging(SCALE), WAIT, DRAIN, UNCORDON)));
 });
 
-test('the contexts of a ChangePlan and of a playbook are compared too', () => {
+long(test)('the contexts of a ChangePlan and of a playbook are compared too', () => {
   fails(lint(runSteps(CAREFUL.with(1, inContext('staging')(SCALE)))), OTHER_CLUSTER);
   passes(lint(runSteps(CAREFUL.map(inContext('staging')))));
   const scale = (more) => ({ 'kubernetes.core.k8s_scale': { kind: 'Deployment', ...metadata, replicas: 2, ...more } });

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { FORMATS } from '../../src/report/reporters.js';
 import { onFiles } from './shop.js';
+import { long } from '../long.js';
 
 const test = suite('the current version of an upgrade');
 
@@ -50,7 +51,7 @@ test('the rules find the same with an assumed version as with a stated one', () 
   assert.equal(found(dump(...NODES), '--from', 'v1.33.2'), expected);
 });
 
-test('every format names the source, and only a kubelet counts as unknown', () => {
+long(test)('every format names the source, and only a kubelet counts as unknown', () => {
   // Only a plan has a ticket.
   for (const format of FORMATS.filter((name) => name !== 'ticket'))
     assert.match(upgradable(dump(...NODES), '-f', format).stdout, 'oldest control-plane kubelet', format);

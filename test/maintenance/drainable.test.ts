@@ -7,6 +7,7 @@ import { clusterObjects } from '../bench/production-cluster.js';
 import { run } from '../engine/decision/cluster.js';
 import { inventoryOf, inventoryText, withoutPolicy } from './clusters.js';
 import { ask, onCluster, shop, workload } from './shop.js';
+import { long } from '../long.js';
 
 const test = suite('drainable');
 
@@ -33,7 +34,7 @@ test('each node has a result, worst first', () => {
   assert.equal([nodes[3].harms[0].message, nodes[3].harms[0].seconds], ['shop/db is unreachable for about 14s', 14]);
 });
 
-test('the exit status is 1 if a node that was asked about is not safe', () => {
+long(test)('the exit status is 1 if a node that was asked about is not safe', () => {
   const status = (...args: string[]) => onCluster(SHOP, 'drainable', ...args).status;
   assert.equal([status(), status('w-1'), status('w-1', 'w-2'), status('-l', 'pool=odd'), status('-l', 'pool=even,last')], [1, 0, 1, 1, 0]);
 });
@@ -83,7 +84,7 @@ test('the table of 500 nodes fits a screen, and shows every result', () => {
   assert.match(stdout, /w-300 +blocked[^]*w-1 +downtime[^]*safe[^]*\.\.\. and 492 more: 195 downtime, 297 safe[^]*Only likely durations/);
 });
 
-test('a large table does not assume that an unknown operator lifts its budget', () => {
+long(test)('a large table does not assume that an unknown operator lifts its budget', () => {
   const singles = Array.from({ length: 200 }, (_, index) => workload(`app-${index}`, [index + 1]));
   const managed = workload('store', [300, 301], { kind: 'StoreCluster', budget: { maxUnavailable: 0 } });
   const { nodes, scenarios } = ask(shop(500, [...singles, managed]), 'drainable');
@@ -91,7 +92,7 @@ test('a large table does not assume that an unknown operator lifts its budget', 
   assert.equal([scenarios, blocked], ['likely', ['w-300 true', 'w-301 true']]);
 });
 
-test('a selection in a large cluster passes only after all scenarios', () => {
+long(test)('a selection in a large cluster passes only after all scenarios', () => {
   const many = workload(
     'web',
     Array.from({ length: 6000 }, (_, index) => (index % 100) + 1),
@@ -115,7 +116,7 @@ test('names stay text in Markdown', () => {
   assert.match(stdout, '| w-1 | downtime | 1 | 2s | shop/a\\|\\<b\\> is unreachable');
 });
 
-test('leaving out the workloads of other nodes changes no result', () => {
+long(test)('leaving out the workloads of other nodes changes no result', () => {
   const inventory = inventoryOf(
     JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...clusterObjects({ workers: 12, mixed: true })] }),
   );

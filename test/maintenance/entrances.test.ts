@@ -5,6 +5,7 @@ import { app, drainable, filesOf, json, run } from '../engine/decision/cluster.j
 import { served } from '../engine/decision/serving.js';
 import { node } from './gate/cluster.js';
 import { propertyTests, randomIntegers } from '../property.js';
+import { long } from '../long.js';
 
 const test = suite('requests from outside');
 const property = propertyTests(test);
@@ -67,7 +68,7 @@ test('a member that stops in rotation fails its share until the health check not
   assert.equal(outages(withHaproxy([daemonSet([1, 2])], [1, 2], 8080), reboot(1)), ['ingress/edge 0.5 12 certain']);
 });
 
-test('each vendor takes its own time, and a balancer without a check never notices', () => {
+long(test)('each vendor takes its own time, and a balancer without a check never notices', () => {
   const of = (balancer) => outages(withInventory(filesOf([behindNodePort([3, 4])]), { ...balancer, members: members() }), reboot(1))[0];
   assert.is(of({ vendor: 'f5-bigip' }), 'ingress/router 0.5 16 certain');
   assert.is(of({ vendor: 'nginx' }), 'ingress/router 0.5 60 possible');
@@ -201,7 +202,7 @@ test('the script runs a command only if the input has all that it needs, and oth
 
 const AT_HOST_PORT = app('ingress/edge', [1, 2], { service: false, budget: { maxUnavailable: 1 }, spec: listening('traefik:v3', 8080) });
 
-test('a node joins only after the new pod at its host port is Ready, and a check without a path is noted', () => {
+long(test)('a node joins only after the new pod at its host port is Ready, and a check without a path is noted', () => {
   const files = withInventory(withHaproxy([AT_HOST_PORT], [1, 2, 3, 4], 8080), { hosts: ['lb-1'] });
   assert.match(stepsOf(files, '--prepare'), /\nuncordon .*\nrun .* rollout status deployment\/edge .*\n.*wait pods.*\n.*state ready/);
   const isNoted = (own) => waves(own).notes.some(({ kind }) => kind === 'unchecked-host-port');
@@ -216,7 +217,7 @@ function assertPassesLint(files, ...options) {
   assert.is(status, 0, stdout);
 }
 
-test("a control-plane node leaves the API's load balancer if the script needs no operator for that", () => {
+long(test)("a control-plane node leaves the API's load balancer if the script needs no operator for that", () => {
   const servers = [1, 2, 3].map((number) => `master-${number}`);
   const files = {
     ...filesOf([servers.map((name) => node(name))]),
@@ -232,7 +233,7 @@ test("a control-plane node leaves the API's load balancer if the script needs no
   assertPassesLint(onHost, ...servers, '--prepare');
 });
 
-test('a member that was disabled before, or is the only one, is left alone', () => {
+long(test)('a member that was disabled before, or is the only one, is left alone', () => {
   const disabled = withHaproxy([], [1, 2, 3], 5000);
   disabled['haproxy.cfg'] = disabled['haproxy.cfg'].replace('check', 'check disabled');
   for (const files of [disabled, withHaproxy([], [1], 5000)]) assert.not.match(stepsOf(files, '--prepare'), 'set server');

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inventoryText } from './clusters.js';
 import { ask, onCluster, shop, workload } from './shop.js';
+import { longExcept } from '../long.js';
 
 const test = suite('the loss of a node or a zone');
 
@@ -9,7 +10,7 @@ const { spec } = JSON.parse(shop(6, [workload('db', [1]), workload('web', [2, 3,
 const ZONED = inventoryText({ ...spec, nodes: spec.nodes.map((node, index) => ({ ...node, zone: 'abc'[index % 3] })) });
 
 for (const drill of ['zone-lost', 'node-lost'])
-  test(`${drill} is one plan whose outages are reported once, with no advice to drain first`, () => {
+  longExcept(test, ['zone-lost'])(`${drill} is one plan whose outages are reported once, with no advice to drain first`, () => {
     const { findings, timelines } = ask(ZONED, 'lint', '--drill', drill);
     const outages = findings.filter(({ rule, severity }) => rule.startsWith('outage/') && severity !== 'info');
     assert.equal([timelines.length, outages.filter(({ message }) => message.includes('shop/db')).length], [1, 1]);

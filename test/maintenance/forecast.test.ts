@@ -4,12 +4,13 @@ import * as assert from 'uvu/assert';
 import { outlastsWaiting } from '../../src/maintenance/gate/next-step.js';
 import { app, filesOf, json, run } from '../engine/decision/cluster.js';
 import { unready } from './gate/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('waves: the forecast');
 
 const forecast = (files, ...args) => json(files, 'waves', 'cluster.json', '--reboot', ...args);
 
-test('a single pod may be stopped once more by each later wave', () => {
+long(test)('a single pod may be stopped once more by each later wave', () => {
   const files = filesOf([1, 2, 3, 4].map((number) => app(`shop/solo-${number}`, [number])));
   const { waves, repeats } = forecast(files, '--max-wave', '1');
   const expected = waves.slice(0, 3).map(({ nodes }, index) => ({ target: `shop/solo-${nodes[0].at(-1)}`, times: 4 - index }));

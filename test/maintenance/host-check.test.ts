@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { cluster, snapshot } from './gate/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('the check of hosts');
 
@@ -62,7 +63,7 @@ test('a warning from before the work is accepted once, but no error, no new warn
   assert.equal(statuses, [2, 0, 1, 0, 1, 1, 1]);
 });
 
-test('only a check after the work says PASSED, and the forecast names a reboot that has none', () => {
+long(test)('only a check after the work says PASSED, and the forecast names a reboot that has none', () => {
   const headline = (...work: string[]) => check(report('worker-1', ...SAME), ['worker-1', ...work]).text.split(':')[0];
   const forecast = (...work: string[]) => waves('', ['worker-1', 'before.json', ...work]).text;
   const joined = ['--run', 'apt-get -y dist-upgrade && reboot'];

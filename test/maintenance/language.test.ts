@@ -6,6 +6,7 @@ import { app, DATA, drainCommand, filesOf, run } from '../engine/decision/cluste
 import { server } from '../advice/patches/cluster.js';
 import { inventoryText } from './clusters.js';
 import { onCluster, shop, workload } from './shop.js';
+import { long } from '../long.js';
 
 const test = suite('one language');
 
@@ -18,7 +19,7 @@ const FILES = filesOf([
 
 const flat = (text: string) => text.replaceAll(/\s+/g, ' ');
 
-test('an option that a message suggests exists for that command, unless the sentence names another program', () => {
+long(test)('an option that a message suggests exists for that command, unless the sentence names another program', () => {
   const runs = [
     [DRAINABLE],
     [DRAINABLE, 'worker-1', 'worker-2', 'worker-3', 'worker-4'],
@@ -47,7 +48,7 @@ test('upgradable takes its version from --to, and counts as many unknowns as it 
   assert.match(flat(stdout), ` ${stdout.match(/^unknown /gm)!.length} unknown`);
 });
 
-test('an outage has one length in every command, and lint states its worst case', () => {
+long(test)('an outage has one length in every command, and lint states its worst case', () => {
   const files = filesOf([server('shop/web', [1], { isUndeclared: true })]);
   const texts = [['drainable', 'worker-1'], ['waves'], ['fix'], ['lint', '--run', drainCommand('worker-1')]].map((args) =>
     flat(run(files, ...args, 'cluster.json').stdout),
@@ -66,7 +67,7 @@ test('INCOMPLETE names its step', () => {
   );
 });
 
-test('an outage that rests on a load balancer which the input lacks is not called likely, and stays an error', () => {
+long(test)('an outage that rests on a load balancer which the input lacks is not called likely, and stays an error', () => {
   const old = { kubeletVersion: 'v1.18.6', kubeProxyVersion: 'v1.18.6' };
   const nodes = [...[1, 2, 3].map((n) => ({ name: `cp-${n}`, roles: ['control-plane'], ...old })), { name: 'w', count: 30, ...old }];
   const dns = { provider: 'coredns', pods: [1, 2].map((n) => ({ name: `coredns-${n}`, node: `cp-${n}`, ip: `10.244.${n}.2` })) };

@@ -10,6 +10,7 @@ import { at, budget, cluster, find, type Item, node, reboot, snapshot, unready, 
 import { randomOf } from '../lab/differential/generate.js';
 import { closed } from '../report/closed-schema.js';
 import { inventoryText } from './clusters.js';
+import { long } from '../long.js';
 
 const test = suite('waves --next');
 
@@ -82,7 +83,7 @@ test('a fault that is only listed is printed with the next wave', () => {
   assert.match(text, /only with --strict: Deployment dev\/scratch .*\[owner-change\].*NEXT: /);
 });
 
-test('waves grow with the nodes that are done, to a third of the workers or to --max-wave', () => {
+long(test)('waves grow with the nodes that are done, to a third of the workers or to --max-wave', () => {
   assert.equal(answerOf(next('', rebooted(2, 3))), [0, 'worker-1\n']);
   assert.equal(answerOf(next('--max-wave 5', rebooted(3))), [0, 'worker-1 worker-4\n']);
   assert.equal(answerOf(next('--max-wave 5', rebooted(2, 3))), [0, 'worker-1 worker-4 worker-5\n']);
@@ -139,7 +140,7 @@ test('the nodes go in the order of the forecast', () => {
   assert.equal(answerOf(next('--forecast forecast.json', undefined, undefined, forecast)), [0, 'worker-2\n']);
 });
 
-test('only a forecast, a toleration or a preparation lets a harmful node go', () => {
+long(test)('only a forecast, a toleration or a preparation lets a harmful node go', () => {
   const ask = (args: string) => next(`worker-4 ${args}`, undefined, [...workers(), ...solo('worker-4')]);
   const [plain, foreseen, prepared] = ['', '--forecast forecast.json', '--prepare'].map(ask);
   assert.equal([plain, foreseen].map(answerOf), [
@@ -216,7 +217,7 @@ test('a node that was cordoned before is left out, and the maintenance does not 
   assert.match(result.text, 'worker-4, because it is cordoned already');
 });
 
-test('the control plane goes last, one node at a time', () => {
+long(test)('the control plane goes last, one node at a time', () => {
   assert.is(next('', rebooted(1, 2), cluster()).stdout, 'worker-3\n');
   assert.match(next('', rebooted(1, 2, 3), cluster()).stdout, /^master-\d\n$/);
 });
@@ -245,7 +246,7 @@ test('an upgrade is done by its version, and needs the control plane first', () 
   assert.match(early.text, 'Upgrade the control plane first');
 });
 
-test('the forecast and --next choose the same waves', () => {
+long(test)('the forecast and --next choose the same waves', () => {
   const items = () => [...workers(), ...[6, 7, 8, 9].map((number) => node(`worker-${number}`))];
   const { folder, remove } = folderWith({ 'before.json': JSON.stringify(snapshot(items(), 0)) });
   const forecast: string[][] = JSON.parse(premortem(['waves', '-f', 'json'], { cwd: folder }).stdout).waves.map(({ nodes }: Item) => nodes);
@@ -270,7 +271,7 @@ test('marks that may belong to another maintenance stop a loop, unless it is tol
 const MAINTENANCE = '--maintenance m1 --steps-version 5 --forecast forecast.json';
 const verbsOf = ({ stdout }: { stdout: string }) => stdout.match(/^\S+/gm)?.join(' ');
 
-test('only the marks of the named maintenance count', () => {
+long(test)('only the marks of the named maintenance count', () => {
   const [own, other] = ['m1', 'm0'].map((id) => next(`worker-4 ${MAINTENANCE}`, marked('worker-4', `done today maintenance=${id}`)));
   assert.equal(
     [own.stdout, verbsOf(other)],
@@ -290,7 +291,7 @@ test('a dry run gets its steps from a snapshot in another folder', () => {
   assert.match(stdout, /^drain worker-4/m, stderr);
 });
 
-test('a resumed control-plane node waits for its API server and etcd, and a resumed mark has the present time', () => {
+long(test)('a resumed control-plane node waits for its API server and etcd, and a resumed mark has the present time', () => {
   const returned = all(marked('master-1', 'rebooting first step=0 maintenance=m1'), (items) => reboot(items, 'master-1', 2));
   assert.match(next(MAINTENANCE, returned, cluster()).stdout, /readyz[^]*etcd.*\n(?:gather.*\n)?uncordon master-1/);
   assert.match(next('--marked', returned, cluster()).stdout, `done ${at(6).slice(0, 19)}`);

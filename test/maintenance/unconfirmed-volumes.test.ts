@@ -6,6 +6,7 @@ import { PRINTED } from '../../src/report/schema/schemas.js';
 import { app, drainable, drainCommand, filesOf, json, run, snapshotOf } from '../engine/decision/cluster.js';
 import { closed } from '../report/closed-schema.js';
 import { confirmed, container, UPLOADS, web, withEmptyDirs } from './volumes.js';
+import { long } from '../long.js';
 
 const test = suite('volumes that nothing shows to be disposable');
 
@@ -101,7 +102,7 @@ test('drainable and lint name the volumes and pass, and only confirmed ones get 
   assert.equal([linted.status, /nothing shows to be disposable: shop\/web \(uploads\)/.test(linted.stdout)], [0, true]);
 });
 
-test('the JSON of each command has the list that its schema describes', () => {
+long(test)('the JSON of each command has the list that its schema describes', () => {
   const answers = {
     drainable: run(filesOf([web()]), 'drainable', 'cluster.json', '-f', 'json'),
     waves: run(filesOf([web()]), 'waves', 'cluster.json', '-f', 'json'),

@@ -13,6 +13,7 @@ import { standingOf } from '../../src/report/sections/readiness.js';
 import { catalogueRules } from '../engine/judge/rules.js';
 import { propertyTests } from '../property.js';
 import { cluster, parsed, table } from '../kubernetes/versions/case.js';
+import { long } from '../long.js';
 
 const test = suite('what upgradable claims');
 
@@ -40,7 +41,7 @@ function clusterOf(minor: number, { build = '', node = {}, images = [] as string
   });
 }
 
-test('a kube-proxy that is left behind blocks, and warns if it can still be upgraded on the way', () => {
+long(test)('a kube-proxy that is left behind blocks, and warns if it can still be upgraded on the way', () => {
   const skew = (build, proxy, target) =>
     upgradable(clusterOf(30, { build, node: { kubeProxyVersion: proxy } }), target)
       .rowsOf('kube-proxy/outside-skew')

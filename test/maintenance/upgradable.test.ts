@@ -4,6 +4,7 @@ import { FORMATS } from '../../src/report/reporters.js';
 import { upgrade as upgradePlan } from '../kubernetes/versions/case.js';
 import { inventoryText } from './clusters.js';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
+import { long } from '../long.js';
 
 const test = suite('upgradable');
 
@@ -122,7 +123,7 @@ test('rows of every kind are followed by a remedy', () => {
   assert.equal([rows.length, rows.filter((row) => !row.includes('Fix: '))], [10, []]);
 });
 
-test('a target beyond the version data, and data that is too old, are never clean', () => {
+long(test)('a target beyond the version data, and data that is too old, are never clean', () => {
   const beyond = upgradable(cluster('v1.37.1'), '1.60');
   assert.equal([beyond.status, /^ok/m.test(beyond.stdout)], [1, false]);
   assert.match(beyond.stdout, 'UNKNOWN, THE TARGET IS NEWER THAN THE VERSION DATA');
@@ -182,7 +183,7 @@ function upgrading(build = '', kubelets: Record<string, string> = {}) {
   return inventoryText({ ...spec, kubernetesVersion: `v1.34.3${build}`, nodes });
 }
 
-test('waves --to upgrades the control plane first, and skips the kubelets that have the version', () => {
+long(test)('waves --to upgrades the control plane first, and skips the kubelets that have the version', () => {
   const text = upgrading('', { 'w-3': 'v1.34.9' });
   const { controlPlaneUpgrade, waves, windows } = ask(text, 'waves', '--to', '1.34.9');
   assert.equal(controlPlaneUpgrade.nodes, ['cp-1', 'cp-2', 'cp-3']);
@@ -197,7 +198,7 @@ test('waves --to for workers alone asks to upgrade the control plane first, unle
   assert.equal(ask(upgrading(), 'waves', 'w-1', '--to', '1.34.9').waves[0].nodes, ['w-1']);
 });
 
-test('each window of an upgrade passes lint, and nodes that are drained in turn count as drained', () => {
+long(test)('each window of an upgrade passes lint, and nodes that are drained in turn count as drained', () => {
   const { windows, waves } = ask(upgrading(), 'waves', '--to', '1.35', '--window', '20m', '--max-wave', '4');
   assert.ok(windows.length > 1 && waves.some(({ drainedInTurnFor }) => drainedInTurnFor.length > 0));
   const rules = windows.flatMap(({ findings }) => findings.map(({ rule }) => rule));

@@ -7,6 +7,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { cluster, type Item, snapshot } from './gate/cluster.js';
 import { requiresPrograms } from '../requires.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('the loop of waves');
 
@@ -29,12 +30,12 @@ function run(workers: number, args: string[], files: Record<string, string> = {}
 const emit = (workers: number, ...args: string[]) => run(workers, ['waves', '--emit', 'shell', ...args]);
 const WORK = ['--run', 'sudo apt-get -y upgrade', '--reboot'];
 
-test('the selection and the policy reach waves --next', () => {
+long(test)('the selection and the policy reach waves --next', () => {
   const { stdout } = emit(3, '-l', '!node-role.kubernetes.io/control-plane', '--max-wave', '2', '--tolerate', 'shop/web=30s', '--prepare');
   assert.match(stdout, "nodes=(-l '!node-role.kubernetes.io/control-plane')\noptions=(--prepare --tolerate shop/web=30s)\nmax_wave=2\n");
 });
 
-test('the scripts of all windows name each node once', () => {
+long(test)('the scripts of all windows name each node once', () => {
   const { windows } = JSON.parse(run(3, ['waves', '--window', '20m', '-f', 'json']).stdout);
   const nodes = windows.flatMap((_: Item, index: number) =>
     /^nodes=\((.*)\)$/m.exec(emit(3, '--window', '20m', '--part', `${index + 1}`).stdout)![1].split(' '),
@@ -56,7 +57,7 @@ for (const [language, file] of [
   const emitted = (workers: number, args: string[], variant?: Variant) => run(workers, ['waves', '--emit', language, ...args], {}, variant);
   const body = readFileSync(join(root, 'src/kubernetes/procedure/waves', file.replace('patch', 'maintain')), 'utf8');
 
-  test(`every ${language} form is the file of the repository below its settings`, () => {
+  longExcept(test, ['ansible'])(`every ${language} form is the file of the repository below its settings`, () => {
     for (const args of [
       ['worker-1', '--run', `kubectl label node "$NODE" 'a=b'`],
       ['--to', '1.35', '--window', '1m', '--part', '1'],
@@ -79,7 +80,7 @@ for (const [language, file] of [
     assert.is(status, 0, stdout + stderr);
   });
 
-  test(`lint reads the ${language} loop as the work and a reboot on each node, the control plane last`, () => {
+  longExcept(test, ['shell'])(`lint reads the ${language} loop as the work and a reboot on each node, the control plane last`, () => {
     const report = lint(emitted(3, WORK).stdout, file);
     assert.equal([nodesOf('run', report), rebooted(report), report.summary.error], [`${WORKERS} ${SERVERS}`, `${WORKERS} ${SERVERS}`, 0]);
   });
@@ -89,18 +90,21 @@ for (const [language, file] of [
     ['prompts', { osImage: 'Arch Linux' }, '1.35', `${WORKERS} ${SERVERS}`],
     ['RKE2', { version: 'v1.34.0+rke2r1' }, 'v1.35.2+rke2r1', `${SERVERS} ${WORKERS}`],
   ] as const)
-    test(`the ${language} loop for an upgrade with ${name} takes each node once, after a backup`, () => {
-      const { stdout, stderr } = emitted(3, ['--to', to], variant);
-      assert.ok(stdout.endsWith(body), stderr);
-      const report = lint(stdout, file, variant);
-      const upgraded = nodesOf('upgrade', report).split(' ');
-      assert.equal([nodesOf('uncordon', report), report.summary.error], [order, 0]);
-      assert.equal([upgraded[0], new Set(upgraded).size], ['master-1', 6]);
-      assert.match(
-        run(3, ['import', file], { [file]: stdout }, variant).stdout,
-        /^(?:(?!upgrade|drain)[^])*(?:action: backup|snapshot save)/,
-      );
-    });
+    longExcept(test, ['shell loop for an upgrade with RKE2'])(
+      `the ${language} loop for an upgrade with ${name} takes each node once, after a backup`,
+      () => {
+        const { stdout, stderr } = emitted(3, ['--to', to], variant);
+        assert.ok(stdout.endsWith(body), stderr);
+        const report = lint(stdout, file, variant);
+        const upgraded = nodesOf('upgrade', report).split(' ');
+        assert.equal([nodesOf('uncordon', report), report.summary.error], [order, 0]);
+        assert.equal([upgraded[0], new Set(upgraded).size], ['master-1', 6]);
+        assert.match(
+          run(3, ['import', file], { [file]: stdout }, variant).stdout,
+          /^(?:(?!upgrade|drain)[^])*(?:action: backup|snapshot save)/,
+        );
+      },
+    );
 
   test(`stated work gets a ${language} form whatever its name, and lint sees its reboot`, () => {
     const work = ['--run-on-node', '/usr/local/sbin/patch-node.sh', '--reboot-with', './fence.sh "$NODE"'];
@@ -114,7 +118,7 @@ for (const [language, file] of [
   });
 }
 
-test('a wave takes about as long as one node, unless its commands run in turn on this machine', () => {
+long(test)('a wave takes about as long as one node, unless its commands run in turn on this machine', () => {
   function ratio(...work) {
     const { waves } = JSON.parse(run(9, ['waves', '-l', '!node-role.kubernetes.io/control-plane', ...work, '-f', 'json']).stdout);
     return Math.round(waves.find(({ nodes }) => nodes.length === 3).seconds / waves[0].seconds);
@@ -123,7 +127,7 @@ test('a wave takes about as long as one node, unless its commands run in turn on
   assert.equal([ratio(...WORK), ratio(...local) > 1, ratio(...local, '--local-jobs', '3')], [1, true, 1]);
 });
 
-test('lint notices a script whose drain was removed', () => {
+long(test)('lint notices a script whose drain was removed', () => {
   const { findings } = lint(emit(3, 'worker-1').stdout.replace(/drain\) retry .*/, 'drain) ;;'));
   assert.match(findings.flatMap(({ rule, severity }: Item) => (severity === 'info' ? [] : rule)).join(), 'outage/');
 });
@@ -143,7 +147,7 @@ test('a credential is masked in the table and the script, which then refuses to 
   assert.equal([(stdout + stderr).includes('Zx81hq7Lm2Pw'), /^is_masked=true/m.test(stdout)], [false, true]);
 });
 
-test('the published incident is named, and its script avoids it', () => {
+long(test)('the published incident is named, and its script avoids it', () => {
   const inventory = join(root, 'examples/master-reboot/inventory.yaml');
   const { stdout, stderr } = premortem(['waves', 'master-1', 'master-2', 'master-3', inventory, '--emit', 'shell']);
   assert.match(stderr.replace(/\s+/g, ' '), /Precaution: stop kube-apiserver gracefully .* Without that, .*DNS lookups may fail/);
@@ -153,7 +157,7 @@ test('the published incident is named, and its script avoids it', () => {
   assert.equal(statuses, [0, 1]);
 });
 
-test("lint finds the failed requests of a user's own loop that does not drain", () => {
+long(test)("lint finds the failed requests of a user's own loop that does not drain", () => {
   const report = lint(`#!/bin/bash
 set -e
 while wave=$(premortem waves worker-1 worker-2 --next --since before.json --wait 15m) || exit; [ -n "$wave" ]; do

@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ask, onCluster, onFiles, shop, workload } from './shop.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('waves');
 
@@ -20,7 +21,7 @@ test('a node with a pod that is stuck in Terminating is left out, and no budget 
   assert.match(`${only.reason} ${only.remedy}`, /is stuck in Terminating.* Find out why the pod stays Terminating/);
 });
 
-test('one node goes first, no wave exceeds a budget, and the control plane goes last, one at a time', () => {
+long(test)('one node goes first, no wave exceeds a budget, and the control plane goes last, one at a time', () => {
   const answer = ask(SHOP, 'waves');
   const layout = layoutOf(answer);
   assert.equal([layout[0].length, layout.slice(-3), layout.flat().length], [1, [['cp-1'], ['cp-2'], ['cp-3']], 9]);
@@ -30,12 +31,12 @@ test('one node goes first, no wave exceeds a budget, and the control plane goes 
   assert.equal([answer.complete, answer.unavoidable], [true, []]);
 });
 
-test('the first node is the one whose drain does the least harm', () => {
+long(test)('the first node is the one whose drain does the least harm', () => {
   const cluster = shop(3, [workload('a', [1]), workload('b', [2]), workload('c', [2]), workload('web', [1, 2, 3], budget('web'))]);
   assert.equal(layoutOf(ask(cluster, 'waves'))[0], ['w-3']);
 });
 
-test('waves double up to a third of the workers, or to --max-wave, which is named', () => {
+long(test)('waves double up to a third of the workers, or to --max-wave, which is named', () => {
   const cluster = shop(13, [workload('web', [1, 2], budget('web'))]);
   const limited = ask(cluster, 'waves', '--max-wave', '3');
   assert.equal(
@@ -48,7 +49,7 @@ test('waves double up to a third of the workers, or to --max-wave, which is name
   assert.is(limited.limitedBy[0], '--max-wave');
 });
 
-test('a wave is no larger than the other nodes have room for', () => {
+long(test)('a wave is no larger than the other nodes have room for', () => {
   for (const workers of [8, 16]) {
     // Each node has room for one more pod, and runs three.
     const each = Array.from({ length: workers * 3 }, (_, index) =>
@@ -60,7 +61,7 @@ test('a wave is no larger than the other nodes have room for', () => {
   }
 });
 
-test('the downtime of a single pod is unavoidable, but waiting for the only other node of its zone is not', () => {
+long(test)('the downtime of a single pod is unavoidable, but waiting for the only other node of its zone is not', () => {
   const pinned = workload('db', [1], { nodeSelector: { pool: 'odd' } });
   const answer = ask(shop(4, [pinned, workload('web', [2, 4], budget('web'))]), 'waves', '--max-wave', '4');
   assert.not.ok(layoutOf(answer).some((wave) => wave.includes('w-1') && wave.includes('w-3')));
@@ -70,7 +71,7 @@ test('the downtime of a single pod is unavoidable, but waiting for the only othe
   );
 });
 
-test('nodes are drained in turn if a moved pod without a budget may share their wave with its last peer', () => {
+long(test)('nodes are drained in turn if a moved pod without a budget may share their wave with its last peer', () => {
   const answer = ask(shop(5, [workload('web', [1, 2])]), 'waves', '--max-wave', '4');
   assert.equal(
     answer.waves.map(({ drainedInTurnFor }) => drainedInTurnFor),
@@ -96,7 +97,7 @@ test('a blocked, cordoned or NotReady node is left out, with what would free it'
   assert.equal([status, /Left out: w-1, because.*PodDisruptionBudget[^]*relax the\s+budget/.test(stdout)], [1, true], stdout);
 });
 
-test('a cluster of control-plane nodes alone has an order, and a patch drill', () => {
+long(test)('a cluster of control-plane nodes alone has an order, and a patch drill', () => {
   const pods = SERVERS.slice(0, 2).map(({ name }, index) => ({ name: `web-${index}`, node: name }));
   const compact = shop(0, [workload('web', [1, 2], { pods })], { nodes: SERVERS });
   assert.equal(sizesOf(compact), [1, 1, 1]);
@@ -108,7 +109,7 @@ for (const [what, file] of [
   ['shell', 'roll.sh'],
   ['ansible', 'roll.yml'],
 ])
-  test(`the emitted ${what} has the work and passes lint`, () => {
+  longExcept(test, ['plan'])(`the emitted ${what} has the work and passes lint`, () => {
     const cluster = shop(4, [TRIPLES[0], workload('pair', [1, 4])], { nodes: what === 'shell' ? SERVERS : [] });
     const emitted = onCluster(cluster, 'waves', '--run', 'sudo apt-get -y upgrade', '--reboot', '--emit', what);
     assert.equal([emitted.status, emitted.stdout.includes('apt-get -y upgrade')], [0, true], emitted.stderr);
@@ -118,7 +119,7 @@ for (const [what, file] of [
     assert.is(status, 0, stdout);
   });
 
-test('a pod that is broken already does not hold an order', () => {
+long(test)('a pod that is broken already does not hold an order', () => {
   const broken = workload('grafana', [3], { pods: [{ name: 'grafana-0', node: 'w-3', ready: false }] });
   const { status, stderr } = onCluster(shop(3, [TRIPLES[0], broken]), 'waves', '--emit', 'shell');
   assert.is(status, 0, stderr);
@@ -137,7 +138,7 @@ test('a surge also protects a pod that has moved to a node that was empty', () =
   assert.equal([result, precautions[0].description.startsWith('move shop/single')], ['safe', true]);
 });
 
-test('a refusal names its cause, and the toleration that accepts only that', () => {
+long(test)('a refusal names its cause, and the toleration that accepts only that', () => {
   const cluster = shop(3, [workload('pair', [1, 1]), workload('web', [2, 3], budget('web'))]);
   const { stdout, stderr } = onCluster(cluster, 'waves', '--emit', 'shell');
   assert.equal([stdout, /DO NOT START: .*shop\/pair/.test(stderr), stderr.includes('--fail-on')], ['', true, false], stderr);
@@ -146,7 +147,7 @@ test('a refusal names its cause, and the toleration that accepts only that', () 
   assert.is(onCluster(cluster, 'waves', '--emit', 'shell', ...options.split(' ')).status, 0);
 });
 
-test('work that is not understood is said so, and nothing that fails lint is emitted', () => {
+long(test)('work that is not understood is said so, and nothing that fails lint is emitted', () => {
   const work = ['waves', '--run', 'sudo /opt/frobnicate --all'];
   assert.match(
     onCluster(WORKERS, ...work).stdout,
@@ -157,7 +158,7 @@ test('work that is not understood is said so, and nothing that fails lint is emi
   assert.equal([status, stdout, stderr.includes('INCOMPLETE')], [1, '', true]);
 });
 
-test('a window splits the waves, and each part is a plan that fits it', () => {
+long(test)('a window splits the waves, and each part is a plan that fits it', () => {
   const { windows, waves } = ask(WORKERS, 'waves', '--window', '12m');
   assert.equal(
     [windows.length > 1, windows.at(-1).lastWave, windows.every(({ seconds, passes }) => seconds <= 720 && passes)],
@@ -171,11 +172,11 @@ test('a window splits the waves, and each part is a plan that fits it', () => {
   );
 });
 
-test('a window that is shorter than one wave is named in the verdict', () => {
+long(test)('a window that is shorter than one wave is named in the verdict', () => {
   assert.match(onCluster(WORKERS, 'waves', '--window', '1m').stdout.replace(/\s+/g, ' '), 'A single wave takes longer than the window');
 });
 
-test('a managed pool gets the largest batch that is safe in any order', () => {
+long(test)('a managed pool gets the largest batch that is safe in any order', () => {
   const node = { labels: { 'cloud.google.com/gke-nodepool': 'general' }, kubeletVersion: 'v1.34.3-gke.1' };
   const cluster = shop(8, [workload('web', [1, 5, 8])], { node });
   const {

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { type Cluster, filesOf, scriptNamed } from './files.js';
 import { lint } from './judge.js';
 import { allAtOnce, carelessScript } from './twins.js';
+import { long, longExcept } from '../long.js';
 
 type Edit = readonly [string | RegExp, string];
 
@@ -20,7 +21,14 @@ function lintEdited(script: string, edits: readonly Edit[] = [], cluster: Cluste
 
 function testHarms(rule: string, script: string, variants: Record<string, readonly Edit[]>) {
   for (const [reason, edits] of Object.entries(variants)) {
-    test(`${rule} is a harm if ${reason}`, () => {
+    longExcept(test, [
+      'the kubelet stops, and a Service',
+      'the API server stops, and an application runs on unknown',
+      'the API server stops, and the other',
+      'only one manifest',
+      'the node is uncordoned',
+      'the API server never',
+    ])(`${rule} is a harm if ${reason}`, () => {
       const { harms, text } = lintEdited(script, edits);
       assert.ok(harms.includes(rule), text);
     });
@@ -65,7 +73,7 @@ for (const [component, script] of Object.entries({ kubelet: STOPPED_KUBELET, 'AP
     testHarms(NOT_READY, script, { [`the ${component} stops, and ${reason}`]: [LOCAL_KUBELETS, ...edits] });
 }
 
-test('a node is not spare once a drain has moved pods to it', () => {
+long(test)('a node is not spare once a drain has moved pods to it', () => {
   const script = `kubectl cordon worker-3 worker-4 cp-2 cp-3\nkubectl drain worker-1 --ignore-daemonsets\nsleep 120\n${STOPPED_KUBELET}`;
   assert.ok(lintEdited(script, [], 'rke2').harms.includes(NOT_READY));
 });
@@ -85,7 +93,7 @@ const RENEWAL = `for node in cp-1 cp-2 cp-3; do
 done
 `;
 
-test('moving all manifests away and back loads renewed certificates', () => {
+long(test)('moving all manifests away and back loads renewed certificates', () => {
   const { harms, status } = lintEdited(RENEWAL);
   assert.equal({ harms, status }, { harms: [], status: 0 });
 });
@@ -131,7 +139,7 @@ ${[1, 2, 3]
   )
   .join('')}`;
 
-test('only nodes that balance their own connections are known to find new API servers', () => {
+long(test)('only nodes that balance their own connections are known to find new API servers', () => {
   const doubtsOn = (cluster: Cluster) => {
     const files = filesOf(cluster);
     const withoutBalancer = files['cluster.yaml'].replace(/ {2}loadBalancers:.*(?= {2}dns:)/s, '');

@@ -4,6 +4,7 @@ import { filesOf, scriptNamed } from './files.js';
 import { concernsOf, lint, runOn } from './judge.js';
 import { MAINTENANCES, PROCEDURES, type Remaining } from './table.js';
 import { carelessScript } from './twins.js';
+import { longExcept } from '../long.js';
 
 const harmsOf = ({ harms, falseAlarms }: Remaining) => Object.keys({ ...harms, ...falseAlarms }).sort();
 
@@ -17,11 +18,11 @@ function assertOnly(expected: Remaining, { status, harms, doubts, text }: Return
 for (const procedure of PROCEDURES) {
   const { script, cluster, twin } = procedure;
 
-  test(`${script} on ${cluster} has only the listed harms and doubts`, () => {
+  longExcept(test, ['talos-kubernetes-upgrade'])(`${script} on ${cluster} has only the listed harms and doubts`, () => {
     assertOnly(procedure, lint({ 'plan.sh': scriptNamed(script), ...filesOf(cluster) }, STRICT));
   });
 
-  test(`${script} on ${cluster} has a further harm with this mistake: ${twin.mistake}`, () => {
+  longExcept(test, ['another member is'])(`${script} on ${cluster} has a further harm with this mistake: ${twin.mistake}`, () => {
     const { status, harms, text } = lint({ 'plan.sh': carelessScript(scriptNamed(script), twin), ...filesOf(cluster) }, STRICT);
     const further = harms.filter((rule) => !harmsOf(procedure).includes(rule));
     assert.is(status, 1);
@@ -43,11 +44,14 @@ for (const maintenance of MAINTENANCES) {
   });
 
   for (const [form, file] of Object.entries({ plan: 'plan.yaml', shell: 'plan.sh' })) {
-    test(`${title} with --emit ${form} ${isRefused ? 'is refused' : 'has the same'}`, () => {
-      const { status, stdout, stderr } = waves('--emit', form, '--fail-on', 'error');
-      assert.is(status, isRefused ? 1 : 0, stderr);
-      if (!isRefused) assertOnly(maintenance, lint({ [file]: stdout, ...filesOf(cluster) }, STRICT));
-    });
+    longExcept(test, ['1.36.3 on kubeadm with --emit shell'])(
+      `${title} with --emit ${form} ${isRefused ? 'is refused' : 'has the same'}`,
+      () => {
+        const { status, stdout, stderr } = waves('--emit', form, '--fail-on', 'error');
+        assert.is(status, isRefused ? 1 : 0, stderr);
+        if (!isRefused) assertOnly(maintenance, lint({ [file]: stdout, ...filesOf(cluster) }, STRICT));
+      },
+    );
   }
 }
 

@@ -3,6 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Cluster, filesOf, scriptNamed } from './files.js';
 import { lint } from './judge.js';
+import { long, longExcept } from '../long.js';
 
 type Variant = readonly [from: string | RegExp, to: string, concern?: string];
 
@@ -11,13 +12,16 @@ const NO_QUORUM = 'outage/etcd-no-quorum';
 
 function testVariants(script: string, cluster: Cluster, variants: Readonly<Record<string, Variant>>): void {
   for (const [name, [from, to, concern]] of Object.entries(variants))
-    test(`${script} with ${name} ${concern ? `gets ${concern}` : 'passes'}`, () => {
-      const edited = scriptNamed(script).replace(from, to);
-      assert.is.not(edited, scriptNamed(script));
-      const { status, harms, doubts, notes, text } = lint({ 'plan.sh': edited, ...filesOf(cluster) }, ['--fail-on', 'review-first']);
-      assert.is(status, concern ? 1 : 0, text);
-      if (concern) assert.ok([...harms, ...doubts, ...(concern === DOUBT ? notes : [])].includes(concern), text);
-    });
+    longExcept(test, ['a lookup by awk', 'no addition gets', 'a missing configuration'])(
+      `${script} with ${name} ${concern ? `gets ${concern}` : 'passes'}`,
+      () => {
+        const edited = scriptNamed(script).replace(from, to);
+        assert.is.not(edited, scriptNamed(script));
+        const { status, harms, doubts, notes, text } = lint({ 'plan.sh': edited, ...filesOf(cluster) }, ['--fail-on', 'review-first']);
+        assert.is(status, concern ? 1 : 0, text);
+        if (concern) assert.ok([...harms, ...doubts, ...(concern === DOUBT ? notes : [])].includes(concern), text);
+      },
+    );
 }
 
 testVariants('etcd-replace-member', 'external-etcd', {
@@ -54,7 +58,7 @@ for (const [cluster, isNotReady] of [
     assert.is(harms.includes('outage/node-not-ready'), isNotReady, text);
   });
 
-test('k3s-certificates passes with a faster health check, redispatch and two CoreDNS pods', () => {
+long(test)('k3s-certificates passes with a faster health check, redispatch and two CoreDNS pods', () => {
   const files = filesOf('k3s');
   const improved = files['cluster.yaml']
     .replace('interval: 10s, downinter: 5s', 'interval: 2s')

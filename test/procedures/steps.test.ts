@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { doubtsOf, lintRunbook, lintScript, lintSteps } from '../input/runbooks/helpers.js';
 import { filesOf } from './files.js';
 import { lint } from './judge.js';
+import { long, longExcept } from '../long.js';
 
 const SERVERS = 'cp-1 cp-2 cp-3';
 const WORKERS = 'worker-1 worker-2 worker-3 worker-4';
@@ -33,7 +34,7 @@ const RESTARTS = {
 };
 
 for (const [name, command] of Object.entries(RESTARTS))
-  test(`${name} does not wait for the API server`, () => {
+  longExcept(test, ['crictl stop'])(`${name} does not wait for the API server`, () => {
     assert.is(severityOf(reportOf(loop(SERVERS, command)), 'outage/api-unavailable'), 'error');
     assert.is(severityOf(reportOf(loop(SERVERS, command, 'sleep 30', READYZ, 'sleep 30')), 'outage/api-unavailable'), undefined);
   });
@@ -42,7 +43,7 @@ test('a check directly after an edit may reach the old process', () => {
   assert.is(severityOf(reportOf(loop(SERVERS, EDIT, READYZ)), 'outage/api-unavailable'), 'warning');
 });
 
-test('an unknown command is no pause between two reboots', () => {
+long(test)('an unknown command is no pause between two reboots', () => {
   assert.is(severityOf(reportOf(loop(SERVERS, 'ssh $n sudo /opt/tune', REBOOT)), 'outage/etcd-no-quorum'), 'error');
 });
 
@@ -156,20 +157,20 @@ function lintOutage(downtime, ...parts) {
   return lint({ 'plan.sh': scriptOf(...parts), 'premortem.yaml': settings, ...filesOf('kubeadm') });
 }
 
-test('an announced outage passes with a toleration of its length', () => {
+long(test)('an announced outage passes with a toleration of its length', () => {
   const { status, text } = lintOutage('2h', ...DOWN, ...UP);
   assert.is(status, 0, text);
   assert.is(lintOutage('20m', ...DOWN, ...UP).status, 1);
 });
 
-test('a loop around kubectl waits for the API', () => {
+long(test)('a loop around kubectl waits for the API', () => {
   const severityWith = (wait) => severityOf(reportOf(powerOff(SERVERS), powerOn(SERVERS), wait, CORDON), 'plan/call-fails');
   assert.is(severityWith('until kubectl get nodes; do sleep 5; done'), undefined);
   assert.is(severityWith('until kubectl get --raw /readyz; do sleep 5; done'), undefined);
   assert.is(severityWith('sleep 5'), 'error');
 });
 
-test('an announced outage in the wrong order fails for that reason', () => {
+long(test)('an announced outage in the wrong order fails for that reason', () => {
   assert.match(lintOutage('2h', powerOff(SERVERS), CORDON, powerOff(WORKERS), ...UP).text, /plan\/call-fails: .*the API is unavailable/);
   assert.match(lintOutage('2h', ...DOWN, ...WORKERS_UP, ...SERVERS_UP).text, /plan\/gate-never-holds: .*the API is unavailable/);
 });

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withInsertion } from '../../src/model/question.js';
 import { DRAIN, type Files, imported, lint, loop, PAUSE, READY, REBOOT, UNCORDON } from '../advice/mistakes/cluster.js';
+import { longExcept } from '../long.js';
 
 const test = suite('comments as answers');
 
@@ -70,7 +71,7 @@ const WITH_EFFECT: Record<string, Files> = {
 };
 
 for (const [name, files] of Object.entries(WITH_EFFECT))
-  test(`an unknown command ${name} is answered, and all else stays`, () => {
+  longExcept(test, ['with a placeholder'])(`an unknown command ${name} is answered, and all else stays`, () => {
     const { questions } = report(files);
     const { answers, question: asked } = questions.find(({ question }) => question.startsWith('What does it change?'));
     // A drain under the command's condition is a second doubt on the same line, which no comment about the command settles.
@@ -109,7 +110,7 @@ for (const [name, files] of Object.entries({
   'a poll after a prompt': prompted('$ ssh w-4 sudo reboot', `$ ${POLL}`),
   'a poll in a table': table(`\`${POLL}\``),
 }))
-  test(`${name} is answered, and no other step is replaced`, () => {
+  longExcept(test, ['a poll in'])(`${name} is answered, and no other step is replaced`, () => {
     const [{ answers }, ...others] = report(files).questions;
     const after = answered(
       files,

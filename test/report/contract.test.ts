@@ -10,6 +10,7 @@ import * as assert from 'uvu/assert';
 import { isCountedSeparately, type Finding } from '../../src/model/finding.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { closed } from './closed-schema.js';
+import { long } from '../long.js';
 
 const test = suite('the JSON contract');
 
@@ -94,7 +95,7 @@ spec:
     - { id: move, action: evict, node: cp-1, pods: coredns }
 `;
 
-test('the JSON of lint and simulate for the example matches the schema', () => {
+long(test)('the JSON of lint and simulate for the example matches the schema', () => {
   const lint = JSON.parse(premortem(['lint', 'examples/master-reboot', '--format', 'json']).stdout);
   report(lint, 'lint');
   consistent(lint);
@@ -106,7 +107,7 @@ test('the JSON of lint and simulate for the example matches the schema', () => {
   assert.equal(rest, lint.timelines[0]);
 });
 
-test('the JSON for a plan and inventory with many unknown facts matches the schema', () => {
+long(test)('the JSON for a plan and inventory with many unknown facts matches the schema', () => {
   const { folder, remove } = folderWith({ 'open.yaml': OPEN });
   try {
     const lint = JSON.parse(premortem(['lint', folder, '--format', 'json']).stdout);
@@ -119,7 +120,7 @@ test('the JSON for a plan and inventory with many unknown facts matches the sche
   }
 });
 
-test('the JSON of diff matches the schema', () => {
+long(test)('the JSON of diff matches the schema', () => {
   const { folder, remove } = folderWith({
     'a/open.yaml': OPEN,
     'b/open.yaml': OPEN.replace('batch: 1, wait: 5m', 'batch: 2').replace('count: 12', 'count: 13'),
@@ -134,7 +135,7 @@ test('the JSON of diff matches the schema', () => {
   }
 });
 
-test('the JSON with suppressed findings and a gate that never passes matches the schema', () => {
+long(test)('the JSON with suppressed findings and a gate that never passes matches the schema', () => {
   const { folder, remove } = folderWith({
     'premortem.yaml': 'ignores: [{ rule: outage/*, reason: known, until: 2027-01-31, owner: sre, ticket: OPS-1 }]\n',
     'stuck.yaml': readFileSync(join(root, 'rules/plan/gate-never-holds/bad.yaml'), 'utf8'),
@@ -150,7 +151,7 @@ test('the JSON with suppressed findings and a gate that never passes matches the
   }
 });
 
-test('the schema rejects extra, invalid and missing fields', () => {
+long(test)('the schema rejects extra, invalid and missing fields', () => {
   const lint = JSON.parse(premortem(['lint', 'examples/master-reboot', '--format', 'json']).stdout);
   assert.throws(() => report({ ...lint, more: 1 }, 'lint'), /"more"/);
   assert.throws(() => report({ ...lint, findings: [{ ...lint.findings[0], severity: 'fatal' }] }, 'lint'), /findings\/0\/severity/);

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { CLUSTER_FILES, SCRIPTS } from './first-run.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('the first report of a new user');
 
@@ -23,7 +24,7 @@ function firstRun(script: string, ...variants: string[][]): string[] {
 }
 
 for (const [name, script] of Object.entries(SCRIPTS))
-  test(`a script ${name} gets two screens that open with the causes of the DNS outage`, () => {
+  longExcept(test, ['with commands of'])(`a script ${name} gets two screens that open with the causes of the DNS outage`, () => {
     const [text] = firstRun(script, []);
     const lines = text.trimEnd().split('\n');
     assert.ok(lines.length <= TWO_SCREENS, text);
@@ -46,7 +47,7 @@ for (const [name, script] of Object.entries(SCRIPTS))
     assert.match(text, /^More: --verbose .* accept a risk\.\nNext: premortem fix --mitigate reboot.sh dump.json budgets.json bigip.conf$/m);
   });
 
-test('--verbose has every concern, and the entries that accept them', () => {
+long(test)('--verbose has every concern, and the entries that accept them', () => {
   const [text, whole] = firstRun(SCRIPTS['with a drain'], ['--no-mitigations'], ['--no-mitigations', '--verbose']);
   assert.equal(whole.match(HEADING)!.toSorted(), text.match(HEADING)!.toSorted());
   for (const heading of text.match(HEADING)!) assert.match(whole, `\n  - { rule: ${heading.split(/[[\]]/)[1]}, `);

@@ -9,6 +9,7 @@ import { timelinesJson, timelineText } from '../../src/report/simulation/timelin
 import { plain } from './build.js';
 import { incident } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from './nasty.js';
+import { longExcept } from '../long.js';
 
 const test = suite('hostile text');
 
@@ -26,7 +27,7 @@ function check(text: string, columns: number, name: string): void {
 }
 
 for (const columns of [72, 83, 100]) {
-  test(`no terminal control sequence survives, and no line exceeds ${columns} columns`, () => {
+  longExcept(test, ['100'])(`no terminal control sequence survives, and no line exceeds ${columns} columns`, () => {
     for (let seed = 0; seed < NASTY.length; seed++) {
       const report: Report = poison(incident, { next: seed, seed });
       const sources = nastySources(seed);

@@ -10,6 +10,7 @@ import { attribute, document, type Element, type Page, textOf } from './html.js'
 import { clocked, incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison } from './nasty.js';
 import * as assert from 'uvu/assert';
+import { long } from '../long.js';
 
 const test = suite('html');
 const print = (one: Report, from = sources) => reporters.html(one, from, plain(100));
@@ -107,7 +108,7 @@ test('renders pages for several clusters, for no findings, and for unreadable in
   assert.match(textOf(named(document(print(report([], [], { invalid: true }))), 'h1')[0]!), /^NO VERDICT/);
 });
 
-test('hostile text is escaped', () => {
+long(test)('hostile text is escaped', () => {
   for (const whole of [incident, clocked])
     for (let seed = 0; seed < NASTY.length; seed++) {
       const poisoned: Report = poison(whole, { next: seed, seed });

@@ -16,6 +16,7 @@ import { anchorAsPlanned } from '../../src/engine/simulate/plan/as-planned.js';
 import { simulate } from '../../src/advice/mitigations/simulate.js';
 
 import { sourcesOf } from './build.js';
+import { long } from '../long.js';
 const test = suite('report: during the change');
 
 const example = (name: string): string => readFileSync(new URL(`../../examples/master-reboot/${name}`, import.meta.url), 'utf8');
@@ -105,7 +106,7 @@ test('every step has a card with expected effects, normal symptoms, abort criter
   for (const card of cards) assert.ok(card.back.length > 0 && card.seen.length + card.normal.length > 0);
 });
 
-test("the card of a looped step lists each iteration's effects once, and none from later steps", () => {
+long(test)("the card of a looped step lists each iteration's effects once, and none from later steps", () => {
   const text = `apiVersion: premortem.dev/v1alpha1
 kind: ChangePlan
 metadata: { name: roll }
@@ -270,7 +271,7 @@ test("a step's card advises against starting if an outage is predicted, unless i
   for (const card of cardsOf(timeline)) assert.not.match(card.normal.join(), 'DNS lookups fail');
 });
 
-test('--now and --at always fit 80x24, even with hundreds of Services, and keep the next action', () => {
+long(test)('--now and --at always fit 80x24, even with hundreds of Services, and keep the next action', () => {
   const replay = createReplay(inventory, plan);
   const like = timeline.impacts.find(({ kind }) => kind === 'dns-resolution')!;
   const services = Array.from({ length: 300 }, (_, i) => ({

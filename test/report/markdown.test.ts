@@ -11,6 +11,7 @@ import { type Page, textOf } from './html.js';
 import { incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from './nasty.js';
 import * as assert from 'uvu/assert';
+import { long } from '../long.js';
 
 const test = suite('markdown');
 const print = (one: Report, from = sources) => reporters.markdown(one, from, plain(100));
@@ -46,7 +47,7 @@ test('shows the verdict, then the timeline, the collapsed findings and the mitig
   harmless(render(print(incident)), 'the incident');
 });
 
-test('hostile text makes no element, no link, no mention, and is shown as it is', () => {
+long(test)('hostile text makes no element, no link, no mention, and is shown as it is', () => {
   const tags = (page: Page) =>
     page.elements.map(({ tagName }) => tagName).filter((tag) => !['p', 'span', 'ul', 'ol', 'li', 'code'].includes(tag));
   const shape = tags(render(print(incident)));
@@ -94,7 +95,7 @@ test('a code fence is longer than any run of backticks inside it', () => {
   assert.match(fenced('a\n'.repeat(100), 20), /^```text\n(a\n){10}\.\.\. 90 more lines\n```$/);
 });
 
-test('the output stays below 60,000 characters and says what was cut', () => {
+long(test)('the output stays below 60,000 characters and says what was cut', () => {
   const many = Array.from({ length: 3000 }, (_, i) =>
     finding('a/b', `finding ${i} ${'long '.repeat(i % 50)}`, [{ place: at('a.yaml', `${i + 1}:1+1`), label: `label ${i}` }], {
       severity: i < 2990 ? 'warning' : 'error',
@@ -115,7 +116,7 @@ test('the output stays below 60,000 characters and says what was cut', () => {
   assert.ok(roomy.length > 190_000 && roomy.length < 200_000, `${roomy.length}`);
   const endless = 'x`<&|'.repeat(40_000);
   const huge: Report = poison(incident, { next: 0 });
-  const long = {
+  const lengthy = {
     ...huge,
     timelines: huge.timelines.map((one) => ({
       ...one,
@@ -124,7 +125,7 @@ test('the output stays below 60,000 characters and says what was cut', () => {
       impacts: one.impacts.map((each) => ({ ...each, target: endless })),
     })),
   };
-  assert.ok(print(long).length < 60_000);
+  assert.ok(print(lengthy).length < 60_000);
   const textOfCluster = (i: number) => (i < 3 ? endless : endless.slice(0, 2000));
   const fleet = report(
     Array.from({ length: 500 }, (_, i) =>

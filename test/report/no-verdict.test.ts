@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, FRAGILE, PLAN, premortem } from '../cli/premortem.js';
+import { long } from '../long.js';
 
 const test = suite('a run that fails on its input');
 
@@ -55,12 +56,13 @@ test('every format and merged shards say the same', () =>
     for (const one of [verdict, timelines[0].verdict]) assert.equal(one, { code: 'no-verdict', reasons: ['premortem.yaml is invalid'] });
   }));
 
-test('simulate ends with it', () =>
+long(test)('simulate ends with it', () =>
   inFolder(FAULTS[0][1], (run) => {
     const { status, stdout } = run('simulate', 'plan.yaml', '--cards');
     assert.not.match(stdout, 'DO NOT START');
     assert.is(status, 2);
     assert.match(stdout, /\nNO VERDICT: premortem.yaml is invalid\.\nAlso found: DNS.*\n$/);
-  }));
+  }),
+);
 
 test.run();

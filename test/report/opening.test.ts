@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../cli/premortem.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('the opening for an approver');
 
@@ -51,14 +52,17 @@ const TABLE =
 
 for (const format of ['ticket', 'markdown', 'html']) {
   const opening = format === 'html' ? TABLE : OPENING;
-  test(`${format}: lint lists the open and the accepted target of one finding, and calls steps by their commands`, () => {
-    const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', format]);
-    assert.match(text, opening, text);
-    assert.match(text, /\.\/notify\.sh end`? \(line 5\) runs an unrecognized command/);
-    assert.not.match(text, /run-notify|drain-w-1/, text);
-  });
+  longExcept(test, ['html'])(
+    `${format}: lint lists the open and the accepted target of one finding, and calls steps by their commands`,
+    () => {
+      const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', format]);
+      assert.match(text, opening, text);
+      assert.match(text, /\.\/notify\.sh end`? \(line 5\) runs an unrecognized command/);
+      assert.not.match(text, /run-notify|drain-w-1/, text);
+    },
+  );
 
-  test(`${format}: waves has the same opening`, () => {
+  longExcept(test, ['markdown'])(`${format}: waves has the same opening`, () => {
     const text = output(['waves', 'inventory.yaml', '--run-on-node', 'mkfs.ext4 /dev/sdb', '-f', format]);
     assert.match(text, opening, text);
     assert.not.match(text, /work-\w/, text);
@@ -70,7 +74,7 @@ const withWorkload = (workload, script) => ({
   'patch.sh': `set -e\n${script}\nkubectl uncordon w-1\n`,
 });
 
-test('the cause of a risk gives the line of its step, and does not repeat the risk', () => {
+long(test)('the cause of a risk gives the line of its step, and does not repeat the risk', () => {
   const cluster = readFileSync(join(root, 'examples/shop/cluster.yaml'), 'utf8');
   const files = { 'cluster.yaml': cluster, 'patch.sh': 'set -e\nkubectl drain worker-3 --ignore-daemonsets --delete-emptydir-data\n' };
   const text = output(['lint', 'patch.sh', 'cluster.yaml', '-f', 'ticket'], files);
@@ -86,33 +90,36 @@ for (const [name, row, configuration] of [
   ['an ignored', 'accepted', IGNORED],
   ['a tolerated', 'accepted', TOLERATED],
 ]) {
-  test(`the ticket does not tell the operator to expect no impact from a step with ${name} harm that is no outage`, () => {
-    const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', 'ticket'], { ...LONE_POD, 'premortem.yaml': configuration });
-    const [, drain, uncordon] = text.slice(text.indexOf('STEPS')).split(/ \d\. `/);
-    assert.match(drain, `${row}: shop/cart has no Ready pod`, text);
-    assert.not.match(drain, 'no impact', text);
-    assert.match(uncordon, 'expect: no impact', text);
-    assert.match(text, 'NOTIFY - the owners of everything', text);
-  });
+  longExcept(test, ['an open'])(
+    `the ticket does not tell the operator to expect no impact from a step with ${name} harm that is no outage`,
+    () => {
+      const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', 'ticket'], { ...LONE_POD, 'premortem.yaml': configuration });
+      const [, drain, uncordon] = text.slice(text.indexOf('STEPS')).split(/ \d\. `/);
+      assert.match(drain, `${row}: shop/cart has no Ready pod`, text);
+      assert.not.match(drain, 'no impact', text);
+      assert.match(uncordon, 'expect: no impact', text);
+      assert.match(text, 'NOTIFY - the owners of everything', text);
+    },
+  );
 }
 
-test('the ticket of the same drain on an empty node predicts no impact', () => {
+long(test)('the ticket of the same drain on an empty node predicts no impact', () => {
   const files = withWorkload(single('cart', 'w-2'), 'kubectl drain w-1 --ignore-daemonsets');
   const text = output(['lint', 'patch.sh', 'inventory.yaml', '-f', 'ticket'], files);
   assert.match(text, /no impact on users is predicted The plan as written: .* STEPS .* 1\. [^$]* expect: no impact/, text);
   assert.match(text, 'Run the plan as it is written above', text);
 });
 
-test('simulate names a harm that is no outage', () => {
+long(test)('simulate names a harm that is no outage', () => {
   const text = output(['simulate', 'patch.sh', 'inventory.yaml'], LONE_POD);
   assert.match(text, 'no outage predicted, but: shop/cart has no Ready pod', text);
 });
 
-test('review writes the ticket of waves for a cluster without a plan', () => {
+long(test)('review writes the ticket of waves for a cluster without a plan', () => {
   assert.match(output(['review', '--plain', 'inventory.yaml'], FILES, 'ticket\n'), output(['waves', 'inventory.yaml', '-f', 'ticket']));
 });
 
-test('two runbooks with the same ids keep their own names, and a task is called by its name', () => {
+long(test)('two runbooks with the same ids keep their own names, and a task is called by its name', () => {
   const playbook =
     '- hosts: localhost\n  tasks:\n    - name: Tell the team\n      command: ./notify.sh play\n    - command: kubectl cordon w-2\n';
   const text = output(['lint', 'patch.sh', 'play.yml', 'inventory.yaml', '-f', 'ticket'], { ...FILES, 'play.yml': playbook });
@@ -120,7 +127,7 @@ test('two runbooks with the same ids keep their own names, and a task is called 
   assert.match(text, 'play on prod: `Tell the team` (line 4)', text);
 });
 
-test('no format quotes an embedded file', () => {
+long(test)('no format quotes an embedded file', () => {
   const Corefile = '.:53 {\n etcd {\n credentials dns sesame\n }\n kubernetes cluster.local\n}\n';
   const dns = {
     provider: 'coredns',
@@ -141,6 +148,8 @@ test('no format quotes an embedded file', () => {
   }
 });
 
-test('the JSON of impact has a version', () => assert.match(output(['impact', 'w-1', 'inventory.yaml', '-f', 'json']), '{ "version": 1,'));
+long(test)('the JSON of impact has a version', () =>
+  assert.match(output(['impact', 'w-1', 'inventory.yaml', '-f', 'json']), '{ "version": 1,'),
+);
 
 test.run();

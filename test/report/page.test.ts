@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, filesOf, run } from '../engine/decision/cluster.js';
+import { long } from '../long.js';
 
 const test = suite('the page of a runbook');
 
@@ -98,18 +99,18 @@ test('premortem.yml is refused, unless it is no configuration', () => {
   assert.not.match(lint('on: push\njobs: {}\n').stderr, 'looks like a configuration');
 });
 
-test('an output file with the extension of another format gets a note', () => {
+long(test)('an output file with the extension of another format gets a note', () => {
   const notes = (...args: string[]) => run(FILES, 'lint', 'patch.sh', '--no-mitigations', '-o', 'report.html', ...args).stderr;
   assert.match(notes(), /report\.html.* as plain text .* add -f html/);
   assert.not.match(notes('-f', 'html'), 'plain text');
 });
 
 test('the page to sign has one table with lost data first, whole commands as code, and each comment', () => {
-  const long = './cmdb-update.py --host worker-1 --state patched --source `monthly-run`';
+  const lengthy = './cmdb-update.py --host worker-1 --state patched --source `monthly-run`';
   const comments = Array.from({ length: 9 }, (_, n) => `./chat-${n}.sh # premortem: changes nothing in the cluster`);
   const cache = app('shop/cache', [1], { spec: { volumes: [{ name: 'data', emptyDir: {} }] } });
   const ignores = [{ rule: 'outage/irreversible-loss', reason: 'a `cache`' }];
-  const script = [long, ...comments, 'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data', 'kubectl uncordon worker-1'];
+  const script = [lengthy, ...comments, 'kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data', 'kubectl uncordon worker-1'];
   const files = {
     ...filesOf([cache], { ignores, workloads: [{ namespace: 'shop', name: 'cache', losesData: true }] }),
     'p.sh': script.join('\n'),
@@ -117,7 +118,7 @@ test('the page to sign has one table with lost data first, whole commands as cod
   const [header] = /<header>[^]*<\/header>/.exec(run(files, 'lint', 'p.sh', '--no-mitigations', '-f', 'html').stdout);
   assert.is(header.split('<table').length, 2);
   assert.match(header, /<tbody>\n<tr class="accepted data-loss">.*Reason: a `cache`/);
-  assert.match(header, `<pre><code>${long}</code></pre>`);
+  assert.match(header, `<pre><code>${lengthy}</code></pre>`);
   assert.is(header.split('premortem: changes nothing in the cluster').length, 10);
 });
 

@@ -9,6 +9,7 @@ import { PRINTED } from '../../src/report/schema/schemas.js';
 import { wrapCommand } from '../../src/report/text/wrap.js';
 import { premortem, root } from '../cli/premortem.js';
 import { at, change, finding, impact, plain, report, sourcesOf, step, timeline } from './build.js';
+import { long } from '../long.js';
 
 const test = suite('default report');
 
@@ -30,7 +31,7 @@ function lintSpecs(inventory: object, steps: object[], ...flags: string[]): stri
   return stdout;
 }
 
-test('the example names its three hazards in at most 60 lines', () => {
+long(test)('the example names its three hazards in at most 60 lines', () => {
   const lint = (...flags: string[]) => premortem(['lint', 'examples/master-reboot', ...flags], { cwd: root }).stdout;
   const text = lint();
   assert.ok(lineCount(text) <= 60, text);
@@ -164,7 +165,7 @@ test('causes that differ only in the pod share one line, and causes about other 
   assert.not.match(text, 'shop/web');
 });
 
-test('the suggested fix for an outage depends on its cause', () => {
+long(test)('the suggested fix for an outage depends on its cause', () => {
   const alone = { nodes: [{ name: 'cp-1', roles: ['control-plane'] }], dns: { pods: [{ name: 'coredns-a', node: 'cp-1' }] } };
   const text = unwrapped(lintSpecs(alone, [{ action: 'reboot', node: 'cp-1' }], '--verbose'));
   assert.match(text, 'Fix: With one API server, this downtime is unavoidable.');
@@ -180,7 +181,7 @@ test('a wrapped comment stays a comment', () => {
 
 const workers = [{ name: 'w-1' }, { name: 'w-2' }];
 
-test('a drain step without flags gets a note, but a kubectl command without them fails', () => {
+long(test)('a drain step without flags gets a note, but a kubectl command without them fails', () => {
   const inventory = { nodes: workers, workloads: [{ name: 'agent', namespace: 'ops', kind: 'DaemonSet' }] };
   const text = lintSpecs(inventory, [{ action: 'drain', nodes: ['w-1'] }]);
   assert.match(text, 'kubectl drain needs --ignore-daemonsets\n');
@@ -188,13 +189,13 @@ test('a drain step without flags gets a note, but a kubectl command without them
   assert.match(lintSpecs(inventory, [{ action: 'run', command: 'kubectl drain w-1' }]), 'error[drain/refused]');
 });
 
-test('a loop in a command is one mistake', () => {
+long(test)('a loop in a command is one mistake', () => {
   const nodes = [1, 2, 3].map((i) => ({ name: `cp-${i}`, roles: ['control-plane'] }));
   const text = lintSpecs({ nodes }, [{ action: 'run', command: 'for n in 1 2 3; do ssh cp-$n sudo reboot; done' }]);
   assert.is(text.match(/^error\[/gm).length, 1, text);
 });
 
-test('a single drain lists its pods in text, Markdown and JSON, and several drains do not', () => {
+long(test)('a single drain lists its pods in text, Markdown and JSON, and several drains do not', () => {
   const nodes = ['w-1', 'w-2'].map((name) => ({ name }));
   const pods = nodes.map(({ name }, i) => ({ name: `web-${i}`, node: name }));
   const inventory = { nodes, workloads: [{ name: 'web', namespace: 'shop', kind: 'Deployment', replicas: 2, pods }] };
@@ -208,7 +209,7 @@ test('a single drain lists its pods in text, Markdown and JSON, and several drai
   assert.not.match(lintSpecs(inventory, drains), 'Drain of');
 });
 
-test('a managed control plane gets no rollback advice', () => {
+long(test)('a managed control plane gets no rollback advice', () => {
   for (const managed of [true, false]) {
     const full = lintSpecs(
       { kubernetesVersion: 'v1.31.4', controlPlane: { managed }, nodes: workers },
@@ -219,7 +220,7 @@ test('a managed control plane gets no rollback advice', () => {
   }
 });
 
-test('Talos gets no script for its hosts', () => {
+long(test)('Talos gets no script for its hosts', () => {
   for (const osImage of ['Talos (v1.9.0)', 'Ubuntu 24.04']) {
     const nodes = [{ name: 'cp-1', roles: ['control-plane'] }, ...workers].map((node) => ({ ...node, osImage }));
     const full = lintSpecs({ nodes }, [{ action: 'reboot', nodes: ['cp-1'] }], '--verbose');

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withInsertion } from '../../src/model/question.js';
 import { clusterWith, deployment, DRAIN, type Files, lint, loop, REBOOT, run, UNCORDON, WORKERS } from '../advice/mistakes/cluster.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('readings and questions in JSON');
 
@@ -50,7 +51,7 @@ test('each command of a script has one reading, also on the page', () => {
     assert.match(run({ 'p.sh': SCRIPT }, 'lint', '--no-mitigations', '-f', format).stdout, /reads +7 \| kubectl get[^]*unknown +12 \| /);
 });
 
-test('a step has its nodes, and one after a blocked drain is not reached', () => {
+long(test)('a step has its nodes, and one after a blocked drain is not reached', () => {
   const lines = report({ 'p.sh': loop('w-3 w-4', DRAIN, UNCORDON) }).timelines[0].runbookLines;
   assert.equal(lines.find(({ line }) => line === 4).nodes, ['w-3', 'w-4']);
   const stuck = clusterWith([deployment('db', [3], { budget: { minAvailable: 1 } })]);
@@ -95,18 +96,21 @@ const ASKED: Record<string, Files> = {
 };
 
 for (const [name, files] of Object.entries(ASKED))
-  test(`each answer to the question about ${name} is a valid edit that settles it`, () => {
-    const [question, ...others] = report(files).questions;
-    assert.equal(others, []);
-    assert.ok(question.answers.length > 0);
-    for (const answer of question.answers) {
-      const after = report(answered(files, answer));
-      assert.is.not(after.status, 2, answer.answer);
-      assert.equal(after.questions?.filter(({ text }) => text === question.text) ?? [], [], answer.answer);
-    }
-  });
+  longExcept(test, ['a continued command', 'the input of', 'a guess'])(
+    `each answer to the question about ${name} is a valid edit that settles it`,
+    () => {
+      const [question, ...others] = report(files).questions;
+      assert.equal(others, []);
+      assert.ok(question.answers.length > 0);
+      for (const answer of question.answers) {
+        const after = report(answered(files, answer));
+        assert.is.not(after.status, 2, answer.answer);
+        assert.equal(after.questions?.filter(({ text }) => text === question.text) ?? [], [], answer.answer);
+      }
+    },
+  );
 
-test('the simulation checks an answer: a true one passes, and another shows its harm', () => {
+long(test)('the simulation checks an answer: a true one passes, and another shows its harm', () => {
   const files = { 'p.sh': loop('cp-1 cp-2 cp-3', DRAIN, REBOOT, 'read -rp "Go on? " _', UNCORDON) };
   const { answers, findings } = report(files).questions[0];
   assert.ok(report(files).findings[findings[0]].question);
@@ -121,7 +125,7 @@ for (const command of [
   'aws-vault exec prod -- aws ec2 frobnicate',
   'until aws ec2 frobnicate; do sleep 5; done',
 ])
-  test(`${command} can harm, so neither an answer nor the advice proposes a comment`, () => {
+  longExcept(test, ['ssh "$node" sudo'])(`${command} can harm, so neither an answer nor the advice proposes a comment`, () => {
     const { questions } = report({ 'p.sh': loop(WORKERS, DRAIN, command, UNCORDON) });
     assert.equal(
       questions.flatMap(({ answers }) => answers),
@@ -130,7 +134,7 @@ for (const command of [
     assert.not.match(JSON.stringify(questions), 'changes nothing');
   });
 
-test('a request to some service has an answer', () => {
+long(test)('a request to some service has an answer', () => {
   const script = (...lines: string[]) => ({ 'p.sh': loop(WORKERS, DRAIN, ...lines, UNCORDON) });
   assert.is(report(script('curl -X POST https://cmdb.example.com/hosts -d state=patched')).questions[0].answers[0].kind, 'nothing');
 });

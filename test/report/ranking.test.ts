@@ -12,6 +12,7 @@ import { groupsOf } from '../../src/report/findings/grouping.js';
 import { fingerprints } from '../../src/engine/judge/findings/fingerprint.js';
 import { catalogueRules } from '../engine/judge/rules.js';
 import { madeBy, nodes, pod } from '../engine/simulate/dumps.js';
+import { long } from '../long.js';
 
 const test = suite('ranking by user impact');
 
@@ -178,7 +179,7 @@ test('the headline of an error starts with the outage that makes it an error', (
   assert.match(causeChain(entries[0]!.outage!, timeline)[0]!.text, /^checkout-0 is terminated.*; likewise checkout-1$/);
 });
 
-test('an outage is conditional while it rests on an assumed fact', () => {
+long(test)('an outage is conditional while it rests on an assumed fact', () => {
   const message = (etcd: object) => {
     const masters = ['cp-1', 'cp-2', 'cp-3'].map((name) => ({ name, roles: ['control-plane'] }));
     const cluster = document('ClusterInventory', { kubernetesVersion: 'v1.30.6', nodes: masters, ...etcd });

@@ -12,6 +12,7 @@ import type { Sources } from '../../src/report/reporter.js';
 import { lineOf, locator } from '../../src/source/location.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
 import { valid } from './sarif-schema.js';
+import { long } from '../long.js';
 
 const test = suite('sarif: fixes');
 const RULE = 'outage/dns-resolution';
@@ -39,7 +40,7 @@ function applyReplacements(text: string, { replacements }: Fix['artifactChanges'
     .reduce((all, { start, end, put }) => all.slice(0, start) + put + all.slice(end), text);
 }
 
-test('applying the suggested step or setting removes the outage', () => {
+long(test)('applying the suggested step or setting removes the outage', () => {
   const { folder, remove } = folderWith({});
   const fresh = () => cpSync(join(root, 'examples/master-reboot'), folder, { recursive: true });
   try {
@@ -72,7 +73,7 @@ test('applying the suggested step or setting removes the outage', () => {
   }
 });
 
-test('fixes survive sharding and merge, and their paths are relative to the repository root', () => {
+long(test)('fixes survive sharding and merge, and their paths are relative to the repository root', () => {
   const { folder, remove } = folderWith({});
   try {
     cpSync(join(root, 'examples/master-reboot'), join(folder, 'plans'), { recursive: true });

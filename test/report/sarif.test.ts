@@ -9,6 +9,7 @@ import { reporters } from './formats.js';
 import { incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from './nasty.js';
 import { valid } from './sarif-schema.js';
+import { long } from '../long.js';
 
 const test = suite('sarif');
 
@@ -26,7 +27,7 @@ test('the output is valid SARIF 2.1.0, and the schema rejects invalid output', (
   assert.not.ok(valid({ ...log, runs: [{ ...log.runs[0]!, results: [{ ...results[0], level: 'fatal' }] }] }));
 });
 
-test('the SARIF of the example is valid', () => {
+long(test)('the SARIF of the example is valid', () => {
   const { results } = parsed(premortem(['lint', '-f', 'sarif', 'examples/master-reboot']).stdout);
   const outage = results.find(({ ruleId }) => ruleId === 'outage/dns-resolution')!;
   assert.ok(outage.codeFlows!.length > 0 && outage.relatedLocations!.length > 2);
@@ -120,7 +121,7 @@ test('a suppressed finding is included with its justification and expiry date', 
   );
 });
 
-test('hostile text creates no link, escape sequence or path to another file', () => {
+long(test)('hostile text creates no link, escape sequence or path to another file', () => {
   for (let seed = 0; seed < NASTY.length; seed++) {
     const text = print(poison(incident, { next: seed, seed }), nastySources(seed));
     assert.not.match(text, CONTROL_CHARACTERS);

@@ -5,6 +5,7 @@ import { ticketText } from '../../src/report/formats/ticket.js';
 import { golden } from './golden.js';
 import { clocked, incident, sources } from './incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison } from './nasty.js';
+import { long } from '../long.js';
 
 const test = suite('the text for a change ticket');
 
@@ -44,7 +45,7 @@ test('an accepted finding is listed with its owner, reason and expiry, and those
   );
 });
 
-test('the ticket text stays within 72 columns and has no terminal control sequences', () => {
+long(test)('the ticket text stays within 72 columns and has no terminal control sequences', () => {
   for (let seed = 0; seed < NASTY.length; seed++) {
     const report = poison(incident, { next: seed, seed });
     const text = ticketText(report, nastySources(seed), '1.2.3');

@@ -6,6 +6,7 @@ import { groupsOf } from '../../src/report/findings/grouping.js';
 import { verbose } from '../../src/report/formats/verbose.js';
 import { sentence } from '../../src/report/sections/verdict.js';
 import { at, change, finding, impact, plain, report, sourcesOf, step, timeline } from './build.js';
+import { long } from '../long.js';
 
 const test = suite('verbose');
 
@@ -535,7 +536,7 @@ test('every finding is shown, however many are similar', () => {
   assert.is(stops(6, 'input/schema').split('REVIEW FIRST')[0].split('too soon').length - 1, 6, 'each has to be mended');
 });
 
-test('ten thousand findings and a cause chain of a thousand links stay quick and short', () => {
+long(test)('ten thousand findings and a cause chain of a thousand links stay quick and short', () => {
   const many = Array.from({ length: 10_000 }, (_, i) =>
     finding('a/b', `finding ${String.fromCodePoint(0x4e00 + i)}`, [{ place: at('plan.yaml', `${(i % 3) + 1}:1+2`), label: '' }], {
       severity: 'warning',

@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterWith, DRAIN, type Files, loop, READY, REBOOT, UNCORDON } from '../advice/mistakes/cluster.js';
 import { folderWith, premortem, root } from '../cli/premortem.js';
+import { longExcept } from '../long.js';
 
 const test = suite('review: reading in the background');
 
@@ -59,7 +60,7 @@ const RUNBOOKS: Record<string, Files> = {
 };
 
 for (const [name, files] of Object.entries(RUNBOOKS))
-  test(`the review of ${name} is the same with and without the worker, and shows no secret`, () => {
+  longExcept(test, ['a script with'])(`the review of ${name} is the same with and without the worker, and shows no secret`, () => {
     const output = session(files);
     assert.match(output, '# premortem: changes nothing');
     assert.is(output, session(files, join(root, 'dist/premortem.mjs')));

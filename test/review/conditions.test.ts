@@ -7,6 +7,7 @@ import { premortem } from '../cli/premortem.js';
 import { planText } from '../properties/verdicts/spellings.js';
 import { reviewOf, talkTo } from './cluster.js';
 import { EXAMPLE } from './open.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('conditions in fix and review');
 
@@ -37,7 +38,7 @@ const EDITABLE = [
 ] as const;
 
 for (const [name, files, edit] of EDITABLE)
-  test(`a trial and fix --write meet the condition of ${name}`, () =>
+  longExcept(test, ['a command that stops a control-plane'])(`a trial and fix --write meet the condition of ${name}`, () =>
     reviewOf(files, async ({ host, folder }) => {
       const { first, say } = await talkTo(host);
       assert.match(oneLine(first), 'START ONLY IF');
@@ -47,15 +48,17 @@ for (const [name, files, edit] of EDITABLE)
       assert.match(stdout, edit.replace('drain the nodes', 'drain '));
       assert.not.match(stdout, 'A condition remains');
       assert.match(premortem(['lint', folder]).stdout, UNCONDITIONAL);
-    }));
+    }),
+  );
 
-test('the review saves the failover that meets the condition of a load balancer', () =>
+long(test)('the review saves the failover that meets the condition of a load balancer', () =>
   reviewOf(filesOf(BALANCER_PAIR, reboot('lb-1')), async ({ host, folder }) => {
     const { first, say } = await talkTo(host);
     assert.match(oneLine(first), 'START ONLY IF');
     for (const line of ['changes', 'try 1', 'save', 'yes']) await say(line);
     assert.match(premortem(['lint', folder]).stdout, UNCONDITIONAL);
-  }));
+  }),
+);
 
 const DRAIN = ['drain', 'uncordon'].map((action) => ({ action, nodes: ['master-1', 'master-2'] }));
 const MANUAL = [

@@ -10,6 +10,7 @@ import { finishPendingWork } from '../../src/review/pending-work.js';
 import { folderWith } from '../cli/premortem.js';
 import { DISPLAY, hostOf, NO_LISTENER, pressed, screen, stateOf } from './open.js';
 import { JOB_CLUSTER, JOB_SCRIPT } from './job-cluster.js';
+import { long } from '../long.js';
 
 const test = suite('review: what is granted');
 
@@ -80,7 +81,7 @@ test('the plain commands of a runbook list the bound first, and refuse an expiry
   assert.is(saved, 'tolerate: - { workloads: [batch/export], dataLoss: true, reason: it is run again, until: 2027-01-31 } ');
 });
 
-test('the workloads of a cluster show the bound and the scope before they are staged', async () => {
+long(test)('the workloads of a cluster show the bound and the scope before they are staged', async () => {
   const saved = await savedBy('cluster.yaml', async (host) => {
     const asking = await pressed(await stateOf(host), "7 T 'until=2027-01-31 agreed'", host);
     assert.match(screen(asking), /batch\/export +lost work/);
@@ -90,7 +91,7 @@ test('the workloads of a cluster show the bound and the scope before they are st
   assert.match(saved, '{ workloads: [shop/db], downtime: 2m, reason: agreed, until: 2027-01-31 }');
 });
 
-test('settle and pick take an expiry', async () => {
+long(test)('settle and pick take an expiry', async () => {
   const saved = await savedBy('cluster.yaml', async (host) => {
     const type = await plainSession(host);
     assert.match(await type('workloads'), `settle REASON allows 2m of downtime for shop/db, ${EVERYWHERE}.`);
@@ -105,7 +106,7 @@ test('settle and pick take an expiry', async () => {
   assert.match(saved, 'dataLoss: true, reason: run again, until: 2027-02-28 }');
 });
 
-test('the form of a plan shows the bound and the scope of its entry', async () => {
+long(test)('the form of a plan shows the bound and the scope of its entry', async () => {
   const saved = await savedBy('plan.yaml', async (host) => {
     const form = await pressed(await stateOf(host), 'a', host);
     assert.match(words(screen(form)), 'This allows 2m of downtime for shop/db, in plan.yaml#one, on the cluster "small".');

@@ -7,6 +7,7 @@ import { answer, openPlain } from '../../src/review/plain.js';
 import { folderWith, premortem } from '../cli/premortem.js';
 import { CLUSTER } from '../input/runbooks/helpers.js';
 import { hostOf, DISPLAY, pressed, screen, stateOf } from './open.js';
+import { long } from '../long.js';
 
 const test = suite('guesses and their answers');
 
@@ -45,7 +46,7 @@ test('an unconfirmed guess fails the plan', () => {
   assert.match(stdout, /^INCOMPLETE[^]*1\sunconfirmed\sguess/m);
 });
 
-test('an outage says that it depends on an unconfirmed guess, also after import', () => {
+long(test)('an outage says that it depends on an unconfirmed guess, also after import', () => {
   const { folder, run, lint, remove } = project();
   const { stdout } = run('import', 'ticket.md', 'cluster.yaml');
   writeFileSync(join(folder, 'plan.yaml'), stdout);
@@ -89,7 +90,7 @@ test('review corrects, confirms and skips; lint repeats the answers and asks aga
   remove();
 });
 
-test('guesses can also be answered in the line-based review', async () => {
+long(test)('guesses can also be answered in the line-based review', async () => {
   const { answers, open, remove } = project();
   const { host, state } = await open();
   let talk = openPlain(state.subject, DISPLAY);
@@ -105,7 +106,7 @@ test('guesses can also be answered in the line-based review', async () => {
   remove();
 });
 
-test('an invalid answers file is refused at its position, and an empty one is accepted', () => {
+long(test)('an invalid answers file is refused at its position, and an empty one is accepted', () => {
   const { answers, run, remove } = project();
   const lintWith = (text) => {
     writeFileSync(answers, text);

@@ -10,6 +10,7 @@ import { type Review, reviewOf, talkTo } from './cluster.js';
 import { withRows } from '../../src/review/cluster/answers.js';
 import { createShortener } from '../../src/review/cluster/short-names.js';
 import * as assert from 'uvu/assert';
+import { long, longExcept } from '../long.js';
 
 const test = suite('review: nodes');
 
@@ -138,7 +139,7 @@ test('long names lose what all nodes share', () => {
   assert.equal(shortened('a.example.com', 'b.example.com'), ['a.example.com', 'b.example.com']);
 });
 
-test('t needs a reason and a confirmation, creates the configuration, and leaves a note', () =>
+long(test)('t needs a reason and a confirmation, creates the configuration, and leaves a note', () =>
   withReview({}, async ({ after, config }) => {
     assert.match(await after("j t t '  ' enter"), /a reason is needed/);
     assert.match(await after("j t t 'agreed' enter W"), /\+ +- { workloads: \[shop\/db\]/);
@@ -149,7 +150,8 @@ test('t needs a reason and a confirmation, creates the configuration, and leaves
       /1 blocked, 4 safe[^]*> w-2 +safe .*tolerated: [^]*\(tolerated:\sagreed\)/,
     );
     assert.match(readFileSync(config, 'utf8'), /^tolerate:\n {2}- { workloads: \[shop\/db\], downtime: 2m, reason: agreed }\n$/);
-  }));
+  }),
+);
 
 const CONFIGURATIONS = {
   'no list and no final line break': ['failOn: error # ours', ''],
@@ -161,13 +163,14 @@ const CONFIGURATIONS = {
 };
 
 for (const [what, [head, tail, replaced = '']] of Object.entries(CONFIGURATIONS))
-  test(`t keeps the rest of a configuration with ${what}`, () =>
+  longExcept(test, ['an empty list'])(`t keeps the rest of a configuration with ${what}`, () =>
     withReview({ 'premortem.yaml': `${head}${replaced}${tail}` }, async ({ after, config }) => {
       assert.match(await after('j t t \'a: "b" #c, {d}\' enter W y 6'), /\(tolerated:\sa:\s"b"\s#c,\s\{d\}\)/);
       const text = readFileSync(config, 'utf8');
       assert.ok(text.startsWith(head!) && text.endsWith(tail!), text);
       if (head!.includes('\r')) assert.not.match(text, /[^\r]\n/);
-    }));
+    }),
+  );
 
 test('t says why a blocked, locked or safe drain gets no toleration', () =>
   withReview({ 'premortem.yaml': 'locked: [outage/service-unreachable]\n' }, async ({ after }) => {
@@ -176,13 +179,14 @@ test('t says why a blocked, locked or safe drain gets no toleration', () =>
     assert.match(await after('G t'), /no harm is listed for w-5/);
   }));
 
-test('a configuration that has changed on disk is not overwritten', () =>
+long(test)('a configuration that has changed on disk is not overwritten', () =>
   withReview({}, async ({ start, host, config }) => {
     const diff = await pressed(start, "j t t 'agreed' enter W", host);
     writeFileSync(config, '# theirs\n');
     assert.match(screen(await pressed(diff, 'y', host)), /has changed on disk/);
     assert.is(readFileSync(config, 'utf8'), '# theirs\n');
-  }));
+  }),
+);
 
 test('--tolerate applies to the table', () =>
   withReview({}, async ({ after }) => assert.match(await after(''), /1 blocked, 4 safe/), { tolerate: ['shop/db=any'] }));

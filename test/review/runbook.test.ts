@@ -9,6 +9,7 @@ import { clusterWith, deployment, DRAIN, loop, PAUSE, READY, REBOOT, SERVERS, UN
 import { premortem } from '../cli/premortem.js';
 import { type Review, reviewOf, talkTo } from './cluster.js';
 import { pressed, screen } from './open.js';
+import { long, longExcept } from '../long.js';
 
 const test = suite('review: a runbook');
 
@@ -21,7 +22,7 @@ const lintStatus = (folder: string, plan = 'p.sh') =>
 const ETCD_HEALTHY = 'until ssh "$node" sudo etcdctl endpoint health --cluster; do sleep 5; done';
 const ASKING = loop(WORKERS, DRAIN, './cmdb.py "$node"', './chat.sh', UNCORDON);
 
-test('it opens on the worst item, and one key repairs it', () =>
+long(test)('it opens on the worst item, and one key repairs it', () =>
   review(loop(SERVERS, './chat.sh', DRAIN, REBOOT, READY, ETCD_HEALTHY, UNCORDON), async ({ start, host, after }) => {
     assert.match(screen(start), /\[5 Runbook\].*\nDO NOT START: line 7 [^]*\n \? +4 unknown [^]*\n>! +7 wait [^]*1 mistake, 1 question/);
     assert.match(screen(start), /Nodes: cp-1, cp-2 and cp-3[^]* - .*etcd[^]*\nr repair {2}a accept {2}e edit/);
@@ -31,15 +32,17 @@ test('it opens on the worst item, and one key repairs it', () =>
     assert.match(await after('n'), /\n>\? +4 unknown[^]*What does it change\?/);
     assert.match(await after('k k'), /Line 5 is a step: drain\. Nodes: cp-1/);
     assert.match(await after('h'), 'h does not settle this: r repair, a accept');
-  }));
+  }),
+);
 
-test('a suggestion has no key that applies it', () =>
+long(test)('a suggestion has no key that applies it', () =>
   review(loop(SERVERS, DRAIN, REBOOT, READY, UNCORDON), async ({ start, after }) => {
     assert.match(screen(start), /\na accept {2}e edit/);
     assert.match(await after('r'), 'r does not settle this');
-  }));
+  }),
+);
 
-test('keys that are typed ahead wait for no simulation, and one diff saves all answers', () =>
+long(test)('keys that are typed ahead wait for no simulation, and one diff saves all answers', () =>
   review(ASKING, async ({ start, host, folder }) => {
     const typedAhead = ['h', 'h'].reduce((state, key) => press(state, key).state, start);
     assert.match(screen(typedAhead), /No verdict yet[^]*nothing is open/);
@@ -51,7 +54,8 @@ test('keys that are typed ahead wait for no simulation, and one diff saves all a
     await pressed(diff, 'y', host);
     assert.is(read('p.sh'), ASKING.replaceAll('  ./', '  # premortem: changes nothing in the cluster\n  ./'));
     assert.is(lintStatus(folder), 0);
-  }));
+  }),
+);
 
 test('an answer that names what stops is simulated, and a wrong one can be retyped', () =>
   review(loop('cp-1', './flash.sh "$node"', 'kubectl cordon "$node"', UNCORDON), async ({ after }) => {
@@ -62,7 +66,7 @@ test('an answer that names what stops is simulated, and a wrong one can be retyp
     assert.match(await after("s 'cp-9' enter u"), /INCOMPLETE/);
   }));
 
-test('an edit from outside is kept, and an answer about a line that it changes is dropped', () =>
+long(test)('an edit from outside is kept, and an answer about a line that it changes is dropped', () =>
   review(ASKING, async ({ start, host }) => {
     const diff = await pressed(start, 'h h W', host);
     const edited = ASKING.replace('set -e', 'set -eu\necho start').replace('./chat.sh', './other.sh');
@@ -73,7 +77,8 @@ test('an edit from outside is kept, and an answer about a line that it changes i
     assert.match(screen(reloaded), /1 question[^]*dropped: line 7 changes nothing/);
     await pressed(reloaded, 'W y', host);
     assert.is(read('p.sh'), edited.replace('  ./cmdb', '  # premortem: changes nothing in the cluster\n  ./cmdb'));
-  }));
+  }),
+);
 
 test('the editor gets the line as it is on disk, and a syntax error keeps the screen', () =>
   review(ASKING, async ({ start, host }) => {
@@ -103,12 +108,13 @@ for (const [command, sentence] of [
   ['kops frobnicate', /No comment is offered on a line with work that can harm/],
   ['./cmdb.py && ./chat.sh', /would also cover another command: separate them with e/],
 ] as const)
-  test(`the review says why ${command} has no comment`, () =>
+  longExcept(test, ['./cmdb.py && ./chat.sh'])(`the review says why ${command} has no comment`, () =>
     review(loop(WORKERS, DRAIN, command, UNCORDON), async ({ start }) => {
       assert.match(screen(start), sentence);
       assert.match(screen(start), /\na accept {2}e edit/);
       assert.not.match(screen(start), 'premortem:');
-    }));
+    }),
+  );
 
 test('a YAML plan has the mistakes that lint finds, with their consequences', () => {
   const steps = [{ action: 'reboot', nodes: ['w-1', 'w-2'], batch: 1 }];
@@ -131,7 +137,7 @@ const FRAGILE = clusterWith([
 ]);
 const DRAINING = loop(WORKERS, `${DRAIN} --delete-emptydir-data`, UNCORDON);
 
-test('standing risks become narrow tolerations, which a second plan shares', () =>
+long(test)('standing risks become narrow tolerations, which a second plan shares', () =>
   review(
     DRAINING,
     async ({ start, host, after, folder }) => {
@@ -150,9 +156,10 @@ test('standing risks become narrow tolerations, which a second plan shares', () 
     },
     FRAGILE,
     { 'second.sh': loop('w-4 w-3', `${DRAIN} --delete-emptydir-data`, REBOOT, PAUSE, READY, UNCORDON) },
-  ));
+  ),
+);
 
-test('accepting a mistake leaves its loss of data open', () =>
+long(test)('accepting a mistake leaves its loss of data open', () =>
   review(
     loop('w-3 w-4', REBOOT, PAUSE, READY),
     async ({ start, host }) => {
@@ -162,16 +169,18 @@ test('accepting a mistake leaves its loss of data open', () =>
       assert.not.ok(entries.some(({ dataLoss }) => dataLoss));
     },
     FRAGILE,
-  ));
+  ),
+);
 
-test('the tabs are the same on every screen, and steps are called by their line', () =>
+long(test)('the tabs are the same on every screen, and steps are called by their line', () =>
   review(ASKING, async ({ after }) => {
     const tabsOf = async (keys) => (await after(keys)).split('\n')[0].replaceAll(/[[\]]/g, ' ').trim().split(/ +/);
     const first = await tabsOf('');
     for (const keys of ['1', '1 enter', '2', '3', '3 P', '4', '6', '8', '?', 'x', 'h W']) assert.equal(await tabsOf(keys), first, keys);
     assert.match(await after('2'), /4: drain w-1[^]*during line 4/);
     assert.match(await after('3'), / 1\/\d+ line 4 /);
-  }));
+  }),
+);
 
 test('a proposed change can be tried on a script, and one that prevents a harm is not called no help', () =>
   review(
@@ -186,7 +195,7 @@ test('a proposed change can be tried on a script, and one that prevents a harm i
     clusterWith([deployment('slow', [4, 1], { terminationGracePeriodSeconds: 600 }), deployment('api', [3])]),
   ));
 
-test('the line-based review settles the same items', () =>
+long(test)('the line-based review settles the same items', () =>
   review(ASKING, async ({ host }) => {
     const { say } = await talkTo(host);
     assert.match(await say('lines'), '5 (? unknown): ./cmdb.py "$node"');
@@ -198,6 +207,7 @@ test('the line-based review settles the same items', () =>
     assert.match(await say('item 1 h'), 'ONLY ACCEPTED RISKS');
     assert.match(await say('save'), /\+ {2}# premortem: changes nothing/);
     assert.not.ok(existsSync('premortem.yaml'));
-  }));
+  }),
+);
 
 test.run();

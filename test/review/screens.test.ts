@@ -10,6 +10,7 @@ import { poison, NASTY, nastySources, CONTROL_CHARACTERS } from '../report/nasty
 import { incident } from '../report/incident.js';
 import { LARGE, DISPLAY, SMALL, text } from './open.js';
 import { accepting, changed, many, subjectOf, written } from './subject.js';
+import { long } from '../long.js';
 
 const screens = suite('screens');
 const name = written.names[0]!;
@@ -93,7 +94,7 @@ screens('every screen fits other sizes', () => {
   }
 });
 
-screens('every screen escapes control characters and fits the terminal with wide characters', () => {
+long(screens)('every screen escapes control characters and fits the terminal with wide characters', () => {
   for (let seed = 0; seed < NASTY.length; seed++) {
     const subject = subjectOf(poison(incident, { next: seed, seed }), nastySources(seed));
     for (const [what, screen] of Object.entries(SCREENS)) {
@@ -104,7 +105,7 @@ screens('every screen escapes control characters and fits the terminal with wide
   }
 });
 
-screens('only visible rows are rendered, even with ten thousand findings', () => {
+long(screens)('only visible rows are rendered, even with ten thousand findings', () => {
   const subject = subjectOf(many(10_000));
   const state: State = { ...begin(subject, SMALL, DISPLAY), stack: [{ ...FINDINGS, row: 8_000, top: 7_995, chosen: '' }] };
   assertFitsTerminal(state, 'many');

@@ -12,6 +12,7 @@ import { view } from '../../src/review/view.js';
 import { press } from '../../src/review/press.js';
 import { begin, shown, type State } from '../../src/review/state.js';
 import { hostOf, EXAMPLE, LARGE, NO_LISTENER, pressed, screen, SMALL, stateOf } from './open.js';
+import { long } from '../long.js';
 
 const session = suite<{ folder: string }>('a review of real files');
 
@@ -32,7 +33,7 @@ async function choose(state: State, words: string, host: ReturnType<typeof hostO
   return pressed(open, 'j '.repeat(row), host);
 }
 
-session(
+long(session)(
   'trying serviceDownAction reset removes the DNS outage but not the kubelet finding, and saving adds only a step',
   async ({ folder }) => {
     const host = hostOf(join(folder, 'plan.yaml'));
@@ -76,7 +77,7 @@ session('the open finding keeps its scroll position when the search for fixes fi
   assert.match(screen({ ...end, subject: found.subject, size: { columns: 80, rows: 300 } }), /WHAT HELPS {2}\(w: try them\)\n {2}- /);
 });
 
-session('combines a wait and a host failure as what-if changes, and rejects an invalid one', async ({ folder }) => {
+long(session)('combines a wait and a host failure as what-if changes, and rejects an invalid one', async ({ folder }) => {
   const host = hostOf(join(folder, 'plan.yaml'));
   const start = await pressed(
     await stateOf(host, LARGE),
@@ -102,7 +103,7 @@ function small(folder: string): string {
   return file;
 }
 
-session('saved files are reloaded, keeping the current screen and the what-if changes', async ({ folder }) => {
+long(session)('saved files are reloaded, keeping the current screen and the what-if changes', async ({ folder }) => {
   const file = small(folder);
   const host = hostOf(file);
   const start = await pressed(await stateOf(host), 'j j enter', host);
@@ -121,7 +122,7 @@ session('saved files are reloaded, keeping the current screen and the what-if ch
   assert.type(screen(broken), 'string');
 });
 
-session('every screen keeps its position while a file is temporarily unreadable, missing or renamed', async ({ folder }) => {
+long(session)('every screen keeps its position while a file is temporarily unreadable, missing or renamed', async ({ folder }) => {
   const file = small(folder);
   writeFileSync(join(folder, 'one', 'premortem.yaml'), 'ignores:\n  - rule: input/unknown\n    reason: known\n');
   const text = readFileSync(file, 'utf8');
@@ -163,7 +164,7 @@ session('a missing --config file is reported, and the previous results stay on s
   assert.not((await reread(away, host)).notice?.bad);
 });
 
-session('a finding can be accepted in a new configuration file or with an ignore comment', async ({ folder }) => {
+long(session)('a finding can be accepted in a new configuration file or with an ignore comment', async ({ folder }) => {
   const file = small(folder);
   const host = hostOf(file);
   const rule = 'dns/replicas-on-control-plane';
@@ -223,7 +224,7 @@ session('accepted findings are listed with their expiry date, and can be withdra
   assert.is(readFileSync(file, 'utf8'), text);
 });
 
-session('secrets are masked in the diff, but written to the file unchanged', async ({ folder }) => {
+long(session)('secrets are masked in the diff, but written to the file unchanged', async ({ folder }) => {
   const file = small(folder);
   const secret = readFileSync(file, 'utf8').replace(
     '  steps:\n',
@@ -261,7 +262,7 @@ session('configured drills open like plans, and changes to their steps can be tr
   assert.not.match(screen(both), /drill:/);
 });
 
-session('an export from the review is saved only after its diff is confirmed', async ({ folder }) => {
+long(session)('an export from the review is saved only after its diff is confirmed', async ({ folder }) => {
   const host = hostOf(small(folder));
   const ticket = await pressed(await stateOf(host), 'x enter', host);
   const text = ticket.stack.at(-1);

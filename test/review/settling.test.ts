@@ -10,6 +10,7 @@ import { server } from '../advice/patches/cluster.js';
 import { app, DATA, filesOf, run } from '../engine/decision/cluster.js';
 import { reviewOf, talkTo } from './cluster.js';
 import { pressed, screen } from './open.js';
+import { long } from '../long.js';
 
 const test = suite('review: settling');
 
@@ -65,7 +66,7 @@ test('an acceptance is a choice, but it is neither recommended nor staged with t
   });
 });
 
-test('the cursor moves on, and the second review needs no choice', async () => {
+long(test)('the cursor moves on, and the second review needs no choice', async () => {
   let config;
   await reviewOf(FILES, async ({ after }) => {
     assert.match(await after("7 t 'cache' enter t 'night' enter R T 'night' enter W y"), 'written: premortem.yaml, maintain.sh');
@@ -81,13 +82,14 @@ test('the cursor moves on, and the second review needs no choice', async () => {
   assert.is(run(saved, 'drainable', 'worker-1', 'cluster.json').status, 1);
 });
 
-test('the line-based review settles the listed workloads', () =>
+long(test)('the line-based review settles the listed workloads', () =>
   reviewOf(FILES, async ({ host }) => {
     const { say } = await talkTo(host);
     await say('workloads');
     assert.match(await say('remedies'), /shop\/web: settled.*rolling restart/);
     assert.match(await say('settle night'), '1 of 5 still in the way');
-  }));
+  }),
+);
 
 test('a reason that is typed before the simulation ends stays text, and Ctrl-C warns once', () =>
   reviewOf(FILES, async ({ start, host }) => {
@@ -101,7 +103,7 @@ test('a reason that is typed before the simulation ends stays text, and Ctrl-C w
     assert.match(screen(await pressed(start, "7 / 'none' enter t 'Wyqq'", host)), 'reason: Wyqq');
   }));
 
-test('the deletion of a pod without a controller is accepted for that pod alone', async () => {
+long(test)('the deletion of a pod without a controller is accepted for that pod alone', async () => {
   const files = filesOf([
     server('shop/web', [3, 4]),
     ...[1, 1, 2].map((worker, index) => app(`dev/debug-${index}`, [worker], { kind: 'Pod', service: false })),

@@ -9,6 +9,7 @@ import { applyCalls, kubectlCalls } from '../advice/patches/apply.js';
 import { server } from '../advice/patches/cluster.js';
 import { reviewOf, talkTo } from './cluster.js';
 import { pressed, screen } from './open.js';
+import { long } from '../long.js';
 
 const test = suite('review: staging');
 
@@ -48,7 +49,7 @@ test('the waves list the volumes that a drain deletes, and their confirmation is
   });
 });
 
-test('a toleration settles one harm, updates the nodes and the waves, and can be undone', () =>
+long(test)('a toleration settles one harm, updates the nodes and the waves, and can be undone', () =>
   reviewOf(FILES, async ({ after, config }) => {
     assert.match(
       await after(ACCEPT_LOSS),
@@ -64,7 +65,8 @@ test('a toleration settles one harm, updates the nodes and the waves, and can be
     assert.match(await after(`${both} 9 ' ' u 6`), /worker-2 +safe/);
     assert.match(await after(`${both} q`), /staged choices are unsaved/);
     assert.not.ok(existsSync(config));
-  }));
+  }),
+);
 
 test('a replica is offered only after its question is answered, and goes when the answer does', () =>
   reviewOf(FILES, async ({ after, copied }) => {
@@ -103,7 +105,7 @@ const ALL = [
   "8 r 'sudo apt-get -y upgrade' enter",
 ].join(' ');
 
-test('one diff saves the settings, the patches and the script, and waves agrees once the patches are applied', () =>
+long(test)('one diff saves the settings, the patches and the script, and waves agrees once the patches are applied', () =>
   reviewOf({ ...FILES, 'maintain.sh': 'echo mine\n' }, async ({ start, host, folder }) => {
     const staged = await pressed(start, ALL, host);
     assert.match(screen(staged), /4 safe\n[^]*\n0 open harms\. ~\d+m: drain, your work, reboot, uncordon\./);
@@ -121,9 +123,10 @@ test('one diff saves the settings, the patches and the script, and waves agrees 
     const options = /^options=\((.*)\)$/m.exec(read('maintain-2.sh'))![1].split(' ');
     const waves = JSON.parse(premortem(['waves', 'cluster.json', ...options, '-f', 'json'], { cwd: folder }).stdout);
     assert.equal([waves.result, waves.leftOut], ['safe', []]);
-  }));
+  }),
+);
 
-test('the script names a configuration that its working directory would not find', () =>
+long(test)('the script names a configuration that its working directory would not find', () =>
   reviewOf(
     { 'prod/cluster.json': FILES['cluster.json'] },
     async ({ after }) => {
@@ -133,7 +136,8 @@ test('the script names a configuration that its working directory would not find
     },
     {},
     'prod',
-  ));
+  ),
+);
 
 test('there is no script for an incomplete input until its doubt is ignored, or for work that is not Bash', () =>
   reviewOf({ 'cluster.json': snapshotOf([server('shop/web', [1, 2])], { poddisruptionbudgets: 'forbidden' }) }, async ({ after }) => {
@@ -144,7 +148,7 @@ test('there is no script for an incomplete input until its doubt is ignored, or 
     assert.match(await after("8 r 'if true' enter"), /no script, because a command of the work is not valid Bash/);
   }));
 
-test('a harm that only the reboot causes is listed once the waves are simulated', () =>
+long(test)('a harm that only the reboot causes is listed once the waves are simulated', () =>
   reviewOf(
     { 'cluster.json': shop(2, [workload('web', [1, 2])], { nodes: [{ name: 'cp', roles: ['control-plane'] }] }) },
     async ({ after }) => {
@@ -152,9 +156,10 @@ test('a harm that only the reboot causes is listed once the waves are simulated'
       assert.match(await after('8 7'), /outage\/api-unavailable +downtime/);
       assert.match(await after("8 7 / 'api-unavailable' enter enter t 'one server' enter 8 7"), /outage\/api-unavailable +settled/);
     },
-  ));
+  ),
+);
 
-test('the line-based review saves the same files as the screens', async () => {
+long(test)('the line-based review saves the same files as the screens', async () => {
   const texts: string[][] = [];
   const keep = () => void texts.push(['premortem.yaml', 'patches.sh', 'maintain.sh'].map(read));
   await reviewOf(FILES, async ({ after }) => after(`${ALL} W y`).then(keep));

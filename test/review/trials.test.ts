@@ -10,6 +10,7 @@ import { INVENTORY } from '../engine/simulate/story.js';
 import { reviewOf, talkTo } from './cluster.js';
 import { DISPLAY, pressed } from './open.js';
 import { html } from '../../src/report/formats/html.js';
+import { long } from '../long.js';
 
 const test = suite('review: trials');
 
@@ -27,7 +28,7 @@ const VERSION = 'set nodes/*/kubeProxyVersion v1.20.15';
 const read = (file) => readFileSync(file, 'utf8');
 const numberOf = (listed, words) => new RegExp(`(\\d+)\\. ${words}`).exec(listed)[1];
 
-test('a saved change of the load balancer is a step of the plan, of its ticket and of its script', async () => {
+long(test)('a saved change of the load balancer is a step of the plan, of its ticket and of its script', async () => {
   let plan;
   await reviewOf(FILES, async ({ host }) => {
     const { say } = await talkTo(host);
@@ -43,7 +44,7 @@ test('a saved change of the load balancer is a step of the plan, of its ticket a
   assert.match(run({ ...FILES, 'plan.yaml': plan }, 'fix', '--emit', 'shell', '--fail-on', 'error').stdout, /by_hand .*serviceDownAction/);
 });
 
-test('a tried version is not saved with the other trials, and its finding stays', () =>
+long(test)('a tried version is not saved with the other trials, and its finding stays', () =>
   reviewOf(FILES, async ({ host }) => {
     const { say } = await talkTo(host);
     assert.match(await say(`try ${VERSION}`), /GONE +DNS lookups fail/);
@@ -52,9 +53,10 @@ test('a tried version is not saved with the other trials, and its finding stays'
     assert.match(await say('save'), /NOT SAVED: set nodes[^]*findings stay[^]*\+.*wait-after-evict/);
     assert.is(await say('yes'), 'written: plan.yaml\n');
     assert.match(await say('list'), 'DNS lookups fail');
-  }));
+  }),
+);
 
-test('a setting can be tried for a runbook, but is not saved', () =>
+long(test)('a setting can be tried for a runbook, but is not saved', () =>
   reviewOf(
     { 'inventory.yaml': INVENTORY, 'run.sh': '#!/bin/sh\nssh master-3 reboot -f\n' },
     async ({ host }) => {
@@ -66,7 +68,8 @@ test('a setting can be tried for a runbook, but is not saved', () =>
     },
     { inventory: ['inventory.yaml'] },
     'run.sh',
-  ));
+  ),
+);
 
 test('replicas and budgets of a snapshot become steps', () => {
   const cluster = filesOf([server('shop/web', [1], { budget: { minAvailable: 1 } })]);

@@ -7,6 +7,7 @@ import { token } from '../../src/model/place.js';
 import { locationOf } from '../../src/source/location.js';
 import { type Opened, openText } from '../../src/source/open.js';
 import { corpusFolder, corpusTests, hasCorpus } from '../corpus.js';
+import { long } from '../long.js';
 
 const corpus = suite('source: the corpus');
 
@@ -39,7 +40,7 @@ const files = (hasCorpus ? readdirSync(corpusFolder, { recursive: true, encoding
 
 withCorpus('the corpus has more than 100 files', () => assert.ok(files.length > 100, `${files.length} files`));
 
-withCorpus('every corpus file gives documents or a located problem', () => {
+long(withCorpus)('every corpus file gives documents or a located problem', () => {
   for (const file of files) {
     const opened = openText(file, readFileSync(file, 'utf8'));
     assert.ok(opened.documents.length > 0 || opened.problems.length > 0, file);
@@ -48,7 +49,7 @@ withCorpus('every corpus file gives documents or a located problem', () => {
   }
 });
 
-withCorpus('every YAML and JSON file is parsed, and each scalar is at its reported position', () => {
+long(withCorpus)('every YAML and JSON file is parsed, and each scalar is at its reported position', () => {
   let scalars = 0;
   for (const file of files.filter((name) => /(?<!\.tmpl)\.(ya?ml|json)$/.test(name))) {
     const opened = openText(file, readFileSync(file, 'utf8'));

@@ -15,6 +15,7 @@ import { parseInput } from '../../src/input/read/parse.js';
 import { locator } from '../../src/source/location.js';
 import { clusterObjects, planOf, rollingPatch } from '../bench/production-cluster.js';
 import { catalogueRules } from '../engine/judge/rules.js';
+import { long } from '../long.js';
 
 const test = suite('streamed JSON dumps');
 const folder = mkdtempSync(join(tmpdir(), 'premortem-dump-'));
@@ -98,7 +99,7 @@ test('items of a streamed dump are found wherever a chunk ends', () => {
   }
 });
 
-test('a streamed dump gives the same report as the whole file', () => {
+long(test)('a streamed dump gives the same report as the whole file', () => {
   const objects = [...clusterObjects({ workers: 4, mixed: true, verbose: true })];
   const { streamed, whole } = readBothWays(JSON.stringify({ ...list, items: objects }));
   const plan = parseInput({ file: 'plan.json', text: planOf([rollingPatch(1)]) });

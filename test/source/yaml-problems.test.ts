@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { parseYaml } from '../../src/source/yaml/parse.js';
 import { at, describeProblems } from './spots.js';
 import { cpuMilliseconds } from './used.js';
+import { long } from '../long.js';
 
 const problems = suite('source: YAML syntax errors');
 
@@ -130,7 +131,7 @@ problems('stops reading after 50 invalid documents', () => {
   assert.is(parsed.problems[50]!.message, 'the 19950 documents from here on are not read: too many earlier documents are invalid');
 });
 
-problems('large hostile texts are parsed quickly', () => {
+long(problems)('large hostile texts are parsed quickly', () => {
   const n = 40_000;
   const texts = [
     ':',

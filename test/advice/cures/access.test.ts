@@ -2,6 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cure } from './cure.js';
+import { long, longExcept } from '../../long.js';
 
 const script = (...lines: string[]) => ['#!/bin/bash', 'set -e', ...lines, ''].join('\n');
 const REBOOT = 'ssh worker-4 sudo reboot || true';
@@ -27,7 +28,9 @@ for (const [before, after, client] of [
   [['ARGS=(--context prod)'], 'kubectl "${ARGS[@]}" get nodes', 'kubectl "${ARGS[@]}" '],
   [['k() { kubectl --context prod "$@"; }'], 'k get nodes', 'k '],
 ] as const)
-  test(`new lines call ${client}`, () => expectCalls('plan.sh', script(...before, REBOOT, after), ON_CLUSTER, client));
+  longExcept(test, ['sudo kubectl '])(`new lines call ${client}`, () =>
+    expectCalls('plan.sh', script(...before, REBOOT, after), ON_CLUSTER, client),
+  );
 
 const DRAIN = 'kubectl drain "$n" --ignore-daemonsets --timeout=5m';
 const loop = (reboot: string) => ['for n in worker-3 worker-4; do', DRAIN, `${reboot} || true`, 'kubectl uncordon "$n"', 'done'];
@@ -37,9 +40,11 @@ for (const [before, reboot, login] of [
   [[], 'ssh -l ops "$n" sudo reboot', '-l ops "$n" '],
   [['OPTS="-J bastion"'], 'ssh $OPTS ops@$n sudo reboot', '$OPTS "ops@$n" '],
 ] as const)
-  test(`new lines log in with ${login}`, () => expectCalls('plan.sh', script(...before, ...loop(reboot)), /\/boot_id/, login));
+  longExcept(test, ['$OPTS "ops@$n" '])(`new lines log in with ${login}`, () =>
+    expectCalls('plan.sh', script(...before, ...loop(reboot)), /\/boot_id/, login),
+  );
 
-test('a line for another host keeps the user and the jump host', () =>
+long(test)('a line for another host keeps the user and the jump host', () =>
   expectCalls(
     'plan.sh',
     script(
@@ -50,9 +55,10 @@ test('a line for another host keeps the user and the jump host', () =>
     ),
     /\bssh -n/,
     '-J bastion "ops@',
-  ));
+  ),
+);
 
-test('the lines for a document keep its context and its user', () => {
+long(test)('the lines for a document keep its context and its user', () => {
   const text =
     '# Reboot\n\n```sh\nkubectl --context prod get nodes\nssh ops@worker-4 sudo reboot\n```\n\nWe use kubectl get for checks.\n\n```sh\nuptime\n```\n';
   expectCalls('plan.md', text, /kubectl (?!--context prod get nodes)/, 'kubectl --context prod ');
@@ -65,7 +71,7 @@ for (const [name, lines, reason] of [
   ['kubectl on another host', [REBOOT, "ssh cp-1 'sudo kubectl get nodes'"], /only through another host/],
   ['the context of Helm', [REBOOT, 'helm --kube-context prod list'], /not for kubectl/],
 ] as const)
-  test(`nothing is added with ${name}`, () => {
+  longExcept(test, ['a later kubeconfig', 'a later variable'])(`nothing is added with ${name}`, () => {
     const { added, printed } = cure('plan.sh', script(...lines));
     assert.equal(added, []);
     assert.match(oneLine(printed), reason);
@@ -75,7 +81,7 @@ for (const [name, lines, reason] of [
 const playbook = (...tasks: string[]) =>
   ['- hosts: workers', '  serial: 1', '  vars: { ctx: prod }', '  tasks:', '    - reboot:', ...tasks, ''].join('\n');
 
-test('new tasks run where those of the playbook run, with their environment and context', () => {
+long(test)('new tasks run where those of the playbook run, with their environment and context', () => {
   const task = [
     '    - command: kubectl --context {{ ctx }} get nodes',
     '      delegate_to: cp-1',
@@ -87,12 +93,12 @@ test('new tasks run where those of the playbook run, with their environment and 
   assert.not.match(added, /delegate_to: localhost/);
 });
 
-test('new tasks take the context of a module', () => {
+long(test)('new tasks take the context of a module', () => {
   const task = ['    - kubernetes.core.k8s_info: { kind: Node, context: prod }', '      delegate_to: localhost'];
   expectCalls('site.yml', playbook(...task), /kubectl (?!un)/, 'kubectl --context prod ');
 });
 
-test('no task is added if kubectl runs only on the host that is rebooted', () => {
+long(test)('no task is added if kubectl runs only on the host that is rebooted', () => {
   const { added, printed } = cure('site.yml', playbook('    - command: kubectl get nodes'));
   assert.equal(added, []);
   assert.match(oneLine(printed), /only on the hosts of its plays/);

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cure } from './cure.js';
+import { longExcept } from '../../long.js';
 
 const FOLDER = new URL('scripts/', import.meta.url);
 
@@ -31,10 +32,13 @@ const KNOWN_FAILURES: Record<string, string> = {
 };
 
 for (const name of readdirSync(FOLDER))
-  test(name in KNOWN_FAILURES ? `known failure: ${name}, because ${KNOWN_FAILURES[name]}` : `fix cures ${name}`, () => {
-    const { isCured, added, printed } = cure('plan.sh', readFileSync(new URL(name, FOLDER), 'utf8'));
-    assert.is(isCured, !(name in KNOWN_FAILURES), printed);
-    if (isCured) assert.equal([added.length, Math.max(...added.map(({ length }) => length))], CURED[name], printed);
-  });
+  longExcept(test, ['kill-api-servers.sh', 'background-reboots.sh'])(
+    name in KNOWN_FAILURES ? `known failure: ${name}, because ${KNOWN_FAILURES[name]}` : `fix cures ${name}`,
+    () => {
+      const { isCured, added, printed } = cure('plan.sh', readFileSync(new URL(name, FOLDER), 'utf8'));
+      assert.is(isCured, !(name in KNOWN_FAILURES), printed);
+      if (isCured) assert.equal([added.length, Math.max(...added.map(({ length }) => length))], CURED[name], printed);
+    },
+  );
 
 test.run();

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lint as lintAlone, oneLine } from '../../input/assumed/helpers.js';
 import { clusterWith, lint } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('called playbooks and invalid tasks');
 
@@ -46,11 +47,11 @@ for (const version of ['1.26.3-00', '{{ version }}-00'])
     );
   });
 
-test('a package that restarts nothing may be installed in advance', () => {
+long(test)('a package that restarts nothing may be installed in advance', () => {
   assert.not.match(mistakesOf(installsFirst('1.26.3-1.1')).join(), 'packages.yml');
 });
 
-test('such a package is no mistake on a drained node', () => {
+long(test)('such a package is no mistake on a drained node', () => {
   const tasks = [DRAIN, 'command: kubeadm upgrade node', packages('1.26.3-00'), RESTART, READY, UNCORDON];
   assert.equal(mistakesOf(playbook(play('workers', 'serial: 1', ...tasks))), []);
 });
@@ -65,7 +66,7 @@ test('the installation of a new cluster is no maintenance', () => {
 
 const INSTALL = 'command: "apt-get update && apt-get install -y kubelet=1.34.4-1.1"';
 
-test('an invalid command keeps its step for the checker', () => {
+long(test)('an invalid command keeps its step for the checker', () => {
   const upgrade = (command: string) =>
     playbook(play('workers', 'serial: 1', DRAIN, `command: kubeadm ${command}`, INSTALL, RESTART, READY, UNCORDON));
   assert.equal(mistakesOf(upgrade('version')), ['plan/invalid-command plan.yml:6', 'plan/wrong-order plan.yml:6']);
@@ -73,14 +74,14 @@ test('an invalid command keeps its step for the checker', () => {
   assert.equal(mistakesOf(upgrade('upgrade node')), ['plan/invalid-command plan.yml:6']);
 });
 
-test('an invalid drain protects nothing', () => {
+long(test)('an invalid drain protects nothing', () => {
   const drain = kubectl('version && kubectl drain {{ inventory_hostname }} --ignore-daemonsets');
   const files = playbook(play('workers', 'serial: 1', drain, 'reboot: {}', READY, UNCORDON));
   for (const found of [mistakesOf(files), placesOf(lint(files, '--no-mitigations').findings)])
     assert.ok(found.includes('plan/no-drain plan.yml:5'), found.join());
 });
 
-test('the command module joins lines, and takes a semicolon for text', () => {
+long(test)('the command module joins lines, and takes a semicolon for text', () => {
   const found = (text: string) =>
     mistakesOf(playbook(play('workers', 'serial: 1', DRAIN, `command: ${JSON.stringify(text)}`, READY, UNCORDON)));
   for (const text of ['systemctl daemon-reload\nsystemctl restart kubelet', 'systemctl daemon-reload; systemctl restart kubelet'])
@@ -89,7 +90,7 @@ test('the command module joins lines, and takes a semicolon for text', () => {
     assert.equal(found(text), []);
 });
 
-test('a dynamic include does not take the keywords of its tasks', () => {
+long(test)('a dynamic include does not take the keywords of its tasks', () => {
   const found = (task: string) =>
     mistakesOf({ ...playbook(play('workers', 'serial: 1', task)), 'node.yml': `- { ${DRAIN} }\n- { ${UNCORDON} }\n` });
   assert.equal(found('include_tasks: node.yml, become: true'), ['plan/invalid-command plan.yml:4']);
@@ -120,7 +121,7 @@ const kubespray = (args: string) => ({ 'plan.sh': `set -e\ncd kubespray\nansible
 const UNSAFE = 'cluster.yml -e upgrade_cluster_setup=true';
 const OF_UNSAFE = ['plan/no-drain plan.sh:3', 'plan/too-many-at-once plan.sh:3'];
 
-test("Kubespray's unsafe upgrade drains nothing, takes whole groups, and upgrades workers first", () => {
+long(test)("Kubespray's unsafe upgrade drains nothing, takes whole groups, and upgrades workers first", () => {
   const expected = [...OF_UNSAFE, 'plan/wrong-order plan.sh:3'];
   assert.equal(mistakesOf(kubespray(UNSAFE)), expected);
   assert.equal(mistakesOf(kubespray(`cluster.yml -e '{"upgrade_cluster_setup": true}'`)), expected);
@@ -129,7 +130,7 @@ test("Kubespray's unsafe upgrade drains nothing, takes whole groups, and upgrade
   assert.ok(mistakesOf(kubespray('upgrade-cluster.yml -e \'{"drain_nodes": false}\'')).includes('plan/no-drain plan.sh:3'));
 });
 
-test('the order of the calls of a built-in model is still checked', () => {
+long(test)('the order of the calls of a built-in model is still checked', () => {
   const calls = (first: string, second: string) =>
     kubespray(`upgrade-cluster.yml -l ${first}\nansible-playbook -i hosts.ini -e kube_version=1.34.4 upgrade-cluster.yml -l ${second}`);
   assert.equal(mistakesOf(calls('kube_node:!kube_control_plane', 'kube_control_plane')), ['plan/wrong-order plan.sh:3']);
@@ -140,7 +141,7 @@ test('cluster.yml without the variable stays unread', () => {
   assert.equal(lintAlone(kubespray('cluster.yml')).items, ['input/plan:3']);
 });
 
-test('a simulation still reports the harms of a built-in model', () => {
+long(test)('a simulation still reports the harms of a built-in model', () => {
   const { findings } = lint({ ...kubespray(UNSAFE), 'cluster.json': clusterWith([], 'v1.33.3') }, '--no-mitigations');
   assert.ok(findings.some(({ rule }) => rule === 'kubelet/newer-than-apiserver'));
 });
@@ -152,7 +153,7 @@ test('quotes from a variable reach --limit', () => {
 
 const UPGRADE = ['command: kubeadm upgrade node', 'apt: name=kubelet=1.34.4-1.1', RESTART];
 
-test('a playbook stops at a failure of kubeadm, even if the script that calls it goes on', () => {
+long(test)('a playbook stops at a failure of kubeadm, even if the script that calls it goes on', () => {
   const mistakesWith = (...tasks: string[]) =>
     mistakesOf({
       'plan.sh': 'ansible-playbook plan.yml\nssh cp-1 sudo apt-get update\n',

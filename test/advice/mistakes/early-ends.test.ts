@@ -17,6 +17,7 @@ import {
   UNCORDON,
   WORKERS,
 } from './cluster.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('a run that ends early');
 
@@ -56,7 +57,7 @@ const WAITS = {
 };
 
 for (const [name, wait] of Object.entries(WAITS))
-  test(`${name} is compared with the shortest reboot, and five minutes cost nothing`, () => {
+  longExcept(test, ['the clock'])(`${name} is compared with the shortest reboot, and five minutes cost nothing`, () => {
     assert.equal(mistakesOf(waiting(wait(30))), [`${RULE}:7`]);
     assert.equal(endsOf(waiting(wait(30))), [[7, ['w-1']]]);
     assert.is(strict(waiting(wait(300))).status, 0);
@@ -71,7 +72,7 @@ test('a limit or a pause of unknown length is no deadline', () => {
     assert.is(findingOf(waiting(wait)), undefined);
 });
 
-test('an assumed duration gives a possible mistake, which says how to state the real one', () => {
+long(test)('an assumed duration gives a possible mistake, which says how to state the real one', () => {
   const { status, stdout } = run(waiting(ready('--timeout=30s')), 'lint');
   const text = stdout.replaceAll(/\s+/g, ' ');
   assert.is(status, 1);
@@ -79,7 +80,7 @@ test('an assumed duration gives a possible mistake, which says how to state the 
   assert.match(text, 'add rebootDuration');
 });
 
-test('a stated duration decides, and a part of its range is a possibility', () => {
+long(test)('a stated duration decides, and a part of its range is a possibility', () => {
   const severityOf = (rebootDuration, timeout: string) =>
     findingOf({ ...waiting(ready(`--timeout=${timeout}`)), ...withSpec({ rebootDuration }) })?.severity;
   assert.is(severityOf('70s', '30s'), undefined);
@@ -93,7 +94,7 @@ test('a stated range must be in order', () => {
   assert.match(stdout, 'rebootDuration must satisfy least <= likely <= most');
 });
 
-test('a wait for NotReady is compared with the grace period', () => {
+long(test)('a wait for NotReady is compared with the grace period', () => {
   const plan = (timeout: string) => ({
     'plan.sh': loop(
       WORKERS,
@@ -119,7 +120,7 @@ test('a wait for a rollout is compared with the initial delay of its probe', () 
   assert.is(findingOf(plan('10m')), undefined);
 });
 
-test('the timeout of a drain is compared with the grace periods, also that of timeout(1)', () => {
+long(test)('the timeout of a drain is compared with the grace periods, also that of timeout(1)', () => {
   const cluster = { 'cluster.json': clusterWith([deployment('cart', [1, 3], { terminationGracePeriodSeconds: 120 })]) };
   for (const drain of [DRAIN.replace('10m', '1m'), `timeout 60 ${DRAIN}`]) {
     const files = { 'plan.sh': loop('w-1', drain, UNCORDON), ...cluster };
@@ -128,7 +129,7 @@ test('the timeout of a drain is compared with the grace periods, also that of ti
   }
 });
 
-test('Ansible: reboot_timeout, the timeout of a module, and retries times delay', () => {
+long(test)('Ansible: reboot_timeout, the timeout of a module, and retries times delay', () => {
   const uncordon = kubectl('uncordon');
   const detached = task('shell: reboot', 'async: 1', 'poll: 0');
   const polled = (retries: number) =>
@@ -144,7 +145,7 @@ test('Ansible: reboot_timeout, the timeout of a module, and retries times delay'
   }
 });
 
-test('fix raises the limit and nothing else, and an imported plan keeps it', () => {
+long(test)('fix raises the limit and nothing else, and an imported plan keeps it', () => {
   const files = waiting(ready('--timeout=30s'));
   const { stdout } = run(files, 'fix', '--fail-on', 'review-first');
   const fixed = applyPatch(files['plan.sh'], stdout.slice(stdout.indexOf('--- a/')));
@@ -152,7 +153,7 @@ test('fix raises the limit and nothing else, and an imported plan keeps it', () 
   assert.match(findingOf({ 'imported.yaml': imported(files) }).message, 'after 30s');
 });
 
-test('a handler that uncordons leaves only the other nodes cordoned', () => {
+long(test)('a handler that uncordons leaves only the other nodes cordoned', () => {
   const withHead = (head: string) => ({ 'plan.sh': waiting(ready(''), 'w-1 w-2')['plan.sh'].replace('set -e', `set -e; ${head}`) });
   const trap = `trap '${UNCORDON}' EXIT`;
   assert.equal(endsOf(withHead(trap)), [[7, []]]);
@@ -167,20 +168,20 @@ test('a stop that leaves most nodes cordoned is a harm of its own', () => {
   );
 });
 
-test('a stop names the members that stay out of their load balancer', () => {
+long(test)('a stop names the members that stay out of their load balancer', () => {
   const balancer = { name: 'api', vendor: 'haproxy', fronts: 'kube-apiserver', pool: 'kube', members: SERVERS.split(' ') };
   const member = (verb: string) => `# premortem: { action: lb-member, operation: ${verb}, member: $node }\n  ./member.sh`;
   const plan = loop(SERVERS, member('disable'), DRAIN, REBOOT, NOT_READY, ready(''), UNCORDON, member('enable'));
   assert.match(findingOf({ 'plan.sh': plan, ...withSpec({ loadBalancers: [balancer] }) }).message, 'cp-1 out of the load balancer api');
 });
 
-test('a stop in an upgrade leaves the control plane half upgraded', () => {
+long(test)('a stop in an upgrade leaves the control plane half upgraded', () => {
   const upgrade = 'ssh "$node" sudo kubeadm upgrade apply -y v1.34.4';
   const files = { 'plan.sh': loop(SERVERS, DRAIN, upgrade, REBOOT, NOT_READY, ready(''), UNCORDON) };
   assert.match(findingOf(files, 'plan/stop-leaves-degraded').message, /upgraded only on cp-1: the API servers run different versions/);
 });
 
-test('leaving most workers cordoned is a harm, unlike leaving one or retiring a pool', () => {
+long(test)('leaving most workers cordoned is a harm, unlike leaving one or retiring a pool', () => {
   const node = (name: string, pool: string) => ({ name, roles: ['worker'], kubeletVersion: 'v1.34.3', labels: { pool } });
   const nodes = [...['w-1', 'w-2', 'w-3', 'w-4'].map((name) => node(name, 'old')), ...['n-1', 'n-2'].map((name) => node(name, 'new'))];
   const leaves = (names: string, ...work: string[]) =>
@@ -195,7 +196,7 @@ const RETRIED = ['register: result', 'until: result.rc == 0', 'retries: 90', 'de
 const ETCD = task('command: etcdctl endpoint health --cluster', ...RETRIED);
 const afterReboot = (...tasks: string[]) => playbook(SERVERS, task('reboot:'), ...tasks, ETCD);
 
-test('a call that is made once through the API server of a rebooted node can be refused', () => {
+long(test)('a call that is made once through the API server of a rebooted node can be refused', () => {
   const once = afterReboot(kubectl(`${OWN} uncordon`));
   assert.equal(mistakesOf(once), ['plan/call-fails:6']);
   assert.equal(endsOf(once), [[6, ['cp-1']]]);
@@ -203,7 +204,7 @@ test('a call that is made once through the API server of a rebooted node can be 
   assert.equal(mistakesOf(afterReboot(task('uri: { url: "https://127.0.0.1:6443/readyz" }'), kubectl('uncordon'))), [`${RULE}:6`]);
 });
 
-test('a call passes if it is repeated, follows an answer, or may go to any API server', () => {
+long(test)('a call passes if it is repeated, follows an answer, or may go to any API server', () => {
   const plans = [
     afterReboot(kubectl(`${OWN} uncordon`, ...RETRIED)),
     afterReboot(kubectl(`${OWN} get node`, ...RETRIED), kubectl(`${OWN} uncordon`)),
@@ -241,7 +242,7 @@ const rebootBlocks = (count) => Array.from({ length: count }, (_, index) => rebo
 const lintLines = (lines) => lint({ 'p.sh': lines.join('\n') }, '--no-mitigations', '--fail-on', 'review-first');
 const limitNotes = (findings) => findings.filter(({ message }) => message.startsWith('the script is too long'));
 
-test('in a script of 2,000 lines with a trap, only the last block with its short deadline gets a concern', () => {
+long(test)('in a script of 2,000 lines with a trap, only the last block with its short deadline gets a concern', () => {
   const { findings } = lintLines(['set -e', "trap 'echo ended' EXIT", ...rebootBlocks(199), ...rebootBlock('w-1', 2)]);
   const concerns = findings.filter(({ severity }) => severity !== 'info');
   assert.equal(
@@ -251,13 +252,13 @@ test('in a script of 2,000 lines with a trap, only the last block with its short
   assert.equal(limitNotes(findings), []);
 });
 
-test('a long function says where failures are no longer followed, and its polls still stop it', () => {
+long(test)('a long function says where failures are no longer followed, and its polls still stop it', () => {
   const { status, findings } = lintLines(['set -e', 'main() {', ...rebootBlocks(120), '}', 'main']);
   assert.is(limitNotes(findings).length, 1);
   assert.is(status, 0);
 });
 
-test('a stop among equivalent nodes leaves only the first batch cordoned', () => {
+long(test)('a stop among equivalent nodes leaves only the first batch cordoned', () => {
   const nodes = [
     { name: 'cp-1', roles: ['control-plane'] },
     { name: 'w', roles: ['worker'], count: 12 },
@@ -294,18 +295,18 @@ for (const command of [
     assert.equal(mistakesOf(delayed(command, 2700)), []);
   });
 
-test('a delayed reboot needs its own time after the delay, and a pause uses the delay up', () => {
+long(test)('a delayed reboot needs its own time after the delay, and a pause uses the delay up', () => {
   assert.equal(mistakesOf(delayed('sudo shutdown -r +30', 1860)), [`${RULE}:7`]);
   assert.equal(mistakesOf(delayed('sudo shutdown -r +30; sleep 1500', 900)), []);
 });
 
-test('a wait that gives up before a delayed reboot protects nothing', () => {
+long(test)('a wait that gives up before a delayed reboot protects nothing', () => {
   const isEarly = (seconds: number) =>
     findingOf(delayed('sudo shutdown -r +30', seconds, 'break'), 'plan/uncordoned-too-early') !== undefined;
   assert.equal([isEarly(900), isEarly(2700)], [true, false]);
 });
 
-test('reboots that are scheduled together share their delay', () => {
+long(test)('reboots that are scheduled together share their delay', () => {
   const stops = (node: string, timeout: string) => `kubectl wait --for=condition=Ready=Unknown node/${node} --timeout=${timeout}`;
   const together = (first: string) => ({
     'plan.sh': ['set -e', 'for n in w-3 w-4; do ssh $n sudo shutdown -r +30; done', stops('w-3', first), stops('w-4', '5m')].join('\n'),
@@ -314,7 +315,7 @@ test('reboots that are scheduled together share their delay', () => {
   assert.not(findingOf(together('35m')));
 });
 
-test('a delay in a playbook counts against the timeout of a later task', () => {
+long(test)('a delay in a playbook counts against the timeout of a later task', () => {
   const stops = (timeout: number) =>
     playbook(
       'w-1 w-2',
@@ -325,7 +326,7 @@ test('a delay in a playbook counts against the timeout of a later task', () => {
   assert.not(findingOf(stops(900)));
 });
 
-test('a delay counts in a document, and in the command of the reboot module', () => {
+long(test)('a delay counts in a document, and in the command of the reboot module', () => {
   const lines = (timeout: string) => [
     DRAIN,
     'ssh w-1 sudo shutdown -r +30',
@@ -340,7 +341,7 @@ test('a delay counts in a document, and in the command of the reboot module', ()
   );
 });
 
-test('a new wait for a delayed reboot allows for the delay', () => {
+long(test)('a new wait for a delayed reboot allows for the delay', () => {
   const files = { 'plan.sh': loop('w-1 w-2', DRAIN, 'ssh "$node" sudo shutdown -r +30', UNCORDON) };
   assert.match(run(files, 'fix').stdout, '$(date +%s) + 2700)');
 });
@@ -358,7 +359,7 @@ const etcdRestart = (nodes: string, ...lines: string[]) => ({
 });
 const refusalOf = (files) => findingOf(files, 'plan/call-fails');
 
-test('a single call can be refused right after etcd has regained its quorum', () => {
+long(test)('a single call can be refused right after etcd has regained its quorum', () => {
   const { severity, message, location } = refusalOf(etcdRestart(SERVERS, LABEL));
   assert.equal([severity, location.line, /after etcd returns/.test(message)], ['warning', 5, true]);
 });

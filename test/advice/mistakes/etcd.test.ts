@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { lint as lintAlone, oneLine } from '../../input/assumed/helpers.js';
 import { onFiles } from '../../maintenance/shop.js';
 import { DRAIN, type Files, loop, mistakesOf, READY, REBOOT, run, SERVERS, UNCORDON } from './cluster.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('mistakes with etcd');
 
@@ -98,7 +99,7 @@ const MISTAKES = {
 } as const;
 
 for (const [name, [files, item]] of Object.entries(MISTAKES))
-  test(`${name} is a mistake, with and without a cluster`, () => {
+  longExcept(test, ['a failure branch'])(`${name} is a mistake, with and without a cluster`, () => {
     assert.equal(found(files), [item]);
     assert.ok(mistakesOf(files).includes(item));
   });
@@ -192,7 +193,7 @@ test('without a cluster, a new check of etcd asks the API server of the node, an
   assert.match(output, /^NOT FIXED/m);
 });
 
-test('with a cluster, that check uses the Pod of etcd', () => {
+long(test)('with a cluster, that check uses the Pod of etcd', () => {
   assert.match(run(onServers(DRAIN, REBOOT, READY, UNCORDON), 'fix').stdout, /^ +\+.*exec etcd-/m);
 });
 

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { type Cluster, filesOf } from '../../procedures/files.js';
 import { lint } from '../../procedures/judge.js';
 import { loop, mistakesOf, SERVERS, WORKERS } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('an ignored health check');
 
@@ -18,7 +19,7 @@ const ETCD_HEALTH = 'etcdctl --endpoints=https://10.0.0.31:2379 endpoint health 
 const POLL = `for _ in $(seq 60); do ${ETCD_HEALTH} && break; sleep 5; done`;
 const MEMBERS = 'etcd-1 etcd-2 etcd-3';
 
-test('a script without set -e fails, and passes with it', () => {
+long(test)('a script without set -e fails, and passes with it', () => {
   const careful = loop(SERVERS, UPGRADE, HEALTH);
   assert.is(strict('talos', { 'plan.sh': careful }).status, 0);
   const { status, harms } = strict('talos', { 'plan.sh': careful.replace('set -e\n', '') });
@@ -31,7 +32,7 @@ test('a poll that gives up is reported, unless a later check stops the plan', ()
   assert.not.ok(isReported('external-etcd', loop(MEMBERS, RESTART, POLL, ETCD_HEALTH)));
 });
 
-test('a check is not reported if no other member follows', () => {
+long(test)('a check is not reported if no other member follows', () => {
   assert.not.ok(isReported('external-etcd', loop('etcd-1', RESTART, POLL, RESTART, POLL)));
   assert.not.ok(isReported('talos', loop(`cp-1 ${WORKERS.replaceAll('w-', 'worker-')}`, UPGRADE, `${HEALTH} || true`)));
 });
@@ -62,7 +63,7 @@ spec:
   assert.not.ok(strict('kubeadm', plan('gate: etcd-healthy')).harms.includes(RULE));
 });
 
-test('the mistake is at the line of the check', () => {
+long(test)('the mistake is at the line of the check', () => {
   const files = { 'plan.sh': loop(SERVERS, UPGRADE, `${HEALTH} || true`), 'cluster.json': filesOf('talos')['cluster.yaml'] };
   assert.equal(mistakesOf(files), ['plan/wrong-wait:5']);
 });

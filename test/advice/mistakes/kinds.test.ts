@@ -4,6 +4,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { withSuggestion } from '../repair/suggestion.js';
 import { clusterWith, DRAIN, loop, mistakesOf, PAUSE, READY, REBOOT, run, SERVERS, UNCORDON, WORKERS } from './cluster.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('the kinds of mistake');
 
@@ -73,12 +74,12 @@ const FAULTY = {
 for (const [name, files] of Object.entries(CAREFUL))
   test(`${name} that is careful has no mistake`, () => assert.equal(mistakesOf(files), []));
 
-test('a start of the unit undoes the stop of its whole distribution', () => {
+long(test)('a start of the unit undoes the stop of its whole distribution', () => {
   const restart = '    - command: k3s-killall.sh\n    - systemd: { name: k3s-agent, state: started }\n';
   assert.equal(mistakesOf({ ...playbook(ONE, drain, restart, ready, uncordon), ...K3S }), []);
 });
 
-test('a lead-in for one role does not end the turn of a node', () => {
+long(test)('a lead-in for one role does not end the turn of a node', () => {
   const block = (...lines) => `\n\n\`\`\`bash\n${lines.join('\n')}\n\`\`\`\n\n`;
   const check = 'ssh "$node" "until curl -fsk https://127.0.0.1:6443/readyz; do sleep 5; done"';
   const text = `# Patch\n\n## Steps for each node${block(DRAIN, ...WORK)}On control-plane nodes, also wait for the API server:${block(check)}Then:${block(UNCORDON)}`;
@@ -91,10 +92,10 @@ test('Helm keeps the values with --reuse-values or a values file', () => {
 });
 
 for (const [name, [files, mistake, hasDiff]] of Object.entries(FAULTY)) {
-  test(`${name} is one mistake, at its line`, () => assert.equal(mistakesOf(files), [mistake]));
+  longExcept(test, ['a drain that'])(`${name} is one mistake, at its line`, () => assert.equal(mistakesOf(files), [mistake]));
 
   if (hasDiff)
-    test(`${name} is gone after the diff of fix`, () => {
+    longExcept(test, ['values that Helm'])(`${name} is gone after the diff of fix`, () => {
       const [[file, text]] = Object.entries(files);
       const { stdout } = run(files, 'fix');
       const repaired = hasDiff === SUGGESTED ? withSuggestion(text, stdout) : applyPatch(text, stdout.slice(stdout.indexOf('--- a/')));

@@ -17,6 +17,7 @@ import {
   UNCORDON,
   WORKERS,
 } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('repairs of the order');
 
@@ -44,7 +45,7 @@ function repaired(files) {
   return applyPatch(Object.values(files)[0], stdout.slice(stdout.indexOf('--- a/'))) || assert.unreachable(stdout);
 }
 
-test('kubelets before the control plane move behind it, and the backup stays first', () => {
+long(test)('kubelets before the control plane move behind it, and the backup stays first', () => {
   const files = { ...yaml(kubelets, backup, servers), ...OLD };
   assert.equal(mistakesOf(files), ['plan/wrong-order:6', 'plan/no-drain:6']);
   const text = repaired(files);
@@ -58,13 +59,13 @@ test('an upgrade of the control plane that leaves out a node names it', () => {
   assert.equal([location.line, message], [7, "this leaves cp-3 out of the control plane's upgrade"]);
 });
 
-test('one loop over all nodes gets the control-plane nodes first', () => {
+long(test)('one loop over all nodes gets the control-plane nodes first', () => {
   const files = { 'plan.sh': loop(`${WORKERS} ${SERVERS}`, DRAIN, K3S, PAUSE, READY, UNCORDON), ...OLD_K3S };
   assert.equal(mistakesOf(files), ['plan/wrong-order:3']);
   assert.match(repaired(files), `for node in ${SERVERS} ${WORKERS}; do`);
 });
 
-test('the loop for the workers loses the control-plane nodes that an earlier loop maintains', () => {
+long(test)('the loop for the workers loses the control-plane nodes that an earlier loop maintains', () => {
   const first = loop(SERVERS, DRAIN, REBOOT, PAUSE, READY, 'sleep 120', UNCORDON);
   const files = { 'plan.sh': `${first}for node in ${SERVERS} ${WORKERS}; do\n${[DRAIN, REBOOT, UNCORDON].join('\n')}\ndone\n` };
   assert.equal(mistakesOf(files), ['plan/wrong-order:11', 'plan/no-wait:13']);
@@ -73,20 +74,20 @@ test('the loop for the workers loses the control-plane nodes that an earlier loo
   assert.equal(mistakesOf({ 'plan.sh': text }), []);
 });
 
-test('an early uncordon moves behind the waits for the reboot', () => {
+long(test)('an early uncordon moves behind the waits for the reboot', () => {
   const files = { 'plan.sh': loop(WORKERS, DRAIN, UNCORDON, REBOOT, PAUSE, READY, 'ssh "$node" sudo apt-get update') };
   assert.equal(mistakesOf(files), ['plan/uncordoned-too-early:5']);
   assert.is(repaired(files), loop(WORKERS, DRAIN, REBOOT, PAUSE, READY, UNCORDON, 'ssh "$node" sudo apt-get update'));
 });
 
-test('a drain that would delete the data of a store is added without --delete-emptydir-data', () => {
+long(test)('a drain that would delete the data of a store is added without --delete-emptydir-data', () => {
   const store = deployment('store', [3], { losesData: true, mounts: [{ volume: 'data', type: 'emptyDir', paths: ['/data'] }] });
   const { stdout } = run({ 'plan.sh': loop(WORKERS, REBOOT, PAUSE, READY), 'cluster.json': clusterWith([store]) }, 'lint');
   assert.match(stdout.replaceAll(/\s+/g, ' '), 'With --delete-emptydir-data, which kubectl will ask for,');
   assert.match(stdout, /kubectl drain "\$node" --ignore-daemonsets --timeout/);
 });
 
-test('fix adds --delete-emptydir-data for a store only with the toleration that it names', () => {
+long(test)('fix adds --delete-emptydir-data for a store only with the toleration that it names', () => {
   const volumes = [{ type: 'emptyDir', name: 'data' }];
   const store = deployment('store', [3], { losesData: true, volumes, mounts: [{ volume: 'data', type: 'emptyDir', paths: ['/data'] }] });
   const files = { 'plan.sh': loop(WORKERS, DRAIN, UNCORDON), 'cluster.json': clusterWith([store]) };
@@ -98,7 +99,7 @@ test('fix adds --delete-emptydir-data for a store only with the toleration that 
   assert.match(run(files, 'fix', '--tolerate', toleration).stdout, edit);
 });
 
-test('a drain is added without --delete-emptydir-data if the workloads are unknown', () => {
+long(test)('a drain is added without --delete-emptydir-data if the workloads are unknown', () => {
   const cluster = JSON.parse(clusterWith());
   Object.assign(cluster.spec, { workloads: undefined, services: undefined });
   const plan = loop(WORKERS, 'kubectl cordon "$node"', REBOOT, PAUSE, READY, UNCORDON);

@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem, root } from '../../cli/premortem.js';
 import { onFiles } from '../../maintenance/shop.js';
 import { clusterWith, deployment, DRAIN, lint, loop, PAUSE, READY, REBOOT, run, SERVERS, UNCORDON, WORKERS } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('a report with a mistake');
 
@@ -23,7 +24,7 @@ function accepting(files) {
   return { ...files, 'premortem.yaml': `ignores:\n${entries.join('\n').replaceAll('REASON', 'agreed with the owner')}\n` };
 }
 
-test('it opens with the line, has its harms and shell lines below, and fits 40 lines', () => {
+long(test)('it opens with the line, has its harms and shell lines below, and fits 40 lines', () => {
   const { stdout, status } = run(STALE, 'lint');
   assert.is(status, 1);
   assert.equal(stdout.match(/^(?:error|warning)\[.*?\]/gm), ['error[plan/wrong-wait]']);
@@ -33,19 +34,19 @@ test('it opens with the line, has its harms and shell lines below, and fits 40 l
   assert.ok(stdout.trimEnd().split('\n').length <= 40, stdout);
 });
 
-test('of two harms of one kind, the worse is listed', () => {
+long(test)('of two harms of one kind, the worse is listed', () => {
   const { stdout } = onFiles({ 'plan.sh': loop(SERVERS, REBOOT, READY) }, 'lint', 'plan.sh', join(root, 'examples/shop/cluster.yaml'));
   assert.match(stdout, /As a result:\n +- The API server is unavailable for about \dm\./);
 });
 
-test('lint and fix name the same repair', () => {
+long(test)('lint and fix name the same repair', () => {
   for (const files of [STALE, NO_DRAIN]) {
     const { repair } = lint(files).findings.find(({ mistake }) => mistake).mistake;
     for (const command of ['lint', 'fix']) assert.match(oneLine(run(files, command).stdout), repair);
   }
 });
 
-test('JSON and SARIF keep each harm, and link it to the mistake', () => {
+long(test)('JSON and SARIF keep each harm, and link it to the mistake', () => {
   const { findings } = lint(STALE);
   const index = findings.findIndex(({ mistake }) => mistake);
   const harms = findings[index].mistake.consequences.map((one) => findings[one]);
@@ -56,7 +57,7 @@ test('JSON and SARIF keep each harm, and link it to the mistake', () => {
   assert.is(result.properties.causedBy[0].fingerprint, findings[index].fingerprint);
 });
 
-test('Markdown, HTML and annotations put the harms under the mistake', () => {
+long(test)('Markdown, HTML and annotations put the harms under the mistake', () => {
   for (const format of ['markdown', 'html'])
     assert.match(run(STALE, 'lint', '-f', format).stdout, /this wait passes at once[^]*As a result[^]*etcd has no quorum/);
   const errors = run(STALE, 'lint', '-f', 'github').stdout.match(/^::error .*/gm);
@@ -64,7 +65,7 @@ test('Markdown, HTML and annotations put the harms under the mistake', () => {
   assert.match(errors[0], /line=6.*this wait passes at once.*etcd has no quorum/);
 });
 
-test('merged shards give the same report', () => {
+long(test)('merged shards give the same report', () => {
   const { folder, remove } = folderWith({ ...STALE, 'cluster.json': clusterWith() });
   const inFolder = (...args: string[]) => premortem(args, { cwd: folder }).stdout;
   try {
@@ -76,7 +77,7 @@ test('merged shards give the same report', () => {
   }
 });
 
-test('accepting its harms settles the mistake', () => {
+long(test)('accepting its harms settles the mistake', () => {
   const { status, findings } = lint(accepting(STALE));
   assert.is(status, 0);
   assert.equal(
@@ -85,7 +86,7 @@ test('accepting its harms settles the mistake', () => {
   );
 });
 
-test('the lines of a repair have no credential of the runbook', () => {
+long(test)('the lines of a repair have no credential of the runbook', () => {
   const files = { 'plan.sh': loop(SERVERS, DRAIN, REBOOT, `${READY} --token=hunter2hunter2`, UNCORDON) };
   for (const format of ['pretty', 'json', 'sarif', 'markdown', 'html', 'github']) {
     const { stdout } = run(files, 'lint', '-f', format);
@@ -94,7 +95,7 @@ test('the lines of a repair have no credential of the runbook', () => {
   }
 });
 
-test('the only pod of a workload is a standing risk of a careful plan, which has no mistake', () => {
+long(test)('the only pod of a workload is a standing risk of a careful plan, which has no mistake', () => {
   const { findings } = lint(CAREFUL);
   assert.equal(
     findings.filter(({ mistake }) => mistake),
@@ -103,20 +104,20 @@ test('the only pod of a workload is a standing risk of a careful plan, which has
   assert.equal(findings.find(({ rule }) => rule === 'outage/service-unreachable').standingRisk, { targets: ['shop/cart'] });
 });
 
-test('a standing risk takes one line beside a mistake, and does not veto its repair', () => {
+long(test)('a standing risk takes one line beside a mistake, and does not veto its repair', () => {
   const files = { 'plan.sh': loop(WORKERS, `${DRAIN} || true`, REBOOT, PAUSE, READY, UNCORDON), ...SINGLE };
   const { stdout } = run(files, 'lint');
   assert.match(stdout, /drain\/failure-ignored[^]*does this too:\n.*shop\/cart.*\n.*premortem review cluster\.json/);
   assert.match(run(NO_DRAIN, 'fix').stdout, /^\+ +kubectl drain/m);
 });
 
-test('an outage that the plan makes longer than a drain does is the harm of its mistake', () => {
+long(test)('an outage that the plan makes longer than a drain does is the harm of its mistake', () => {
   const { causedBy, standingRisk } = lint(NO_DRAIN).findings.find(({ rule }) => rule === 'outage/service-unreachable');
   assert.is(standingRisk, undefined);
   assert.ok(causedBy[0].targets.includes('shop/cart'));
 });
 
-test('a harm that an unread line may prevent is one question, with the severity of the harm', () => {
+long(test)('a harm that an unread line may prevent is one question, with the severity of the harm', () => {
   const { status, findings } = lint(UNREAD);
   assert.is(status, 1);
   const errors = findings.filter(({ severity }) => severity === 'error');
@@ -129,18 +130,18 @@ test('a harm that an unread line may prevent is one question, with the severity 
   assert.match(stdout, /^INCOMPLETE: does line 6 wait until/m);
 });
 
-test('an unknown program may be the missing drain only if it is given the node', () => {
+long(test)('an unknown program may be the missing drain only if it is given the node', () => {
   const asks = (command: string) =>
     lint({ 'plan.sh': loop(WORKERS, command, REBOOT, PAUSE, READY) }).findings.some(({ question }) => question);
   assert.equal([asks('./prepare.sh "$node"'), asks('./notify.sh begin')], [true, false]);
 });
 
-test('an unread line after a loop prevents no harm inside it', () => {
+long(test)('an unread line after a loop prevents no harm inside it', () => {
   const { findings } = lint({ 'plan.sh': `${loop(SERVERS, REBOOT)}ssh "$OTHER" reboot\n` });
   assert.is(findings.find(({ rule }) => rule === 'outage/api-unavailable').severity, 'error');
 });
 
-test('accepting only the question restores the harm, and accepting the harms settles the question', () => {
+long(test)('accepting only the question restores the harm, and accepting the harms settles the question', () => {
   const asked = accepting(UNREAD);
   const { status, stdout } = run(asked, 'lint');
   assert.equal([status, /^DO NOT START/m.test(stdout)], [1, true]);
@@ -151,7 +152,7 @@ test('accepting only the question restores the harm, and accepting the harms set
   );
 });
 
-test('a comment answers the question', () => {
+long(test)('a comment answers the question', () => {
   const comment = '# premortem: { action: gate, gate: [node-rebooted, node-ready], node: $node }';
   const { findings } = lint({ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, comment, './wait-for-node.sh "$node"', UNCORDON) });
   assert.equal(

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { lint as lintAlone, oneLine, run } from '../../input/assumed/helpers.js';
 import { onFiles } from '../../maintenance/shop.js';
 import { DRAIN, lint, loop, PAUSE, READY, REBOOT, SERVERS, UNCORDON, WORKERS } from './cluster.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('the table of stages');
 
@@ -64,11 +65,14 @@ const ON_ANY_CLUSTER = {
 };
 
 for (const [name, [files, item]] of Object.entries(ON_ANY_CLUSTER))
-  test(`${name} leads the report, with and without a cluster`, () => {
-    assert.is(lintAlone(files).items[0], item);
-    const [first] = lint(files, '--no-mitigations').findings;
-    assert.is(`${first.rule}:${first.location.line}`, item);
-  });
+  longExcept(test, ['an ignored failure of kubeadm in', 'kubeadm upgrade apply', 'an uncordon before', 'an uncordon of', 'a pipe in'])(
+    `${name} leads the report, with and without a cluster`,
+    () => {
+      assert.is(lintAlone(files).items[0], item);
+      const [first] = lint(files, '--no-mitigations').findings;
+      assert.is(`${first.rule}:${first.location.line}`, item);
+    },
+  );
 
 const SOUND = {
   'a careful reboot': onWorkers(DRAIN, REBOOT, PAUSE, READY, UNCORDON),
@@ -108,12 +112,12 @@ test('a failure of kubeadm counts before a restart of the kubelet, if its packag
   assert.ok(lintAlone(files).items.includes('plan/failure-ignored:6'));
 });
 
-test('a new cluster on one host does not excuse the reboots of others', () => {
+long(test)('a new cluster on one host does not excuse the reboots of others', () => {
   const files = script('for node in w-1 w-2 w-3; do ssh "$node" sudo reboot; done', 'ssh lab-1 sudo kubeadm init');
   assert.ok(lintAlone(files).items.includes('plan/no-drain:2'));
 });
 
-test('an upgrade of all packages is one of the kubelet only after its hold was released', () => {
+long(test)('an upgrade of all packages is one of the kubelet only after its hold was released', () => {
   const upgrade = ['ssh w-1 sudo apt-get -y dist-upgrade', 'ssh w-1 sudo systemctl restart kubelet'];
   const drain = 'kubectl drain w-1 --ignore-daemonsets';
   const itemsAfter = (line: string) => lintAlone(script(drain, line, ...upgrade, 'kubectl uncordon w-1')).items;
@@ -121,7 +125,7 @@ test('an upgrade of all packages is one of the kubelet only after its hold was r
   assert.equal(itemsAfter('ssh w-1 sudo apt-mark hold kubelet kubeadm'), []);
 });
 
-test('a login by address between the drain and the uncordon of a node is one on that node', () => {
+long(test)('a login by address between the drain and the uncordon of a node is one on that node', () => {
   const lines = (options: string) => [
     'kubectl drain worker-1 --ignore-daemonsets',
     'ssh root@10.0.0.21',
@@ -146,7 +150,7 @@ test('an unknown command that is followed by a wait for its node may be a reboot
   assert.match(oneLine(files), 'does line 4 reboot its node? If so, it stops a node that is not drained');
 });
 
-test('the verdict names the worst mistake, and not an earlier doubt', () => {
+long(test)('the verdict names the worst mistake, and not an earlier doubt', () => {
   const files = onWorkers('ssh "$node" sudo /opt/report.sh', REBOOT, PAUSE, READY);
   assert.match(oneLine(files), /DO NOT START: line 5 stops a node that is not drained/);
 });
@@ -175,7 +179,7 @@ test('import needs no cluster, and says which names are invented', () => {
   assert.match(stdout, 'action: drain');
 });
 
-test('a wait that passes at once is a mistake also at the end of the plan', () => {
+long(test)('a wait that passes at once is a mistake also at the end of the plan', () => {
   assert.ok(lintAlone({ 'plan.sh': loop('w-1', REBOOT, READY) }).items.includes('plan/wrong-wait:5'));
 });
 

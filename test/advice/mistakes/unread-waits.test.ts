@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { ceph } from '../../plugins/addons/clusters.js';
 import { NODES, nodes } from '../../plugins/addons/helpers.js';
 import { clusterWith, deployment, DRAIN, imported, lint, loop, READY, REBOOT, run, SERVERS, UNCORDON } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('a wait that is not understood');
 
@@ -27,22 +28,22 @@ function settles(files, line: string, expected: string) {
 const NO_BUDGET = { 'cluster.json': clusterWith([deployment('cart', [1, 2], { budget: undefined })]).replace(/"budget": \{[^}]*\},/, '') };
 const DRAINS = { 'plan.sh': `${loop('w-1 w-2', DRAIN, PROMPT)}kubectl uncordon w-1 w-2\n`, ...NO_BUDGET };
 
-test('a prompt between two drains is asked about, even if the harm is only possible', () => {
+long(test)('a prompt between two drains is asked about, even if the harm is only possible', () => {
   settles(DRAINS, PROMPT, 'waits for the pods');
 });
 
-test('a prompt before both drains, or one that waits for nothing, leaves the harm', () => {
+long(test)('a prompt before both drains, or one that waits for nothing, leaves the harm', () => {
   const before = { ...DRAINS, 'plan.sh': DRAINS['plan.sh'].replace(`  ${PROMPT}\n`, '').replace('set -e', `set -e; ${PROMPT}`) };
   assert.ok(openRules(before).includes('outage/service-unreachable'));
   assert.ok(openRules(answered(DRAINS, PROMPT, '# premortem: waits for nothing')).includes('outage/service-unreachable'));
 });
 
-test('a poll after a reboot is asked about', () => {
+long(test)('a poll after a reboot is asked about', () => {
   const poll = 'until [ -e "/tmp/$node.up" ]; do sleep 5; done';
   settles({ 'plan.sh': loop(SERVERS, DRAIN, REBOOT, poll, UNCORDON) }, poll, 'waits for the reboot and etcd');
 });
 
-test('a poll of Ceph in other words is asked about', () => {
+long(test)('a poll of Ceph in other words is asked about', () => {
   const poll = 'until ceph pg stat | grep -q "active+clean;"; do sleep 10; done';
   const plan = loop(NODES.join(' '), REBOOT, 'sleep 60', READY, poll);
   const cluster = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...nodes(), ...ceph()] });
@@ -68,7 +69,7 @@ test('a comment with unknown words is an error that lists the known ones', () =>
 
 const UPGRADE = 'ssh "$node" sudo dnf -y upgrade';
 
-test('any check of a load balancer on its host contains the work there', () => {
+long(test)('any check of a load balancer on its host contains the work there', () => {
   const document = JSON.parse(clusterWith());
   const monitor = { type: 'https', path: '/readyz', interval: '2s', fall: 3, rise: 2 };
   const balancer = { name: 'front', vendor: 'haproxy', fronts: 'kube-apiserver', port: 8443, hosts: ['lb-1', 'lb-2'], failover: '3s' };
@@ -85,7 +86,7 @@ test('any check of a load balancer on its host contains the work there', () => {
   assert.equal(['curl -fsk https://lb-9:8443/readyz', 'ping -c 1 "$node"'].map(isContained), [false, false]);
 });
 
-test('the API server of a rebooted node contains the work there, and SSH does not', () => {
+long(test)('the API server of a rebooted node contains the work there, and SSH does not', () => {
   const isContained = (...steps: string[]) =>
     !openRules({ 'plan.sh': loop(SERVERS, DRAIN, UPGRADE, ...steps, UNCORDON) }).includes('input/plan');
   const readyz = 'until curl -fsk "https://$node:6443/readyz"; do sleep 5; done';

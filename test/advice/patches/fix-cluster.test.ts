@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { DATA, drainable, filesOf, json, run, snapshotOf } from '../../engine/decision/cluster.js';
 import { type Item, node, pod, unready } from '../../maintenance/gate/cluster.js';
 import { APART, autoscaler, fix, fixOf, PROBE, SLEEP, server } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('fix on a cluster');
 
@@ -43,14 +44,14 @@ test('a tolerated harm, or one of another node, needs no change', () => {
   assert.is(run(files, 'fix', 'worker-9', 'cluster.json').status, 2);
 });
 
-test('a single replica gets a second one and a budget, unless anti-affinity keeps them apart', () => {
+long(test)('a single replica gets a second one and a budget, unless anti-affinity keeps them apart', () => {
   const [change] = fixOf(server('shop/web', [1])).changes;
   assert.equal(change.commands, [SCALE, WAIT, BUDGET]);
   assert.match(change.caveats[0], 'declared by the annotation premortem.dev/scalable');
   assert.equal(fixOf(server('shop/web', [1], { spec: APART('web') })).changes[0].commands, [SCALE, WAIT]);
 });
 
-test('an autoscaler gets the second replica as its minimum', () => {
+long(test)('an autoscaler gets the second replica as its minimum', () => {
   const [change] = fixOf(server('shop/web', [1], { isUndeclared: true }), autoscaler('shop/web', { maxReplicas: 5 })).changes;
   assert.equal(change.commands, [
     `kubectl -n shop patch horizontalpodautoscaler/web -p '{"spec":{"minReplicas":2}}'`,
@@ -60,7 +61,7 @@ test('an autoscaler gets the second replica as its minimum', () => {
   assert.equal(change.caveats, ['Several pods may run: HorizontalPodAutoscaler web allows 5 replicas.']);
 });
 
-test('what may not run twice is not scaled', () => {
+long(test)('what may not run twice is not scaled', () => {
   const managed = server('shop/web', [1]);
   managed[0].metadata.ownerReferences = [{ apiVersion: 'example.org/v1', kind: 'Shop', name: 'x', controller: true }];
   const keda = autoscaler('shop/web', { maxReplicas: 5 }, { ownerReferences: [{ kind: 'ScaledObject', name: 'web' }] });
@@ -124,7 +125,7 @@ test('no budget is added that would block a drain', () => {
   assert.match(reasonOf(server('shop/web', [1, 1], { container: large('3') }), filler), /gets worse: .*allows no evictions/);
 });
 
-test('a replica that takes the room of another workload is not added', () => {
+long(test)('a replica that takes the room of another workload is not added', () => {
   const large = { ...PROBE, ...SLEEP, resources: { requests: { cpu: '5' } } };
   const others = [2, 3].map((worker) => server(`shop/batch-${worker}`, [worker], { container: large, service: false }));
   const full = fixOf(server('shop/web', [1], { container: large }), ...others, server('shop/cart', [4, 4]));
@@ -150,7 +151,7 @@ test('budgets that allow nothing are relaxed, each on its own, unless an operato
   );
 });
 
-test('the budget of a single replica is kept, and the workload is scaled', () => {
+long(test)('the budget of a single replica is kept, and the workload is scaled', () => {
   assert.equal(fixOf(server('shop/web', [1], { budget: { minAvailable: 1 } })).changes[0].commands, [SCALE, WAIT]);
   assert.match(reasonOf(server('shop/web', [1], { budget: { minAvailable: 1 }, kind: 'StatefulSet' })), 'no evidence');
 });
@@ -173,7 +174,7 @@ test('the sleep action needs 1.30 on every node', () => {
   assert.match(change.caveats[0], 'may lack the program sleep');
 });
 
-test('a template is left alone if its rollout would be downtime, or is paused', () => {
+long(test)('a template is left alone if its rollout would be downtime, or is paused', () => {
   const [recreated] = fixOf(server('shop/web', [1, 1], { container: PROBE, workload: { strategy: { type: 'Recreate' } } })).changes;
   assert.equal(recreated.commands, [BUDGET]);
   const [paused] = fixOf(server('shop/web', [1, 1], { container: PROBE, workload: { paused: true } })).changes;

@@ -3,6 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { drainCommand, filesOf, json } from '../../engine/decision/cluster.js';
 import { autoscaler, fix, PROBE, server } from './cluster.js';
+import { long } from '../../long.js';
 
 function verdictsOf(...apps) {
   const files = filesOf(apps);
@@ -13,7 +14,7 @@ function verdictsOf(...apps) {
   return [verdictAfter([]), verdictAfter(fix(files).changes.flatMap(({ commands }) => commands))];
 }
 
-test('a replica, a new budget and a relaxed budget make the drain pass', () => {
+long(test)('a replica, a new budget and a relaxed budget make the drain pass', () => {
   assert.equal(verdictsOf(server('shop/web', [1])), ['review-first', 'no-impact-predicted']);
   assert.equal(verdictsOf(server('shop/web', [1, 1])), ['do-not-start', 'no-impact-predicted']);
   assert.equal(verdictsOf(server('shop/web', [1, 2], { budget: { minAvailable: 2 } })), ['do-not-start', 'no-impact-predicted']);

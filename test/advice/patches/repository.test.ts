@@ -7,6 +7,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { type Files, filesOf, run } from '../../engine/decision/cluster.js';
 import { fix, PROBE, server } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('fix with a repository');
 
@@ -61,7 +62,7 @@ function after(files: Files, act: (folder: string) => void): string {
 }
 const written = (files: Files) => after(files, (cwd) => premortem(['fix', 'cluster.json', 'repo', '--write'], { cwd }));
 
-test('the output is a patch of the file that owns the object, and --write applies it', () => {
+long(test)('the output is a patch of the file that owns the object, and --write applies it', () => {
   const files = { ...single, ...CHART, 'repo/web.yaml': WEB, 'repo/kustomization.yaml': KUSTOMIZATION };
   const applied = after(files, (cwd) => {
     const { stdout, stderr, status } = premortem(['fix', 'cluster.json', 'repo'], { cwd });
@@ -78,7 +79,7 @@ test('line endings are kept, also without a final one', () => {
   assert.is(written({ ...single, 'repo/web.yaml': crlf(WEB.trimEnd()) }), crlf(FIXED));
 });
 
-test('a budget is relaxed in its own file, and a constraint joins the others', () => {
+long(test)('a budget is relaxed in its own file, and a constraint joins the others', () => {
   const strict = BUDGET.replace('maxUnavailable: 1', 'minAvailable: 2');
   const files = filesOf([server('shop/web', [1, 2], { budget: { minAvailable: 2 } })]);
   assert.match(written({ ...files, 'repo/web.yaml': strict }), /^spec:\n {2}selector:\n.*\n.*\n {2}maxUnavailable: 1\n$/m);
@@ -117,7 +118,7 @@ test('beside a diff, the commands for other workloads are comments', () => {
   assert.match(run(files, 'fix', 'cluster.json', 'repo').stdout, '\n#     kubectl -n shop create poddisruptionbudget api ');
 });
 
-test('the diff shows no credential, and --write keeps them', () => {
+long(test)('the diff shows no credential, and --write keeps them', () => {
   const env = '          env:\n            - name: DB_PASSWORD\n              value: tr0ub4dor-and-3\n';
   const secret = '---\napiVersion: v1\nkind: Secret\nmetadata: { name: web }\nstringData:\n  dsn: c0rrect-h0rse\n';
   const files = { ...single, 'repo/web.yaml': WEB + env + secret };

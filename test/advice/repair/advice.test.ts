@@ -9,6 +9,7 @@ import { premortem } from '../../cli/premortem.js';
 import { change, impact, timeline } from '../../report/build.js';
 import { cluster, lint, plan, workload } from './fix-project.js';
 import { simulateSmall, web, WEB_SERVICE } from '../../engine/simulate/small.js';
+import { long } from '../../long.js';
 
 const test = suite('advice');
 
@@ -57,7 +58,7 @@ const adviceOn = (rule: string, ...given: Parameters<typeof reportOf>) =>
     .findings.find((finding) => finding.rule === `outage/${rule}`)
     .remediation.replaceAll(/\s+/g, ' ');
 
-test('general advice leaves out what the plan does already', () => {
+long(test)('general advice leaves out what the plan does already', () => {
   const servers = (more: string) => adviceOn('etcd-no-quorum', `{ action: reboot, role: control-plane, ${more} }`, cluster());
   assert.match(servers('batch: 3'), /^Stop one member at a time\. Wait until/);
   assert.match(servers('batch: 3, gate: etcd-healthy'), /^Stop one member at a time\.$/);
@@ -95,7 +96,7 @@ test('a fix that needs another team comes with a workaround, and a mitigation ma
   assert.equal(advised(change('idea', { role: 'idea', removes: [0] })), [undefined, undefined]);
 });
 
-test('the fix for overlapping reboots is to drain and wait, not to close connections', () => {
+long(test)('the fix for overlapping reboots is to drain and wait, not to close connections', () => {
   const dns = { provider: 'coredns', pods: ['worker-1', 'worker-2'].map((node) => ({ name: `dns-${node}`, node })) };
   const reboot = { id: 'reboot', action: 'reboot', mode: 'abrupt', duration: '5m', async: true, wait: '20s' };
   const result = simulateSmall({
@@ -165,7 +166,7 @@ test('replicas, an autoscaler and leader election show that a workload can run t
   assert.equal(scalable.sort(), ['autoscaled', 'controller', 'pair']);
 });
 
-test('lint and fix recommend the same fix and workaround for the incident ticket, with the command for its pool', () => {
+long(test)('lint and fix recommend the same fix and workaround for the incident ticket, with the command for its pool', () => {
   for (const command of ['lint', 'fix']) {
     const printed = premortem([command, 'examples/master-reboot-ticket']).stdout.replace(/\s+/g, ' ');
     assert.match(printed, /Permanent fix[^:]*: (?:- )?set Action On Service Down to Reject on apiserver-vip/, command);

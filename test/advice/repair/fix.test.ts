@@ -2,6 +2,7 @@ import { load } from 'js-yaml';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { cluster, fix, lint, plan, workload } from './fix-project.js';
+import { long } from '../../long.js';
 
 const test = suite('fix');
 
@@ -16,13 +17,13 @@ const roll = (each: string) => `
 const PAIRS = cluster([workload('web', [1, 2]), workload('cart', [3, 4])]);
 const GUARDED = cluster([workload('web', [1, 2, 3], { budget: { maxUnavailable: 1 } })], 8);
 
-test('parallel control-plane reboots become a gated sequence', () => {
+long(test)('parallel control-plane reboots become a gated sequence', () => {
   const steps = (kind: string, gate: string) =>
     `\n    - ${kind}: # both\n        - { ${REBOOT}, node: cp-1${gate} }\n        - { ${REBOOT}, node: cp-2${gate} }`;
   assert.is(fix(plan(steps('parallel', ''))).text, plan(steps('sequence', ', gate: [node-ready, etcd-healthy]')));
 });
 
-test('fix keeps the text of existing gates in every YAML notation', () => {
+long(test)('fix keeps the text of existing gates in every YAML notation', () => {
   for (const gate of [
     ' { command: "probe --token=hunter2" } # mine',
     '\n        - command: probe --token=hunter2 # mine',
@@ -72,7 +73,7 @@ test('fix enlarges batches neither without pod data nor beyond maxUnavailable, a
   }
 });
 
-test('a step that moves into a loop keeps its comments, and JSON stays JSON', () => {
+long(test)('a step that moves into a loop keeps its comments, and JSON stays JSON', () => {
   const written = plan(
     '\n    # new kernel\n    - action: reboot\n      role: worker\n      batch: 1 # slowly\n      mode: abrupt # no ACPI\n      duration: 8m',
   );
@@ -82,7 +83,7 @@ test('a step that moves into a loop keeps its comments, and JSON stays JSON', ()
   assert.equal(JSON.parse(fix(JSON.stringify(load(written), undefined, 2), PAIRS, 'plan.json').text), load(text));
 });
 
-test('the control plane is upgraded before the kubelets', () => {
+long(test)('the control plane is upgraded before the kubelets', () => {
   const kubelets = '\n    - { action: upgrade, component: kubelet, node: w-1, to: v1.34.1, duration: 1m }';
   const servers =
     '\n    - { action: upgrade, component: control-plane, role: control-plane, batch: 1, to: v1.34.1, duration: 3m, gate: etcd-healthy }';
@@ -90,7 +91,7 @@ test('the control plane is upgraded before the kubelets', () => {
   assert.is(withoutDrain, plan(servers + kubelets));
 });
 
-test('a budget that blocks a drain is a prerequisite, and the rest is still fixed', () => {
+long(test)('a budget that blocks a drain is a prerequisite, and the rest is still fixed', () => {
   const inventory = cluster([workload('web', [1, 2], { budget: { name: 'web-pdb', maxUnavailable: 0 } })]);
   const { text, status, printed } = fix(plan(`\n    - { ${REBOOT}, nodes: [cp-1, cp-2] }${roll('nodes: [w-1]')}`), inventory);
   assert.is(status, 1);
@@ -112,14 +113,14 @@ test('a budget that blocks every drain does not veto a missing one, and is a pre
   assert.match(plans[0]!.prerequisites[0]!.description, /shop\/web/);
 });
 
-test('two plans in one file are both fixed', () => {
+long(test)('two plans in one file are both fixed', () => {
   const one = plan(`\n    - { ${REBOOT}, nodes: [cp-1, cp-2] }`);
   const { text, status } = fix(`${one}---\n${one.replace('patch', 'again')}`);
   assert.is(status, 0);
   assert.is(text.match(/batch: 1/g)?.length, 2);
 });
 
-test('for a playbook, fix adds serial and suggests a wait', () => {
+long(test)('for a playbook, fix adds serial and suggests a wait', () => {
   const { changes, proposed, status } = fix('- hosts: masters\n  tasks:\n    - reboot:\n', cluster(), 'site.yml', {
     'hosts.ini': '[masters]\ncp-1\ncp-2\n',
   });
@@ -130,7 +131,7 @@ test('for a playbook, fix adds serial and suggests a wait', () => {
   );
 });
 
-test('fix suggests wait loops for a script, or gives instructions where lines cannot be inserted', () => {
+long(test)('fix suggests wait loops for a script, or gives instructions where lines cannot be inserted', () => {
   const script = (separator: string) => `#!/bin/sh\nfor n in cp-1 cp-2; do\n  ssh "ops@$n" sudo reboot${separator}done\n`;
   assert.match(fix(script('\n'), cluster(), 'roll.sh').printed, /sudo reboot\n +\+ {3}deadline=.*\n +\+ {3}until kubectl get node "\$n"/);
   const { changes, plans } = fix(script('; '), cluster(), 'roll.sh');

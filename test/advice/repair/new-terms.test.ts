@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../cli/premortem.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('edits with something that the runbook lacks');
 
@@ -61,7 +62,7 @@ const SUGGESTED: Record<string, [files: Record<string, string>, lacking: string]
 };
 
 for (const [name, [files, lacking]] of Object.entries(SUGGESTED))
-  test(`${name} is only suggested, and the mistake stays open`, () => {
+  longExcept(test, ['another expression for'])(`${name} is only suggested, and the mistake stays open`, () => {
     const { status, isWritten, stdout, text } = fixed(files);
     assert.equal([status, isWritten], [1, false], stdout);
     assert.ok(/because the runbook does not use (.*?): /.exec(text)?.[1].includes(lacking), stdout);

@@ -13,6 +13,7 @@ import { LIKELY_SCENARIO } from '../../../src/engine/simulate/engine/choices.js'
 import { simulateRun } from '../../../src/engine/simulate/engine/run.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { INVENTORY, PLAN } from '../../engine/simulate/story.js';
+import { long } from '../../long.js';
 
 const test = suite('repair');
 
@@ -80,7 +81,7 @@ for (const name of readdirSync('examples').filter((one) => one !== 'master-reboo
   });
 }
 
-test('the edited files reproduce the simulated mitigations for control-plane reboots in a loop or in batches', () => {
+long(test)('the edited files reproduce the simulated mitigations for control-plane reboots in a loop or in batches', () => {
   const head = PLAN.slice(0, PLAN.indexOf('  steps:'));
   const reboot = 'id: reboot, action: reboot, mode: abrupt, duration: 3m';
   const move = '{ id: move, action: evict, node: master-1, pods: coredns, duration: 20s }';
@@ -156,7 +157,7 @@ spec:
   for (const change of own.changes) assertEditMatchesSimulation(own, change);
 });
 
-test('rewrites each and parallel steps to process one node at a time', () => {
+long(test)('rewrites each and parallel steps to process one node at a time', () => {
   const inventory = `
 apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
@@ -197,7 +198,7 @@ ${step}`;
   }
 });
 
-test('replaces a step, and inserts steps around one branch of a parallel step', () => {
+long(test)('replaces a step, and inserts steps around one branch of a parallel step', () => {
   const dns = `  dns: { provider: coredns, pods: [{ name: a, node: worker-1, ip: 10.0.0.1 }, { name: b, node: worker-2, ip: 10.0.0.2 }] }`;
   const reboot = (node: string) => `{ id: r-${node}, action: reboot, node: ${node}, mode: graceful, duration: 3m }`;
   const own = materialOf(
@@ -356,7 +357,7 @@ test('of two changes to the same line, the first is applied and the second is re
 
 const RESET = typed('set loadBalancers/apiserver-vip/serviceDownAction reset');
 
-test('a change to the cluster precedes other new steps, and is made only once', () => {
+long(test)('a change to the cluster precedes other new steps, and is made only once', () => {
   const { plan, changes } = after(material, [typed('move reboot-master-2 before reboot-master-3'), RESET]);
   assert.equal(
     plan.steps.slice(0, 2).map(({ id }) => id),

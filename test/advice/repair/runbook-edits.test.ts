@@ -8,6 +8,7 @@ import { folderWith, premortem } from '../../cli/premortem.js';
 import { requiresPrograms } from '../../requires.js';
 import { clusterWith, DRAIN, loop, PAUSE, READY, REBOOT, UNCORDON } from '../mistakes/cluster.js';
 import { withSuggestion } from './suggestion.js';
+import { long } from '../../long.js';
 
 const test = suite('edits of runbooks');
 const folders = [];
@@ -31,7 +32,7 @@ const play = (...tasks: string[]) =>
 const DRY_RUN = 'run() { if [ "${DRY:-0}" = 1 ]; then echo "$*"; else "$@"; fi; }';
 const IGNORED = [`${DRAIN} || true`, REBOOT, PAUSE, READY, UNCORDON];
 
-test('fix --write keeps the mode, the encoding and the line ends, and a second run changes nothing', () => {
+long(test)('fix --write keeps the mode, the encoding and the line ends, and a second run changes nothing', () => {
   const { path, run } = script();
   const bytesOf = (...body: string[]) => Buffer.from(`\uFEFF${loop('w-1 w-2', '# café', ...body).replaceAll('\n', '\r\n')}`, 'utf16le');
   writeFileSync(path, bytesOf(...IGNORED.slice(0, -1)));
@@ -44,7 +45,7 @@ test('fix --write keeps the mode, the encoding and the line ends, and a second r
   assert.match(run('fix', '--write').stdout, 'NO EDITS');
 });
 
-test('one mistake at more lines than fix has rounds is repaired at each of them', () => {
+long(test)('one mistake at more lines than fix has rounds is repaired at each of them', () => {
   const textWith = (end: string) => {
     const functions = Array.from(
       { length: 70 },
@@ -144,13 +145,13 @@ test('an ignored upgrade only loses its || true', () => {
   assert.match(after, 'kubeadm upgrade node || exit 1');
 });
 
-test('an option goes with its value', () => {
+long(test)('an option goes with its value', () => {
   const rest = [REBOOT, PAUSE, READY, UNCORDON];
   for (const option of ['--grace-period "$GRACE"', '--grace-period=$GRACE', "--grace-period '1'"])
     assert.is(script('GRACE=1', `${DRAIN} ${option}`, ...rest).fixed(), loop('w-1 w-2', 'GRACE=1', DRAIN, ...rest));
 });
 
-test('a drain for a play without serial comes with it', () => {
+long(test)('a drain for a play without serial comes with it', () => {
   const { mistakes } = project('patch.yml', '- hosts: workers\n  tasks:\n    - reboot:\n');
   const { repair, edits } = mistakes().find(({ rule }) => rule === 'plan/no-drain').mistake;
   assert.match(repair, 'finish one node before the next');
@@ -184,7 +185,7 @@ test('k8s_drain gets its own parameters', () => {
   }
 });
 
-test('fix counts as lint does', () => {
+long(test)('fix counts as lint does', () => {
   const { run } = project('patch.sh', loop('w-1 w-2', 'ECHO=', `$ECHO ${REBOOT}`), { 'cluster.json': clusterWith([]) });
   const [, counts] = /^(\d+ errors?[^;]*);/m.exec(run('lint').stdout);
   assert.match(run('fix').stdout, `as written (${counts})`);

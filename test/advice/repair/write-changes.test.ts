@@ -7,6 +7,7 @@ import { readTextFile } from '../../../src/project/discovery/files.js';
 import { writeChanges } from '../../../src/project/system/write-changes.js';
 import { folderWith, INVENTORY, premortem } from '../../cli/premortem.js';
 import { requires } from '../../requires.js';
+import { long } from '../../long.js';
 
 const test = suite('writing changes');
 
@@ -65,7 +66,7 @@ asRoot('the owner and mode of an edited file are kept', ({ file }) => {
   assert.equal([uid, gid, mode & 0o777, readFileSync(file, 'utf8')], [1234, 1235, 0o640, 'a: 2\n']);
 });
 
-test('the printed diff applies with git apply, with CRLF and a space in the name', ({ folder }) => {
+long(test)('the printed diff applies with git apply, with CRLF and a space in the name', ({ folder }) => {
   const plan = `apiVersion: premortem.dev/v1alpha1
 kind: ChangePlan
 metadata: { name: all }

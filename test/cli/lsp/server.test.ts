@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { folderWith, FRAGILE, INVENTORY, premortem, root } from '../premortem.js';
 import { type Editor, startEditor } from './client.js';
 import { CARELESS, PLAYBOOK } from './samples.js';
+import { long } from '../../long.js';
 
 const test = suite('cli: the language server');
 
@@ -56,7 +57,7 @@ test('a script that was never saved gets its mistake at once, and its quick fix 
     assert.equal(readdirSync(folder), []);
   }));
 
-test('the quick fix is the edit of fix, also with CRLF and without a final line break', () =>
+long(test)('the quick fix is the edit of fix, also with CRLF and without a final line break', () =>
   withEditor({}, async (editor, folder) => {
     const texts = { 'crlf.yml': PLAYBOOK.replaceAll('\n', '\r\n'), 'open.sh': CARELESS.trimEnd() };
     for (const [file, text] of Object.entries(texts)) {
@@ -66,9 +67,10 @@ test('the quick fix is the edit of fix, also with CRLF and without a final line 
       premortem(['fix', '--write', file], { cwd: folder });
       assert.is(editor.edited(file, fix), readFileSync(join(folder, file), 'utf8'));
     }
-  }));
+  }),
+);
 
-test('each diagnostic of the examples is a finding of lint at that line, and no mistake of lint is missing', async () => {
+long(test)('each diagnostic of the examples is a finding of lint at that line, and no mistake of lint is missing', async () => {
   const files = ['runbooks/shell/reboot-control-plane.sh', 'runbooks/ansible/reboot.yml', 'runbooks/markdown/kernel-update.md'];
   const folder = join(root, 'examples');
   const editor = await startEditor(folder);

@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, INVENTORY, PLAN, premortem } from '../../cli/premortem.js';
 import { app, type Files, run } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: a change that tolerates more');
 
@@ -37,14 +38,14 @@ test('a new toleration fails the change, also in a new configuration', () => {
   assert.equal([grown({}, config(DEV)), grown(config(), config(DEV))], [expected, expected]);
 });
 
-test('a toleration that is wider in any way fails, and one that is the same or narrower passes', () => {
+long(test)('a toleration that is wider in any way fails, and one that is the same or narrower passes', () => {
   const wider = [{ downtime: '2m' }, { dataLoss: true }, { namespaces: ['dev', 'shop'] }, { namespaces: undefined }, { until: undefined }];
   const narrower = [{}, { downtime: '30s' }, { selector: 'tier=batch' }, { until: '2026-12-31' }];
   const statusOf = (edit: object) => grown(config(DEV), config({ ...DEV, ...edit }))[0];
   assert.equal([wider.map(statusOf), narrower.map(statusOf)], [wider.map(() => 1), narrower.map(() => 0)]);
 });
 
-test('an annotation that tolerates more fails the change', () => {
+long(test)('an annotation that tolerates more fails the change', () => {
   const manifest = (value?: string) => {
     const [{ status: _, ...deployment }] = app('shop/web', [1, 2], { annotations: value ? { 'premortem.dev/tolerate': value } : {} });
     return { 'apps/web.json': JSON.stringify({ ...deployment, metadata: { ...deployment.metadata, uid: undefined } }) };
@@ -56,7 +57,7 @@ test('an annotation that tolerates more fails the change', () => {
   assert.equal([grown(manifest(), manifest('1m'))[0], grown(manifest('1m'), manifest('30s'))], [1, [0, []]]);
 });
 
-test('lint --changed-since reports a new toleration too', () => {
+long(test)('lint --changed-since reports a new toleration too', () => {
   const { folder, remove } = folderWith({ ...PROJECT, ...config(DEV) });
   try {
     for (const args of ['init -q', 'add .', '-c user.name=a -c user.email=a@example.com commit -qm base'])

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { STARTER_FILES } from '../../../src/cli/init/starter-files.js';
 import { planText } from '../../properties/verdicts/spellings.js';
 import { app, drainable, drainCommand, filesOf, json, lintDrain, run } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: failOnDoubt');
 
@@ -18,7 +19,7 @@ function outcomeOf(files, ...args) {
   return `${status} ${verdict.code}`;
 }
 
-test('an unknown command fails with the setting or the option, and no severity hides it', () => {
+long(test)('an unknown command fails with the setting or the option, and no severity hides it', () => {
   const steps = [work('./prepare.sh')];
   assert.is(outcomeOf(withPlan(steps, 'failOn: error')), '0 incomplete');
   assert.is(outcomeOf(withPlan(steps, 'failOn: error'), '--fail-on-doubt'), '1 incomplete');
@@ -27,7 +28,7 @@ test('an unknown command fails with the setting or the option, and no severity h
   assert.is(outcomeOf(withPlan([{ ...steps[0], affects: {} }])), '0 no-impact-predicted');
 });
 
-test('routine work on a drained node needs a gate only before the next node', () => {
+long(test)('routine work on a drained node needs a gate only before the next node', () => {
   const [drain, reboot, uncordon] = ['drain', 'reboot', 'uncordon'].map((action) => ({ action, node: 'worker-1' }));
   const upgrade = work('apt-get -y upgrade');
   const next = [drain, uncordon].map((step) => ({ ...step, node: 'worker-3' }));
@@ -36,7 +37,7 @@ test('routine work on a drained node needs a gate only before the next node', ()
   assert.is(outcomeOf(withPlan([drain, upgrade, reboot, uncordon])), '0 no-impact-predicted');
 });
 
-test('a wait in a script counts as the gate, unless it passes before the node is down', () => {
+long(test)('a wait in a script counts as the gate, unless it passes before the node is down', () => {
   const before = ['set -e', drainCommand('worker-1'), 'ssh worker-1 apt-get -y upgrade', 'ssh worker-1 reboot'];
   const after = [
     'kubectl wait --for=condition=Ready node/worker-1 --timeout=20m',
@@ -49,7 +50,7 @@ test('a wait in a script counts as the gate, unless it passes before the node is
   assert.match(lint().stdout, 'new boot ID');
 });
 
-test('each printed line accepts one command, until that command changes', () => {
+long(test)('each printed line accepts one command, until that command changes', () => {
   const spellings = [
     (commands) => [{ 'plan.yaml': planText(commands.map(work)) }, []],
     (commands) => [{ 'run.sh': commands.map((command) => `ssh worker-1 ${command}\n`).join('') }, ['run.sh']],
@@ -68,7 +69,7 @@ test('each printed line accepts one command, until that command changes', () => 
   }
 });
 
-test('a doubt about the cluster fails only the plans that reach it, and one line accepts it in every command', () => {
+long(test)('a doubt about the cluster fails only the plans that reach it, and one line accepts it in every command', () => {
   const files = filesOf([app('shop/web', [1, 2], { spec: { schedulerName: 'volcano' } })], { failOnDoubt: true });
   assert.is(lintDrain(files, 'worker-3', '--run', drainCommand('worker-4')).status, 0);
   assert.is(lintDrain(files, 'worker-1', '--tolerate', 'shop/web=any').status, 0);
@@ -92,7 +93,7 @@ test('diff fails on a new doubt, also if the same change turns the setting off',
   assert.is(diff(withPlan(before), withPlan(after, accepting(linesOf(failed)))).status, 0);
 });
 
-test('diff fails on a manifest that was not judged, but not on a new image or a README', () => {
+long(test)('diff fails on a manifest that was not judged, but not on a new image or a README', () => {
   function repository(spec, config = STRICT) {
     const [{ status: _, ...deployment }] = app('shop/web', [1, 2], { spec });
     return { 'web.yaml': JSON.stringify(deployment), 'README.md': JSON.stringify(spec), 'premortem.yaml': config };

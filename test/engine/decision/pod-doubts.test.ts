@@ -6,6 +6,7 @@ import type { Item } from '../../maintenance/gate/cluster.js';
 import { resourceOf } from '../../maintenance/gate/compare.js';
 import { app, drainable, drainCommand, filesOf, gateDrain, json, lintDrain, snapshotOf } from './cluster.js';
 import { type Served, served } from './serving.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: doubts about pods');
 
@@ -256,7 +257,7 @@ decides(
   edited(sleeper(), 'Pod', ({ spec }) => (spec.nodeSelector = { 'kubernetes.io/hostname': 'worker-1' })),
 );
 
-test('lint, waves and the gate agree with drainable', () => {
+long(test)('lint, waves and the gate agree with drainable', () => {
   const args = ['--tolerate', 'shop/web=5m'];
   for (const items of [
     [...pair(), webhook('a')],

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { type Item, node, pod } from '../../maintenance/gate/cluster.js';
 import { app, DATA, drainable, drainCommand, type Files, filesOf, json, run } from './cluster.js';
 import { served } from './serving.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('decision: preparation');
 
@@ -15,7 +16,7 @@ function afterCommands(files: Files, commands: readonly string[]) {
   return json(files, 'lint', 'cluster.json', ...runs).timelines[0].decision.result;
 }
 
-test('a single replica whose strategy surges is restarted on a cordoned node first', () => {
+long(test)('a single replica whose strategy surges is restarted on a cordoned node first', () => {
   const files = filesOf([served([1]), served([1], {}, 'shop/api'), served([1, 2], {}, 'shop/cart')]);
   const { commands, avoids } = drainable(files, 'worker-1').preparation;
   assert.equal(commands, [
@@ -28,7 +29,7 @@ test('a single replica whose strategy surges is restarted on a cordoned node fir
   assert.is(afterCommands(files, commands), 'safe');
 });
 
-test('a surge also gets past budgets that allow no eviction', () => {
+long(test)('a surge also gets past budgets that allow no eviction', () => {
   const files = filesOf(['shop/web', 'shop/api'].map((id) => served([1], { budget: { minAvailable: 1 } }, id)));
   const { result, preparation } = drainable(files, 'worker-1');
   assert.is(result, 'blocked');
@@ -105,7 +106,7 @@ test('a quota with room for one more pod prevents no surge', () => {
   assert.equal(preparationOf(items).avoids, ['shop/web']);
 });
 
-test('a workload that cannot move does not hold up the others', () => {
+long(test)('a workload that cannot move does not hold up the others', () => {
   const pinned = served([1], { spec: { nodeSelector: { 'kubernetes.io/hostname': 'worker-1' } } }, 'shop/pinned');
   assert.equal(preparationOf(pinned, served([1])).avoids, ['shop/web']);
 });
@@ -145,7 +146,7 @@ const POSTGRES = [
   },
 ];
 
-test('a primary that no budget holds is moved before its node is drained', () => {
+long(test)('a primary that no budget holds is moved before its node is drained', () => {
   const files = filesOf([POSTGRES]);
   const { result, preparation } = drainable(files, 'worker-1');
   assert.is(result, 'downtime');
@@ -162,7 +163,7 @@ test('waves --prepare moves a primary once, to a node that is not maintained', (
   assert.equal(stdout.match(/cnpg promote \S+ \S+/g), ['cnpg promote main main-3']);
 });
 
-test('waves names what --prepare may avoid, and with it only what nothing prevents', () => {
+long(test)('waves names what --prepare may avoid, and with it only what nothing prevents', () => {
   const files = filesOf([served([1]), served([2], { kind: 'StatefulSet' }, 'shop/db')]);
   const plain = run(files, 'waves', 'cluster.json').stdout;
   assert.match(plain, /^--prepare may avoid: shop\/web is/m);
@@ -177,7 +178,7 @@ for (const [what, file] of [
   ['shell', 'plan.sh'],
   ['ansible', 'play.yml'],
 ])
-  test(`lint finds no outage in the ${what} of waves --prepare`, () => {
+  longExcept(test, ['plan'])(`lint finds no outage in the ${what} of waves --prepare`, () => {
     const files = filesOf([served([1]), served([3], {}, 'shop/api')]);
     const outages = (...args: string[]) => {
       const { stdout } = run(files, 'waves', 'cluster.json', '--emit', what, ...args);
@@ -189,7 +190,7 @@ for (const [what, file] of [
     assert.equal(outages('--prepare'), []);
   });
 
-test('the only API server stops after the pods that left its node are Ready', () => {
+long(test)('the only API server stops after the pods that left its node are Ready', () => {
   const items = served([1]);
   items[1].spec.nodeName = 'master-1';
   const files = filesOf([[node('master-1')], items]);

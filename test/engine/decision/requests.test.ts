@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import type { Item } from '../../maintenance/gate/cluster.js';
 import { drainable, drainCommand, filesOf, json, run } from './cluster.js';
 import { served } from './serving.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: requests');
 
@@ -18,7 +19,7 @@ test('a preStop sleep that covers the start keeps the only replica reachable, wi
   assert.is(drain.pods[0].servesFor, 15);
 });
 
-test('waves names a replica that relies on its terminating pod, and --prepare surges it', () => {
+long(test)('waves names a replica that relies on its terminating pod, and --prepare surges it', () => {
   const waves = (...args: string[]) => run(filesOf([served([1], { sleep: 15 })]), 'waves', 'worker-1', 'cluster.json', ...args).stdout;
   assert.match(waves(), 'Note: shop/web relies on its terminating pod');
   assert.match(waves('--prepare'), 'The steps before each drain avoid the disruption of shop/web');
@@ -35,7 +36,7 @@ test('a sleep without a margin for the endpoint update may leave a gap', () => {
   assert.equal([result, possible], ['downtime', true]);
 });
 
-test('an estimated start is no evidence that a sleep is long enough, also for the likely scenario of waves', () => {
+long(test)('an estimated start is no evidence that a sleep is long enough, also for the likely scenario of waves', () => {
   const items = served([1], { sleep: 30 });
   items[1].status.containerStatuses[0].restartCount = 1;
   assert.is(rowOf(items).result, 'downtime');
@@ -46,7 +47,7 @@ test('the grace period cuts a sleep short', () => {
   assert.is(rowOf(served([1], { sleep: 60, start: 20, spec: { terminationGracePeriodSeconds: 10 } })).harms[0].seconds, 10);
 });
 
-test('the gap of a StatefulSet begins when its sleep ends', () => {
+long(test)('the gap of a StatefulSet begins when its sleep ends', () => {
   const seconds = (sleep: number) => rowOf(served([1], { kind: 'StatefulSet', sleep, start: 10 })).harms[0].seconds;
   assert.is(seconds(20), seconds(5));
 });
@@ -85,7 +86,7 @@ test('the probe of a sidecar does not show that the server listens', () => {
   assert.equal(messages(served([1, 2], { sidecar: { name: 'logs', image: 'logs:1' } })), []);
 });
 
-test('the probe of the main container counts if the port of a sidecar follows its own in the Service', () => {
+long(test)('the probe of the main container counts if the port of a sidecar follows its own in the Service', () => {
   const sidecar = { name: 'reloader', image: 'reloader:1', ports: [{ containerPort: 8099 }] };
   const withPortAt = (index) =>
     served([1, 2], { sidecar }).map((item) =>
@@ -114,7 +115,7 @@ test('without a probe, the length of a gap is unknown, and a short toleration do
   assert.is(rowOf(items, '--tolerate', harm.tolerate).status, 0);
 });
 
-test('lint reports two drains in a row if only Ready separates them', () => {
+long(test)('lint reports two drains in a row if only Ready separates them', () => {
   const rulesOf = (items: Item[]) =>
     json(filesOf([items]), 'lint', 'cluster.json', '--run', drainCommand('worker-1'), '--run', drainCommand('worker-2'))
       .findings.map(({ rule }: Item) => rule)
@@ -123,7 +124,7 @@ test('lint reports two drains in a row if only Ready separates them', () => {
   assert.equal(rulesOf(served([1, 2], { ...BUDGET, probe: false })), ['outage/service-unreachable']);
 });
 
-test('waves pauses for pods without a probe, and does not rely on their budget', () => {
+long(test)('waves pauses for pods without a probe, and does not rely on their budget', () => {
   const planOf = (items: Item[]) =>
     run(filesOf([items]), 'waves', 'cluster.json', '--run', 'true', '--max-wave', '4', '--emit', 'plan').stdout;
   assert.not.match(planOf(served([1, 2], BUDGET)), /action: gate.*wait: 1m/);

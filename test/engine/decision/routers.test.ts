@@ -9,6 +9,7 @@ import { type Item, workload } from '../../maintenance/gate/cluster.js';
 import { resourceOf } from '../../maintenance/gate/compare.js';
 import { drainable, filesOf, run, snapshotOf, WORKERS } from './cluster.js';
 import { served } from './serving.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: routers');
 
@@ -76,7 +77,7 @@ const NLB = object(
   { annotations: { 'service.beta.kubernetes.io/aws-load-balancer-nlb-target-type': 'ip' } },
 );
 
-test('without a readiness gate, a budget does not protect the last healthy target', () => {
+long(test)('without a readiness gate, a budget does not protect the last healthy target', () => {
   for (const others of [[binding('ip')], [ALB], [NLB], [binding('ip', 'web', 'eks.amazonaws.com'), labelled('elbv2.k8s.aws')]]) {
     const { result, possible, harms } = rowOf(pair(1, 1), ...others);
     assert.equal([result, possible], ['downtime', true]);

@@ -5,10 +5,11 @@ import { premortem } from '../../cli/premortem.js';
 import { pod } from '../../maintenance/gate/cluster.js';
 import { closed } from '../../report/closed-schema.js';
 import { app, DATA, drainable, filesOf, json, lintDrain, run } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: what a row says');
 
-test('a row says how long the drain takes, and a blocked drain never ends', () => {
+long(test)('a row says how long the drain takes, and a blocked drain never ends', () => {
   const files = filesOf([
     app('shop/web', [1, 1, 2], { budget: { maxUnavailable: 1 } }),
     app('shop/db', [3], { budget: { minAvailable: 1 } }),
@@ -96,7 +97,7 @@ test('a pod without a controller blocks a drain, and is lost by the gate, whose 
   assert.equal([drainable(files, 'worker-1').result, status, gate.decision.harms[0].tolerate], ['blocked', 1, 'shop/debug=any']);
 });
 
-test('the schemas describe every field of drainable, fix, waves, upgradable and the gate', () => {
+long(test)('the schemas describe every field of drainable, fix, waves, upgradable and the gate', () => {
   const files = filesOf(
     [
       app('shop/db', [1], { spec: DATA }),

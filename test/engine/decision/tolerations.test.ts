@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseAllowance, parseTolerateOption } from '../../../src/model/toleration.js';
 import { app, DATA, drainable, filesOf, gateDrain, json, lintDrain, namespace, run } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: tolerations');
 
@@ -27,7 +28,7 @@ test('an allowance is a duration, any, data-loss or a list of these', () => {
   );
 });
 
-test('a toleration applies only where all of its scopes match, and only up to its duration', () => {
+long(test)('a toleration applies only where all of its scopes match, and only up to its duration', () => {
   const entries = {
     safe: [
       { downtime: '14s' },
@@ -61,7 +62,7 @@ test('downtime and data loss are tolerated separately, and a tolerated harm rema
   );
 });
 
-test('a toleration that covers only the likely scenario says so, and gives the worst one', () => {
+long(test)('a toleration that covers only the likely scenario says so, and gives the worst one', () => {
   const output = (downtime: string, ...args: string[]) =>
     run(filesOf([WEB], tolerating({ downtime })), ...args, 'cluster.json').stdout.replace(/\s+/g, ' ');
   for (const args of [
@@ -92,7 +93,7 @@ test('each row that fails says how to tolerate it, in text and in Markdown', () 
   assert.match(run(files, 'drainable', 'cluster.json', '-f', 'markdown').stdout, /\| worker-1 \|.*--tolerate shop\/web=14s.* \|\n/);
 });
 
-test('the annotation of a workload replaces that of its namespace', () => {
+long(test)('the annotation of a workload replaces that of its namespace', () => {
   const tolerate = (value: string) => ({ 'premortem.dev/tolerate': value });
   const resultOf = (ofNamespace?: string, options = {}, ...args: string[]) =>
     drainable(filesOf([app('shop/web', [1], options), ofNamespace ? namespace('shop', tolerate(ofNamespace)) : []]), 'worker-1', ...args)
@@ -131,7 +132,7 @@ test('safe-to-evict accepts the loss of the volumes that it covers, and no downt
   );
 });
 
-test('a pod that asks not to be disrupted makes its node unsafe, and a short toleration does not override its owner', () => {
+long(test)('a pod that asks not to be disrupted makes its node unsafe, and a short toleration does not override its owner', () => {
   const files = filesOf([
     app('ops/backup', [1], { kind: 'Job', podAnnotations: { 'karpenter.sh/do-not-disrupt': 'true' } }),
     app('shop/web', [2, 3], { podAnnotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } }),
@@ -145,7 +146,7 @@ test('a pod that asks not to be disrupted makes its node unsafe, and a short tol
   assert.equal([leftOut(), leftOut('--tolerate', 'ops/backup=data-loss')], [['worker-1'], []]);
 });
 
-test('ignores and disable accept a harm, and locked overrides them and every toleration', () => {
+long(test)('ignores and disable accept a harm, and locked overrides them and every toleration', () => {
   const rule = 'outage/service-unreachable';
   const ignores = [{ rule, reason: 'known' }];
   assert.equal(
@@ -158,7 +159,7 @@ test('ignores and disable accept a harm, and locked overrides them and every tol
   assert.match(run(filesOf([WEB], { locked: [rule] }), 'drainable', 'cluster.json').stdout, `cannot be tolerated: ${rule} is locked`);
 });
 
-test('in lint, a tolerated finding is a note with the same fingerprint, and one that is tolerated in part keeps its severity', () => {
+long(test)('in lint, a tolerated finding is a note with the same fingerprint, and one that is tolerated in part keeps its severity', () => {
   const files = filesOf([WEB, app('dev-1/preview', [1])]);
   const outageOf = (...args: string[]) => lintDrain(files, 'worker-1', ...args).findings.find(({ rule }) => rule.startsWith('outage/'));
   const [plain, partly, wholly] = [outageOf(), outageOf('--tolerate', 'dev-*=any'), outageOf('--tolerate', '1m')];
@@ -180,7 +181,7 @@ test('the gate stops at a harm that is not tolerated, and --fail-on judges by se
   assert.match(run(files, 'gate', 'worker-1', '--current', 'cluster.json').stdout, 'To go on anyway:\n  --tolerate shop/web=14s\n');
 });
 
-test('a workload whose downtime is tolerated does not limit the waves', () => {
+long(test)('a workload whose downtime is tolerated does not limit the waves', () => {
   const files = filesOf([
     app('dev-1/a', [1, 2]),
     app('dev-1/b', [1, 3]),

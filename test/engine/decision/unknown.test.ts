@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NO_BUDGETS } from '../../input/read/no-budgets.js';
 import { app, drainable, type Files, filesOf, gateDrain, json, run, snapshotOf } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: unknown');
 
@@ -39,7 +40,7 @@ test('an unknown node fails with its reason in every format, until the doubt is 
   assert.equal([gateDrain(files, 'worker-1').status, gateDrain(files, 'worker-3').status], [1, 0]);
 });
 
-test('every node is unknown if objects may be missing', () => {
+long(test)('every node is unknown if objects may be missing', () => {
   const items = itemsOf(WEB);
   const inputs = {
     'only kube-system': listOf(itemsOf()),
@@ -67,7 +68,7 @@ test('a List without a budget makes each node unknown that has a pod to evict, u
   assert.equal(resultsOf({ 'cluster.json': `${files['cluster.json']}\n${NO_BUDGETS}` }), all('safe'));
 });
 
-test('waves neither passes nor emits an order that contains an unknown, unless that is accepted', () => {
+long(test)('waves neither passes nor emits an order that contains an unknown, unless that is accepted', () => {
   const files = listOf(itemsOf());
   const { status, stdout } = run(files, 'waves', 'cluster.json');
   assert.equal([status, stdout.includes('passes lint'), /Unknown: the dump has pods of only[^]*INCOMPLETE/.test(stdout)], [1, false, true]);

@@ -5,13 +5,14 @@ import * as assert from 'uvu/assert';
 import { root } from '../../cli/premortem.js';
 import { inventoryText, planText } from '../../properties/verdicts/spellings.js';
 import { app, DATA, drainable, drainCommand, filesOf, json, lintDrain, run } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('decision: verdicts');
 
 const outcomeOf = ({ status, verdict }) => `${status} ${verdict.code}`;
 const messagesOf = ({ findings }, rule) => findings.filter((one) => one.rule === rule).map(({ message }) => message);
 
-test('lint and waves give the same code and headline', () => {
+long(test)('lint and waves give the same code and headline', () => {
   const headlines = {
     'NO IMPACT PREDICTED': app('shop/web', [1, 2]),
     'REVIEW FIRST': app('shop/web', [1]),
@@ -55,7 +56,7 @@ test('an erased database is an error, and an erased store that may be a cache is
   assert.equal(['postgres:16', 'redis:7'].map(lint).map(outcomeOf), ['1 do-not-start', '1 review-first']);
 });
 
-test('waves writes no script that loses data, until that loss is tolerated', () => {
+long(test)('waves writes no script that loses data, until that loss is tolerated', () => {
   const files = filesOf([app('shop/db', [1], { spec: DATA })]);
   const refused = run(files, 'waves', '--emit', 'shell');
   assert.equal([refused.status, refused.stdout], [1, '']);
@@ -63,7 +64,7 @@ test('waves writes no script that loses data, until that loss is tolerated', () 
   assert.is(outcomeOf(json(files, 'waves', '--tolerate', 'shop/db=data-loss')), '1 review-first');
 });
 
-test('waves refuses the whole order if a database is erased, as it does for a gap of seconds', () => {
+long(test)('waves refuses the whole order if a database is erased, as it does for a gap of seconds', () => {
   const database = app('shop/db', [1], { spec: { containers: [{ name: 'main', image: 'postgres:16' }] } });
   for (const harmed of [database, app('shop/web', [1, 1])]) assert.is(outcomeOf(json(filesOf([harmed]), 'waves')), '1 do-not-start');
 });
@@ -73,7 +74,7 @@ test('a plan with several drains has the harms of each', () => {
   assert.is(lintDrain(files, 'worker-1', '--run', drainCommand('worker-2')).timelines[0].decision.result, 'data loss');
 });
 
-test('a blocked drain does not hide the loss on its node', () => {
+long(test)('a blocked drain does not hide the loss on its node', () => {
   const bare = app('shop/debug', [1], { kind: 'Pod', service: false });
   for (const apps of [[bare, app('shop/db', [1], { spec: DATA })], [app('shop/db', [1], { spec: DATA, budget: { minAvailable: 1 } })]]) {
     assert.match(drainable(filesOf(apps), 'worker-1').harms[0].message, 'once the drain is unblocked, shop/db may lose');
@@ -83,7 +84,7 @@ test('a blocked drain does not hide the loss on its node', () => {
   assert.equal(messagesOf(lintDrain(filesOf([bare]), 'worker-1'), 'drain/harm-behind-block'), []);
 });
 
-test('a blocked drain does not hide later steps, whose own budgets still apply', () => {
+long(test)('a blocked drain does not hide later steps, whose own budgets still apply', () => {
   const apps = [
     app('shop/stuck', [1, 3], { budget: { maxUnavailable: 0 } }),
     app('shop/paced', [2, 2], { budget: { maxUnavailable: 1 } }),
@@ -101,7 +102,7 @@ const REBOOT = { action: 'reboot', node: 'master-3', mode: 'graceful', duration:
 const lintIncident = (plan, inventory = incident('inventory.yaml'), ...args) =>
   json({ 'plan.yaml': plan, 'inventory.yaml': inventory }, 'lint', ...args);
 
-test('a declared graceful stop is a condition, with its hazards, however it is declared', () => {
+long(test)('a declared graceful stop is a condition, with its hazards, however it is declared', () => {
   const { mode, ...undeclared } = REBOOT;
   const plans = [
     planText([REBOOT]),

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules as rules } from './rules.js';
+import { long } from '../../long.js';
 
 interface Given {
   readonly nodes: readonly object[];
@@ -58,7 +59,7 @@ test('kubelets are reported as newer than the API server from the first batch on
   assert.match(findings.get('kubelet/newer-than-apiserver')!, 'from T+5m');
 });
 
-test('no kubelet is reported as too old once the last node is upgraded', () => {
+long(test)('no kubelet is reported as too old once the last node is upgraded', () => {
   const fresh = (node: object) => ({ ...node, kubeletVersion: 'v1.30.4', kubeProxyVersion: 'v1.30.4' });
   const api = { id: 'api', action: 'upgrade', component: 'control-plane', to: 'v1.34.2' };
   for (const [shape, nodes] of Object.entries(SHAPES)) {
@@ -91,7 +92,7 @@ test('a problem is reported even on the twenty-fifth node of a rolling step', ()
   assert.match(messagesByRule({ nodes: [CP, ...groups], steps: [each([{ action: 'reboot' }], 3)] }).get('node/swap-at-boot') ?? '', 'b-');
 });
 
-test('pods beyond the twenty-fourth node of a rolling step are considered', () => {
+long(test)('pods beyond the twenty-fourth node of a rolling step are considered', () => {
   const names = Array.from({ length: 360 }, (_, i) => `w${i}`);
   const pods = names.map((node, i) => ({ name: `p-${i}`, node }));
   const last = { name: 'db', namespace: 'x', kind: 'StatefulSet', replicas: 2, volumes: [{ type: 'hostPath' }] };
@@ -121,7 +122,7 @@ test('reports that the twenty-fifth node stays cordoned', () => {
   assert.not(messagesByRule({ nodes, steps: steps(names) }).has('plan/left-cordoned'));
 });
 
-test('in a large cluster, reports exactly the batches that hold every replica', () => {
+long(test)('in a large cluster, reports exactly the batches that hold every replica', () => {
   const nodes = [CP, ...Array.from({ length: 640 }, (_, i) => ({ name: `w${i}`, kubeletVersion: 'v1.34.2' }))];
   // Each workload has pods on two adjacent nodes, so batches of five split every fifth pair.
   const workloads = Array.from({ length: 320 }, (_, k) => ({

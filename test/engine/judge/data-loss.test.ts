@@ -2,6 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../cli/premortem.js';
+import { long } from '../../long.js';
 
 const document = (kind, spec) => ({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'x' }, spec });
 
@@ -29,7 +30,7 @@ function database(volume, nodes, more = {}) {
   return document('ClusterInventory', { nodes: [{ name: 'a' }, { name: 'b' }], workloads });
 }
 
-test('deleting every node with the data is an error, and only a toleration of data loss accepts it', () => {
+long(test)('deleting every node with the data is an error, and only a toleration of data loss accepts it', () => {
   const of = (nodes) => underTolerations('workload/data-left-behind', database({ type: 'local' }, nodes), { action: 'remove', node: 'a' });
   assert.equal(of('a'), ['error', 'error', 'info']);
   assert.equal(of('ab'), ['warning', 'warning', 'info']);

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from './rules.js';
+import { long } from '../../long.js';
 
 const test = suite('etcd after a plan');
 
@@ -30,7 +31,7 @@ function findingsByRule(masters: number, steps: readonly object[]): Map<string, 
 const add = (node: string) => ({ action: 'add', node, role: 'control-plane', duration: '5m' });
 const remove = (node: string) => ({ action: 'remove', node, mode: 'graceful' });
 
-test('warns about an even number of etcd members after the plan', () => {
+long(test)('warns about an even number of etcd members after the plan', () => {
   const even = (masters: number, ...steps: readonly object[]) => findingsByRule(masters, steps).get('etcd/even-members');
   const two = 'warning: the plan leaves etcd with 2 members: quorum is 2, so it tolerates no more failures than with 1';
   assert.is(even(1, add('cp-2')), two);

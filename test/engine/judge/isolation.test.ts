@@ -11,6 +11,7 @@ import { loadRule, type Rule } from '../../../src/engine/judge/rule/rule.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { locator } from '../../../src/source/location.js';
 import { worldOf } from './world.js';
+import { long } from '../../long.js';
 
 const isolation = suite('faulty rules');
 
@@ -44,7 +45,7 @@ isolation('an expression that overflows the stack fails to load without other ef
   assert.match(problems[0]!.message, /nested too deep|nesting|depth/i);
 });
 
-isolation('an endless rule hits the step limit, and the others still run', () => {
+long(isolation)('an endless rule hits the step limit, and the others still run', () => {
   const { rules } = loaded('own/endless', 'for: { a: step, b: step, c: step, d: step }\nwhen: a.at + b.at + c.at + d.at < 0.0\nsay: never');
   const { report, sources } = check([parseInput({ file: 'case.yaml', text: DOCUMENT })], [...rules, ...good]);
   const fault = report.findings.find(({ rule }) => rule === 'input/rule')!;

@@ -4,6 +4,7 @@ import { judge } from '../../../src/engine/judge/judge.js';
 import { loadRules } from '../../../src/engine/judge/rule/load.js';
 import { partNamed } from '../../../src/model/node-set.js';
 import { impact, worldOf } from './world.js';
+import { long } from '../../long.js';
 
 const HEAD = 'apiVersion: premortem.dev/v1alpha1\nmetadata: { name: a }\n';
 const world = (spec: string, steps: string) =>
@@ -223,7 +224,7 @@ judging('reports an error in a rule and runs the others', () => {
   assert.is(unknown, 1);
 });
 
-judging('reports a rule that exceeds the step limit', () => {
+long(judging)('reports a rule that exceeds the step limit', () => {
   const steps = `[${Array.from({ length: 120 }, (_, i) => `{ id: s${i}, action: reboot, node: w1 }`).join(', ')}]`;
   const text = 'for: { a: step, b: step, c: step }\nwhen: a.at + b.at + c.at < 0.0\nsay: never';
   const { findings, unknown } = judge(rule(text), world(`{ nodes: ${NODES} }`, steps));
@@ -234,7 +235,7 @@ judging('reports a rule that exceeds the step limit', () => {
   assert.is(unknown, 1);
 });
 
-judging('rules join relations on equality through an index', () => {
+long(judging)('rules join relations on equality through an index', () => {
   const steps = `[${Array.from({ length: 2000 }, (_, i) => `{ id: s${i}, action: reboot, node: w1 }`).join(', ')}]`;
   const text = 'for: { a: step, b: step }\nwhen: a.id == b.id && b.id == "s7"\nsay: "{{a.id}} {{b.id}}"';
   const { findings, unknown } = judge(rule(text), world(`{ nodes: ${NODES} }`, steps));

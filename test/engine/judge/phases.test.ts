@@ -13,6 +13,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { catalogueRules, folder } from './rules.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('judge/phases');
 
@@ -33,16 +34,19 @@ const describeFindings = (world: World): string[] =>
     .sort();
 
 for (const area of readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory()))
-  test(`${area.name} rules report the same findings when no-op steps split the plan into phases`, () => {
-    for (const rule of readdirSync(join(folder, area.name)))
-      for (const name of ['bad.yaml', 'good.yaml']) {
-        const file = join(area.name, rule, name);
-        const { pairs } = read([parseInput({ file, text: readFileSync(join(folder, file), 'utf8') })]);
-        for (const { inventory, plan } of pairs) {
-          const world = { inventory, plan, timeline: simulate(inventory, plan, { runs: 1, changes: false }) };
-          assert.equal(describeFindings(interrupted(world)), describeFindings(world), file);
+  longExcept(test, ['dependency', 'service'])(
+    `${area.name} rules report the same findings when no-op steps split the plan into phases`,
+    () => {
+      for (const rule of readdirSync(join(folder, area.name)))
+        for (const name of ['bad.yaml', 'good.yaml']) {
+          const file = join(area.name, rule, name);
+          const { pairs } = read([parseInput({ file, text: readFileSync(join(folder, file), 'utf8') })]);
+          for (const { inventory, plan } of pairs) {
+            const world = { inventory, plan, timeline: simulate(inventory, plan, { runs: 1, changes: false }) };
+            assert.equal(describeFindings(interrupted(world)), describeFindings(world), file);
+          }
         }
-      }
-  });
+    },
+  );
 
 test.run();

@@ -10,12 +10,13 @@ import { parseInput } from '../../../src/input/read/parse.js';
 import { simulationWork } from '../../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { catalogueRules as rules, catalogueTexts as texts, folder } from './rules.js';
+import { long } from '../../long.js';
 
 const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.split(sep).join('/'));
 
 const prepared = suite('judge/prepared');
 
-prepared('a precompiled rule reports the same findings as its source', () => {
+long(prepared)('a precompiled rule reports the same findings as its source', () => {
   const { prepared: made, problems } = prepare(texts);
   assert.equal(problems, []);
   const bigint = (_: string, value: unknown) => (typeof value === 'bigint' ? { bigint: String(value) } : value);

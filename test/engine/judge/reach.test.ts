@@ -8,6 +8,7 @@ import type { Finding } from '../../../src/model/finding.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { parseYaml } from '../../../src/source/yaml/parse.js';
 import { catalogueRules as rules, folder } from './rules.js';
+import { long } from '../../long.js';
 
 interface Documents {
   readonly inventory: { spec: { nodes: Record<string, unknown>[] } };
@@ -24,7 +25,7 @@ const joined = rules.filter(({ for: bindings }) => bindings.some(({ relation }) 
 
 const reach = suite('scope of a step');
 
-reach('rules ignore the nodes, components and workloads that a step does not affect', () => {
+long(reach)('rules ignore the nodes, components and workloads that a step does not affect', () => {
   assert.ok(joined.length >= 16, `only ${joined.length} rules join`);
   for (const rule of joined) {
     const { id } = rule;

@@ -7,6 +7,7 @@ import { check } from '../../../src/check.js';
 import { loadRules } from '../../../src/engine/judge/rule/load.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from './rules.js';
+import { long } from '../../long.js';
 
 const test = suite('severities by version');
 
@@ -74,7 +75,7 @@ test('an error becomes a warning if the plan does not say how hosts stop', () =>
   assert.equal(severities('v1.18.6', ', mode: graceful'), ['none', 'none']);
 });
 
-test('restarting the affected clients before the next stop lowers the severity to info', () => {
+long(test)('restarting the affected clients before the next stop lowers the severity to info', () => {
   const restart = (component: string, of: string) => `    - { id: k-${component}, action: restart, component: ${component}${of} }\n`;
   const next = '    - { id: s, action: reboot, node: cp-2, mode: abrupt, duration: 4m }\n';
   const with_ = (then: string) => severities('v1.18.17', ', mode: abrupt', then);

@@ -10,6 +10,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules as rules } from './rules.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('textbook maintenance plans');
 const own = fileURLToPath(new URL('./textbook/', import.meta.url));
@@ -28,21 +29,24 @@ for (const [name, inventory] of [
   ['managed-upgrade', 'managed'],
   ['managed-replace', 'managed'],
 ] as const) {
-  test(`the textbook plan ${name}.yaml has no error or unknown fact, and warns only of single replicas`, () => {
-    const { report } = check([file(`${inventory}.yaml`), file(`${name}.yaml`)], rules, { today: '2026-11-24', runs: 64 });
-    assert.equal(
-      report.findings
-        .filter(({ severity, rule }) => severity !== 'info' || rule === 'input/unknown')
-        .map(({ rule, message }) => `${rule}: ${message}`),
-      inventory === 'managed' ? SINGLE_REPLICAS : [],
-    );
-    assert.equal(report.summary.rules, { decided: rules.length, unknown: 0 });
-    assert.equal(
-      report.timelines[0]!.steps.some(({ action }) => action === 'drain'),
-      true,
-      'it was played',
-    );
-  });
+  longExcept(test, ['managed-upgrade'])(
+    `the textbook plan ${name}.yaml has no error or unknown fact, and warns only of single replicas`,
+    () => {
+      const { report } = check([file(`${inventory}.yaml`), file(`${name}.yaml`)], rules, { today: '2026-11-24', runs: 64 });
+      assert.equal(
+        report.findings
+          .filter(({ severity, rule }) => severity !== 'info' || rule === 'input/unknown')
+          .map(({ rule, message }) => `${rule}: ${message}`),
+        inventory === 'managed' ? SINGLE_REPLICAS : [],
+      );
+      assert.equal(report.summary.rules, { decided: rules.length, unknown: 0 });
+      assert.equal(
+        report.timelines[0]!.steps.some(({ action }) => action === 'drain'),
+        true,
+        'it was played',
+      );
+    },
+  );
 }
 
 test.run();

@@ -5,6 +5,7 @@ import { check } from '../../../src/check.js';
 import { RELATIONS } from '../../../src/engine/judge/relations.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { worldOf } from './world.js';
+import { long } from '../../long.js';
 
 const test = suite('judge/upgrade-scope');
 
@@ -39,7 +40,7 @@ test('a cluster upgrade on workers leaves the control plane alone', () => {
   assert.is(reached('nodes: [s-1, a]'), `cluster: ${CENTRAL} kubelet kube-proxy`);
 });
 
-test('an unknown component is reported with a suggestion', () => {
+long(test)('an unknown component is reported with a suggestion', () => {
   const messagesFor = (component: string) =>
     check([parseInput({ file: 'c.yaml', text: documents(`component: ${component}`) })], [])
       .report.findings.filter(({ rule }) => rule === 'input/plan')

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { run, simulateSteps } from '../../input/runbooks/commands/helpers.js';
 import { stepsOf } from '../../input/runbooks/helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('steps that do not wait');
 
@@ -36,14 +37,14 @@ test('batches of a node group overlap, and a gate checks only its own nodes', ()
   assert.equal(starts({ ...reboot, nodes: { labels: { pool: 'a' } }, batch: 1, gate: 'node-ready', wait: '30s' }), [0, 30, 60, 90]);
 });
 
-test('a reboot command followed by sleep or kubectl wait loses quorum', () => {
+long(test)('a reboot command followed by sleep or kubectl wait loses quorum', () => {
   for (const command of ['sleep 10', 'kubectl wait --for=condition=Ready node/$NODE']) {
     const { impacts } = simulateSteps({ each: { role: 'control-plane' }, steps: [run('sudo reboot'), run(command)] });
     assert.match(impacts.find(({ kind }) => kind === 'etcd-no-quorum')!.certainty, /likely|certain/, command);
   }
 });
 
-test('a script that ignores failures continues when kubectl wait times out', () => {
+long(test)('a script that ignores failures continues when kubectl wait times out', () => {
   const wait = 'kubectl wait --for=condition=Ready node/cp-1';
   const timeoutIn = (script: string) => stepsOf('wait.sh', script).steps[0]!['continueAfter'];
   assert.equal([wait, `${wait} --timeout=2m`, `set -e; ${wait}`].map(timeoutIn), ['30s', '2m', undefined]);

@@ -7,6 +7,7 @@ import { runbook } from '../../input/runbooks/helpers.js';
 import { clusterOf } from '../../kubernetes/procedure/sites.js';
 import { concernsOf } from '../../procedures/judge.js';
 import { catalogueRules } from '../judge/rules.js';
+import { long, longExcept } from '../../long.js';
 
 const { 'f5-bigip': F5, haproxy: HAPROXY, 'aws-nlb': NLB } = BALANCERS;
 const UNLISTED = { ...F5, hosts: undefined };
@@ -60,7 +61,15 @@ const BEFORE_REBOOT = [
 ] as const;
 
 for (const [title, balancer, lines, hangs] of BEFORE_REBOOT)
-  test(`${hangs ? 'a' : 'no'} watch hangs if ${title}`, () => {
+  longExcept(test, [
+    'sticky clients return',
+    'sticky clients leave',
+    'the standby deletes',
+    'the standby syncs',
+    'the standby saves',
+    'either unlisted unit',
+    'a deleted member',
+  ])(`${hangs ? 'a' : 'no'} watch hangs if ${title}`, () => {
     const { timeline, text } = judge(balancer, [...lines, 'sleep 120', 'ssh cp-1 reboot -f', 'sleep 900'], true);
     const isLong = ({ kind, worst }) => kind === 'service-routing-stale' && (worst.to ?? Infinity) - worst.from > 240_000;
     assert.is(timeline.impacts.some(isLong), hangs, text);
@@ -139,13 +148,13 @@ for (const [title, balancers, [careful, careless], outage] of [
   ['HAProxy before an ingress', { ...HAPROXY, ...INGRESS }, OF_HAPROXY, 'service-unreachable'],
   ['HAProxy by a playbook', { ...HAPROXY, port: 6443 }, [playbook(1), playbook(2)], 'api-unavailable'],
 ] as const)
-  test(`the maintenance of ${title} passes only with one unit at a time`, () => {
+  longExcept(test, ['a BIG-IP before'])(`the maintenance of ${title} passes only with one unit at a time`, () => {
     const { harms, doubts, text } = judge(balancers, careful);
     assert.equal([...harms, ...doubts], [], text);
     assert.match(judge(balancers, careless).text, `outage/${outage}`);
   });
 
-test('a wait for the service does not contain an edit of its configuration', () => {
+long(test)('a wait for the service does not contain an edit of its configuration', () => {
   const lines = OF_HAPROXY[0].with(2, 'ssh $h sed -i s/tcp/http/ /etc/haproxy/haproxy.cfg');
   assert.equal(judge(HAPROXY, lines).doubts, ['input/plan']);
 });

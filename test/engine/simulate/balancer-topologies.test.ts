@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { found, intervals, lint, simulateTexts, swap } from './story.js';
 import { timelineOf } from './timeline.js';
+import { long } from '../../long.js';
 
 const test = suite('other topologies');
 
@@ -93,7 +94,7 @@ test('HAProxy without on-marked-down: the connection closes when timeout tunnel 
   assert.ok(found(lint(cluster(haproxy('none')), PLAN)).includes('error balancer/keeps-dead-connections'));
 });
 
-test('HAProxy with on-marked-down shutdown-sessions: no dead connection outlasts the mark-down', () => {
+long(test)('HAProxy with on-marked-down shutdown-sessions: no dead connection outlasts the mark-down', () => {
   // Up to 2 s until the next check, three checks of 2 s that time out, two pauses of 2 s.
   const timeline = simulateTexts(cluster(haproxy('shutdown-sessions')), PLAN);
   assert.equal(intervals(timeline, 'service-routing-stale'), {

@@ -8,6 +8,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { balancerVendors, balancerTraitsOf } from '../../../src/kubernetes/balancers/vendors.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
+import { long } from '../../long.js';
 
 const test = suite('balancers');
 const at = { file: 'x', pointer: '/0' };
@@ -214,7 +215,7 @@ test('a load balancer whose members match no node is assumed to front the contro
     assert.equal(impacts({ members }), known, String(members));
 });
 
-test('mitigations are tried behind a balancer that drops flows while clients are still connecting', () => {
+long(test)('mitigations are tried behind a balancer that drops flows while clients are still connecting', () => {
   const text = (vendor: string) => `apiVersion: premortem.dev/v1alpha1
 kind: ClusterInventory
 metadata: { name: c }

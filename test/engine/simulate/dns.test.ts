@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { rowsOf } from '../../../src/report/chart/lanes.js';
 import { impactsOfKind, simulateSmall } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('the DNS pods');
 
@@ -48,7 +49,7 @@ const twoPods = {
   ],
 };
 
-test('replacements are spread during a rolling drain, with or without preferred anti-affinity', () => {
+long(test)('replacements are spread during a rolling drain, with or without preferred anti-affinity', () => {
   const workers = ['worker-1', 'worker-2', 'worker-3', 'worker-4'].map((name) => ({ name }));
   const roll = { id: 'roll', each: { role: 'worker', batch: 1 } };
   for (const steps of [
@@ -73,7 +74,7 @@ test('replacements are spread during a rolling drain, with or without preferred 
   }
 });
 
-test('a replacement goes to the uncordoned worker instead of the one with the other replica', () => {
+long(test)('a replacement goes to the uncordoned worker instead of the one with the other replica', () => {
   const of = (spreading: string) =>
     impactsOfKind(
       simulateSmall({
@@ -98,7 +99,7 @@ test('a replacement goes to the uncordoned worker instead of the one with the ot
   assert.equal(of('none'), []);
 });
 
-test('a DNS pod with an unknown node does not share the node of another replica', () => {
+long(test)('a DNS pod with an unknown node does not share the node of another replica', () => {
   const pods = [1, 2, 3, 4].map((number) => ({ name: `web-${number}`, node: `worker-${number}` }));
   const found = impactsOfKind(
     simulateSmall({
@@ -143,7 +144,7 @@ test('with node-local routing, a DNS pod that goes down with its node affects no
   assert.equal(of({ preferSameNode: true }), []);
 });
 
-test('both DNS pods are possibly, but not likely, in one of many batches', () => {
+long(test)('both DNS pods are possibly, but not likely, in one of many batches', () => {
   const dns = {
     replicas: 2,
     spreading: 'preferred',
@@ -174,7 +175,7 @@ test('both DNS pods are possibly, but not likely, in one of many batches', () =>
 
 const WORKERS = [1, 2, 3, 4, 5, 6].map((number) => `worker-${number}`);
 
-test('DNS pods without another node are simulated with and without a control-plane toleration', () => {
+long(test)('DNS pods without another node are simulated with and without a control-plane toleration', () => {
   const steps = [
     { id: 'taint', action: 'taint', nodes: WORKERS, taint: 'maint=true:NoExecute', duration: '5s' },
     { id: 'wait', action: 'wait', duration: '10m' },
@@ -224,7 +225,7 @@ const drained = (version: string, dns: object, more: object = {}) =>
     'dns-resolution',
   ).filter(({ fraction }) => fraction > 0)[0]!;
 
-test('from kube-proxy 1.26, terminating DNS pods serve during their lameduck', () => {
+long(test)('from kube-proxy 1.26, terminating DNS pods serve during their lameduck', () => {
   assert.equal([drained('v1.25.9', { lameduck: '20s' }).from, drained('v1.25.9', { lameduck: '20s' }).certainty], [1000, 'certain']);
   assert.is(drained('v1.26.0', { lameduck: '5s' }).from, 5000);
   const covered = drained('v1.31.4', { lameduck: '20s' });
@@ -236,7 +237,7 @@ test('no lameduck outlasts the grace period', () => {
   assert.equal([held.from, held.worst.to], [30_000, 60_000]);
 });
 
-test('DNS lookups fail at once if any kube-proxy lacks the fallback to terminating endpoints or has an unknown version', () => {
+long(test)('DNS lookups fail at once if any kube-proxy lacks the fallback to terminating endpoints or has an unknown version', () => {
   const workers = [{ name: 'worker', count: 6, kubeProxyVersion: 'v1.25.9' }];
   const gate = [{ name: 'worker', count: 6, kubeProxy: { flags: { 'feature-gates': 'ProxyTerminatingEndpoints=false' } } }];
   for (const own of [workers, gate]) {
@@ -250,7 +251,7 @@ test('DNS lookups fail at once if any kube-proxy lacks the fallback to terminati
   }
 });
 
-test('a roll over all workers may disrupt unlisted DNS pods together', () => {
+long(test)('a roll over all workers may disrupt unlisted DNS pods together', () => {
   const pods = [{ name: 'coredns-a' }, { name: 'coredns-b' }];
   const roll = (batch: number) =>
     simulateSmall({
@@ -280,7 +281,7 @@ test('a roll over all workers may disrupt unlisted DNS pods together', () => {
   assert.ok(timeline.pivots.some(({ fact }) => fact === 'where the pods of DNS run'));
 });
 
-test('a replacement likely goes to a worker without a replica, also among equivalent workers', () => {
+long(test)('a replacement likely goes to a worker without a replica, also among equivalent workers', () => {
   const workers = ['w-1', 'w-2', 'w-3', 'w-4'].map((name) => ({ name }));
   const timeline = simulateSmall({
     workers,
@@ -361,7 +362,7 @@ test('DNS of OpenShift runs on each node: a drain does not move it', () => {
   assert.ok(lost('coredns') > 0);
 });
 
-test('a rollout waits for each new pod to be Ready, so lookups never fail', () => {
+long(test)('a rollout waits for each new pod to be Ready, so lookups never fail', () => {
   const pods = [
     { name: 'dns-a', node: 'worker-1', ip: '10.244.1.10' },
     { name: 'dns-b', node: 'worker-2', ip: '10.244.2.10' },

@@ -7,6 +7,7 @@ import { read } from '../../../src/input/load/read.js';
 import { fingerprints } from '../../../src/engine/judge/findings/fingerprint.js';
 import { catalogueRules } from '../judge/rules.js';
 import { simulateLazily } from './unaided.js';
+import { long } from '../../long.js';
 
 const test = suite('drain: pods that are not deleted');
 
@@ -85,7 +86,7 @@ test('an unreachable node blocks its drain, unless no pod needs the kubelet', ()
     assert.equal(stopsOf([one], { first }), []);
 });
 
-test('flags, the out-of-service taint and a recovery let the drain of an unreachable node end', () => {
+long(test)('flags, the out-of-service taint and a recovery let the drain of an unreachable node end', () => {
   const taint = { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' };
   for (const options of [
     { flags: { gracePeriod: 0 } },

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { matchesSelectorString } from '../../../src/kubernetes/selector.js';
 import { impactsOfKind, pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('drain');
 const drain = (flags: Record<string, unknown>, more: Record<string, unknown> = {}) => ({
@@ -482,7 +483,7 @@ const roll = (node: string) => [
 ];
 const open = (timeline: ReturnType<typeof simulateSmall>) => timeline.impacts.filter(({ covered }) => covered !== true);
 
-test('a gated node-by-node roll with a budget has no impact, on group nodes too', () => {
+long(test)('a gated node-by-node roll with a budget has no impact, on group nodes too', () => {
   const workers = [{ name: 'worker', count: 4 }];
   const nodes = ['worker-1', 'worker-2', 'worker-3', 'worker-4'];
   assert.equal(
@@ -556,7 +557,7 @@ test('equivalent nodes are simulated together, with an assumption about repeated
   assert.equal([rolled(8), rolled(2)], [true, false]);
 });
 
-test('a reboot disrupts no pods on a drained node, unless it was uncordoned', () => {
+long(test)('a reboot disrupts no pods on a drained node, unless it was uncordoned', () => {
   const kept = (steps: Record<string, unknown>[]) =>
     impactsOfKind(
       simulateSmall({

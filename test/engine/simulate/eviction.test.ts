@@ -9,6 +9,7 @@ import { createImpactLedger } from '../../../src/engine/simulate/engine/ledger.j
 import { watchStaleKubelets } from '../../../src/engine/simulate/observe/stale-kubelets.js';
 import { impactsOfKind, simulateSmall, web, WEB_SERVICE } from './small.js';
 import { of, span, timelineOf } from './timeline.js';
+import { long } from '../../long.js';
 
 const test = suite('eviction of many nodes');
 const at = { file: 'x', pointer: '/0' };
@@ -78,7 +79,7 @@ test('one node per zone is tainted every ten seconds, which delays rescheduling 
   assert.equal([later! - likely!, latest! - worst!], [50, 100]);
 });
 
-test('no more nodes are tainted while most kubelets are disconnected', () => {
+long(test)('no more nodes are tainted while most kubelets are disconnected', () => {
   const balancers =
     '    - { name: api, vendor: generic, mode: pass-through, monitor: none, fronts: kube-apiserver, members: [cp-1, cp-2, cp-3] }';
   const replace = (host: string) => `{ id: ${host}, action: replace, node: ${host}, mode: abrupt, duration: 30s }`;
@@ -179,7 +180,7 @@ test('nothing is evicted while the API accepts no writes, and the timers restart
   assert.equal(evicted(back), [[1665, null]], '345 s after the quorum is back, 1320 s after the start');
 });
 
-test('replacement pods also wait until the API accepts writes', () => {
+long(test)('replacement pods also wait until the API accepts writes', () => {
   const dns = '  dns: { provider: coredns, pods: [{ name: a, node: cp-1, ip: 10.0.0.1 }, { name: b, node: cp-1, ip: 10.0.0.2 }] }';
   const more = `  etcd: { topology: stacked, rejoin: 0s }\n${dns}`;
   const off = ['cp-1', 'cp-2'].map((host) => `{ id: ${host}, action: shutdown, node: ${host}, mode: graceful, duration: 30s }`);

@@ -6,6 +6,7 @@ import type { Report } from '../../../src/model/report.js';
 import { explore } from '../../../src/engine/simulate/explore/explore.js';
 import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { INVENTORY, lint, PLAN, readTexts, swap } from './story.js';
+import { long } from '../../long.js';
 
 const test = suite('incident: equivalent inputs give the same result');
 
@@ -51,30 +52,30 @@ function reversed(value: unknown): unknown {
 const json = (text: string, change: (document: Bag) => unknown = (document) => document) =>
   JSON.stringify(change(load(text) as Bag), null, 2);
 
-test('the summary that these tests compare changes when a relevant setting changes', () => {
+long(test)('the summary that these tests compare changes when a relevant setting changes', () => {
   assert.ok(plain.length > 25);
   assert.not.equal(summarizeReport(lint(swap(INVENTORY, ['1800s', '1700s']))), plain);
 });
 
-test('the result is the same for JSON and YAML', () => {
+long(test)('the result is the same for JSON and YAML', () => {
   assert.equal(summarizeReport(lint(json(INVENTORY), json(PLAN))), plain);
 });
 
-test('the result is the same with reversed field order', () => {
+long(test)('the result is the same with reversed field order', () => {
   assert.equal(
     summarizeReport(lint(json(INVENTORY, reversed as (document: Bag) => unknown), json(PLAN, reversed as (document: Bag) => unknown))),
     plain,
   );
 });
 
-test('the result is the same without comments, with other comments, and with CRLF', () => {
+long(test)('the result is the same without comments, with other comments, and with CRLF', () => {
   const bare = (text: string) => text.replace(/ *#.*$/gm, '');
   const noisy = (text: string) => text.replace(/^(?=\s*- )/gm, '# another remark\n').replaceAll('\n', '\r\n');
   assert.equal(summarizeReport(lint(bare(INVENTORY), bare(PLAN))), plain);
   assert.equal(summarizeReport(lint(noisy(INVENTORY), noisy(PLAN))), plain);
 });
 
-test('the result is the same for sixty single nodes and a group of sixty', () => {
+long(test)('the result is the same for sixty single nodes and a group of sixty', () => {
   const single = json(INVENTORY, (document) => {
     const spec = document['spec'] as { nodes: { name: string; count?: number }[] };
     const nodes = spec.nodes.flatMap(({ count, ...node }) =>
@@ -85,7 +86,7 @@ test('the result is the same for sixty single nodes and a group of sixty', () =>
   assert.equal(summarizeReport(lint(single)), plain);
 });
 
-test('the result is the same with names that sort in reverse', () => {
+long(test)('the result is the same with names that sort in reverse', () => {
   const names: readonly (readonly [string, string])[] = [
     ['master-1', 'zebra'],
     ['master-2', 'yak'],
@@ -103,7 +104,7 @@ test('the result is the same with names that sort in reverse', () => {
   );
 });
 
-test('two runs give the same bytes', () => {
+long(test)('two runs give the same bytes', () => {
   assert.is(JSON.stringify(lint()), JSON.stringify(lint()));
 });
 

@@ -18,6 +18,7 @@ import {
   worst,
 } from './story.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
+import { long } from '../../long.js';
 
 const test = suite('variants of the incident');
 
@@ -43,12 +44,12 @@ function assertReset(timeline: Timeline, [first, second, third]: readonly [strin
     assert.ok(!rules.some((rule) => rule.endsWith(gone)), gone);
 }
 
-test('serviceDownAction reset in the file removes the impacts of the load balancer, but not those of the kubelets', () => {
+long(test)('serviceDownAction reset in the file removes the impacts of the load balancer, but not those of the kubelets', () => {
   const inventory = swap(INVENTORY, ['serviceDownAction: none', 'serviceDownAction: reset']);
   assertReset(simulateTexts(inventory), ['0:00 to 0:16', '3:20 to 3:36', '6:40 to 6:56'], found(lint(inventory)));
 });
 
-test('serviceDownAction reset by a step before the first reboot has the same effect as in the file, ten seconds later', () => {
+long(test)('serviceDownAction reset by a step before the first reboot has the same effect as in the file, ten seconds later', () => {
   const plan = swap(PLAN, [
     '  steps:\n',
     '  steps:\n    - { id: lb, action: configure, duration: 10s, set: { "loadBalancers/apiserver-vip/serviceDownAction": reset } }\n',
@@ -61,7 +62,7 @@ test('setting serviceDownAction reset after the last reboot does not close conne
   assert.equal(intervals(simulateTexts(INVENTORY, plan), 'dns-resolution'), intervals(simulateTexts(), 'dns-resolution'));
 });
 
-test('on v1.20.15 nothing outlasts the health check, and golang/go#48810 is reported as an assumption', () => {
+long(test)('on v1.20.15 nothing outlasts the health check, and golang/go#48810 is reported as an assumption', () => {
   const inventory = swap(INVENTORY, ['v1.18.6', 'v1.20.15']);
   const timeline = simulateTexts(inventory);
   // 30 s without a frame, 15 s without an answer.
@@ -80,7 +81,7 @@ test('on v1.20.15 nothing outlasts the health check, and golang/go#48810 is repo
   assert.ok(residual.references.some((link) => link.endsWith('golang/go/issues/48810')));
 });
 
-test('CoreDNS on two workers and no evictions: stale rules, but no DNS outage, because no pod moves', () => {
+long(test)('CoreDNS on two workers and no evictions: stale rules, but no DNS outage, because no pod moves', () => {
   const inventory = swap(INVENTORY, ['node: master-1, ip', 'node: worker-1, ip'], ['node: master-2, ip', 'node: worker-2, ip']);
   const plan = PLAN.replace(/ {4}- id: evict-dns[^]*?(?= {4}- id: reboot)/g, '');
   const timeline = simulateTexts(inventory, plan);
@@ -128,7 +129,7 @@ test('with graceful stops, every connection ends with a FIN, and no watch goes s
     assert.ok(!rules.some((one) => one.endsWith(rule)), rule);
 });
 
-test('without a stop mode, graceful and abrupt stops are both simulated, and the verdict names the mode as the deciding fact', () => {
+long(test)('without a stop mode, graceful and abrupt stops are both simulated, and the verdict names the mode as the deciding fact', () => {
   const plan = PLAN.replace(/ +mode: abrupt.*\n/g, '');
   const timeline = simulateTexts(INVENTORY, plan);
   assert.equal(intervals(timeline, 'dns-resolution'), intervals(simulateTexts(), 'dns-resolution'));
@@ -150,7 +151,7 @@ test('without a stop mode, graceful and abrupt stops are both simulated, and the
   assert.match(stdout.trimEnd().split('\n\n').at(-1)!.replaceAll('\n', ' '), /No error is predicted if [^:]*\bmode\b[^:]* is graceful\./);
 });
 
-test('if replacement pods are unspecified, every placement and address is simulated, and the worst case stays', () => {
+long(test)('if replacement pods are unspecified, every placement and address is simulated, and the worst case stays', () => {
   const plan = PLAN.replace(/ +replacement:.*\n/g, '');
   const timeline = simulateTexts(INVENTORY, plan);
   const { pairs } = readTexts(INVENTORY, plan);

@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { premortem } from '../../cli/premortem.js';
 import { at, clock, intervals, INVENTORY, lint, PLAN, simulateTexts, swap, affectedClass } from './story.js';
+import { long } from '../../long.js';
 
 const test = suite('the published incident');
 const timeline = simulateTexts();
@@ -114,7 +115,7 @@ test('the cause chain of the outage names the hazards in time order', () => {
   );
 });
 
-test('lint reports the hazards at their lines as causes of one outage, warns about the kubelets, and exits with 1', () => {
+long(test)('lint reports the hazards at their lines as causes of one outage, warns about the kubelets, and exits with 1', () => {
   const { status, stdout } = premortem(['lint', '-f', 'json', 'examples/master-reboot']);
   assert.is(status, 1);
   const { findings } = JSON.parse(stdout) as {
@@ -146,7 +147,7 @@ test('the outage is the same without the gate on the API', () => {
   assert.equal(intervals(without, 'dns-resolution'), intervals(timeline, 'dns-resolution'));
 });
 
-test('two runs give the same bytes', () => {
+long(test)('two runs give the same bytes', () => {
   assert.is(JSON.stringify(lint()), JSON.stringify(lint()));
 });
 

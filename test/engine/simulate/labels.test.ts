@@ -5,6 +5,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { intervals, simulateTexts } from './story.js';
+import { long } from '../../long.js';
 
 const HEAD = 'apiVersion: premortem.dev/v1alpha1\nmetadata: { name: a }\n';
 const MASTER = '{ node-role.kubernetes.io/master: "", node-role.kubernetes.io/control-plane: "" }';
@@ -47,7 +48,7 @@ test('restoring the node label ends the pod network outage', () => {
   assert.match(timeline.impacts.find(({ kind }) => kind === 'pod-network')!.endedBy ?? '', /back sets the label/);
 });
 
-test('route reflectors survive with another label or another installer', () => {
+long(test)('route reflectors survive with another label or another installer', () => {
   assert.equal(network(cluster({ selector: '{ node-role.kubernetes.io/control-plane: "" }' }), UPGRADE).when, {});
   assert.equal(network(cluster({ installer: 'kops' }), UPGRADE).when, {});
   assert.equal(network(cluster({}), UPGRADE.replace('control-plane', 'kube-apiserver')).when, {});

@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { judgeCut } from '../../lab/traffic/cut/judge.js';
 import { SHAPE, TOLERATIONS } from '../../lab/traffic/cut/rounds.js';
 import { simulateSmall } from './small.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('measured network cuts');
 const CUTS = load(readFileSync(new URL('measured-cuts.yaml', import.meta.url), 'utf8'));
@@ -49,7 +50,7 @@ function specOf(placement: Record<string, string[]>) {
 const inSeconds = ({ from, to }) => ({ from: from / 1000, to: (to ?? Infinity) / 1000 });
 
 for (const { nodes, seconds, pods, measured } of CUTS)
-  test(`${nodes.join(', ')} for ${seconds} s`, () => {
+  longExcept(test, ['cp3 for 360'])(`${nodes.join(', ')} for ${seconds} s`, () => {
     const steps = [{ action: 'disconnect', nodes, duration: `${seconds}s` }];
     const { impacts } = simulateSmall({ version: VERSION, spec: specOf(pods), steps });
     // The lab's HAProxy retries a connection on another member, which this inventory does not describe.

@@ -4,6 +4,7 @@ import { milliseconds } from '../../../src/model/duration.js';
 import { longestOutage } from '../../../src/model/impacts/intervals.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('mitigations');
 
@@ -124,7 +125,7 @@ test('API servers that are rebooted in batches are stopped batch by batch', () =
   assert.ok(counterfactuals.some(({ change, helps }) => helps && change.startsWith('stop kube-apiserver')));
 });
 
-test('a rolling step gets the same mitigations as the same steps listed one by one', () => {
+long(test)('a rolling step gets the same mitigations as the same steps listed one by one', () => {
   const reboot = { id: 'reboot', action: 'reboot', mode: 'abrupt', duration: '3m', gate: ['node-ready', 'etcd-healthy'] };
   const move = (node: string) => ({ id: `move-${node}`, action: 'evict', node, pods: 'coredns', duration: '20s' });
   const dns = { provider: 'coredns', pods: ['worker-1', 'worker-2'].map((node, index) => ({ name: `dns-${index}`, node })) };
@@ -155,7 +156,7 @@ test('a rolling step gets the same mitigations as the same steps listed one by o
   );
 });
 
-test('inside a loop, a step without a member applies to the member on the current node', () => {
+long(test)('inside a loop, a step without a member applies to the member on the current node', () => {
   const masters = ['cp-1', 'cp-2', 'cp-3'];
   const member = (operation: string, more: Record<string, unknown> = {}) => ({
     id: operation,
@@ -243,7 +244,7 @@ test('DNS is scaled up before its only Ready pod is drained', () => {
   assert.is(more?.remains['dns-resolution'], undefined);
 });
 
-test('DNS keeps two pods instead of scaling to one or none', () => {
+long(test)('DNS keeps two pods instead of scaling to one or none', () => {
   const dns = { provider: 'coredns', pods: ['worker-1', 'worker-2'].map((node, index) => ({ name: `dns-${index}`, node })) };
   const scale = (replicas: number) => ({ id: `to-${replicas}`, action: 'scale', workload: 'coredns', replicas });
   const drain = { id: 'drain', action: 'drain', node: 'worker-1', flags: { ignoreDaemonsets: true } };
@@ -292,7 +293,7 @@ test('proposes draining the undrained nodes among those that stop together', () 
   assert.equal([helps('worker-3'), helps('worker-1', 'worker-3')], [true, false]);
 });
 
-test('steps inserted around a parallel branch go before or after the whole group', () => {
+long(test)('steps inserted around a parallel branch go before or after the whole group', () => {
   const dns = { provider: 'coredns', pods: ['worker-1', 'worker-2'].map((node, index) => ({ name: `dns-${index}`, node })) };
   const reboot = (node: string) => ({ id: `reboot-${node}`, action: 'reboot', node, mode: 'abrupt', duration: '3m' });
   const { counterfactuals } = simulateSmall({
@@ -309,7 +310,7 @@ test('steps inserted around a parallel branch go before or after the whole group
   assert.is(restart?.adds, 60_000);
 });
 
-test('a rolling restart replaces the deletion of all pods', () => {
+long(test)('a rolling restart replaces the deletion of all pods', () => {
   const dns = { provider: 'coredns', pods: ['worker-1', 'worker-2'].map((node, index) => ({ name: `dns-${index}`, node })) };
   const rolled = (spec: Record<string, unknown>, pods: unknown) =>
     simulateSmall({ spec, steps: [{ id: 'kill', action: 'delete', pods }] }).counterfactuals.filter(({ change }) =>
@@ -453,7 +454,7 @@ test('nodes that stop together are tried one at a time, and the extra time is co
   assert.ok(one!.adds >= 180_000);
 });
 
-test('if all pods are lost at once, proposes serializing, a budget, a second replica, or starting a host first', () => {
+long(test)('if all pods are lost at once, proposes serializing, a budget, a second replica, or starting a host first', () => {
   const helps = (spec: Record<string, unknown>, steps: readonly Record<string, unknown>[]) =>
     simulateSmall({ spec, steps, workers: [{ name: 'worker', count: 6, labels: { pool: 'w' } }] })
       .counterfactuals.filter((change) => change.helps && change.removes.length > 0)
@@ -543,7 +544,7 @@ test('a mitigation fits the window if its longest run does', () => {
   assert.equal(fits('10m'), [[true, undefined]]);
 });
 
-test('a mitigation that blocks the plan does not count as helping', () => {
+long(test)('a mitigation that blocks the plan does not count as helping', () => {
   const dns = ['cp-1', 'cp-2'].map((node, n) => ({ name: `coredns-${n}`, node, ip: `10.244.0.${n + 2}` }));
   // The pod fits only the drained node, so a gate on all endpoints waits for the later uncordon.
   const pinned = { ...web({ nodeSelector: { disk: 'ssd' } }, ['cp-1']), replicas: 1 };
@@ -651,17 +652,20 @@ test('a mitigation for several workloads is retried without the one that blocks 
   assert.match(budget?.cost ?? '', /not for shop\/db: the plan would be blocked indefinitely/);
 });
 
-test('in a long plan, mitigations are still tested in the worst scenario: scaling an application does not shorten a DNS outage', () => {
-  const notes = Array.from({ length: 700 }, (_, n) => ({ id: `note-${n}`, action: 'cordon', node: 'worker-1', duration: '1s' }));
-  const { impacts, counterfactuals } = simulateSmall({ spec: teams(1), steps: [DRAIN, ...notes] });
-  const names = longestOutage(impacts.filter(({ kind }) => kind === 'dns-resolution'))!;
-  const likely = impacts.flatMap(({ kind, from, to }) => (kind === 'dns-resolution' ? [to! - from] : []));
-  assert.ok(names > Math.max(...likely), 'the worst is worse than what is likely');
-  const [second] = counterfactuals.filter(({ change }) => change === 'scale shop/app-1 to 2 before drain');
-  assert.is(second?.remains['dns-resolution'], names);
-});
+long(test)(
+  'in a long plan, mitigations are still tested in the worst scenario: scaling an application does not shorten a DNS outage',
+  () => {
+    const notes = Array.from({ length: 700 }, (_, n) => ({ id: `note-${n}`, action: 'cordon', node: 'worker-1', duration: '1s' }));
+    const { impacts, counterfactuals } = simulateSmall({ spec: teams(1), steps: [DRAIN, ...notes] });
+    const names = longestOutage(impacts.filter(({ kind }) => kind === 'dns-resolution'))!;
+    const likely = impacts.flatMap(({ kind, from, to }) => (kind === 'dns-resolution' ? [to! - from] : []));
+    assert.ok(names > Math.max(...likely), 'the worst is worse than what is likely');
+    const [second] = counterfactuals.filter(({ change }) => change === 'scale shop/app-1 to 2 before drain');
+    assert.is(second?.remains['dns-resolution'], names);
+  },
+);
 
-test('workloads with the same fix share one mitigation, and DNS gets its own', () => {
+long(test)('workloads with the same fix share one mitigation, and DNS gets its own', () => {
   const { impacts, counterfactuals } = simulateSmall({ spec: teams(5), steps: [DRAIN] });
   const proposed = counterfactuals.filter(({ kind, who }) => kind === 'step' || who === 'you').map(({ change, who }) => [change, who]);
   assert.equal(proposed, [
@@ -711,7 +715,7 @@ test('if /readyz of the new release panics, checking /livez ends the outage', ()
   assert.not.ok(upgraded('/livez').counterfactuals.some(({ change }) => change.includes('/livez')));
 });
 
-test('no wait is proposed after the last step, and a single node is not serialized', () => {
+long(test)('no wait is proposed after the last step, and a single node is not serialized', () => {
   const reboot = (id: string, more: Record<string, unknown>) => ({ id, action: 'reboot', mode: 'abrupt', duration: '3m', ...more });
   const changes = (steps: readonly Record<string, unknown>[], only = false) =>
     simulateSmall({

@@ -5,6 +5,7 @@ import { podsOfSteps } from '../../../src/engine/simulate/pods/step-pods.js';
 import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { impactsOfKind, pairOf, simulateSmall, type Small, web, WEB_SERVICE } from './small.js';
 import { span } from './timeline.js';
+import { long } from '../../long.js';
 
 const test = suite('network cuts');
 const cut = (nodes: unknown, duration: string, more = {}) => ({ action: 'disconnect', nodes, duration, ...more });
@@ -63,7 +64,7 @@ test('labels select a rack, and the wait between batches is no part of a cut', (
   assert.equal(counts(cut({ labels: { rack: 'a' } }, '10s', { batch: 2, wait: '10m' })), []);
 });
 
-test('etcd loses its quorum with two of three members, and then nothing is evicted', () => {
+long(test)('etcd loses its quorum with two of three members, and then nothing is evicted', () => {
   assert.equal(spans('etcd-no-quorum', { spec: ETCD, steps: [cut('cp-1', '1m')] }), []);
   assert.equal(spans('etcd-no-quorum', { spec: ETCD, steps: [cut(['cp-1', 'cp-2'], '1m')] }), [[0, 60]]);
   const all = { spec: { ...ETCD, ...single() }, steps: [cut(['cp-1', 'cp-2', 'worker-1'], '10m')] };
@@ -71,7 +72,7 @@ test('etcd loses its quorum with two of three members, and then nothing is evict
   assert.equal(spans('service-unreachable', all), [[0, 600]]);
 });
 
-test('after a long loss of etcd, the API servers return only after their back-off', () => {
+long(test)('after a long loss of etcd, the API servers return only after their back-off', () => {
   const last = (duration: string) =>
     impacts('api-unavailable', { spec: ETCD, steps: [cut(['cp-1', 'cp-2'], duration)] }).findLast(
       ({ fraction, certainty }) => fraction === 1 && certainty !== 'possible',
@@ -99,7 +100,7 @@ test('an old kubelet may stay NotReady after its own link was down', () => {
   assert.equal([isEndless('v1.18.6', '1m'), isEndless('v1.18.6', '10s'), isEndless('v1.30.4', '1m')], [true, false, false]);
 });
 
-test('a cut that overlaps another stop on its host is a gap', () => {
+long(test)('a cut that overlaps another stop on its host is a gap', () => {
   const beside = (node: string) => gaps({ steps: [{ parallel: [cut('cp-1', '1m'), reboot(node, '3m')] }] });
   assert.equal([beside('cp-1'), beside('worker-1')], [1, 0]);
   const stop = { action: 'run', node: 'cp-1', command: 'systemctl stop kubelet' };

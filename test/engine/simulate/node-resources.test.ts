@@ -6,6 +6,7 @@ import { simulateRun } from '../../../src/engine/simulate/engine/run.js';
 import { SAMPLE } from '../../properties/generate.js';
 import { propertyTests } from '../../property.js';
 import { impactsOfKind, pairOf, simulateSmall } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('node resources');
 const property = propertyTests(test);
@@ -46,7 +47,7 @@ test('a pod that fits on no other node stays Pending until its node returns', ()
   assert.is(about(timeline.assumptions), 0);
 });
 
-test('added nodes take unschedulable pods until they are removed', () => {
+long(test)('added nodes take unschedulable pods until they are removed', () => {
   const of = (...more: Record<string, unknown>[]) =>
     simulateSmall({
       workers: [{ name: 'worker', count: 3, ...full('14Gi') }],

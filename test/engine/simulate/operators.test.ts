@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { budget, madeBy, nodes, pinned, simulateOnDump, pod, serviceOf } from './dumps.js';
 import { impactsOfKind } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('workloads that operators manage');
 
@@ -27,7 +28,7 @@ const disks = (owner: Record<string, unknown>, more: Record<string, unknown> = {
   budget('rook-ceph-osd', { app: 'rook-ceph-osd' }, { maxUnavailable: 1 }, owner),
 ];
 
-test('all OSDs of a drained node may be evicted, and none of the next node until they return', () => {
+long(test)('all OSDs of a drained node may be evicted, and none of the next node until they return', () => {
   const drains = (batch: number, owner = madeBy('CephCluster')) =>
     impactsOfKind(simulateOnDump(disks(owner), [roll(WORKERS, batch)]), 'drain-blocked');
   assert.equal(drains(1), []);

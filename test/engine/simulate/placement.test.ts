@@ -4,6 +4,7 @@ import { FILTERS } from '../../../src/kubernetes/scheduler/run-filters.js';
 import { MAX_REPLICAS } from '../../../src/input/load/validate/size-limits.js';
 import { readPair } from '../../properties/generate.js';
 import { simulateLazily } from './unaided.js';
+import { long } from '../../long.js';
 
 const test = suite('one scheduling path');
 
@@ -47,7 +48,7 @@ for (const [name, cluster] of Object.entries(CLUSTERS))
 
 const drainBoth = [drain('w-1'), { action: 'uncordon', nodes: ['w-1'] }, drain('w-2')];
 
-test('a DNS replacement goes to an untainted control-plane node instead of joining the other replica', () => {
+long(test)('a DNS replacement goes to an untainted control-plane node instead of joining the other replica', () => {
   const cluster = (taints: object[]) => ({ nodes: [server({ taints }), ...workers(2)], dns: dns({ tolerations: [] }) });
   assert.not(kinds(cluster([]), drainBoth).includes('dns-resolution'));
   assert.ok(kinds(cluster([{ key: 'dedicated', effect: 'NoSchedule' }]), drainBoth).includes('dns-resolution'));
@@ -57,7 +58,7 @@ test('a DNS replacement goes to an empty worker instead of joining the other rep
   assert.not(kinds({ nodes: [server(), ...workers(6)], dns: dns({ tolerations: [] }) }, drainBoth).includes('dns-resolution'));
 });
 
-test('if it is unknown whether DNS pods tolerate the control plane, they may share the last worker', () => {
+long(test)('if it is unknown whether DNS pods tolerate the control plane, they may share the last worker', () => {
   const outage = simulate({ nodes: [server(), ...workers(2)], dns: dns() }, drainBoth).impacts.find(
     ({ kind }) => kind === 'dns-resolution',
   );
@@ -66,7 +67,7 @@ test('if it is unknown whether DNS pods tolerate the control plane, they may sha
 
 const scale = (replicas: number) => ({ action: 'scale', workload: 'coredns', replicas });
 
-test('the number of scenarios does not grow with the number of DNS replicas', () => {
+long(test)('the number of scenarios does not grow with the number of DNS replicas', () => {
   const runs = (replicas: number) => simulate(CLUSTERS['DNS pods'], [scale(replicas), drain('w-1')]).scope.runs;
   assert.ok(runs(20) > 0);
   assert.is(runs(100), runs(20));

@@ -11,6 +11,7 @@ import { executionsOf } from '../../../src/engine/simulate/plan/executions.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { createReplay } from '../../../src/engine/simulate/engine/state.js';
 import { findOrderConflict } from '../../../src/engine/simulate/plan/progress-events.js';
+import { long } from '../../long.js';
 
 const test = suite('a plan in progress');
 
@@ -28,7 +29,7 @@ const progressOf = (began: Record<string, number>, now: number, ended: Record<st
 const anchoredPlan = (began: Record<string, number>, now: number, ended?: Record<string, number>): Plan =>
   anchorToProgress(pair().inventory, pair().plan, progressOf(began, now, ended)).plan;
 
-test('steps begin at their reported times, and those in between fill the available time', () => {
+long(test)('steps begin at their reported times, and those in between fill the available time', () => {
   const plan = anchoredPlan({ 'reboot-master-3': 0, 'reboot-master-1': 10 * min }, 11 * min);
   const { steps } = simulate(pair().inventory, plan);
   const of = (id: string) => steps.find((step) => step.id === id)!;
@@ -44,7 +45,7 @@ test('steps that finished earlier than planned are shortened, not overlapped', (
   assert.is(steps[1]!.from, 2 * min);
 });
 
-test('an overdue step counts as still running, with an unknown end', () => {
+long(test)('an overdue step counts as still running, with an unknown end', () => {
   const plan = anchoredPlan({ 'reboot-master-3': 0 }, 13 * min);
   const { lasts } = plan.course!.known!.get('reboot-master-3')!;
   assert.ok(lasts!.least === 13 * min && lasts!.likely > 13 * min && lasts!.most >= 26 * min);
@@ -55,7 +56,7 @@ test('an overdue step counts as still running, with an unknown end', () => {
   );
 });
 
-test('a step with a wait is assumed to have ended on time', () => {
+long(test)('a step with a wait is assumed to have ended on time', () => {
   const { inventory, plan } = pair();
   const wait = { least: 15 * min, likely: 15 * min, most: 15 * min };
   const waiting = { ...plan, steps: plan.steps.map((step, index) => (index === 0 ? { ...step, wait } : step)) };
@@ -68,7 +69,7 @@ test('a step with a wait is assumed to have ended on time', () => {
   assert.is(next(40 * min)[1]![0], 40 * min + 1000, 'the next step has not begun');
 });
 
-test('after a step has ended, only its wait delays the next', () => {
+long(test)('after a step has ended, only its wait delays the next', () => {
   const { inventory, plan } = pair();
   const next = (wait: number, ended: number) => {
     const waiting = { least: wait, likely: wait, most: wait };
@@ -232,7 +233,7 @@ test('a drain is in progress for as long as it is blocked', () => {
   assert.equal(createReplay(inventory, plan).stateAt(60 * min).steps, ['drain']);
 });
 
-test('losing a second control-plane host during a reboot loses the etcd quorum', () => {
+long(test)('losing a second control-plane host during a reboot loses the etcd quorum', () => {
   const { inventory, plan } = pair();
   const faulty = withFault(inventory, plan, { host: 'master-2', step: 'reboot-master-1' })!;
   const { impacts } = simulate(inventory, faulty);

@@ -9,6 +9,7 @@ import { runbook } from '../../input/runbooks/helpers.js';
 import { clusterOf } from '../../kubernetes/procedure/sites.js';
 import { concernsOf } from '../../procedures/judge.js';
 import { catalogueRules } from '../judge/rules.js';
+import { long } from '../../long.js';
 
 const BALANCER = {
   name: 'api',
@@ -122,7 +123,7 @@ const rolling = (...commands: string[]) => [
   'done',
 ];
 
-test('a script that leaves keepalived stopped on both hosts fails, and its twin passes', () => {
+long(test)('a script that leaves keepalived stopped on both hosts fails, and its twin passes', () => {
   assert.match(judge(rolling('stop keepalived', 'restart haproxy'), []).text, 'outage/api-unavailable');
   for (const careful of [
     rolling('stop keepalived', 'restart haproxy', 'start keepalived'),
@@ -134,7 +135,7 @@ test('a script that leaves keepalived stopped on both hosts fails, and its twin 
   }
 });
 
-test('a script that the input does not show protects nothing', () => {
+long(test)('a script that the input does not show protects nothing', () => {
   const lines = ['stop keepalived', 'stop haproxy', 'start keepalived', 'start haproxy'].map(
     (one) => `ssh lb-1 systemctl ${one}; sleep 300`,
   );

@@ -5,6 +5,7 @@ import { createRunCache } from '../../../src/engine/simulate/explore/run-cache.j
 import { simulationWork } from '../../../src/advice/mitigations/simulate.js';
 import { runToCompletion, type RunRequest, simulateRequest } from '../../../src/engine/simulate/explore/work.js';
 import { readPair } from '../../properties/generate.js';
+import { long } from '../../long.js';
 
 const test = suite('run cache');
 
@@ -38,7 +39,7 @@ const pair = readPair(
   },
 );
 
-test('cached runs give the same result as simulating each scenario', () => {
+long(test)('cached runs give the same result as simulating each scenario', () => {
   const work = simulationWork(pair.inventory, pair.plan);
   let step = work.next();
   while (!step.done) step = work.next(step.value.map(simulateRequest));

@@ -4,6 +4,7 @@ import { deletesOf } from '../../../src/model/effects.js';
 import { parseCommand } from '../../../src/input/runbooks/commands/parse.js';
 import { describeStepEffect } from '../../../src/report/sections/plan-summary.js';
 import { of, span, timelineOf } from './timeline.js';
+import { long } from '../../long.js';
 
 const test = suite('run steps with declared effects');
 const MORE = '  etcd: { topology: stacked, rejoin: 0s }';
@@ -28,7 +29,7 @@ test('the nodes in affects go down if it names no component', () => {
   assert.is(below('affects: { nodes: [worker-3] }'), 1, 'without a mode, both are simulated');
 });
 
-test('a reboot command returns at once, so without a wait the next host may go down too', () => {
+long(test)('a reboot command returns at once, so without a wait the next host may go down too', () => {
   const lost = (rest = '') => {
     const steps = [1, 2, 3].map((n) => `{ id: r${n}, action: run, command: ssh cp-${n} sudo reboot${rest} }`);
     return of(timelineOf({ version: 'v1.31.4', more: MORE, steps }), 'etcd-no-quorum').map(({ certainty }) => certainty);

@@ -10,17 +10,21 @@ import { createHostRanking } from '../../../src/engine/simulate/scheduler/host-r
 import { compareMitigations, compareWithFullExploration, inputsOf, PLANS } from '../../bench/screening.js';
 import { planOf, rollingPatch } from '../../bench/production-cluster.js';
 import { propertyTests, randomIntegers } from '../../property.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('large clusters');
 const property = propertyTests(test);
 
 for (const name of ['rolling patch', 'control plane, then workers'] as const)
-  test(`${name}: the faster screening of large clusters reports the same as a full exploration`, () => {
-    const result = compareWithFullExploration({ workers: 37, mixed: true }, PLANS[name], 30);
-    assert.ok(result.screened);
-    assert.ok(result.compared > 20);
-    assert.equal(result.lost, []);
-  });
+  longExcept(test, ['control plane, then'])(
+    `${name}: the faster screening of large clusters reports the same as a full exploration`,
+    () => {
+      const result = compareWithFullExploration({ workers: 37, mixed: true }, PLANS[name], 30);
+      assert.ok(result.screened);
+      assert.ok(result.compared > 20);
+      assert.equal(result.lost, []);
+    },
+  );
 
 test('mitigations get the same verdicts on the affected workloads alone as on all workloads', () => {
   const result = compareMitigations({ workers: 40, autoscaled: true }, PLANS['rolling patch']);
@@ -29,7 +33,7 @@ test('mitigations get the same verdicts on the affected workloads alone as on al
   assert.ok(result.durationError < 0.05, `${result.durationError}`);
 });
 
-test('mitigations are simulated with all workloads when a batch leaves little free capacity', () => {
+long(test)('mitigations are simulated with all workloads when a batch leaves little free capacity', () => {
   const result = compareMitigations({ workers: 40, autoscaled: true }, [rollingPatch(18)]);
   assert.ok(result.mitigations > 0);
   assert.is(result.reducedRuns, 0);
@@ -42,7 +46,7 @@ test('screening is not used if a drain may time out, because the run with maximu
   assert.is(runToCompletion(screenScenarios(search, inventory, plan, 6)), undefined);
 });
 
-test('the pods of every node are simulated, not only those of the first few hundred', () => {
+long(test)('the pods of every node are simulated, not only those of the first few hundred', () => {
   const names = Array.from({ length: 400 }, (_, index) => `app-${index}`);
   const spec = {
     nodes: [{ name: 'cp', roles: ['control-plane'] }, ...names.map((name) => ({ name: `node-${name}` }))],

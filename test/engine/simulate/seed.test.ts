@@ -6,6 +6,7 @@ import { seededShuffler } from '../../../src/engine/simulate/explore/shuffle.js'
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
 import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { readPair } from '../../properties/generate.js';
+import { long } from '../../long.js';
 
 const test = suite('sampling seed');
 
@@ -44,7 +45,7 @@ const { inventory, plan } = readPair(
 const explored = (limit: number, seed?: number): Exploration => runToCompletion(explore(inventory, plan, limit, { seed }));
 const choicesOf = ({ runs }: Exploration) => runs.map((run: Run) => JSON.stringify([...run.taken].sort(([a], [b]) => (a < b ? -1 : 1))));
 
-test('a seed reproducibly selects other scenarios, and keeps the fixed ones', () => {
+long(test)('a seed reproducibly selects other scenarios, and keeps the fixed ones', () => {
   const [fixed, one, again, other] = [explored(80), explored(80, 1), explored(80, 1), explored(80, 2)];
   assert.equal(choicesOf(one), choicesOf(again));
   assert.is.not(JSON.stringify(choicesOf(one)), JSON.stringify(choicesOf(fixed)));

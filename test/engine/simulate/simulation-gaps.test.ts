@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { verdictOfReport } from '../../../src/engine/decision/verdict.js';
 import { CLUSTER, doubtsOf, lintRunbook, lintSteps } from '../../input/runbooks/helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('gaps of steps');
 
@@ -65,7 +66,7 @@ for (const [message, steps, correction, cluster = { spec }] of [
     assert.is(twin.timelines[0].coverage.simulated, steps.length);
   });
 
-test('a stop is a doubt after a step has changed how a stopped node is treated', () => {
+long(test)('a stop is a doubt after a step has changed how a stopped node is treated', () => {
   const base = CLUSTER.replace('name: cp-1,', 'name: cp-1, kubelet: { shutdownGracePeriod: 30s },');
   const doubts = (set, ...steps) => doubtsOf(lintSteps([{ action: 'configure', set }, ...steps], { base })).map(({ message }) => message);
   const reboot = { action: 'reboot', node: 'cp-1' };

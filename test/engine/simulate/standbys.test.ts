@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deployment, drainOf, lintScript, service, workers } from '../../plugins/addons/cli-lint.js';
 import type { Json } from '../../plugins/addons/helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('a standby in another Deployment');
 
@@ -25,7 +26,7 @@ test('the standby itself is no endpoint', () => {
   assert.is(outageOf(cluster(...STANDBY), 'n2'), '');
 });
 
-test('another program, a member of another cluster, a fixed role or a Pending pod is no standby', () => {
+long(test)('another program, a member of another cluster, a fixed role or a Pending pod is no standby', () => {
   for (const other of [
     [],
     deployment('pooler', ['n2'], { ...MEMBER, image: 'example.com/pooler:1' }),

@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { impactsOfKind, simulateSmall } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('the surge step');
 
@@ -38,7 +39,7 @@ function outagesWith(surged: readonly string[], more: object = {}) {
   return impactsOfKind(timeline, 'service-unreachable').map(({ target }) => target);
 }
 
-test('a surge protects its workloads in every batch, and hides no outage of another', () => {
+long(test)('a surge protects its workloads in every batch, and hides no outage of another', () => {
   const ofApi = outagesWith([]).filter((target) => target === 'shop/api');
   assert.ok(ofApi.length > 1);
   assert.equal(outagesWith(['web']), ofApi);

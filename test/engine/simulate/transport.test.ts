@@ -9,6 +9,7 @@ import type { FailureDetection } from '../../../src/engine/simulate/connections/
 import { retransmissionTimeoutAt, nextKeepAliveProbeAt, nextRetransmissionAt } from '../../../src/model/tcp-timers.js';
 import { runToCompletion } from '../../../src/engine/simulate/explore/work.js';
 import { intervals, simulateTexts, readTexts } from './story.js';
+import { long } from '../../long.js';
 
 const test = suite('dead connections');
 
@@ -234,7 +235,7 @@ test('rebooting a single balancer makes the API unreachable', () => {
   assert.equal(intervals(graceful, 'api-unavailable'), { all: ['0:00 to 10:00, all'] });
 });
 
-test('a /readyz monitor keeps members down for exactly the versions with the /readyz defect', () => {
+long(test)('a /readyz monitor keeps members down for exactly the versions with the /readyz defect', () => {
   const f5 = inventory(
     'vendor: f5-bigip, serviceDownAction: reset, monitor: { type: https, interval: 5s, timeout: 16s, path: /readyz }',
     SILENT,
@@ -254,21 +255,24 @@ test('a /readyz monitor keeps members down for exactly the versions with the /re
     );
 });
 
-test('API servers that already have the /readyz defect may stay marked down after a restart, but this is only possible, not likely', () => {
-  const f5 = (version: string) =>
-    inventory(
-      'vendor: f5-bigip, serviceDownAction: reset, monitor: { type: https, interval: 5s, timeout: 16s, path: /readyz }',
-      SILENT,
-    ).replace('kubernetesVersion: v1.24.9', `kubernetesVersion: ${version}`);
-  const reboot = (node: string) => `id: ${node}, action: reboot, node: ${node}, mode: abrupt, duration: 3m`;
-  const dark = (version: string) =>
-    simulateTexts(f5(version), plan(reboot('cp-1'), reboot('cp-2'))).impacts.filter(
-      ({ kind, fraction, worst }) => kind === 'api-unavailable' && fraction === 1 && worst.to === null,
-    );
-  const found = dark('v1.18.6');
-  assert.ok(found.length > 0 && found.every(({ certainty, to }) => certainty === 'possible' || to !== null));
-  assert.equal(dark('v1.18.8'), []);
-});
+long(test)(
+  'API servers that already have the /readyz defect may stay marked down after a restart, but this is only possible, not likely',
+  () => {
+    const f5 = (version: string) =>
+      inventory(
+        'vendor: f5-bigip, serviceDownAction: reset, monitor: { type: https, interval: 5s, timeout: 16s, path: /readyz }',
+        SILENT,
+      ).replace('kubernetesVersion: v1.24.9', `kubernetesVersion: ${version}`);
+    const reboot = (node: string) => `id: ${node}, action: reboot, node: ${node}, mode: abrupt, duration: 3m`;
+    const dark = (version: string) =>
+      simulateTexts(f5(version), plan(reboot('cp-1'), reboot('cp-2'))).impacts.filter(
+        ({ kind, fraction, worst }) => kind === 'api-unavailable' && fraction === 1 && worst.to === null,
+      );
+    const found = dark('v1.18.6');
+    assert.ok(found.length > 0 && found.every(({ certainty, to }) => certainty === 'possible' || to !== null));
+    assert.equal(dark('v1.18.8'), []);
+  },
+);
 
 test('a balancer that closes the connections of a disabled member leaves no stale clients when its host stops', () => {
   const out = (operation: string, wait: string) =>
@@ -292,7 +296,7 @@ test('a balancer that closes the connections of a disabled member leaves no stal
   assert.ok(left(lvs(false), 'remove', '1s'));
 });
 
-test('a flow that the load balancer silently times out is detected by the next keepalive, unless such packets are dropped', () => {
+long(test)('a flow that the load balancer silently times out is detected by the next keepalive, unless such packets are dropped', () => {
   const f5 = (more: string) => `vendor: f5-bigip, serviceDownAction: none, monitor: none, ${more}`;
   const idle = (mode: string, tells: boolean) =>
     seconds(

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { of, timelineOf } from './timeline.js';
+import { long } from '../../long.js';
 
 const test = suite('simulate/uneven-members');
 
@@ -57,7 +58,7 @@ const loop = (target: string) => `each: { nodes: ${target}, batch: 1 }
         - { id: b, action: reboot, mode: graceful, duration: 4m, gate: node-ready }
         - { id: u, action: uncordon, duration: 1s, gate: pods-ready }`;
 
-test('moved pods are likely on separate nodes, but possibly all on one', () => {
+long(test)('moved pods are likely on separate nodes, but possibly all on one', () => {
   const timeline = timelineOf({ version: 'v1.30.8', workers: 1, nodes, more: DNS, steps: [loop(`[${named.join(', ')}]`)] });
   const outages = of(timeline, 'dns-resolution').filter(({ fraction, covered }) => fraction === 1 && !covered);
   assert.ok(

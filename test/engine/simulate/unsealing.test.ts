@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { budget, madeBy, nodes, simulateOnDump, pod, serviceOf } from './dumps.js';
 import { impactsOfKind } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('a Vault that starts sealed');
 
@@ -41,7 +42,7 @@ test('without unsealing, the budget blocks the second drain; without a budget, a
   assert.is(silent[0]?.target, 'db/vault');
 });
 
-test('auto-unsealed servers, agents and other programs are Ready once started', () => {
+long(test)('auto-unsealed servers, agents and other programs are Ready once started', () => {
   const endless = (...of: Parameters<typeof vault>) =>
     impactsOfKind(simulateOnDump(vault(...of), [roll]), 'drain-blocked').some(({ worst }) => worst.to === null);
   assert.ok(endless());

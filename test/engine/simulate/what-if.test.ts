@@ -5,6 +5,7 @@ import type { Answers } from '../../../src/model/answers.js';
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { simulate } from '../../../src/advice/mitigations/simulate.js';
+import { long } from '../../long.js';
 
 const test = suite('what-if analysis');
 const root = new URL('../../../', import.meta.url);
@@ -137,7 +138,7 @@ test('an extra failure that causes two outages reports both', () => {
   assert.equal([quorum.from, quorum.to], [0, 550_000]);
 });
 
-test('the safe wait lasts until etcd has rejoined in every timing; a harmless plan needs none', () => {
+long(test)('the safe wait lasts until etcd has rejoined in every timing; a harmless plan needs none', () => {
   const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s');
   const { waits } = answers(slow, plan(reboot('a'), reboot('b')));
   assert.equal(
@@ -162,7 +163,7 @@ test('the safe wait lasts until etcd has rejoined in every timing; a harmless pl
   );
 });
 
-test('if the safe waits exceed the window, those that fit are reported separately', () => {
+long(test)('if the safe waits exceed the window, those that fit are reported separately', () => {
   const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s');
   const rolled = ['a', 'b', 'c'].map((node) => reboot(node));
   const tight = plan(...rolled).replace('duration: 20m', 'duration: 7m');
@@ -172,7 +173,7 @@ test('if the safe waits exceed the window, those that fit are reported separatel
   assert.is(answers(slow, plan(...rolled).replace('duration: 20m', 'duration: 6m')).waits.within, undefined, 'none does');
 });
 
-test('in a long plan, all batches of a step get the same safe wait', () => {
+long(test)('in a long plan, all batches of a step get the same safe wait', () => {
   const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s');
   // With this many steps, the limit on executions allows one attempt for each step, but not one for each batch.
   const pauses = Array.from({ length: 98 }, (_, index) => `{ id: pause-${index}, action: wait, duration: 1s }`);
@@ -216,7 +217,7 @@ test('stopping halfway is worse than continuing, and the leftover state is repor
   );
 });
 
-test('the what-if results are the same for a list of steps, an each loop and batches', () => {
+long(test)('the what-if results are the same for a list of steps, an each loop and batches', () => {
   const slow = cluster(3).replace('rejoin: 10s', 'rejoin: 50s');
   const list = answers(slow, plan(reboot('a'), reboot('b'), reboot('c')));
   const called = (id: string) =>
@@ -234,7 +235,7 @@ test('the what-if results are the same for a list of steps, an each loop and bat
   assert.equal(answers(slow, plan(`{ id: all, action: reboot, nodes: [a, b, c], batch: 1, ${how} }`)), called('all'));
 });
 
-test('stopping a rolling step leaves one batch cordoned, also with merged batches', () => {
+long(test)('stopping a rolling step leaves one batch cordoned, also with merged batches', () => {
   const { stops } = answers(
     cluster(3),
     plan('{ id: roll, each: { role: worker, batch: 2 }, steps: [{ id: empty, action: drain }, { id: open, action: uncordon }] }'),
@@ -249,7 +250,7 @@ test('stopping a rolling step leaves one batch cordoned, also with merged batche
   );
 });
 
-test('with many abort points, some batches of each step are sampled, and the total is reported', () => {
+long(test)('with many abort points, some batches of each step are sampled, and the total is reported', () => {
   const names = Array.from({ length: 150 }, (_, index) => `n-${index}`);
   const many = cluster(3).replace(
     '    - { name: worker, count: 9',

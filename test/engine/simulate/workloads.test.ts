@@ -7,6 +7,7 @@ import { ENDPOINTS_LAG } from '../../../src/engine/simulate/engine/timing.js';
 import type { Timeline } from '../../../src/model/timeline.js';
 import type { ImpactKind } from '../../../src/model/impacts/kinds.js';
 import { impactsOfKind, pairOf, simulateSmall, web, WEB_SERVICE } from './small.js';
+import { long } from '../../long.js';
 
 const test = suite('workloads and their pods');
 
@@ -234,7 +235,7 @@ test('a replacement obeys its nodeSelector, taints and spreading', () => {
   assert.ok(drained({ labels: { tier: 'edge' }, taints: [{ key: 'gpu', effect: 'NoSchedule' }] }, { tolerations: [] }).length > 0);
 });
 
-test('a pod with a local volume waits for its host, indefinitely if that is replaced', () => {
+long(test)('a pod with a local volume waits for its host, indefinitely if that is replaced', () => {
   const kafka = web({ name: 'kafka', kind: 'StatefulSet', volumes: [{ type: 'local' }], budget: { maxUnavailable: 1 } });
   const flags = { ignoreDaemonsets: true, timeout: '15m' };
   const of = (action: string) =>
@@ -449,7 +450,7 @@ test('NoExecute evicts pods regardless of budgets, NoSchedule does not, and remo
   assert.ok(everywhere(taint('maint:NoExecute'), taint('maint:NoExecute-'))?.to);
 });
 
-test('rescheduled pods are disrupted again, at the latest with their last possible node', () => {
+long(test)('rescheduled pods are disrupted again, at the latest with their last possible node', () => {
   const drain = (...nodes: string[]) => ({ id: `drain ${nodes.join()}`, action: 'drain', nodes, flags: { ignoreDaemonsets: true } });
   const restart = (...nodes: string[]) => ({ id: `reboot ${nodes.join()}`, action: 'reboot', nodes, mode: 'graceful', duration: '3m' });
   const outages = (workers: number, ...steps: Record<string, unknown>[]) => {
@@ -574,7 +575,7 @@ test('pods are evicted from group nodes that stay down, unless so many are down 
   assert.is(impactsOfKind(simulateSmall({ steps: started }), 'pod-eviction')[0]?.to, 660_000);
 });
 
-test('evictions from hosts also pause while too many nodes are NotReady', () => {
+long(test)('evictions from hosts also pause while too many nodes are NotReady', () => {
   const nodes = [1, 2, 3, 4, 5].map((n) => `worker-${n}`);
   const replaced = (away: readonly string[]) =>
     simulateSmall({
@@ -621,7 +622,7 @@ test('DNS pods go down with undrained group nodes, and stay endpoints until thos
   assert.ok(outage!.to! - outage!.from >= 45_000, 'the grace period and one look of the controller');
 });
 
-test('DNS pods are scheduled in a cluster of named workers without a control plane', () => {
+long(test)('DNS pods are scheduled in a cluster of named workers without a control plane', () => {
   const workers = ['w-1', 'w-2', 'w-3', 'w-4'].map((name) => ({ name }));
   const dns = {
     provider: 'coredns',
@@ -695,7 +696,7 @@ test('a workload with unknown pod locations is certainly affected by draining al
   assert.equal(drained(100, 'worker-2'), [undefined, true], 'said, as what is assumed');
 });
 
-test('draining all nodes without uncordoning leaves pods Pending, listed or not', () => {
+long(test)('draining all nodes without uncordoning leaves pods Pending, listed or not', () => {
   const web = { name: 'web', namespace: 'shop', kind: 'Deployment', replicas: 2 };
   const drained = (count: number, batch: number, budget?: object) =>
     simulateSmall({
@@ -715,7 +716,7 @@ test('draining all nodes without uncordoning leaves pods Pending, listed or not'
   assert.is(impactsOfKind(drained(3, 1, { minAvailable: 1 }), 'drain-blocked')[0]?.to, null, 'the budget waits for pods that have no node');
 });
 
-test('a node with unknown labels is assumed to lack those that other nodes list; zones and roles count as labels', () => {
+long(test)('a node with unknown labels is assumed to lack those that other nodes list; zones and roles count as labels', () => {
   const pending = (edge: object, nodeSelector: Record<string, string>, labels = nodeSelector) =>
     impactsOfKind(
       simulateSmall({
@@ -741,7 +742,7 @@ test('a node with unknown labels is assumed to lack those that other nodes list;
   assert.equal([assumed(), assumed({ disk: 'ssd' })], [['every node whose labels are unknown'], []], 'what is assumed is said');
 });
 
-test('k3s and RKE2 servers with unknown taints take pods', () => {
+long(test)('k3s and RKE2 servers with unknown taints take pods', () => {
   const pending = (version: string, masters = {}) =>
     impactsOfKind(
       simulateSmall({
@@ -756,7 +757,7 @@ test('k3s and RKE2 servers with unknown taints take pods', () => {
   assert.is(pending('v1.30.4+k3s1', { taints: [{ key: 'CriticalAddonsOnly', value: 'true', effect: 'NoExecute' }] }), 1);
 });
 
-test('unlisted pods of a cluster without workers run on its servers, where their budget applies', () => {
+long(test)('unlisted pods of a cluster without workers run on its servers, where their budget applies', () => {
   const blocked = (budget: object) =>
     impactsOfKind(
       simulateSmall({
@@ -776,38 +777,41 @@ test('unlisted pods of a cluster without workers run on its servers, where their
   assert.equal([blocked({ maxUnavailable: 0 }), blocked({ maxUnavailable: 1 })], [true, false]);
 });
 
-test('unlisted pods with local or zonal volumes are certainly affected if the plan disrupts all nodes, and otherwise possibly', () => {
-  const pending = (type: string, target: object, workers: readonly Record<string, unknown>[]) => {
-    const timeline = simulateSmall({
-      workers,
-      masters: { zone: 'a' },
-      spec: { workloads: [{ name: 'db', namespace: 'shop', kind: 'StatefulSet', replicas: 1, volumes: [{ type }] }] },
-      steps: [
-        {
-          id: 'roll',
-          each: { batch: 1, ...target },
-          steps: [{ action: 'drain', flags: { ignoreDaemonsets: true } }, { action: 'reboot', duration: '10m' }, { action: 'uncordon' }],
-        },
-      ],
-    });
-    const found = impactsOfKind(timeline, 'pods-pending');
-    assert.ok(
-      found.every(({ from, to }) => to !== null && to - from >= 600_000 && to - from < 700_000),
-      'for as long as its node',
-    );
-    return found.map(({ certainty }) => certainty);
-  };
-  const all = { role: 'worker' };
-  const group = [{ name: 'worker', count: 6 }];
-  assert.equal(pending('local', all, group), ['certain']);
-  assert.equal(pending('local', { nodes: ['worker-2'] }, group), ['possible']);
-  assert.equal(pending('persistentVolumeClaim', all, group), []);
-  const zones = (...names: string[]) => names.map((zone, index) => ({ name: `w-${index}`, zone }));
-  assert.equal(pending('zonal', all, zones('a', 'b', 'c')), ['certain'], 'each zone has one node');
-  assert.equal(pending('zonal', all, zones('a', 'a', 'b')), ['possible'], 'one of two zones has another node');
-  assert.equal(pending('zonal', all, zones('a', 'a', 'b', 'b')), [], 'each zone has another node');
-  assert.equal(pending('zonal', { nodes: ['w-0'] }, zones('a', 'b', 'c')), ['possible']);
-});
+long(test)(
+  'unlisted pods with local or zonal volumes are certainly affected if the plan disrupts all nodes, and otherwise possibly',
+  () => {
+    const pending = (type: string, target: object, workers: readonly Record<string, unknown>[]) => {
+      const timeline = simulateSmall({
+        workers,
+        masters: { zone: 'a' },
+        spec: { workloads: [{ name: 'db', namespace: 'shop', kind: 'StatefulSet', replicas: 1, volumes: [{ type }] }] },
+        steps: [
+          {
+            id: 'roll',
+            each: { batch: 1, ...target },
+            steps: [{ action: 'drain', flags: { ignoreDaemonsets: true } }, { action: 'reboot', duration: '10m' }, { action: 'uncordon' }],
+          },
+        ],
+      });
+      const found = impactsOfKind(timeline, 'pods-pending');
+      assert.ok(
+        found.every(({ from, to }) => to !== null && to - from >= 600_000 && to - from < 700_000),
+        'for as long as its node',
+      );
+      return found.map(({ certainty }) => certainty);
+    };
+    const all = { role: 'worker' };
+    const group = [{ name: 'worker', count: 6 }];
+    assert.equal(pending('local', all, group), ['certain']);
+    assert.equal(pending('local', { nodes: ['worker-2'] }, group), ['possible']);
+    assert.equal(pending('persistentVolumeClaim', all, group), []);
+    const zones = (...names: string[]) => names.map((zone, index) => ({ name: `w-${index}`, zone }));
+    assert.equal(pending('zonal', all, zones('a', 'b', 'c')), ['certain'], 'each zone has one node');
+    assert.equal(pending('zonal', all, zones('a', 'a', 'b')), ['possible'], 'one of two zones has another node');
+    assert.equal(pending('zonal', all, zones('a', 'a', 'b', 'b')), [], 'each zone has another node');
+    assert.equal(pending('zonal', { nodes: ['w-0'] }, zones('a', 'b', 'c')), ['possible']);
+  },
+);
 
 test('unlisted pods are spread, so a large batch possibly but not likely has all of them', () => {
   const [outage] = impactsOfKind(
@@ -857,7 +861,7 @@ test('unlisted pods with local volumes and with zonal volumes are each reported 
   );
 });
 
-test('unlisted pods with local volumes may all be in one batch', () => {
+long(test)('unlisted pods with local volumes may all be in one batch', () => {
   const hits = (batch: number) =>
     impactsOfKind(
       simulateSmall({

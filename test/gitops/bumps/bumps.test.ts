@@ -6,6 +6,7 @@ import { folderWith, root } from '../../cli/premortem.js';
 import { object, texts } from '../pull-request.js';
 import { diffOf } from './diff.js';
 import { cluster, clusterApi, kubespray, SOURCES, talconfig, terraformPlan, update, upgradePlan } from './repositories.js';
+import { long } from '../../long.js';
 
 const SKIPPED = 'manifest/skipped-minor';
 /** k3s 1.32 brings new major versions of containerd and Traefik. */
@@ -13,7 +14,7 @@ const BUNDLED = ['manifest/bundled-component', 'manifest/bundled-component'];
 const plan = (version: string, more = {}) => ({ 'upgrade.yaml': upgradePlan('server', { version, ...more }) });
 const k3s = cluster({ suffix: '+k3s1' });
 
-test('the version of a new upgrade Plan is compared with the version in the snapshot', () => {
+long(test)('the version of a new upgrade Plan is compared with the version in the snapshot', () => {
   const { lineOf } = diffOf(k3s, plan('v1.32.3+k3s1'));
   assert.is(lineOf('control-plane/skipped-minor'), 'upgrade.yaml: version: v1.32.3+k3s1');
 });
@@ -23,7 +24,7 @@ test('a skipped minor version is reported even if the snapshot has no server ver
   assert.equal(rules, [SKIPPED]);
 });
 
-test('an ignore comment on the version line suppresses the findings of the simulated upgrade', () => {
+long(test)('an ignore comment on the version line suppresses the findings of the simulated upgrade', () => {
   const text = texts(plan('v1.32.4+k3s1'))['upgrade.yaml']!.replace(
     '+k3s1',
     '+k3s1 # premortem-ignore: control-plane/* -- rehearsed on a copy',
@@ -107,7 +108,7 @@ test('a bump is not simulated on the snapshot of a different cluster', () => {
   }
 });
 
-test('a Talos bump reboots as many nodes at once as tuppr allows', () => {
+long(test)('a Talos bump reboots as many nodes at once as tuppr allows', () => {
   const talos = (version: string, parallelism = 1) => ({
     'talos.yaml': object('tuppr.home-operations.com/v1alpha1', 'TalosUpgrade', 'talos', { talos: { version }, parallelism }),
     ...talconfig('v1.30.4', version),
@@ -133,7 +134,7 @@ test('Terraform source is listed as not checked, with instructions for checking 
   assert.match(remarks, 'terraform show -json');
 });
 
-test('reports do not quote other values of a Terraform plan', async () => {
+long(test)('reports do not quote other values of a Terraform plan', async () => {
   const changes = [update('aws_eks_cluster', { version: '1.30', note: 'a "private" value' }, { version: '1.32' })];
   const base = cluster(SOURCES['EKS']!.cluster);
   const head = { ...base, 'tfplan.json': JSON.stringify({ resource_changes: changes }) };
@@ -158,7 +159,7 @@ test('replacing a cluster, or raising a minimum version that is already met, is 
   assert.not.match(remarks, 'Version bump');
 });
 
-test('the inline pools of a GKE cluster are upgraded before its control plane, as in the provider', () => {
+long(test)('the inline pools of a GKE cluster are upgraded before its control plane, as in the provider', () => {
   const at = (version) => ({ name: 'east', min_master_version: version, node_pool: [{ name: 'general', version }] });
   const base = cluster(SOURCES.GKE.cluster);
   const skew = (files) => diffOf(base, files).rules.filter((rule) => /skew|newer/.test(rule));
@@ -174,7 +175,7 @@ test('a version bump is detected between two Terraform states', () => {
   assert.equal(diffOf(state('1.30'), state('1.32')).rules, [SKIPPED]);
 });
 
-test('Kubespray drain settings of the wrong type do not make the generated plan invalid', () => {
+long(test)('Kubespray drain settings of the wrong type do not make the generated plan invalid', () => {
   const settings = { drain_timeout: '{{ timeout }}', drain_grace_period: 1.5 };
   assert.is(diffOf({ ...cluster(), ...kubespray('1.30.4') }, kubespray('1.30.5', 'east', settings)).status, 0);
 });

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { IDLE_DRILL } from '../pull-request.js';
 import { diffOf } from './diff.js';
 import { clusterApi, kubespray, upgradePlan } from './repositories.js';
+import { long } from '../../long.js';
 
 const inventory = (name: string, version: string) => ({
   apiVersion: 'premortem.dev/v1alpha1',
@@ -13,13 +14,13 @@ const inventory = (name: string, version: string) => ({
 
 const clusters = { ...IDLE_DRILL, 'clusters.yaml': [inventory('east', 'v1.30.4'), inventory('west', 'v1.28.4')] };
 
-test('a version bump is simulated only on its own cluster when an inventory file has several', () => {
+long(test)('a version bump is simulated only on its own cluster when an inventory file has several', () => {
   const { rules, remarks } = diffOf({ ...clusters, ...kubespray('1.30.4') }, kubespray('1.31.7'));
   assert.equal(rules, []);
   assert.match(remarks, 'simulated on east');
 });
 
-test('Cluster API waits for a healthy control plane between machines', () => {
+long(test)('Cluster API waits for a healthy control plane between machines', () => {
   const { rules, remarks } = diffOf({ ...clusters, ...clusterApi('v1.30.4', 'v1.30.4') }, clusterApi('v1.31.7', 'v1.30.4'));
   assert.equal(rules, []);
   assert.match(remarks, 'simulated on east');

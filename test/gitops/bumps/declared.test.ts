@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { budget, IDLE_DRILL, object, snapshot } from '../pull-request.js';
 import { diffOf } from './diff.js';
 import { cluster, clusterApi, kubespray, SOURCES, talconfig, terraformPlan, update } from './repositories.js';
+import { long } from '../../long.js';
 
 const test = suite('bumps: with the rest of the repository');
 const flowSchema = { 'apps/flow.yaml': object('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema', 'batch', {}) };
@@ -31,7 +32,7 @@ test('the versions of node pools must stay within the supported skew', () => {
   assert.equal(diffOf({ ...clusterApi('v1.30.0', 'v1.30.0'), ...pool('v1.30.0') }, pool('v1.31.0')).rules, ['manifest/nodes-newer']);
 });
 
-test('a Cluster API bump is simulated on the only snapshot with its version, unless that is the management cluster', () => {
+long(test)('a Cluster API bump is simulated on the only snapshot with its version, unless that is the management cluster', () => {
   const remarks = (...more: object[]) =>
     diffOf({ ...IDLE_DRILL, 'cluster.json': snapshot(...more), ...clusterApi('v1.30.4', 'v1.30.4') }, clusterApi('v1.30.5', 'v1.30.5'))
       .remarks;

@@ -5,6 +5,7 @@ import { app, drainCommand, filesOf, json, run } from '../../engine/decision/clu
 import { requires } from '../../requires.js';
 import { hasRenderers } from '../pull-request.js';
 import { collected } from './applies.js';
+import { long } from '../../long.js';
 
 const test = suite('edits/plans');
 const rendering = requires(test, 'kustomize and helm', hasRenderers);
@@ -89,14 +90,14 @@ test('a k8s task merges by default, so a second limit is rejected', () => {
   expect(judged(playbook(`{ definition: ${HALF} }`)), /error manifest\/rejected/);
 });
 
-test('an edit protects only the steps after it, and a restored state is not reported', () => {
+long(test)('an edit protects only the steps after it, and a restored state is not reported', () => {
   const blocked = [web([1, 2], { maxUnavailable: 0 })];
   expect(judged(script(DRAIN, APPLY), HALF, blocked), BLOCKS);
   expect(judged(script('kubectl delete -f m/a.yaml', DRAIN, WAIT, APPLY), STRICT, blocked), PASSES);
   expect(judged(script('kubectl -n shop delete pdb web', DRAIN), STRICT, blocked), /^review-first[^]*manifest\/budget-removed/);
 });
 
-test('a manifest beside the snapshot is not taken for the state before the plan', () => {
+long(test)('a manifest beside the snapshot is not taken for the state before the plan', () => {
   const files = { ...filesOf([web([1, 2], { maxUnavailable: 0 })]), 'm/a.yaml': HALF };
   const verdictOf = (...lines) => json({ ...files, ...script(...lines) }, 'lint', 'plan.sh').verdict.code;
   assert.is(verdictOf(DRAIN, APPLY), 'do-not-start');
@@ -121,14 +122,14 @@ for (const command of [
 ])
   test(`the repository does not show the result of: ${command}`, () => expect(judged(script(command, DRAIN), HALF), DOUBT));
 
-test('a new pod template decides where the pods of a later drain can go', () => {
+long(test)('a new pod template decides where the pods of a later drain can go', () => {
   const pinned = (node) => deployment({ pod: { nodeSelector: { 'kubernetes.io/hostname': node } } });
   expect(judged(script(APPLY, WAIT, DRAIN), pinned('worker-1')), BLOCKS);
   expect(judged(script(APPLY, WAIT, DRAIN), pinned('worker-3')), PASSES);
   expect(judged(script(APPLY), pinned('nowhere')), /error manifest\/pods-unschedulable/);
 });
 
-test('a field that the snapshot has dropped may start a rollout, and its value stays out of the report', () => {
+long(test)('a field that the snapshot has dropped may start a rollout, and its value stays out of the report', () => {
   const main = { args: ['--fast'], env: [{ name: 'MODE', value: 'zebra-4711' }] };
   const strategy = { type: 'Recreate' };
   expect(judged(script(APPLY, WAIT), deployment({ main, strategy })), /outage\/service-unreachable/);
@@ -139,7 +140,7 @@ test('a field that the snapshot has dropped may start a rollout, and its value s
   for (const format of ['json', 'html']) assert.not.match(run(files, 'lint', 'plan.sh', 'cluster.json', '-f', format).stdout, 'zebra-4711');
 });
 
-test('kubectl set changes the template', () => {
+long(test)('kubectl set changes the template', () => {
   expect(judged(script('kubectl -n shop set resources deploy/web --requests=cpu=900')), /error manifest\/pods-unschedulable/);
   expect(judged(script('kubectl -n shop set image deploy/web main=app:2', WAIT)), PASSES);
   expect(judged(script('kubectl -n shop set env deploy/web MODE=fast', WAIT)), PASSES);
@@ -212,7 +213,7 @@ test('a new webhook without a known backend, a Job and a deleted Service are dou
 
 const strict = () => [web([1, 2], { maxUnavailable: 0 })];
 
-test('a preparation under an unknown condition protects only the steps of its own branch', () => {
+long(test)('a preparation under an unknown condition protects only the steps of its own branch', () => {
   const scale = (replicas) => `kubectl -n shop scale deploy/web --replicas=${replicas}`;
   const verdictOf = (...lines) => judged(script(...lines), HALF, strict());
   const RELIED_ON = /^incomplete[^]*later steps may rely/;
@@ -255,12 +256,12 @@ for (const form of [
     }
   });
 
-test('a jump after the preparation, or one that ends the script, is no doubt', () => {
+long(test)('a jump after the preparation, or one that ends the script, is no doubt', () => {
   for (const body of [`${APPLY}; ${UNKNOWN} return 0; fi`, `${UNKNOWN} return 1; fi; ${APPLY}`, `${UNKNOWN} exit 0; fi; ${APPLY}`])
     expect(judged(script(`f() { ${body}; }; f`, DRAIN), HALF, strict()), PASSES);
 });
 
-test('a second copy of a budget that the plan does not apply never protects a drain', () => {
+long(test)('a second copy of a budget that the plan does not apply never protects a drain', () => {
   const verdictWith = (apps, manifest, file: string) => {
     const files = filesOf(apps);
     const dump = JSON.parse(files['cluster.json']);

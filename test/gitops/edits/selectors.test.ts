@@ -5,6 +5,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { root } from '../../cli/premortem.js';
 import { app, drainCommand, type Files, json, snapshotOf, WORKERS } from '../../engine/decision/cluster.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('edits/selectors');
 
@@ -97,11 +98,14 @@ for (const [form, cluster] of Object.entries({ 'an inventory': INVENTORY, 'a sna
       .join('\n');
 
   for (const select of SPELLINGS)
-    test(`with ${form}, this needs Ready pods with the label: ${select}`, () => {
-      assert.equal(harms(LABEL, WAIT, select), []);
-      assert.equal(harms(LABEL, select, WAIT), [OUTAGE]);
-      assert.equal(harms(select, LABEL, WAIT), [WITHOUT_PODS, OUTAGE]);
-    });
+    longExcept(test, ['inventory, this needs Ready pods with the label: kubectl set'])(
+      `with ${form}, this needs Ready pods with the label: ${select}`,
+      () => {
+        assert.equal(harms(LABEL, WAIT, select), []);
+        assert.equal(harms(LABEL, select, WAIT), [OUTAGE]);
+        assert.equal(harms(select, LABEL, WAIT), [WITHOUT_PODS, OUTAGE]);
+      },
+    );
 
   for (const task of [
     `k8s: { definition: ${service({ tier: 'front' })} }`,
@@ -135,7 +139,7 @@ for (const [form, cluster] of Object.entries({ 'an inventory': INVENTORY, 'a sna
     assert.equal(harms(patchLabels('sts/db'), select), [OUTAGE]);
   });
 
-  test(`with ${form}, kubectl label protects until the pods are replaced`, () => {
+  longExcept(test, ['a snapshot'])(`with ${form}, kubectl label protects until the pods are replaced`, () => {
     assert.equal(harms(LABEL_PODS, SELECT, LABEL, WAIT), []);
     assert.equal(harms('kubectl -n shop label pod web-0 web-1 tier=front', SELECT, LABEL, WAIT), []);
     assert.equal(harms(LABEL_PODS, SELECT), [WITHOUT_PODS]);

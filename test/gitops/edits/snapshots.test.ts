@@ -8,6 +8,7 @@ import { itemOf } from '../../../src/input/collect/snapshot.js';
 import { patchChange } from '../../../src/input/runbooks/objects/changes.js';
 import { drainCommand } from '../../engine/decision/cluster.js';
 import { clusterWith, collected, deployment, edited, FORMS, mainOf, outcomeOf } from './applies.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('edits/snapshots');
 
@@ -32,10 +33,12 @@ for (const [title, ...expected] of [
   ['an old resourceVersion', 'refused', 'refused', 'outage'],
   ['a removed API version', 'refused', 'refused', 'refused'],
 ])
-  test(`an apply with ${title} is no better with a snapshot than with a dump`, () =>
-    assert.equal(outcomes(served(), [APPLY], edited(title, served())), expected));
+  longExcept(test, ['an old resourceVersion', 'a removed API'])(
+    `an apply with ${title} is no better with a snapshot than with a dump`,
+    () => assert.equal(outcomes(served(), [APPLY], edited(title, served())), expected),
+  );
 
-test('a patch that removes a dropped field starts a rollout', () => {
+long(test)('a patch that removes a dropped field starts a rollout', () => {
   const patch = { spec: { minReadySeconds: 1, template: { spec: { containers: [{ name: 'main', args: null }] } } } };
   assert.equal(outcomes(served(), [`kubectl -n shop patch deploy web -p '${JSON.stringify(patch)}'`]), ['outage', 'outage', 'outage']);
 });
@@ -46,7 +49,7 @@ function rolling(replicas?: number) {
 }
 const STATUS = 'kubectl -n shop rollout status deploy/web';
 
-test('an omitted count of replicas is reset if it was applied', () => {
+long(test)('an omitted count of replicas is reset if it was applied', () => {
   const spec = { minAvailable: 1, selector: { matchLabels: { app: 'web' } } };
   const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'web', namespace: 'shop' }, spec };
   const commands = [APPLY, STATUS, ...[1, 2].flatMap((n) => [drainCommand(`worker-${n}`), `kubectl uncordon worker-${n}`])];
@@ -86,7 +89,7 @@ test('a rollout that only an assumed removal starts moves no pod out of the way 
   assert.is(outcomeOf(clusterWith('dump', rolling(1)), commands, manifest), 'outage');
 });
 
-test('a rollout that may not happen moves no pod out of the way of a drain', () => {
+long(test)('a rollout that may not happen moves no pod out of the way of a drain', () => {
   const commands = ['kubectl cordon worker-1', APPLY, STATUS, 'sleep 300', drainCommand('worker-1'), 'kubectl uncordon worker-1'];
   assert.equal(outcomes(served(rolling(1)), commands, rolling(1)), ['outage', 'outage', 'outage']);
 });

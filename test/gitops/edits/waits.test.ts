@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, filesOf, json, run } from '../../engine/decision/cluster.js';
 import { collected } from './applies.js';
+import { long } from '../../long.js';
 
 const test = suite('edits/waits');
 
@@ -59,14 +60,14 @@ for (const [name, change] of Object.entries(CHANGES))
     expect(judged(script(CORDON, change, DRAIN)), LOSES);
   });
 
-test('Helm waits only with --wait', () => {
+long(test)('Helm waits only with --wait', () => {
   const upgrade = 'helm -n shop upgrade web repo/web';
   expect(judged(script(CORDON, upgrade, DRAIN)), LOSES);
   assert.not.match(judged(script(CORDON, `${upgrade} --wait`, DRAIN)), LOSES);
   assert.not.match(judged(script(CORDON, upgrade, STATUS, DRAIN)), LOSES);
 });
 
-test('the update of a managed add-on protects only with its wait', () => {
+long(test)('the update of a managed add-on protects only with its wait', () => {
   const apps = [web()];
   apps[0][0].metadata.labels = { 'eks.amazonaws.com/component': 'web' };
   const loses = (...lines) => LOSES.test(judged(script(CORDON, ...lines, DRAIN), apps));
@@ -104,7 +105,7 @@ test('the script of a plan waits for the rollout that its gate waits for', () =>
   expect(run(files, 'fix', 'plan.yaml', 'cluster.json', '--emit', 'shell').stdout, /rollout status deployment\/web/);
 });
 
-test('the advice for a missing wait makes the script pass', () => {
+long(test)('the advice for a missing wait makes the script pass', () => {
   for (const lines of [[RESTART], [RESTART, AVAILABLE], [SET]]) {
     const files = { ...filesOf([web()]), ...script(CORDON, ...lines, DRAIN) };
     const { stdout } = run(files, 'fix', 'plan.sh', 'cluster.json', '--mitigate');
@@ -114,7 +115,7 @@ test('the advice for a missing wait makes the script pass', () => {
   }
 });
 
-test('any pod may be the one that a scale-down removes', () => {
+long(test)('any pod may be the one that a scale-down removes', () => {
   for (const workers of [
     [1, 2],
     [2, 1],
@@ -122,7 +123,7 @@ test('any pod may be the one that a scale-down removes', () => {
     expect(judged(script(`${K} scale deploy/web --replicas=1`, STATUS, DRAIN, CHANGES.scale), [web(workers)]), LOSES);
 });
 
-test('a paused Deployment rolls out when it is resumed', () => {
+long(test)('a paused Deployment rolls out when it is resumed', () => {
   expect(judged(script(CORDON, PAUSE, SET, RESUME, STATUS, DRAIN)), PASSES);
   expect(judged(script(CORDON, PAUSE, SET, 'sleep 600', DRAIN, RESUME)), LOSES);
   expect(judged(script(CORDON, PAUSE, RESUME, STATUS, DRAIN)), LOSES);
@@ -130,7 +131,7 @@ test('a paused Deployment rolls out when it is resumed', () => {
 });
 
 // Seed 7123 of `npm run lab -- plans`: the scheduler broke a tie in favor of the old node, and the drain took the only pod.
-test('a new pod may run on any node that is not cordoned', () => {
+long(test)('a new pod may run on any node that is not cordoned', () => {
   for (const change of [RESTART, SET]) expect(judged(script(change, STATUS, DRAIN)), LOSES);
   expect(judged(changePlan({ action: 'rollout', workload: 'shop/Deployment/web' }, ...commands(DRAIN))), LOSES);
   for (const other of ['worker-2', 'worker-3']) {
@@ -156,7 +157,7 @@ test('what kubectl refuses does not pass', () => {
     expect(judged(script(...lines)), DOUBT);
 });
 
-test('an undo returns to the pods of the earlier revision', () => {
+long(test)('an undo returns to the pods of the earlier revision', () => {
   expect(judged(script(SET, STATUS, UNDO, STATUS)), PASSES);
   expect(judged(script(SET, STATUS, CORDON, UNDO, STATUS, DRAIN)), PASSES);
   for (const change of [SET, RESTART]) expect(judged(script(CORDON, change, UNDO, STATUS, DRAIN)), LOSES);

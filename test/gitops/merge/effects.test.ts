@@ -4,6 +4,7 @@ import { rolloutPace } from '../../../src/kubernetes/rolling-update.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { budget, deployment, object, snapshot, texts } from '../pull-request.js';
 import { CONTAINER, configMap, edited, kustomization, merge, release, repository, service, web } from './repository.js';
+import { long } from '../../long.js';
 
 const test = suite('merge: the effect of a change');
 const IMAGE = { [`${CONTAINER}.image`]: 'example.com/web:2' };
@@ -32,7 +33,7 @@ test('a rollout is reported if it stops all of several pods', () => {
   assert.equal(merge({ web: web({}, 1), service: service() }, { web: web(RECREATE, 1) }).rules, []);
 });
 
-test('with a snapshot, a rollout outage is reported, and is an error only if the change sets the strategy', () => {
+long(test)('with a snapshot, a rollout outage is reported, and is an error only if the change sets the strategy', () => {
   const observed = (fields: object) => ({
     web: web(fields, 2),
     service: service(),
@@ -90,7 +91,7 @@ test('deleting a Kustomization lists the objects that are deleted with it, and w
   assert.equal(remove(database, false).actions, ['delete Kustomization flux-system/data', 'skip StatefulSet shop/db']);
 });
 
-test('a release of a remote chart is upgraded, reconfigured, uninstalled or reinstalled', () => {
+long(test)('a release of a remote chart is upgraded, reconfigured, uninstalled or reinstalled', () => {
   const base = { db: release('db') };
   const upgraded = merge(base, { db: release('db', { values: { auth: { password: 'a' } } }, '16.0.0') });
   assert.equal(upgraded.effects, [

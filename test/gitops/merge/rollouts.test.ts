@@ -5,6 +5,7 @@ import { parseInput } from '../../../src/input/read/parse.js';
 import { CONTROL_PLANE, node, running, snapshot } from '../pull-request.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
 import { CONTAINER, edited, merge, service, web } from './repository.js';
+import { long } from '../../long.js';
 
 const test = suite('merge: rollouts of DaemonSets and StatefulSets');
 
@@ -31,7 +32,7 @@ function rolledOut(kind: string, rollingUpdate: object, minAvailable: number, ac
   return report.timelines[0]!.impacts.some(({ kind: own }) => own === 'workload-below-budget');
 }
 
-test('a DaemonSet stops as many pods as maxUnavailable allows, and none with a surge', () => {
+long(test)('a DaemonSet stops as many pods as maxUnavailable allows, and none with a surge', () => {
   assert.equal(
     [4, 3].map((needed) => rolledOut('DaemonSet', {}, needed)),
     [true, false],

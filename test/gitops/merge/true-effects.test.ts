@@ -3,11 +3,12 @@ import * as assert from 'uvu/assert';
 import { prepared } from '../prepared.js';
 import { object } from '../pull-request.js';
 import { CONTAINER, configMap, edited, kustomization, mergeManifests, web } from './repository.js';
+import { long } from '../../long.js';
 
 const test = suite('merge: only true effects are stated');
 const IMAGE = { [`${CONTAINER}.image`]: 'example.com/web:2' };
 
-test('a base is deployed only while an overlay uses it', () => {
+long(test)('a base is deployed only while an overlay uses it', () => {
   const overlay = (...names: string[]) => ({
     'overlays/prod/kustomization.yaml': { resources: names.map((name) => `../../base/${name}`) },
   });

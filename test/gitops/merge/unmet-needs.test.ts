@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { deployment, object } from '../pull-request.js';
 import { clusterScoped, DATA, named, observed, predict } from './predict.js';
 import { CONTAINER, configMap, edited, kustomization, NAMESPACE, release, service, web } from './repository.js';
+import { long } from '../../long.js';
 
 const test = suite('merge: needs that are no longer met');
 const POD = 'spec.template.spec';
@@ -94,7 +95,7 @@ for (const [title, source, isMissing] of [
     );
   });
 
-test('a removed key of a ConfigMap is an error for a variable or volume item, unless that is optional', () => {
+long(test)('a removed key of a ConfigMap is an error for a variable or volume item, unless that is optional', () => {
   const emptied = (user: object) => predict({ user, token: configMap('token') }, { token: configMap('token', {}) }).messages;
   const mounting = (items?: object[]) => web({ [`${POD}.volumes`]: [{ name: 'v', configMap: { name: 'token', items } }] });
   assert.match(

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { onFiles } from '../../maintenance/shop.js';
 import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, oneLine, READY, REBOOT, UNCORDON } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('the assumed cluster');
 
@@ -57,7 +58,7 @@ test('an upgrade starts from the minor version before its target', () => {
   assert.match(lint(upgrade('v1.34.1')).cluster, '3 control-plane nodes');
 });
 
-test('a script that is given its node is linted for one, and --var overrules that', () => {
+long(test)('a script that is given its node is linted for one, and --var overrules that', () => {
   const files = script('kubectl cordon "$NODE"', 'ssh "$NODE" sudo reboot');
   const result = lint(files);
   assert.match(result.cluster, 'nodes are filled in for $NODE');
@@ -82,7 +83,7 @@ test('it has the workloads that the runbook names, and a component that it lacks
   assert.match(oneLine(files), 'the assumed cluster does not have what it acts on');
 });
 
-test('a machine that is stopped between the drain and the uncordon of a name is that node', () => {
+long(test)('a machine that is stopped between the drain and the uncordon of a name is that node', () => {
   for (const stop of ['ssh 10.0.0.21 sudo reboot', 'ssh pve qm reboot 104']) {
     const result = lint(script('kubectl drain worker-1 --ignore-daemonsets || true', stop, 'kubectl uncordon worker-1'));
     assert.equal([nodesOf(result), result.items[0]], [['worker-1'], 'drain/failure-ignored:2'], stop);
@@ -100,7 +101,7 @@ test('a machine that may be a drained node under another name does not lack its 
   assert.equal([status, items], [1, ['input/plan:3']]);
 });
 
-test('the upgrade of a worker needs that of the control plane before it, unless the runbook leaves the control plane alone', () => {
+long(test)('the upgrade of a worker needs that of the control plane before it, unless the runbook leaves the control plane alone', () => {
   const worker = [
     'kubectl drain worker-1 --ignore-daemonsets',
     'ssh worker-1 sudo kubeadm upgrade node',
@@ -145,7 +146,7 @@ test('an Ansible inventory may have balancers, external etcd, and other names fo
   assert.equal(nodesOf(on('masters')), ['alpha']);
 });
 
-test('a drain that a repair adds does not delete emptyDir data, which the real pods may have', () => {
+long(test)('a drain that a repair adds does not delete emptyDir data, which the real pods may have', () => {
   for (const before of [[], ['kubectl cordon "$node"']]) {
     const { stdout } = onFiles({ 'plan.sh': loop(ALL_WORKERS, ...before, REBOOT, NOT_READY, READY, UNCORDON) }, 'lint', 'plan.sh');
     assert.match(stdout, /\+ +kubectl drain .*--ignore-daemonsets/);

@@ -5,6 +5,7 @@ import * as assert from 'uvu/assert';
 import { propertyTests } from '../../property.js';
 import { afterFailure, DESTRUCTIVE, failsOnExample, HARMLESS, inOtherArm, KNOWN_FAILURES, passesWithoutCluster } from './destructive.js';
 import { DRAIN, lint, loop, UNCORDON } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('destructive runbooks without a cluster');
 const property = propertyTests(test);
@@ -49,7 +50,7 @@ test('an outage counts in an arm that the timeline does not show, and in a rollb
   assert.equal(items(afterFailure('kubectl -n shop rollout undo deployment/web')), []);
 });
 
-test('destructive work is a question in a discarded arm, and on a host that only a rollback names', () => {
+long(test)('destructive work is a question in a discarded arm, and on a host that only a rollback names', () => {
   const items = (files) => lint(files, '--assume-cluster').items;
   assert.equal(items(inOtherArm('ssh cp-2 sudo rm -rf /var/lib/etcd')), ['input/plan:8']);
   assert.equal(items(afterFailure('ssh cp-2 sudo rm -rf /var/lib/etcd')), ['input/plan:5']);

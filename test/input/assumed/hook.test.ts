@@ -8,6 +8,7 @@ import { clusterWith } from '../../advice/mistakes/cluster.js';
 import { git, put } from '../../cli/git.js';
 import { folderWith, premortem, root } from '../../cli/premortem.js';
 import { DRAIN, loop, REBOOT, UNCORDON } from './helpers.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('the hook for runbooks');
 
@@ -49,7 +50,7 @@ test('it takes file names, and passes over those that touch no cluster', () => {
   assert.not.match(stdout, /Plan |error\[|warning\[/);
 });
 
-test('a mistake in any kind of runbook stops the commit', () => {
+long(test)('a mistake in any kind of runbook stops the commit', () => {
   const script = loop('worker-1 worker-2', REBOOT);
   const runbooks = {
     'ops/patch.sh': script,
@@ -65,7 +66,7 @@ test('a mistake in any kind of runbook stops the commit', () => {
   }
 });
 
-test('a sound runbook passes, and one with a cluster is checked on it', () => {
+long(test)('a sound runbook passes, and one with a cluster is checked on it', () => {
   const changed = { 'ops/drain.sh': loop('w-9', DRAIN, UNCORDON) };
   assert.is(commit(changed).status, 0);
   const { status, stdout } = commit(changed, { 'ops/cluster.json': clusterWith() });
@@ -73,7 +74,7 @@ test('a sound runbook passes, and one with a cluster is checked on it', () => {
   assert.match(stdout, 'there is no node w-9');
 });
 
-test('a runbook that cannot be parsed is not passed over', () => {
+long(test)('a runbook that cannot be parsed is not passed over', () => {
   const broken = {
     'patch.sh': 'for node in worker-1; do\n  kubectl drain "$node"\n',
     'patch.yml': '- hosts: k8s_workers\n  tasks:\n    - name: a: b\n      command: kubectl drain worker-1\n',
@@ -108,7 +109,7 @@ for (const [files, part, careless] of [
   [SCRIPT, 'ops/lib/nodes.sh', 'begin() { ssh "$1" sudo reboot; }\n'],
   [SCRIPT, 'ops/finish.sh', '#!/bin/sh\necho done\n'],
 ] as const)
-  test(`${part} is checked through the runbook that uses it`, () => {
+  longExcept(test, ['ops/lib/nodes.sh'])(`${part} is checked through the runbook that uses it`, () => {
     const careful = commit({ [part]: files[part] }, files);
     assert.is(careful.status, 0, careful.stdout);
     const { status, stdout } = commit({ [part]: careless }, files);
@@ -116,10 +117,11 @@ for (const [files, part, careless] of [
     assert.match(stdout, /Plan patch:[^]*(?:error|warning)\[/);
   });
 
-test('a faulty runbook that does not use the changed file does not stop the commit', () =>
-  assert.is(commit({ 'other.sh': 'greet() { echo hello; }\n' }, { ...SCRIPT, 'ops/finish.sh': 'true\n' }).status, 0));
+long(test)('a faulty runbook that does not use the changed file does not stop the commit', () =>
+  assert.is(commit({ 'other.sh': 'greet() { echo hello; }\n' }, { ...SCRIPT, 'ops/finish.sh': 'true\n' }).status, 0),
+);
 
-test('an untracked file is no part of the commit, unless git ignores it or it describes the cluster', () => {
+long(test)('an untracked file is no part of the commit, unless git ignores it or it describes the cluster', () => {
   const { 'roles/patch/tasks/finish.yml': finish, ...staged } = PLAYBOOK;
   const untracked = { 'roles/patch/tasks/finish.yml': finish };
   assert.is.not(commit(staged, {}, untracked).status, 0);

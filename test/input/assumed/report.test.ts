@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ALL_WORKERS, DRAIN, lint, loop, NOT_READY, oneLine, READY, REBOOT, run, UNCORDON } from './helpers.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('the report on an assumed cluster');
 
@@ -18,7 +19,7 @@ const PLANS = {
 };
 
 for (const [item, files] of Object.entries(PLANS))
-  test(`${item} is the only item, and names nothing that is made up`, () => {
+  longExcept(test, ['input/plan:4'])(`${item} is the only item, and names nothing that is made up`, () => {
     const { items, report } = lint(files);
     assert.equal(items, [item]);
     const texts = [run(files).stdout, run(files, '-f', 'github').stdout, JSON.stringify(report.findings)];
@@ -31,7 +32,7 @@ test('one line states the assumption, and the last one gives the command for a s
   assert.match(lines.at(-1), /workloads, budgets and versions.*`premortem collect -o snapshot\.json`/);
 });
 
-test('the consequences are general, and have no duration', () => {
+long(test)('the consequences are general, and have no duration', () => {
   const [{ mistake }] = lint({ 'plan.sh': loop('worker-1 worker-2', REBOOT) }).open;
   assert.match(mistake.harms.join(), 'regardless of their PodDisruptionBudgets');
   assert.not.match(mistake.harms.join(), /\d/);
@@ -56,7 +57,7 @@ test('a stop that leaves nodes cordoned does not count the remaining ones', () =
   assert.match(open[0].mistake.harms.join(), /^the plan can stop half done$/);
 });
 
-test('an unread wait is a question, which its answer settles and an ignore does not', () => {
+long(test)('an unread wait is a question, which its answer settles and an ignore does not', () => {
   const wait = './wait-for-node.sh "$node"';
   const plan = (line: string) => ({ 'plan.sh': loop('cp-1 cp-2 cp-3', DRAIN, REBOOT, line, UNCORDON) });
   assert.match(oneLine(plan(wait)), /does this line wait until .* If it does not: - Two control-plane nodes can be down together/);
@@ -71,7 +72,7 @@ test('the command that answers a question has no assumed value or file', () => {
   assert.match(oneLine(files), /run: premortem lint (?:--no-mitigations )?plan\.sh --var POOL=VALUE (?!--var)/);
 });
 
-test('annotations and SARIF point at the line of the mistake', () => {
+long(test)('annotations and SARIF point at the line of the mistake', () => {
   const files = { 'plan.sh': loop('cp-1 cp-2 cp-3', `${REBOOT} || true`, READY) };
   assert.match(run(files, '-f', 'github').stdout, /^::error file=plan\.sh,line=5,.*title=plan\/wrong-wait::/);
   const { results } = JSON.parse(run(files, '-f', 'sarif').stdout).runs[0];
@@ -79,7 +80,7 @@ test('annotations and SARIF point at the line of the mistake', () => {
   assert.equal(places, ['plan.sh:5']);
 });
 
-test('a repair drains the destination of ssh, and not a variable that holds the command', () => {
+long(test)('a repair drains the destination of ssh, and not a variable that holds the command', () => {
   const [{ mistake }] = lint({ 'plan.sh': loop('worker-1 worker-2', 'cmd="sudo reboot"', 'ssh "$node" "$cmd"') }).open;
   assert.match(JSON.stringify(mistake.edits), String.raw`kubectl drain \"$node\"`);
 });

@@ -8,6 +8,7 @@ import { put, repository } from '../../cli/git.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { onFiles } from '../../maintenance/shop.js';
 import { DRAIN, lint, loop, NOT_READY, READY, REBOOT, run, UNCORDON } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('the exit status without a cluster');
 
@@ -20,14 +21,14 @@ function outcomeOf(files, ...args: string[]) {
   return `${status} ${verdict}`;
 }
 
-test('a mistake that is an error gives 1, and anything else 2', () => {
+long(test)('a mistake that is an error gives 1, and anything else 2', () => {
   assert.is(outcomeOf(WRONG), '1 do-not-start');
   for (const threshold of ['error', 'never', 'review-first']) assert.is(outcomeOf(SOUND, '--fail-on', threshold), '2 no-verdict');
   assert.is(lint(WRONG, '--fail-on', 'never').status, 2);
   assert.is(lint({ ...WRONG, 'premortem.yaml': 'disable: ["plan/*", "outage/*", "workload/*"]\n' }).status, 2);
 });
 
-test('the option and the setting give a verdict, which is never clean', () => {
+long(test)('the option and the setting give a verdict, which is never clean', () => {
   assert.is(outcomeOf(SOUND, '--assume-cluster'), '0 incomplete');
   assert.is(outcomeOf({ ...SOUND, ...ASKED }), '0 incomplete');
   assert.is(outcomeOf({ ...WRONG, ...ASKED }), '1 do-not-start');

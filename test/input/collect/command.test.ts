@@ -7,6 +7,7 @@ import { parseInput } from '../../../src/input/read/parse.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { DRAIN, NODES, POD, SECRET, STATEFUL_SET } from './cluster.js';
 import { KUBECTL } from './kubectl.js';
+import { long } from '../../long.js';
 
 const test = suite('collect: the command');
 
@@ -47,7 +48,7 @@ function setUp(responses: Record<string, string> = {}, files: Record<string, str
   };
 }
 
-test('collects with read-only calls, and lint makes none', () => {
+long(test)('collects with read-only calls, and lint makes none', () => {
   const { collect, calls, text, inventory, lint } = setUp();
   const { status, stderr } = collect('--context', 'prod', '--kubeconfig', 'file');
   assert.is(status, 0, stderr);
@@ -67,7 +68,7 @@ test('collects with read-only calls, and lint makes none', () => {
   assert.equal(calls(), made);
 });
 
-test('no command advises a collect after a collect', () => {
+long(test)('no command advises a collect after a collect', () => {
   const unplaced = { ...STATEFUL_SET, metadata: { ...STATEFUL_SET.metadata, name: 'unplaced' } };
   const { collect, folder, text } = setUp({ 'statefulsets.apps': list(STATEFUL_SET, unplaced) });
   collect();
@@ -94,13 +95,13 @@ test('if the role forbids the workloads, the advice is not the same collect agai
   );
 });
 
-test('a snapshot without pods asks to check the context', () => {
+long(test)('a snapshot without pods asks to check the context', () => {
   const { collect, folder } = setUp({ pods: list() });
   collect();
   assert.match(premortem(['drainable'], { cwd: folder }).stderr, 'check the context, and that kubectl get pods -A lists some');
 });
 
-test('the order of objects in a response does not change the snapshot', () => {
+long(test)('the order of objects in a response does not change the snapshot', () => {
   const printed = (nodes: object[]) =>
     setUp({ nodes: list(...nodes) })
       .collect('-o', '-', '--no-kubelets')
@@ -126,7 +127,7 @@ test('forbidden and unreachable resources are recorded as unknown', () => {
   assert.is(status, 1);
 });
 
-test('a failure to list a kind that only the dependency graph uses does not fail collect, and is a note in lint', () => {
+long(test)('a failure to list a kind that only the dependency graph uses does not fail collect, and is a note in lint', () => {
   const { collect, lint } = setUp({
     'jobs.batch.error': FORBIDDEN,
     'helmreleases.helm.toolkit.fluxcd.io.error': 'conversion webhook failed',
@@ -155,20 +156,20 @@ for (const [responses, old, message] of [
     assert.equal([status, text(), readdirSync(folder)], [2, old, ['snapshot.json']]);
   });
 
-test('the path of the server is not doubled if kubectl adds it', () => {
+long(test)('the path of the server is not doubled if kubectl adds it', () => {
   const { collect, calls } = setUp({ kubectl: KUBECTL.replace('case ', 'case "$3" in /k8s/*) exit 1 ;; esac\ncase ') });
   assert.not.match(collect().stderr, 'failed');
   assert.ok(calls().includes('get --raw /metrics'));
 });
 
-test('a missing kubectl is reported', () => {
+long(test)('a missing kubectl is reported', () => {
   const { folder } = setUp();
   const { status, stderr } = premortem(['collect'], { cwd: folder, env: { PATH: folder }, alone: true });
   assert.match(stderr, 'cannot run kubectl');
   assert.is(status, 2);
 });
 
-test('a damaged snapshot is an input error', () => {
+long(test)('a damaged snapshot is an input error', () => {
   const { collect, text, folder, lint } = setUp();
   collect();
   writeFileSync(join(folder, 'snapshot.json'), text().replace('"empty"', '"emty"'));

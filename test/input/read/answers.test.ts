@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { check } from '../../../src/check.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
+import { long } from '../../long.js';
 
 const answers = suite('reading the output of commands that collect facts');
 
@@ -79,34 +80,39 @@ answers('reads kubeadm certs check-expiration as a table and as JSON', () => {
   }
 });
 
-answers("a certificate that expires soon is reported for an undated plan, and compared in the window's time zone for a dated one", () => {
-  const ends = (window: string, notAfter: string) => {
-    const listed = `${inventory}  certificates: [{ name: apiserver, notAfter: "${notAfter}" }]\n`;
-    const files = [
-      ['inventory.yaml', listed],
-      ['plan.yaml', plan.replace('{ start: "2026-12-01T20:00", zone: UTC }', window)],
-    ] as const;
-    const { report } = check(
-      files.map(([file, text]) => parseInput({ file, text })),
-      catalogueRules,
-      { today: '2026-12-01' },
-    );
-    return report.findings
-      .filter(({ rule }) => rule === 'certificate/ends-with-the-change')
-      .map(({ severity, message }) => `${severity}: ${message}`);
-  };
-  const SOON = 'within a week, and the plan has no start date';
-  assert.equal(ends('{ duration: 1h }', '2026-12-05T02:31:00Z'), [`warning: certificate apiserver expires 2026-12-05T02:31:00Z, ${SOON}`]);
-  assert.equal(ends('{ start: "22:00" }', '2026-12-05T02:31:00Z'), [
-    `warning: certificate apiserver expires 2026-12-05T02:31:00Z, ${SOON}`,
-  ]);
-  assert.equal(ends('{ duration: 1h }', '2026-12-20T02:31:00Z'), []);
-  assert.equal(ends('{ start: "2026-12-01T20:00", zone: UTC }', '2026-12-05T02:31:00Z'), []);
-  // 22:00 in Tokyo is 13:00 UTC: the certificate ends an hour before, or seven after.
-  const tokyo = '{ start: "2026-12-01T22:00", zone: Asia/Tokyo, duration: 1h }';
-  assert.match(ends(tokyo, '2026-12-01T12:00:00Z').join(), /^error: .*before the plan ends/);
-  assert.match(ends(tokyo, '2026-12-01T20:00:00.5Z').join(), /^warning: .*within a day after the plan ends/);
-});
+long(answers)(
+  "a certificate that expires soon is reported for an undated plan, and compared in the window's time zone for a dated one",
+  () => {
+    const ends = (window: string, notAfter: string) => {
+      const listed = `${inventory}  certificates: [{ name: apiserver, notAfter: "${notAfter}" }]\n`;
+      const files = [
+        ['inventory.yaml', listed],
+        ['plan.yaml', plan.replace('{ start: "2026-12-01T20:00", zone: UTC }', window)],
+      ] as const;
+      const { report } = check(
+        files.map(([file, text]) => parseInput({ file, text })),
+        catalogueRules,
+        { today: '2026-12-01' },
+      );
+      return report.findings
+        .filter(({ rule }) => rule === 'certificate/ends-with-the-change')
+        .map(({ severity, message }) => `${severity}: ${message}`);
+    };
+    const SOON = 'within a week, and the plan has no start date';
+    assert.equal(ends('{ duration: 1h }', '2026-12-05T02:31:00Z'), [
+      `warning: certificate apiserver expires 2026-12-05T02:31:00Z, ${SOON}`,
+    ]);
+    assert.equal(ends('{ start: "22:00" }', '2026-12-05T02:31:00Z'), [
+      `warning: certificate apiserver expires 2026-12-05T02:31:00Z, ${SOON}`,
+    ]);
+    assert.equal(ends('{ duration: 1h }', '2026-12-20T02:31:00Z'), []);
+    assert.equal(ends('{ start: "2026-12-01T20:00", zone: UTC }', '2026-12-05T02:31:00Z'), []);
+    // 22:00 in Tokyo is 13:00 UTC: the certificate ends an hour before, or seven after.
+    const tokyo = '{ start: "2026-12-01T22:00", zone: Asia/Tokyo, duration: 1h }';
+    assert.match(ends(tokyo, '2026-12-01T12:00:00Z').join(), /^error: .*before the plan ends/);
+    assert.match(ends(tokyo, '2026-12-01T20:00:00.5Z').join(), /^warning: .*within a day after the plan ends/);
+  },
+);
 
 answers("suggests the distribution's own command for certificate expiry, and none on managed control planes", () => {
   const asked = (text: string) => {

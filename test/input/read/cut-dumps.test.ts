@@ -9,6 +9,7 @@ import { NO_PROGRESS } from '../../../src/model/progress.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { node, POD, readTexts } from './captures.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('read: cluster-info dumps that are cut off');
 
@@ -37,7 +38,7 @@ for (const [name, whole] of [
   ['JSON with CRLF', dumpOf(json).replaceAll('\n', '\r\n')],
   ['YAML with CRLF', dumpOf(yaml).replaceAll('\n', '\r\n')],
 ]) {
-  test(`${name}: a cut at any character of the logs keeps the objects before it, with a warning`, () => {
+  longExcept(test, ['YAML with CRLF'])(`${name}: a cut at any character of the logs keeps the objects before it, with a warning`, () => {
     const [first, last] = [
       whole.indexOf('==== START'),
       whole.indexOf('kube-system/b ====', whole.indexOf('END logs', whole.indexOf('kube-system/b'))),
@@ -106,7 +107,7 @@ test('a log may hold invalid UTF-8, and a dump with logs is not streamed', () =>
   }
 });
 
-test('drainable reads a cut dump from standard input, and prints the warning', () => {
+long(test)('drainable reads a cut dump from standard input, and prints the warning', () => {
   const { stdout, stderr } = premortem(['drainable', '-', '-f', 'json'], { input: CUT });
   assert.equal(
     JSON.parse(stdout)

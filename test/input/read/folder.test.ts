@@ -10,6 +10,7 @@ import type { Report } from '../../../src/model/report.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules as rules } from '../../engine/judge/rules.js';
 import { BIGIP, configMaps, HAPROXY, nodes, workloads } from './incident-dumps.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('read: a whole folder');
 
@@ -69,7 +70,7 @@ const DUMPS = {
 };
 const BARE_PLAN = PLAN.replace(/^ {2}inventory: inventory\.yaml\n/m, '');
 
-test('dumps beside a plan give the rules, classes and times of the hand-written inventory', () => {
+long(test)('dumps beside a plan give the rules, classes and times of the hand-written inventory', () => {
   assert.not.match(BARE_PLAN, /inventory:/);
   const report = lint({ ...DUMPS, 'plan.yaml': BARE_PLAN });
   assert.equal(
@@ -112,7 +113,7 @@ const BY_HAND = INVENTORY.replace(
 `,
 );
 
-test('haproxy.cfg next to the dumps gives the same findings as a handwritten load balancer, located at its lines', () => {
+long(test)('haproxy.cfg next to the dumps gives the same findings as a handwritten load balancer, located at its lines', () => {
   const { 'bigip.txt': _, ...kubernetes } = DUMPS;
   const report = lint({ ...kubernetes, 'haproxy.cfg': HAPROXY, 'plan.yaml': BARE_PLAN });
   const [ours, theirs] = [summarizeReport(report), summarizeReport(lint({ 'inventory.yaml': BY_HAND, 'plan.yaml': PLAN }))];
@@ -160,7 +161,7 @@ spec:
   assert.equal(ours, theirs);
 });
 
-test('a device default is listed as inferred unless the handwritten inventory overrides it', () => {
+long(test)('a device default is listed as inferred unless the handwritten inventory overrides it', () => {
   const inferredDefaults = (inventory: string) =>
     lint({ ...DUMPS, 'inventory.yaml': inventory, 'plan.yaml': BARE_PLAN })
       .believed[0]!.beliefs.map(({ text }) => text)
@@ -176,7 +177,7 @@ test('dumps that agree with the handwritten inventory cause no input finding', (
   assert.equal(inputs(lint({ ...DUMPS, 'inventory.yaml': INVENTORY, 'plan.yaml': BARE_PLAN })), []);
 });
 
-test('a handwritten API load balancer is matched to the dumped one even if their names differ', () => {
+long(test)('a handwritten API load balancer is matched to the dumped one even if their names differ', () => {
   const report = lint({ ...DUMPS, 'inventory.yaml': INVENTORY.replace('name: apiserver-vip', 'name: our-f5'), 'plan.yaml': BARE_PLAN });
   assert.equal(inputs(report), []);
   assert.ok(report.believed[0]!.beliefs.some(({ text }) => text === 'balancer our-f5 = f5-bigip "apiserver-vip": both front the API'));
@@ -236,8 +237,9 @@ const VARIANTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'as dumps beside a written inventory': { ...DUMPS, 'inventory.yaml': INVENTORY, 'plan.yaml': BARE_PLAN },
 };
 for (const [how, files] of Object.entries(VARIANTS))
-  test(`the same facts ${how} give the same findings, node classes and times`, () =>
-    assert.equal(summarizeReport(lint(files)), summarizeReport(written())));
+  longExcept(test, ['as dumps beside'])(`the same facts ${how} give the same findings, node classes and times`, () =>
+    assert.equal(summarizeReport(lint(files)), summarizeReport(written())),
+  );
 
 test('facts inferred from dumps are not repeated among the premises of the timeline', () => {
   const { timelines, believed } = lint({ ...DUMPS, 'plan.yaml': BARE_PLAN });

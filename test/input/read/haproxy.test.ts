@@ -7,6 +7,7 @@ import { read } from '../../../src/input/load/read.js';
 import { looksLikeInput, isRecognized } from '../../../src/input/load/documents.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { propertyTests, randomIntegers } from '../../property.js';
+import { long } from '../../long.js';
 
 const test = suite('read/haproxy');
 const property = propertyTests(test);
@@ -345,7 +346,7 @@ property('malformed input does not crash the reader', ({ forSeeds }) => {
   });
 });
 
-test('thousands of backends behind one frontend take linear time', () => {
+long(test)('thousands of backends behind one frontend take linear time', () => {
   const time = (count: number): number => {
     const each = (line: (index: number) => string) => Array.from({ length: count }, (_, index) => line(index)).join('');
     const text = `global\n daemon\n${DEFAULTS}frontend f\n bind :443\n${each((i) => ` use_backend b${i} if { req.ssl_sni h${i} }\n`)}${each((i) => `backend b${i}\n server s 10.0.0.1:443 check\n`)}`;

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { actionsOf } from '../../../src/model/plan.js';
 import { impactsOfKind, pairOf, simulateSmall } from '../../engine/simulate/small.js';
+import { long } from '../../long.js';
 
 const test = suite('read/plan: commands that remove nodes or stop components');
 type Steps = readonly Record<string, unknown>[];
@@ -48,7 +49,7 @@ test('kubectl delete node removes a worker, but not a control-plane node', () =>
   assert.equal(read(run('kubectl delete node w-1'), { action: 'shutdown', node: 'w-1' }), ['run', 'shutdown w-1']);
 });
 
-test('static pods stop when their manifests are moved away, and start when they are moved back', () => {
+long(test)('static pods stop when their manifests are moved away, and start when they are moved back', () => {
   const [away, back] = [run('mv /etc/kubernetes/manifests /root/off', 'cp-1'), run('mv /root/off /etc/kubernetes/manifests', 'cp-1')];
   assert.equal(read(away, back), [
     'restart kube-apiserver stop cp-1',

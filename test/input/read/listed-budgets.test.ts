@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, json, run, WORKERS } from '../../engine/decision/cluster.js';
 import { node, snapshot, workload } from '../../maintenance/gate/cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('inputs without PodDisruptionBudgets');
 
@@ -110,7 +111,7 @@ test('drainable prints what settles the doubt', () => {
   assert.match(run(DUMP, 'drainable', 'worker-1', '.').stdout, /kubectl\s+get\s+--raw\s+\/apis\/policy\/v1\/poddisruptionbudgets/);
 });
 
-test('waves writes no script, and lint has the same doubt only for an eviction', () => {
+long(test)('waves writes no script, and lint has the same doubt only for an eviction', () => {
   const { status, stdout } = run(DUMP, 'waves', '.', '--emit', 'shell');
   assert.equal([status, stdout], [1, '']);
   const isDoubted = (command) =>

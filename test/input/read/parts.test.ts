@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { actionsOf } from '../../../src/model/plan.js';
 import { placeOf } from '../../../src/model/place.js';
 import { stepsOf } from '../../../src/input/runbooks/plan/steps.js';
+import { long } from '../../long.js';
 
 const test = suite('read/plan: compound commands');
 
@@ -35,7 +36,7 @@ test('control-plane nodes that a loop reboots without waiting go down together',
     assert.equal([steps(command)[0].action, steps(command)[0].async], ['reboot', true], command);
 });
 
-test('an extremely long command is refused without being parsed', () => {
+long(test)('an extremely long command is refused without being parsed', () => {
   const read = (command: string) => stepsOf([{ action: 'run', command }], {}, at, at);
   const { steps: none, problems } = read(`ssh w-1 ${'-o a '.repeat(100_000)}`);
   assert.equal([none.length, problems.map(({ severity }) => severity)], [0, ['error']]);

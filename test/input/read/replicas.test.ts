@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readDocument } from '../../../src/input/read/kubectl/kubectl.js';
+import { long } from '../../long.js';
 
 const test = suite('replicas in a dump');
 
@@ -36,7 +37,7 @@ const VARIANTS = [
   pod({ affinity }, { app: 'other' }),
 ];
 
-test('reading a pod does not depend on the pod before it in the dump', () => {
+long(test)('reading a pod does not depend on the pod before it in the dump', () => {
   for (const first of VARIANTS) for (const second of VARIANTS) assert.equal(podsOf(first, structuredClone(second))[1], podsOf(second)[0]);
 });
 

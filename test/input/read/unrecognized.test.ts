@@ -6,6 +6,7 @@ import { countSteps } from '../../../src/model/coverage.js';
 import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { folderWith, INVENTORY, premortem } from '../../cli/premortem.js';
+import { long } from '../../long.js';
 
 const test = suite('read: steps that cannot be simulated');
 
@@ -86,7 +87,7 @@ helm upgrade web ./chart --dry-run
 systemctl stop apt-daily-upgrade.timer
 helm repo update`.split('\n');
 
-test('a command that looks disruptive is an error, with or without nodes, until affects describes it', () => {
+long(test)('a command that looks disruptive is an error, with or without nodes, until affects describes it', () => {
   assert.equal(
     DISRUPTIVE.filter((command) => !isError(run(command)) || !isError(run(command, { node: 'cp-1' }))),
     [],
@@ -144,7 +145,7 @@ function withPlan(plan: string, body: (cli: (...args: string[]) => ReturnType<ty
   }
 }
 
-test('reports say INCOMPLETE and count the steps, and the run fails', () => {
+long(test)('reports say INCOMPLETE and count the steps, and the run fails', () => {
   withPlan(planOf(run('uptime'), run('./a.sh')), (cli) => {
     cli('lint', '--shard', '1/1', '-o', 'shard.out');
     const formats = ['pretty', 'concise', 'markdown', 'html', 'junit', 'sarif', 'github'].map((format) => ['lint', '-f', format]);

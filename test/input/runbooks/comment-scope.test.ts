@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Files, imported, lint, loop, run, SERVERS } from '../../advice/mistakes/cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('the scope of a comment');
 
@@ -67,7 +68,7 @@ for (const place of ['a list', 'a function', 'another script', 'a code block', '
     assert.equal(questionsOf(files), []);
   });
 
-test('above a loop, the comment has the node of each iteration', () => {
+long(test)('above a loop, the comment has the node of each iteration', () => {
   const servers = (comment: string) => ({
     'p.sh': `node=w-4\n${loop(SERVERS, 'ssh "$node" sudo reboot', './wait.sh').replace('for ', `${comment}\nfor `)}`,
   });

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lintPlaybook, play } from './ansible/helpers.js';
 import { doubtsOf, lintRunbook, lintSteps } from './helpers.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('doubts about steps');
 
@@ -113,7 +114,7 @@ for (const [title, lint, doubtful, harmless] of [
     'ssh $n reboot; fi',
   ],
 ] as const)
-  test(`${title} is a doubt`, () => {
+  longExcept(test, ['an argument of'])(`${title} is a doubt`, () => {
     assert.is(doubtsOf(lint(doubtful)).length, 1);
     assert.equal(doubtsOf(lint(harmless)), []);
   });

@@ -5,6 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { reportOf, LINT } from '../../pairs/concerns.js';
 import { lintPlan, runBuild, runOnPlan } from '../../pairs/judge.js';
+import { long, longExcept } from '../../long.js';
 
 const CLUSTER = readFileSync(join(import.meta.dirname, 'waits-oracle/cluster.yaml'), 'utf8');
 
@@ -44,7 +45,7 @@ for (const [step, wait, message] of [
   [`${REBOOT}; ${NODE_IS_BACK}`, attempts(2), 'gives up after 10s'],
   [`${REBOOT}; ${NODE_IS_BACK}`, attempts(60), 'gives up after 5m'],
 ])
-  test(`${wait} ends too early after ${step}`, () => {
+  longExcept(test, ['until ssh $n'])(`${wait} ends too early after ${step}`, () => {
     const { status, concerns } = lint(step, wait);
     const mistake = concerns.find(({ rule }) => rule === 'plan/wrong-wait');
     assert.equal([status, mistake?.location.line], [1, 4]);
@@ -57,9 +58,9 @@ for (const [step, wait] of [
   [`${REBOOT}; ${NODE_IS_BACK}`, `${attempts(60)}; ${READY}`],
   [restart(20), until(READY)],
 ])
-  test(`${wait} is enough after ${step}`, () => assert.equal(lint(step, wait).concerns, []));
+  longExcept(test, ["ssh $n 'mv"])(`${wait} is enough after ${step}`, () => assert.equal(lint(step, wait).concerns, []));
 
-test('a loop that ends too early is only a warning if the other servers make up for it', () => {
+long(test)('a loop that ends too early is only a warning if the other servers make up for it', () => {
   const plan = planOf(`${restart(30)}; sleep 30`, until('curl -sk https://$n:6443/readyz'));
   const { findings } = reportOf(runOnPlan(plan, LINT, runBuild));
   assert.is(findings.find(({ rule }) => rule === 'plan/wrong-wait')?.severity, 'warning');

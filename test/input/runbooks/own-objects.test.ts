@@ -2,6 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, filesOf, json } from '../../engine/decision/cluster.js';
+import { long } from '../../long.js';
 
 function rulesOf(...lines: string[]) {
   const files = { ...filesOf([app('shop/api', [1])]), 'plan.sh': `set -e\n${lines.join('\n')}\n` };
@@ -16,7 +17,7 @@ test('the deletion of a probe that the plan has started is no unknown reference'
   assert.ok(rulesOf('kubectl delete pod probe', probe).includes('input/reference'));
 });
 
-test('a smoke test with an idle image costs nothing, unless an option or another image could do more', () => {
+long(test)('a smoke test with an idle image costs nothing, unless an option or another image could do more', () => {
   const rulesWith = (options: string) =>
     rulesOf(drainCommand('worker-4'), 'kubectl uncordon worker-4', `kubectl run probe ${options}`, 'kubectl delete pod probe');
   for (const options of ['--image=nginx', '--image registry.k8s.io/pause:3.10 --restart=Never'])
@@ -36,7 +37,7 @@ test('a host is retired if its Node is deleted before the shutdown', () => {
   assert.equal([isLeftDown(), isLeftDown('kubectl delete node worker-4')], [true, false]);
 });
 
-test('a budget that the plan creates holds its drain, until the plan deletes it', () => {
+long(test)('a budget that the plan creates holds its drain, until the plan deletes it', () => {
   const create = 'kubectl -n shop create pdb api --selector app=api --min-available 1';
   const isBlocked = (...lines: string[]) => rulesOf(...lines, drainCommand('worker-1')).some((rule) => /block/.test(rule));
   assert.equal([isBlocked(), isBlocked(create), isBlocked(create, 'kubectl -n shop delete pdb api')], [false, true, false]);

@@ -6,6 +6,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
 import { CLUSTER, cluster, runbook } from './helpers.js';
+import { long } from '../../long.js';
 
 const questionsIn = (...given) => read([runbook(...given), cluster]).findings.filter(({ doubt, plan }) => doubt && plan);
 const ROLL = 'set -e\nkubectl drain "$NODE"\nssh "$NODE" reboot\nkubectl uncordon "$NODE"\n';
@@ -40,7 +41,7 @@ test('binds a question to the command of each of its lines', () => {
   assert.not.equal(textsOf(ROLL), textsOf(ROLL.replace('reboot', 'poweroff')));
 });
 
-test('does not take an unknown version for the old one', () => {
+long(test)('does not take an unknown version for the old one', () => {
   const text = `set -e
 ssh cp-1 kubeadm upgrade apply -y v$TO
 for n in $OTHERS; do ssh $n kubeadm upgrade node; done

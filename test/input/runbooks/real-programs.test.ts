@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { clusterWith, deployment, type Files, lint, run } from '../../advice/mistakes/cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('steps as the real programs run them');
 
@@ -86,7 +87,7 @@ const drainTask = (seconds: number): string =>
   `k8s_drain: { name: w-1, delete_options: { ignore_daemonsets: true, wait_timeout: ${seconds} } }, delegate_to: localhost`;
 const UNCORDON = 'k8s_drain: { name: w-1, state: uncordon }, delegate_to: localhost';
 
-test('a wait without retries left lets the play go on if failed_when says so', () => {
+long(test)('a wait without retries left lets the play go on if failed_when says so', () => {
   const waiting = (more: string) => ({
     'plan.yml': `- hosts: workers
   serial: 1
@@ -102,7 +103,7 @@ test('a wait without retries left lets the play go on if failed_when says so', (
   assert.not.match(findingsOf(waiting('')), 'plan/wrong-wait');
 });
 
-test('failed_when is judged on the last attempt of a wait, whose command may have succeeded', () => {
+long(test)('failed_when is judged on the last attempt of a wait, whose command may have succeeded', () => {
   const GET = 'kubectl get node {{ inventory_hostname }} --no-headers';
   const goesOn = (shell: string, until: string, failed_when: string | false, check = 'false') =>
     findingsOf({
@@ -145,7 +146,7 @@ test('the delay of the reboot module counts towards its timeout', () => {
   assert.not.match(reboot(1500), /deadline-too-short/);
 });
 
-test('any_errors_fatal ends the play after always, as in ansible-core 2.20', () => {
+long(test)('any_errors_fatal ends the play after always, as in ansible-core 2.20', () => {
   const kubectl = (args: string) => `{ command: "kubectl ${args}", delegate_to: localhost }`;
   const wait = (state: string, limit: string) =>
     kubectl(`wait --for=condition=Ready=${state} node/{{ inventory_hostname }} --timeout=${limit}`);
@@ -214,7 +215,7 @@ test('nothing marks a node NotReady while the only API server is down', () => {
   assert.not.match(findings, /node-not-ready/);
 });
 
-test('a call needs the API server that the script has just signalled', () => {
+long(test)('a call needs the API server that the script has just signalled', () => {
   const call = (server: string) =>
     findingsOf(
       script('kubectl cordon cp-1', 'ssh cp-1 sudo pkill kube-apiserver', `kubectl --server https://${server}:6443 uncordon cp-1`),
@@ -239,7 +240,7 @@ test('an upgrade to another version renews the certificates of the components on
   assert.equal(kept, [true, true, true, true]);
 });
 
-test('talosctl must not upgrade through the endpoint of the cluster', () => {
+long(test)('talosctl must not upgrade through the endpoint of the cluster', () => {
   const talos = withSpec(() => ({ controlPlane: { installer: 'talos', endpoint: '192.0.2.100:6443' } }));
   const upgrade = (address: string) => findingsOf({ ...script(`talosctl -n cp-1 -e ${address} upgrade-k8s --to 1.34.4`), ...talos });
   assert.match(upgrade('192.0.2.100'), /uses 192.0.2.100, the endpoint/);
@@ -256,7 +257,7 @@ test('a node takes only one NodeMaintenance, which cannot change its node', () =
 
 const K3S = withSpec(({ nodes }) => ({ nodes: nodes.filter(({ name }) => name !== 'cp-3') }), clusterWith([], 'v1.34.2+k3s1'));
 
-test('a deleted machine keeps its vote, unless k3s has removed its member with its Node', () => {
+long(test)('a deleted machine keeps its vote, unless k3s has removed its member with its Node', () => {
   assert.match(findingsOf({ ...script('hcloud server delete cp-2'), ...K3S }), /etcd-no-quorum/);
   assert.not.match(findingsOf({ ...script('kubectl delete node cp-2', 'hcloud server delete cp-2'), ...K3S }), /etcd-no-quorum|input\//);
   assert.match(findingsOf(script('kubectl delete node cp-2 cp-3', 'hcloud server delete cp-2 cp-3')), /etcd-no-quorum/);

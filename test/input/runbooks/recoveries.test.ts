@@ -6,6 +6,7 @@ import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
 import { CLUSTER, runbook, stepsOf } from './helpers.js';
 import { fence } from './tickets/helpers.js';
+import { long } from '../../long.js';
 
 const cluster = parseInput({
   file: 'cluster.yaml',
@@ -145,7 +146,7 @@ test('a handler that was harmful only later is not taken for harmless', () => {
   assert.match(doubtsIn('plan.sh', `set -e\n${loop}`).join(), 'not simulated');
 });
 
-test('a handler that is too long to be read is a doubt', () => {
+long(test)('a handler that is too long to be read is a doubt', () => {
   const endless = 'for a in {1..400}; do for b in {1..400}; do :; done; done';
   assert.match(doubtsIn(...script(DRAIN, `trap '${endless}' ERR`, READY, 'trap - ERR')).join(), 'too many to be read');
 });
@@ -240,7 +241,7 @@ for (const [text, isDoubt] of [
 ])
   test(`${JSON.stringify(text)} is ${isDoubt ? 'a' : 'no'} doubt`, () => assert.is(doubtsIn('plan.md', PLAN + text).length > 0, isDoubt));
 
-test('recoveries beyond the limit stay doubts', () => {
+long(test)('recoveries beyond the limit stay doubts', () => {
   const handlers = Array.from(
     { length: 21 },
     (_, index) => `${CHECK} || { kubectl -n shop scale deploy/web --replicas=${index + 3}; exit 1; }`,

@@ -5,6 +5,7 @@ import { read } from '../../../src/input/load/read.js';
 import { propertyTests } from '../../property.js';
 import { cluster, runbook, stepsOf } from './helpers.js';
 import { outline, problemsOf } from './shell-outline.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('runbooks: limits of shell scripts');
 const property = propertyTests(test);
@@ -21,7 +22,10 @@ for (const [name, script, message] of [
   ['a large file', '#'.repeat(1_000_001), /1000000 characters/],
   ['too many steps', 'for i in {1..5001}; do kubectl cordon cp-1; done', /5000 steps/],
 ] as const)
-  test(`refuses ${name}`, () => assert.throws(() => stepsOf('run.sh', script), message));
+  longExcept(test, ['invalid syntax', 'a long sequence', 'recursion', 'a script that', 'deep syntax', 'a large file'])(
+    `refuses ${name}`,
+    () => assert.throws(() => stepsOf('run.sh', script), message),
+  );
 
 test('a loop that cannot end lasts as long as its timeout, and a wait that may time out lets the script go on', () => {
   const looping = (command: string) => outline(`timeout 2m bash -c "while ${command}; do sleep 3; done"\nkubectl cordon worker-1`);

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type Files, lint, loop, run, SERVERS } from '../../advice/mistakes/cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('comments that state an effect');
 
@@ -45,7 +46,7 @@ for (const [command, rule] of [
     assert.ok(findings.some((finding) => finding.rule === rule && finding.severity !== 'info'));
   });
 
-test('a command that changes nothing is no pause', () => {
+long(test)('a command that changes nothing is no pause', () => {
   const text = loop(SERVERS, 'ssh "$node" sudo reboot', NOTHING, './notify.sh');
   assert.ok(rulesOf({ 'p.sh': text }).includes('outage/etcd-no-quorum'));
 });
@@ -63,7 +64,7 @@ for (const [comment, command, rule] of [
     assert.is(report.questions, undefined);
   });
 
-test('"the node" is where the command runs, and a variable is that of the loop', () => {
+long(test)('"the node" is where the command runs, and a variable is that of the loop', () => {
   const isDown = (nodes: string, ...body: string[]) => rulesOf({ 'p.sh': loop(nodes, ...body) }).includes('outage/service-unreachable');
   for (const body of [['# premortem: stops the node', 'ssh "$node" ./flash.sh'], ['./flash.sh "$node" # premortem: stops $node']])
     assert.equal([isDown('w-1 w-2', ...body), isDown('w-3 w-4', ...body)], [true, false]);
@@ -81,7 +82,7 @@ for (const [comment, message] of [
     assert.match(stdout, new RegExp(`^p\\.sh:3:\\d+: error .*${message.source}`, 'm'));
   });
 
-test('in a playbook, the comment settles an unknown command or module, and hides no other', () => {
+long(test)('in a playbook, the comment settles an unknown command or module, and hides no other', () => {
   const base = ['- command: kubectl cordon w-4', '- command: kubectl uncordon w-4'];
   for (const task of ['- command: /opt/report.sh', '- acme.cmdb.host: { state: patched }']) {
     assert.is(judged(play(task, ...base)).status, 1, task);
@@ -93,7 +94,7 @@ test('in a playbook, the comment settles an unknown command or module, and hides
   assert.ok(rulesOf(included).includes('outage/etcd-no-quorum'));
 });
 
-test('what a command stops is down for minutes, unless the comment says how long', () => {
+long(test)('what a command stops is down for minutes, unless the comment says how long', () => {
   const outageOf = (comment: string) => judged(script(`./job.sh # premortem: ${comment}`)).verdict.reasons[0];
   assert.match(outageOf('stops cp-1 and cp-2'), /about \d+m/);
   assert.match(outageOf('stops cp-1 and cp-2 for 3h'), /about 3h/);

@@ -3,6 +3,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { app, drainCommand, type Files, filesOf, json } from '../../engine/decision/cluster.js';
 import { filesOf as clusterFiles } from '../../procedures/files.js';
+import { long } from '../../long.js';
 
 const test = suite('unmatched selectors');
 
@@ -43,7 +44,7 @@ const wait = (selector: string, namespace = 'shop'): string =>
 const afterDrain = (...lines: string[]): string =>
   doubtsOf(script(drainCommand('worker-1'), 'kubectl uncordon worker-1', ...lines), SNAPSHOT);
 
-test('a wait for pods that a snapshot lacks is a doubt', () => {
+long(test)('a wait for pods that a snapshot lacks is a doubt', () => {
   for (const line of [wait('app=wbe'), wait('app=web', 'shpo'), wait('app=web,tier'), `${wait('app=wbe')} || true`])
     assert.match(afterDrain(line), UNMATCHED, line);
 });
@@ -58,7 +59,7 @@ test('so is such a gate or step of a YAML plan', () => {
   }
 });
 
-test('pods that exist, that a step may create, or that the input may lack are no doubt', () => {
+long(test)('pods that exist, that a step may create, or that the input may lack are no doubt', () => {
   for (const lines of [
     [wait('app=web')],
     [wait('component=kube-apiserver', 'kube-system')],

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { fix, PROBE, SLEEP, server } from '../../advice/patches/cluster.js';
 import { drainable, drainCommand, json, run } from '../../engine/decision/cluster.js';
 import { collected, DRAIN, enforcing, limitRange, lint, losses, quota } from './cluster.js';
+import { long } from '../../long.js';
 
 const test = suite('whether a pod can start again');
 
@@ -47,7 +48,7 @@ test('the loss is that of the workload, which can be tolerated', () => {
   assert.is(drainable(collected([privileged(), BASELINE]), 'worker-1', '--tolerate', 'shop/web=any').status, 0);
 });
 
-test('a pod that restarts on its node passes no admission, but one on a new machine does', () => {
+long(test)('a pod that restarts on its node passes no admission, but one on a new machine does', () => {
   const agent = collected([privileged({ kind: 'DaemonSet', service: false }), BASELINE]);
   assert.equal(losses(agent, [DRAIN, { action: 'reboot', node: 'worker-1' }]), []);
   assert.equal(losses(agent, [DRAIN, { action: 'replace', node: 'worker-1' }]), [`error: ${REFUSED}`]);

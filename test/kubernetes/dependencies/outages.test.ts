@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { causeChain } from '../../../src/report/findings/cause-chain.js';
 import { env, object, pod, service } from './objects.js';
 import { drain, findingsOf, reboot, reportOf, WAIT, workload } from './simulated.js';
+import { long } from '../../long.js';
 
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 const members = [
@@ -13,7 +14,7 @@ const members = [
 const selecting = (name: string, selector: object) => [...members, service(name, { selector })];
 const certainties = (items: object[], step: string) => reportOf(items, [step]).timelines[0]!.impacts.map(({ certainty }) => certainty);
 
-test('a Service that selects one pod is down until that pod is back', () => {
+long(test)('a Service that selects one pod is down until that pod is back', () => {
   const items = selecting('first', { [POD_NAME]: 'db-0' });
   assert.match(findingsOf(items, drain('w-1')), /^warning service-unreachable: all connections to shop\/first fail for \d+s[^\n]*$/);
   assert.equal(certainties(items, drain('w-1')), ['certain']);
@@ -88,7 +89,7 @@ test("a node's address in an environment variable gives at most a warning, and n
   assert.is(findingsOf(using('10.0.0.30:389,10.0.0.21:389'), shutdown), '');
 });
 
-test('a pod cannot stop while the server of its volume is down', () => {
+long(test)('a pod cannot stop while the server of its volume is down', () => {
   const items = workload('Deployment', 'files', ['w-1'], {
     spec: { volumes: [{ name: 'share', nfs: { server: '10.0.0.30', path: '/' } }] },
   });

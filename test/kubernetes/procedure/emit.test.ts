@@ -12,11 +12,12 @@ import { readerFor } from '../../../src/project/discovery/runbooks.js';
 import { folderWith, premortem } from '../../cli/premortem.js';
 import { fix } from '../../advice/repair/fix-project.js';
 import { clusterOf, generated, planOf, PLATFORMS } from './sites.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('fix --emit');
 
 for (const platform of PLATFORMS)
-  test(`the generated script and playbook for ${platform} parse back to every step and gate`, () => {
+  longExcept(test, ['talos'])(`the generated script and playbook for ${platform} parse back to every step and gate`, () => {
     const [node, gates] = platform === 'managed' ? ['w-1', ['pods-ready']] : ['cp-1', ['etcd-healthy', 'apiserver-ready', 'pods-ready']];
     const steps = [{ action: 'drain' }, { action: 'reboot', gate: gates }, { action: 'uncordon' }];
     const { script, playbook } = generated([{ each: { nodes: [node] }, steps }], clusterOf(platform));
@@ -76,7 +77,7 @@ function inFolder(files: Record<string, string>, body: (run: (...args: string[])
   }
 }
 
-test('commands become a script that lint accepts, and nothing else is printed to standard output', () => {
+long(test)('commands become a script that lint accepts, and nothing else is printed to standard output', () => {
   inFolder({ 'cluster.json': clusterOf('kubeadm') }, (run, cwd) => {
     const commands = ['--run', 'ssh w-1 sudo reboot'];
     assert.match(run('fix', ...commands).stdout, /^kubectl drain w-1 .*^kubectl uncordon w-1$.*^The new script passes lint.*^FIXED/ms);
@@ -90,7 +91,7 @@ test('commands become a script that lint accepts, and nothing else is printed to
   });
 });
 
-test('a drill is emitted as a playbook only if the result passes lint', () => {
+long(test)('a drill is emitted as a playbook only if the result passes lint', () => {
   const blocked = JSON.parse(clusterOf('kubeadm'));
   blocked.spec.workloads[0].budget = { name: 'web', maxUnavailable: 0 };
   inFolder({ 'a/cluster.json': clusterOf('kubeadm'), 'b/cluster.json': JSON.stringify(blocked) }, (run) => {
@@ -103,7 +104,7 @@ test('a drill is emitted as a playbook only if the result passes lint', () => {
   });
 });
 
-test('a script that restarts API servers with a shutdown delay passes like its plan', () => {
+long(test)('a script that restarts API servers with a shutdown delay passes like its plan', () => {
   const cluster = clusterOf('kubeadm', { controlPlane: { apiserver: { flags: { 'shutdown-delay-duration': '70s' } } } });
   const plan = planOf([
     { action: 'restart', component: 'kube-apiserver', role: 'control-plane', batch: 1, duration: '2m', gate: 'apiserver-ready' },
@@ -111,7 +112,7 @@ test('a script that restarts API servers with a shutdown delay passes like its p
   assert.equal(fix(plan, cluster, 'plan.json', { 'premortem.yaml': 'failOn: error' }, 'shell').emitted[0]!.failures, []);
 });
 
-test('suggested tasks map Ansible hosts given by address to node names, and skip the etcd check on k3s agents', () => {
+long(test)('suggested tasks map Ansible hosts given by address to node names, and skip the etcd check on k3s agents', () => {
   const playbook = '- hosts: all\n  tasks:\n    - ansible.builtin.reboot:\n';
   const { proposed } = fix(playbook, clusterOf('k3s'), 'site.yml', { hosts: '[all]\n192.0.2.11\n192.0.2.12\n192.0.2.23\n' });
   const { after } = proposed[0]!;
@@ -127,7 +128,7 @@ test('the workloads that a reboot stops are listed with externally reachable one
   });
 });
 
-test('new waits are inserted after a wait for the node to go down, which would otherwise never end', () => {
+long(test)('new waits are inserted after a wait for the node to go down, which would otherwise never end', () => {
   const down = '  until kubectl get node "$n" | grep -qw NotReady; do sleep 5; done\n';
   const script = `#!/bin/bash\nfor n in cp-1 cp-2; do\n  ssh "$n" sudo reboot\n${down}done\n`;
   const { after } = fix(script, clusterOf('kubeadm'), 'roll.sh').proposed[0]!;

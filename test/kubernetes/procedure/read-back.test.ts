@@ -16,6 +16,7 @@ import { callsOf, hasTag } from '../../../src/model/effects.js';
 import { ACTIONS, actionsOf, GATES } from '../../../src/model/plan.js';
 import { BALANCERS, script, understood } from '../../input/runbooks/balancer-sites.js';
 import { clusterOf, generated, everyAction, F5, nextVersion, PLATFORMS, pairOf } from './sites.js';
+import { long } from '../../long.js';
 
 const MEMBER_STEPS = [
   ...['enable', 'disable', 'force-offline', 'remove'].map((operation) => ({ action: 'lb-member', member: 'cp-2', operation })),
@@ -108,7 +109,7 @@ test('the cases cover every action, and every load balancer that has commands', 
   assert.equal(vendors.sort(), Object.keys(BALANCERS).sort());
 });
 
-test('the commands of each action and of its rollback are read back on each platform', () =>
+long(test)('the commands of each action and of its rollback are read back on each platform', () =>
   expectAll(
     PLATFORMS.flatMap((platform) =>
       stepsFor(platform)
@@ -116,7 +117,8 @@ test('the commands of each action and of its rollback are read back on each plat
         .filter((step) => step.action !== 'run' && !(platform === 'managed' && /cp-|control-plane/.test(JSON.stringify(step))))
         .flatMap((step) => casesOf(step, clusterOf(platform, { loadBalancers: [platform === 'managed' ? { name: F5.name } : F5] }))),
     ),
-  ));
+  ),
+);
 
 const bigIp = BALANCERS['f5-bigip'];
 const withMembers = (fields) => ({ ...bigIp, members: [1, 2, 3].map((n) => ({ node: `cp-${n}`, ...fields(n) })) });
@@ -142,7 +144,7 @@ const CHECKED_AS = {
   'endpoints-on-nodes': 'pods-ready',
 };
 
-test('a check changes nothing, and the loop around it is read as its gate', () =>
+long(test)('a check changes nothing, and the loop around it is read as its gate', () =>
   expectAll(
     PLATFORMS.filter((platform) => platform !== 'managed').flatMap((platform) =>
       GATES.flatMap((gate) => {
@@ -166,7 +168,8 @@ test('a check changes nothing, and the loop around it is read as its gate', () =
         ];
       }),
     ),
-  ));
+  ),
+);
 
 const WEB = { name: 'web', namespace: 'shop', kind: 'Deployment', replicas: 2, labels: { app: 'web' } };
 const GUARDED = { ...WEB, budget: { name: 'web', minAvailable: 2 } };

@@ -5,6 +5,7 @@ import { propertyTests, randomIntegers } from '../../property.js';
 import { fix, plan } from '../../advice/repair/fix-project.js';
 import { clusterOf } from './sites.js';
 import { stubs } from './stubs.js';
+import { long } from '../../long.js';
 
 const test = suite('translating a runbook');
 const property = propertyTests(test);
@@ -67,7 +68,7 @@ function assertRunsAll(original: string, result: string) {
 
 property('an edited or emitted script runs every command of the original, in order and on the same host', ({ forSeeds }) => {
   const outcomes = new Set();
-  forSeeds({ seed: 1, cases: 10 }, (seed, checked) => {
+  forSeeds({ seed: 1, cases: 10, inCi: 2 }, (seed, checked) => {
     const { commands, text, file } = runbookOf(seed);
     const { emitted, changes } = fix(text, cluster, file, {}, 'shell');
     const [{ text: script, obstacles, isOriginal }] = emitted;
@@ -134,7 +135,7 @@ test('a command for both a node and the operator is not emitted', () => {
   assert.match(obstaclesOf(plan(step), 'plan.yaml', 'shell').join(), '6: a command with parts for the node and for your machine');
 });
 
-test('lines to paste into a loop do not assign its variable', () => {
+long(test)('lines to paste into a loop do not assign its variable', () => {
   const page = '# Patch\n\n```sh\nfor node in w-1 w-2; do ssh "$node" sudo reboot; done\n```\n';
   const lines = fix(page, cluster, 'roll.md').plans[0].instructions.flatMap((one) => one.lines);
   assert.ok(lines.includes(': "${node:?}"') && lines.some((line) => line.includes('boot_id')), lines.join('\n'));

@@ -5,6 +5,7 @@ import { BUILT_IN_TABLES } from '../../../src/kubernetes/versions/tables.js';
 import { talconfig, upgradePlan } from '../../gitops/bumps/repositories.js';
 import { prepared } from '../../gitops/prepared.js';
 import { cluster, findings, reportOf, table, upgrade } from './case.js';
+import { long } from '../../long.js';
 
 const test = suite('what a distribution bundles');
 
@@ -50,7 +51,7 @@ test('a patch release can bring containerd 2, unless the nodes have another runt
   assert.is(findings(RULE, servers('v1.31.5+k3s1', { containerRuntimeVersion: 'docker://27.1.1' }), to), '');
 });
 
-test('an embedded etcd has the version of its release, and one rule reports its move to 3.6', () => {
+long(test)('an embedded etcd has the version of its release, and one rule reports its move to 3.6', () => {
   const [old, minor, patch] = [servers('v1.33.7+k3s1'), upgrade('v1.34.3+k3s1'), upgrade('v1.33.11+k3s1')];
   assert.match(findings(ALONG, old, minor), 'etcd 3.5.25 to 3.6');
   assert.is(findings(RULE, old, minor), '');
@@ -67,7 +68,7 @@ test('the advice before etcd 3.7 names a release of the distribution, and no set
   assert.not.match(text, 'kubeadm');
 });
 
-test('a newer patch of etcd 3.5 is not advised as the way to 3.7', () => {
+long(test)('a newer patch of etcd 3.5 is not advised as the way to 3.7', () => {
   const [old, to] = [servers('v1.33.7+k3s1'), upgrade('v1.37.0+k3s1', 'cluster')];
   assert.match(findings('etcd/members-do-not-mix', old, to), 'skips 3.6');
   assert.not.match(remedy('etcd/members-do-not-mix', old, to) ?? '', 'etcd 3.5');

@@ -8,6 +8,7 @@ import { folderWith, premortem, root } from '../../cli/premortem.js';
 import { closed } from '../../report/closed-schema.js';
 import { at, budget, cluster, find, type Item, pod, reboot, snapshot, unready, workersOnly } from './cluster.js';
 import { named, remove as removeItems, webPod } from './compare.js';
+import { long } from '../../long.js';
 
 const test = suite('gate: the command');
 
@@ -48,7 +49,7 @@ const incident = (change: (items: Item[]) => unknown, minutes: number) => ({
 });
 const rebootMaster3 = (items: Item[]) => reboot(items, 'master-3', 4);
 
-test('the founding incident: every pod is Ready, and CoreDNS must not move for half an hour', () => {
+long(test)('the founding incident: every pod is Ready, and CoreDNS must not move for half an hour', () => {
   const config = 'failOn: error\nignores: [{ rule: outage/node-not-ready, reason: we restart the kubelets }]';
   const { status, text } = gate('master-1', { ...incident(rebootMaster3, 6), 'premortem.yaml': config });
   assert.not.match(text, 'Waiting for the cluster');
@@ -57,7 +58,7 @@ test('the founding incident: every pod is Ready, and CoreDNS must not move for h
   assert.is(status, 1);
 });
 
-test('the founding incident: a harm that waiting does not end hides no error, and is not tolerated wholesale', () => {
+long(test)('the founding incident: a harm that waiting does not end hides no error, and is not tolerated wholesale', () => {
   const { text } = gate('master-1', incident(rebootMaster3, 6));
   assert.match(
     text,
@@ -83,7 +84,7 @@ test('the founding incident: the gate opens when kube-proxy has restarted everyw
   );
 });
 
-test('what a finished reboot did to its own pods is not simulated again', () => {
+long(test)('what a finished reboot did to its own pods is not simulated again', () => {
   const { status, stdout } = gate(
     'master-2 -f json --only outage/dns-resolution',
     states((items) => [reboot(items, 'master-1', 5), reboot(items, 'worker-1', 6)], 6, cluster()),
@@ -171,7 +172,7 @@ test('without NODE only recovery decides, and without --since only the next step
 
 const blocked = states((items) => items.push(budget(2)));
 
-test('the next step is judged on the current state, with the configuration', () => {
+long(test)('the next step is judged on the current state, with the configuration', () => {
   const { status, stdout } = gate('worker-1 -f json', { ...blocked, 'premortem.yaml': 'failOn: never\n' });
   const { gate: verdict, findings } = JSON.parse(stdout);
   assert.equal([status, verdict.waitingFor[0].rule, findings[0].rule], [1, 'outage/drain-blocked', 'outage/drain-blocked']);
@@ -233,7 +234,7 @@ test('--accept excuses an object or a message, and says so', () => {
   assert.match(gate(['--accept', 'Node *'], files).text, 'Accepted with --accept: - Node worker-1 lost the label');
 });
 
-test('--check must exit with 0, and gets the node', () => {
+long(test)('--check must exit with 0, and gets the node', () => {
   const files = states();
   const failed = gate(
     ['worker-3', '--check', 'true', '--check', 'echo one; echo "$NODE password=hunter22" >&2; exit 3', '--accept', '*'],

@@ -13,6 +13,7 @@ import { type Fields, OTHER_FIELDS } from '../../../src/kubernetes/kept-fields.j
 import { metadataFields } from '../../../src/input/read/kubectl/allow-lists/metadata.js';
 import { at, type Item } from './cluster.js';
 import { RESOURCES_OF_GATE } from './compare.js';
+import { long } from '../../long.js';
 
 const test = suite('gate: fields');
 
@@ -48,7 +49,7 @@ function objectWith({ group, kind }: Resource, path: string[], value: unknown) {
   return object;
 }
 
-test('a change in a field that no check claims is reported', () => {
+long(test)('a change in a field that no check claims is reported', () => {
   let count = 0;
   for (const resource of LISTED)
     for (const path of collectedPaths(resource).filter((one) => !treatmentOf(qualifiedKind(resource), one))) {

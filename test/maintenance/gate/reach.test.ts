@@ -12,6 +12,7 @@ import { type Change, named, remove, snapshotOf } from './compare.js';
 import { created, item, set } from './states.js';
 import { today } from '../../../src/project/system/today.js';
 import * as assert from 'uvu/assert';
+import { long } from '../../long.js';
 
 const test = suite('gate: the reach of the maintenance');
 
@@ -139,7 +140,7 @@ test('what worked and was not changed blocks wherever it runs, from the first st
   assertBlocks('evident', crash('a-api-0'), { question: { strict: true }, ...NO_STEP });
 });
 
-test("a fault that its owner's change explains is listed on any node, also after an upgrade", () => {
+long(test)("a fault that its owner's change explains is listed on any node, also after an upgrade", () => {
   const newDeployment = all(add(...workload('Deployment', 'dev/scratch', ['worker-3'])), crash('scratch-0'));
   for (const change of [newImage, scaledToZero, newDeployment]) {
     for (const node of ['worker-1', 'worker-3', 'worker-4', null]) assertListed('owner-change', change, { node });
@@ -263,7 +264,7 @@ test('a fault blocks anywhere after a change of the control plane or of the vers
   assertListed('out-of-reach', all(edit('Deployment', 'b-api', image('app:2')), crash('a-api-0')), NO_STEP);
 });
 
-test('a fault blocks if the snapshots do not show its cause', () => {
+long(test)('a fault blocks if the snapshots do not show its cause', () => {
   const blocksWith = (reason: string, snapshots: Settings['snapshots']) => assertBlocks(reason, crash('a-api-0'), { snapshots });
   blocksWith('it has a pod on worker-3', (before) => before.items.forEach(({ status }) => delete status?.nodeInfo?.bootID));
   blocksWith(UNCHANGED, (before) => delete before.sources['jobs.batch']);

@@ -13,6 +13,7 @@ import { at, budget, find, type Item, node, reboot, unready, workersOnly } from 
 import { named, remove, snapshotOf, webPod } from './compare.js';
 import { today } from '../../../src/project/system/today.js';
 import * as assert from 'uvu/assert';
+import { long } from '../../long.js';
 
 const test = suite('gate: watching a rollout');
 
@@ -111,7 +112,7 @@ test('a workload that is short of another pod at each node does not fail', async
   assert.is((await watch(evict)).outcome, 'passed at 15');
 });
 
-test('a node that does not come back fails, and so does one that goes down again', async () => {
+long(test)('a node that does not come back fails, and so does one that goes down again', async () => {
   const down =
     (from: number): Script =>
     (items, minute) => {

@@ -8,6 +8,7 @@ import { runbookSteps } from '../../../src/input/runbooks/interpret.js';
 import { runbook } from '../../input/runbooks/helpers.js';
 import { lintPlan } from '../judge.js';
 import { asRunbook, bareRunbook, explainedRunbook, SCRIPTS } from './generate.js';
+import { longExcept } from '../../long.js';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 
@@ -27,7 +28,7 @@ function readingOf({ files, args }, text: string) {
 }
 
 for (const [index, plan] of SCRIPTS.entries())
-  test(`${plan.name} is read alike with explanations`, () => {
+  longExcept(test, ['reboot on rke2 is', 'talos-defragment on talos: two'])(`${plan.name} is read alike with explanations`, () => {
     const script = plan.files[plan.args[0]];
     assert.equal(readingOf(plan, explainedRunbook(script, SEED + index)), readingOf(plan, bareRunbook(script)));
   });

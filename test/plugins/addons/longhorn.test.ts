@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { budget, drain, lint, madeBy, NODES, nodes, object, pod, reboot, roll, run, suggestedGate } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('Longhorn');
 
@@ -18,7 +19,7 @@ const cluster = (replicas: string[], policy = 'block-if-contains-last-replica') 
   ),
 ];
 
-test('healthy Longhorn volumes survive a rolling reboot and a rolling replacement', () => {
+long(test)('healthy Longhorn volumes survive a rolling reboot and a rolling replacement', () => {
   for (const action of ['reboot', 'replace']) {
     const { data, timeline, outage } = lint(cluster(NODES), [roll(action)]);
     assert.equal([data, timeline.stuck, outage('workload-below-budget')], [undefined, undefined, undefined], action);

@@ -19,6 +19,7 @@ import {
   web,
 } from './clusters.js';
 import { drain, FEW_RUNS, inputs, type Json, lint, NODES, outcomeOf, reboot, roll, run } from './helpers.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('add-ons under each way of draining, rebooting or replacing nodes');
 
@@ -97,8 +98,9 @@ function outcomes(items: Json[], ways: Way[], isThorough = false) {
 
 for (const [name, items, expected, remedied, remaining] of MATRIX) {
   // Karpenter replaces nodes slowly, so only a few of the sampled scenarios find a broker that is still catching up.
-  test(`${name}: outcomes of each way to drain, reboot or replace nodes`, () =>
-    assert.equal(outcomes(items, ALL, name === 'Strimzi'), expected));
+  longExcept(test, ['Karpenter'])(`${name}: outcomes of each way to drain, reboot or replace nodes`, () =>
+    assert.equal(outcomes(items, ALL, name === 'Strimzi'), expected),
+  );
   if (remedied)
     test(`${name}: after the recommended fix, only the expected ways to drain, reboot or replace nodes stay unsafe`, () =>
       assert.equal(outcomes(remedied, Object.keys(expected) as Way[]), remaining));

@@ -6,6 +6,7 @@ import { BUILT_IN_TABLES } from '../../../src/kubernetes/versions/tables.js';
 import { registered } from '../../../src/model/registry.js';
 import { deployment, drainOf, lintScript, workers } from './cli-lint.js';
 import { type Json, madeBy, pod } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('the modelled releases of add-ons');
 
@@ -17,7 +18,7 @@ const longhorn = (...tags: string[]): Json[] => [
   ...tags.flatMap((tag, index) => deployment(`manager-${index}`, ['n3'], { image: `longhornio/longhorn-manager:${tag}` })),
 ];
 
-test('a release that is much older or newer than the simulated one is a doubt', () => {
+long(test)('a release that is much older or newer than the simulated one is a doubt', () => {
   const doubts = ['v1.1.1', 'v1.4.4', 'v1.5.0', 'v1.12.0', 'v1.14.2', 'v1.15.0', 'v2.0.0'].map((tag) =>
     hasDoubt(longhorn(tag), drainOf('n1')),
   );

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deployment, lintScript, runOn, service, workers } from './cli-lint.js';
 import { budget, type Json } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('NodeMaintenance');
 
@@ -25,7 +26,7 @@ const POWER_OFF = 'ssh n1 sudo systemctl poweroff';
 const DELETE = 'kubectl delete nodemaintenance nm-n1';
 const lint = (items: readonly Json[], ...lines: string[]): string => lintScript(items, lines.join('\n')).lines;
 
-test('creating the object drains its node, and deleting it uncordons the node', () => {
+long(test)('creating the object drains its node, and deleting it uncordons the node', () => {
   assert.is(lint(cluster(), create('n1'), 'sleep 600', DELETE), '');
   assert.match(lint(cluster(2), create('n1'), 'sleep 600', DELETE), /^error outage\/drain-blocked .* db\/web/);
   assert.match(lint(cluster(), create('n1'), 'sleep 600'), /plan\/left-cordoned/);
@@ -51,7 +52,7 @@ test('the timeout of the wait is compared with the drain', () => {
   assert.match(lint(cluster(2), create('n1'), wait('Succeeded'), DELETE), /blocked by PodDisruptionBudget db\/web for 15m/);
 });
 
-test('the taint of the operator outlasts an uncordon, and ends with the object', () => {
+long(test)('the taint of the operator outlasts an uncordon, and ends with the object', () => {
   const all = (end: (node: string) => string): string =>
     lint(cluster(), ...['n1', 'n2', 'n3'].flatMap((node) => [create(node), 'sleep 600', end(node)]));
   assert.match(
@@ -64,7 +65,7 @@ test('the taint of the operator outlasts an uncordon, and ends with the object',
   );
 });
 
-test('a loop maintains one node after another', () => {
+long(test)('a loop maintains one node after another', () => {
   const body = [create('$node'), wait('Succeeded').replace('n1', '$node'), DELETE.replace('n1', '$node')];
   assert.is(lint(cluster(), 'for node in n1 n2 n3; do', ...body, 'done'), '');
   assert.match(lint(cluster(2), 'for node in n3 n2; do', ...body, 'done'), /drain.* is blocked by PodDisruptionBudget db\/web/);

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deployment, drainOf, lintFile, lintScript, runOn, service, workers } from './cli-lint.js';
 import { type Json, object } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('nodes as targets of a cloud load balancer');
 
@@ -25,7 +26,7 @@ test('a drained node without a pod of the Service is still a target', () => {
   assert.ok(isHarmed(cluster(bound(INSTANCES))));
 });
 
-test('the label protects only once the load balancer has had time to follow', () => {
+long(test)('the label protects only once the load balancer has had time to follow', () => {
   const after = (...lines: string[]): boolean =>
     isHarmed(cluster([LOAD_BALANCER]), [`kubectl label node n3 ${LABEL}=true`, ...lines, STOP].join('\n'));
   assert.equal([after('sleep 10'), after('sleep 180'), after('sleep 180', `kubectl label node n3 ${LABEL}-`)], [true, false, true]);
@@ -50,7 +51,7 @@ test('a node keeps forwarding while its kubelet restarts, or when only its Node 
     assert.not(isHarmed(cluster([LOAD_BALANCER]), `${drainOf('n3')}\n${command}`));
 });
 
-test('waves reports the same harm, and --prepare removes it', () => {
+long(test)('waves reports the same harm, and --prepare removes it', () => {
   for (const items of [cluster([LOAD_BALANCER]), cluster(bound(INSTANCES))]) {
     const output = (...options: string[]): string => runOn(items, ['waves', '--in-place', ...options]).stdout.replaceAll(/\s+/g, ' ');
     assert.match(output(), 'db/web from outside may fail');
@@ -60,7 +61,7 @@ test('waves reports the same harm, and --prepare removes it', () => {
   }
 });
 
-test('lint agrees with waves on the script that it prints', () => {
+long(test)('lint agrees with waves on the script that it prints', () => {
   // With the pods of only one namespace, the input is incomplete and waves prints no script.
   const others = deployment('other', ['n1', 'n2']).map((one) => JSON.parse(JSON.stringify(one).replace('"db"', '"kube-system"')) as Json);
   const items = cluster([...bound(INSTANCES), ...others]);

@@ -1,6 +1,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { budget, drain, type Json, lint, madeBy, NODES, nodes, object, pinned, pod, reboot, roll, run, suggestedGate } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('Rook-Ceph');
 
@@ -25,7 +26,7 @@ test('a Ceph pool below min_size is unavailable', () => {
   assert.is(lint(cluster('host', { PG_DEGRADED: { severity: 'HEALTH_WARN' } }), [drain('n1')]).data?.severity, 'warning');
 });
 
-test('only a check that waits for Ceph health counts as a gate', () => {
+long(test)('only a check that waits for Ceph health counts as a gate', () => {
   const { data, fixes } = lint(cluster(), [reboot()], true);
   assert.match(fixes, /recovery of Rook-Ceph.*PG_DEGRADED/);
   const { command } = suggestedGate(data);
@@ -70,7 +71,7 @@ const client = (volumeAttributes: object | undefined) => [
 const shutdown = (...names: string[]) => ({ action: 'shutdown', nodes: names, batch: names.length, mode: 'graceful' });
 const hangOf = (items: Json[], ...steps: Json[]) => lint(items, steps).outage('dependency-down')?.message;
 
-test('a pod cannot unmount its volume while the pool or the monitors are unavailable', () => {
+long(test)('a pod cannot unmount its volume while the pool or the monitors are unavailable', () => {
   const items = [...cluster(), ...client({ clusterID: 'db', pool: 'blocks' })];
   assert.match(hangOf(items, shutdown('n1', 'n2'), drain('c1'))!, 'pods of db/ledger stay Terminating');
   assert.match(hangOf(items, shutdown('n1', 'n2'), shutdown('c1'))!, 'the shutdown of c1 hangs');

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deployment, lintScript, node, workers } from './cli-lint.js';
 import { type Json, object } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('the controller of a step');
 
@@ -51,7 +52,7 @@ test('a node on which a Plan is disabled is reported', () => {
   assert.match(lintScript(k3s(['cp'], { 'plan.upgrade.cattle.io/agents': 'disabled' }), APPLY, K3S).lines, /skips n1, n2 and n3/);
 });
 
-test('Karpenter and the Machine Config Operator must be Ready if the input shows them', () => {
+long(test)('Karpenter and the Machine Config Operator must be Ready if the input shows them', () => {
   for (const [name, labels, command] of [
     ['karpenter', { 'karpenter.sh/nodepool': 'main' }, 'kubectl delete node n1'],
     ['machine-config-controller', { 'node-role.kubernetes.io/worker': '' }, 'oc adm reboot-machine-config-pool mcp/worker'],

@@ -7,6 +7,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { catalogueRules } from '../../engine/judge/rules.js';
 import { stepsOf } from '../../input/runbooks/helpers.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('platform detection');
 const document = (kind, spec) => JSON.stringify({ apiVersion: 'premortem.dev/v1alpha1', kind, metadata: { name: 'small' }, spec });
@@ -31,7 +32,7 @@ const PLANS = [
 
 for (const { name, title, signs, isManaged } of registered('platforms'))
   if (signs && !isManaged)
-    test(`${title} gets the same findings whether it is declared or detected from its nodes`, () => {
+    longExcept(test, ['Talos'])(`${title} gets the same findings whether it is declared or detected from its nodes`, () => {
       const labels = signs.labels && { [signs.labels[0]]: 'a' };
       const shown = { labels, osImage: signs.osImage, build: signs.version && `${signs.version}1` };
       for (const steps of PLANS) {
@@ -43,7 +44,7 @@ for (const { name, title, signs, isManaged } of registered('platforms'))
       }
     });
 
-test('an upgrade of two control-plane nodes loses the etcd quorum with kubeadm, but not with Talos', () => {
+long(test)('an upgrade of two control-plane nodes loses the etcd quorum with kubeadm, but not with Talos', () => {
   assert.ok(lint({ installer: 'kubeadm' }, UPGRADE_TWO).includes('error outage/api-unavailable'));
   for (const cluster of [{ installer: 'talos' }, { installer: 'Talos' }, { osImage: 'Talos (v1.9.0)' }])
     assert.not.ok(lint(cluster, UPGRADE_TWO).includes('error outage/api-unavailable'));

@@ -3,6 +3,7 @@ import * as assert from 'uvu/assert';
 import { platformOf } from '../../../src/kubernetes/platforms/detect.js';
 import { versions } from '../../../src/plugins/platforms/kops/versions.js';
 import { load, pool, timeline } from '../pools/helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('kops');
 const cluster = (labels) => ({
@@ -18,7 +19,7 @@ test('the label of instance groups shows kops, unless an installer is declared',
   assert.is(platformOf({ ...labelled, controlPlane: { installer: 'kubeadm' } }).name, 'kubeadm');
 });
 
-test('a replaced control-plane node keeps its etcd member', () => {
+long(test)('a replaced control-plane node keeps its etcd member', () => {
   assert.ok(leavesDeadMember(cluster({}), REPLACE));
   assert.not.ok(leavesDeadMember(labelled, REPLACE));
   assert.not.ok(leavesDeadMember(cluster({}), 'kops rolling-update cluster --yes'));

@@ -8,6 +8,7 @@ import { ADDONS, SECTIONS, staticPodSpec } from '../../../src/plugins/platforms/
 import { cluster, find, type Item, MASTERS, pod } from '../../maintenance/gate/cluster.js';
 import { type Change, compare, remove, snapshotOf } from '../../maintenance/gate/compare.js';
 import { lint, lintSnapshot } from './rewrites.js';
+import { long } from '../../long.js';
 
 const test = suite('what kubeadm writes again');
 
@@ -63,7 +64,7 @@ function clusterWith(...changes: Change[]): Item[] {
 const linesOf = (...changes: Change[]) => lint(clusterWith(...changes), APPLY).lines;
 const severitiesOf = (...changes: Change[]) => linesOf(...changes).map((line) => line.split(':')[0]);
 
-test('a cluster that runs what it has stored has no finding and lacks no fact', () => {
+long(test)('a cluster that runs what it has stored has no finding and lacks no fact', () => {
   const lists = { apiServer: { extraArgs: [{ name: 'oidc-issuer-url', value: 'https://login.example.test' }] } };
   const mappings = { apiVersion: 'kubeadm.k8s.io/v1beta3', etcd: { local: { extraArgs: { 'quota-backend-bytes': '8589934592' } } } };
   for (const stored of [{}, lists, mappings]) {
@@ -72,7 +73,7 @@ test('a cluster that runs what it has stored has no finding and lacks no fact', 
   }
 });
 
-test('a lost flag is graded by what relies on it, and an unknown flag is a warning', () => {
+long(test)('a lost flag is graded by what relies on it, and an unknown flag is a warning', () => {
   assert.match(linesOf(addFlag(ENCRYPTION))[0]!, /^error: kubeadm drops --encryption-provider-config of kube-apiserver on master-1/);
   assert.equal(severitiesOf(addFlag('--v=4', 'kube-scheduler')), ['info']);
   assert.equal(severitiesOf(addFlag('--quota-backend-bytes=8589934592', 'etcd')), ['warning']);
@@ -114,7 +115,7 @@ test('a variable is reported by its name, and no credential reaches the snapshot
   assert.equal(missing, ['redacted/--oidc-client-secret']);
 });
 
-test('only the nodes and phases that a command reaches are written', () => {
+long(test)('only the nodes and phases that a command reaches are written', () => {
   const items = clusterWith(addFlag(ENCRYPTION, 'kube-apiserver', ['master-2']), addFlag('--quota-backend-bytes=1', 'etcd'));
   assert.equal(lint(items, `${APPLY} --etcd-upgrade=false`).lines, []);
   const { findings } = lint(items, 'ssh master-2 sudo kubeadm upgrade node --etcd-upgrade=false');
@@ -143,7 +144,7 @@ test('Kubespray may keep a setting in its own variables, and Cluster API replace
   assert.equal(lint(items, UPGRADE).lines, []);
 });
 
-test('a flag that the new version lacks blocks an upgrade only if kubeadm writes it', () => {
+long(test)('a flag that the new version lacks blocks an upgrade only if kubeadm writes it', () => {
   const removed = { apiServer: { extraArgs: [{ name: 'cloud-provider', value: 'external' }] } };
   const isBlocked = (items: Item[], step: string | object = UPGRADE) =>
     lint(items, step).findings.some(({ rule }) => rule === 'upgrade/flag-removed');

@@ -4,6 +4,7 @@ import { read } from '../../../src/input/load/read.js';
 import { parseInput } from '../../../src/input/read/parse.js';
 import { web, WEB_SERVICE } from '../../engine/simulate/small.js';
 import { simulateLazily } from '../../engine/simulate/unaided.js';
+import { long } from '../../long.js';
 
 const test = suite('node pools: MachineConfigPools');
 
@@ -44,7 +45,7 @@ function impactKinds(...given: Parameters<typeof readWith>): string[] {
   return simulateLazily(inventory, plan).impacts.map(({ kind }) => kind);
 }
 
-test('maxUnavailable sets the batch: a percentage is rounded down, and zero counts as one', () => {
+long(test)('maxUnavailable sets the batch: a percentage is rounded down, and zero counts as one', () => {
   const batches = [undefined, 0, 3, '10%', '70%', '100%'].flatMap((maxUnavailable) => rollouts(REBOOT, pool('worker', { maxUnavailable })));
   assert.equal(
     batches,
@@ -66,7 +67,7 @@ test('a paused pool is left out with a note, and only a missing pool gets the de
   assert.match(readWith(REBOOT).notes, /assumed to reboot one node at a time/);
 });
 
-test('an update keeps the quorum of a healthy etcd', () => {
+long(test)('an update keeps the quorum of a healthy etcd', () => {
   assert.not.ok(impactKinds('oc adm upgrade --to=4.18.9', pool('master'), pool('worker')).includes('etcd-no-quorum'));
 });
 

@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { actionsOf } from '../../../src/model/plan.js';
 import { impactsOfKind, web } from '../../engine/simulate/small.js';
 import { impactKinds, load, pool, timeline } from './helpers.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('node pools: creation and resizing');
 const CREATE = {
@@ -43,7 +44,7 @@ for (const [platform, labels, taints] of [
   ['aks', '--labels x=y tier=web', '--node-taints gpu=yes:NoSchedule'],
   ['gke', '--node-labels=tier=web', '--node-taints=gpu=yes:NoSchedule'],
 ])
-  test(`${platform}: the flags ${labels} and ${taints} decide which pods fit a new pool`, () => {
+  longExcept(test, ['--labels x=y,tier=web'])(`${platform}: the flags ${labels} and ${taints} decide which pods fit a new pool`, () => {
     const selective = cluster({ nodeSelector: { tier: 'web' } });
     assert.not.ok(migrates(selective, CREATE[platform]));
     assert.ok(migrates(selective, `${CREATE[platform]} ${labels}`));
@@ -51,7 +52,7 @@ for (const [platform, labels, taints] of [
     assert.ok(migrates(cluster({ tolerations: [{ key: 'gpu', operator: 'Exists' }] }), `${CREATE[platform]} ${taints}`));
   });
 
-test('a pod that selects the old pool does not fit the new one', () => {
+long(test)('a pod that selects the old pool does not fit the new one', () => {
   assert.not.ok(migrates(cluster({ nodeSelector: { 'eks.amazonaws.com/nodegroup': 'a' } }), CREATE.eksctl));
   assert.ok(migrates(cluster({ nodeSelector: { 'kubernetes.io/os': 'linux' } }), CREATE.eksctl));
 });
@@ -60,7 +61,7 @@ test('AKS taints Spot pools', () => {
   assert.not.ok(migrates(cluster(), `${CREATE.aks} --priority Spot`));
 });
 
-test('a new pool needs the zones of the volumes', () => {
+long(test)('a new pool needs the zones of the volumes', () => {
   const zonal = cluster({ kind: 'StatefulSet', volumes: [{ type: 'zonal' }] });
   assert.equal(
     [`${CREATE.aks} --zones 1 2`, `${CREATE.aks} --zones 2 3`, CREATE.aks].map((create) => migrates(zonal, create)),
@@ -70,7 +71,7 @@ test('a new pool needs the zones of the volumes', () => {
   assert.not.ok(migrates(zonal, `${CREATE.eksctl} --subnet-ids subnet-1`));
 });
 
-test('a known instance type limits the capacity', () => {
+long(test)('a known instance type limits the capacity', () => {
   const full = cluster({ requests: { cpu: '900m' } }, { allocatable: { cpu: '2' } }, ['a-1', 'a-1', 'a-2', 'a-2']);
   assert.not.ok(migrates(full, `${CREATE.eksctl} -t small -N 1`));
   assert.ok(migrates(full, `${CREATE.eksctl} -t small -N 2`));
@@ -132,7 +133,7 @@ test('pool creation values that are not understood are reported', () => {
   assert.match(load(cluster(), [`${CREATE.gke} --node-taints gpu`]).warnings[0], '--node-taints=gpu');
 });
 
-test('later steps find a new pool by its label, and deleting it evicts its pods', () => {
+long(test)('later steps find a new pool by its label, and deleting it evicts its pods', () => {
   const ready = 'kubectl wait --for=condition=Ready nodes -l eks.amazonaws.com/nodegroup=new --timeout=20m';
   assert.not.ok(
     impactKinds(cluster(), [

@@ -2,6 +2,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { impactsOfKind, web } from '../../engine/simulate/small.js';
 import { impactKinds, pool, run, timeline } from './helpers.js';
+import { long } from '../../long.js';
 
 const test = suite('node pools: simulated rollouts');
 const MINUTE = 60_000;
@@ -22,7 +23,7 @@ const full = {
   workloads: [web({ requests: { cpu: '900m' }, budget: { maxUnavailable: 1 } }, ['a-1', 'a-1', 'a-2', 'a-2'])],
 };
 
-test('waiting for a terminated instance waits neither for its replacement nor for a rollout', () => {
+long(test)('waiting for a terminated instance waits neither for its replacement nor for a rollout', () => {
   const [terminate, wait] = ['terminate-instances', 'wait instance-terminated'].map(
     (verb) => (id) => `aws ec2 ${verb} --instance-ids ${id}`,
   );
@@ -39,7 +40,7 @@ test('surge nodes take the pods of a full pool', () => {
   assert.ok(stalls(full, minimal, eks('a')));
 });
 
-test('after a pool upgrade, later steps see the pods on the new nodes, and no surge capacity', () => {
+long(test)('after a pool upgrade, later steps see the pods on the new nodes, and no surge capacity', () => {
   assert.ok(losesWeb(cluster(), aks('a'), { action: 'drain', nodes: ['a-1', 'a-2'] }));
   assert.ok(stalls(full, aks('a'), { action: 'drain', node: 'a-1' }));
 });
@@ -87,7 +88,7 @@ test('pool operations respect PodDisruptionBudgets unless the command bypasses t
   assert.ok(losesWeb(budgeted, 'kops rolling-update cluster --instance-group a --yes --cloudonly'));
 });
 
-test('upgrades of two pools overlap unless the plan waits for the first', () => {
+long(test)('upgrades of two pools overlap unless the plan waits for the first', () => {
   const spread = cluster({}, ['a-1', 'b-1']);
   assert.ok(losesWeb(spread, eks('a'), eks('b')));
   assert.ok(losesWeb(spread, eks('a'), eksWait('b'), eks('b')));
@@ -99,7 +100,7 @@ test('upgrades of two pools overlap unless the plan waits for the first', () => 
   assert.not.ok(losesWeb(spread, `for g in a b; do ${eks('$g')}; ${eksWait('$g')}; done`));
 });
 
-test('a new pool takes pods only when its nodes are Ready', () => {
+long(test)('a new pool takes pods only when its nodes are Ready', () => {
   const spec = { ...budgeted, nodes: pool('a', 2) };
   const [create, remove] = ['aws eks create-nodegroup --nodegroup-name new', 'aws eks delete-nodegroup --nodegroup-name a'];
   assert.ok(losesWeb(spec, create, remove));
@@ -132,7 +133,7 @@ test('a pod that starts more slowly than a node is replaced needs a budget', () 
   assert.equal(impactKinds(cluster({ minStartSeconds: 900, budget: { minAvailable: 1 } }), [aks('a')]), []);
 });
 
-test('kops upgrades a control plane without losing quorum', () => {
+long(test)('kops upgrades a control plane without losing quorum', () => {
   const spec = {
     nodes: [...pool('cp', 3, { roles: ['control-plane'] }), ...pool('a', 2)],
     controlPlane: { installer: 'kops' },

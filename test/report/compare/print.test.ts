@@ -11,6 +11,7 @@ import { harmless, render } from '../gfm.js';
 import { textOf } from '../html.js';
 import { incident, sources } from '../incident.js';
 import { CONTROL_CHARACTERS, NASTY, nastySources, poison, CI_COMMANDS } from '../nasty.js';
+import { long } from '../../long.js';
 
 const test = suite('compare/print');
 
@@ -45,7 +46,7 @@ const bothSides = (report: Report, from = sources, word = 'x'): Shown => {
   return { before: side, after: side, status: 1, ruleProblems: [], failing: report.findings, remarks: [word] };
 };
 
-test('user text cannot inject terminal escapes, workflow commands or markup', () => {
+long(test)('user text cannot inject terminal escapes, workflow commands or markup', () => {
   for (let seed = 0; seed < NASTY.length; seed++) {
     const report: Report = poison(incident, { next: seed, seed });
     const shown = bothSides(report, nastySources(seed), NASTY[seed]!);
@@ -67,10 +68,17 @@ test('user text cannot inject terminal escapes, workflow commands or markup', ()
 test('a comment stays below 15,000 characters, puts regressions first and mentions omissions', () => {
   const shown = bothSides(incident);
   const one = all(incident, 'x');
-  const long = '&<@'.repeat(100_000);
+  const lengthy = '&<@'.repeat(100_000);
   const better: Difference = { ...one, plan: 'mended', fresh: [], worse: [], accepted: [], open: [] };
   for (const differences of [
-    [{ ...one, plan: long, changes: [long, long], fresh: Array.from({ length: 500 }, () => ({ ...one.fresh[0]!, message: long })) }],
+    [
+      {
+        ...one,
+        plan: lengthy,
+        changes: [lengthy, lengthy],
+        fresh: Array.from({ length: 500 }, () => ({ ...one.fresh[0]!, message: lengthy })),
+      },
+    ],
     [...Array.from({ length: 300 }, (_, i) => ({ ...better, cluster: `c${i}` })), one],
     [{ ...one, cluster: '\u0301'.repeat(200_000), changes: ['a\u0301'.repeat(200_000)] }],
   ]) {

@@ -8,6 +8,7 @@ import { folderWith, premortem } from '../../cli/premortem.js';
 import { prepared } from '../../gitops/prepared.js';
 import { type Files, object, texts } from '../../gitops/pull-request.js';
 import { CONTAINER, configMap, release, repository, web } from '../../gitops/merge/repository.js';
+import { long } from '../../long.js';
 
 const test = suite('compare: the rendered diff');
 
@@ -102,7 +103,7 @@ test('keeps the text of a manifest inside its code block', () => {
   assert.equal([html.match(/<\/details>|<img|<h1/g), html.includes('\u001b')], [['</details>', '</details>'], false]);
 });
 
-test('stays within the size of a comment, and says what was left out', () => {
+long(test)('stays within the size of a comment, and says what was left out', () => {
   const maps = (word: string) => ({
     'maps.yaml': Array.from({ length: 200 }, (_, index) =>
       configMap(`map-${index}`, { text: `${word} ${index} of a long text\n`.repeat(20) }),
@@ -127,7 +128,7 @@ test('a manifest that nothing deploys is named in a comment', () => {
     assert.match(comment(base, { 'spare/web.yaml': web() }), 'not part of any deployment that was rendered');
 });
 
-test('a folder that git ignores is no change', () => {
+long(test)('a folder that git ignores is no change', () => {
   const { folder, remove } = folderWith(texts({ ...repository({ web: web() }), '.gitignore': 'bin/\n', 'bin/tool': '' }));
   commitAll(folder);
   const { status, stdout } = premortem(['diff', 'HEAD', '-f', 'markdown'], { cwd: folder });

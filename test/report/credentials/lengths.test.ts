@@ -6,6 +6,7 @@ import * as assert from 'uvu/assert';
 import { FORMATS } from '../../../src/report/reporters.js';
 import { folderWith, INVENTORY, premortem } from '../../cli/premortem.js';
 import { ARGUMENTS, OPTIONS, PLANTED } from './planted.js';
+import { longExcept } from '../../long.js';
 
 const test = suite('credentials: lengths');
 
@@ -30,7 +31,7 @@ function outputsOf(file: string, spelled: (credential: string) => string) {
 }
 
 for (const file of ['roll.sh', 'play.yml', 'recipes.sh', 'ticket.md', 'steps.csv', 'plan.yaml'])
-  test(`longer credentials change no output for ${file}`, () => {
+  longExcept(test, ['play.yml'])(`longer credentials change no output for ${file}`, () => {
     const [usual, longer] = [(credential: string) => credential, lengthened].map((spelled) => outputsOf(file, spelled));
     assert.match(usual.join(), /[^*]\*{8}[^*]/);
     const linesOnlyIn = (outputs: string[], others: string[]) =>

@@ -8,6 +8,7 @@ import { folderWith, INVENTORY, premortem } from '../../cli/premortem.js';
 import { json } from '../../engine/decision/cluster.js';
 import { filesOf } from '../../procedures/files.js';
 import { ARGUMENTS, OPTIONS, PLANTED } from './planted.js';
+import { long, longExcept } from '../../long.js';
 
 const test = suite('credentials: outputs');
 const unmarked = (text: string) => text.replaceAll(/[«»]/g, '');
@@ -43,13 +44,13 @@ test('the leak detector of these tests finds every planted credential in the inp
 });
 
 for (const file of [...RUNBOOKS, 'plan.yaml'])
-  test(`every format masks ${file}`, () => {
+  longExcept(test, ['play.yml', 'plan.yaml'])(`every format masks ${file}`, () => {
     run(['lint'], file, '--verbose', ...FORMATS.flatMap((format) => ['-f', format, '-o', `out.${format}`]));
     for (const format of FORMATS) assert.equal(leaksIn(read(`out.${format}`)), [], format);
   });
 
 for (const file of RUNBOOKS)
-  test(`import masks ${file}, and the plan has the findings of the runbook`, () => {
+  longExcept(test, ['roll.sh'])(`import masks ${file}, and the plan has the findings of the runbook`, () => {
     run(['import'], file, '-o', 'imported.yaml');
     assert.equal(leaksIn(read('imported.yaml')), []);
     assert.match(read('imported.yaml'), /\*{5}/);
@@ -61,7 +62,7 @@ for (const file of RUNBOOKS)
     assert.equal(new Set(findings('imported.yaml')), new Set(findings(file)));
   });
 
-test('the id of a command leaves out the literal in its substitution', () => {
+long(test)('the id of a command leaves out the literal in its substitution', () => {
   const lint = (password: string, ...ignores: object[]) => {
     const plan = `#!/bin/bash\nPASSWORD=$(echo ${password} | base64) ./rotate.sh\n`;
     const files = { ...filesOf('rke2'), 'plan.sh': plan, 'premortem.yaml': JSON.stringify({ ignores }) };
@@ -75,7 +76,7 @@ test('the id of a command leaves out the literal in its substitution', () => {
   assert.not.match(JSON.stringify(report), 'hunter2Xy9');
 });
 
-test('simulate, shards, diff and baselines mask credentials', () => {
+long(test)('simulate, shards, diff and baselines mask credentials', () => {
   assert.match(run(['simulate'], 'plan.yaml', '--cards'), /--token \*{8}(?!\*)/);
   run(['simulate'], 'play.yml', '-f', 'json');
   run(['lint'], 'recipes.sh', '--shard', '1/1');
@@ -93,14 +94,14 @@ test('simulate, shards, diff and baselines mask credentials', () => {
   assert.equal(leaksIn(stdout + baseline), []);
 });
 
-test('review masks credentials', () => {
+long(test)('review masks credentials', () => {
   const input = '1\n2\n3\n4\nguesses\nplan\nticket\nquit\n';
   const { stdout } = premortem(['review', '--plain', 'ticket.md', 'cluster.yaml'], { cwd: project.folder, input });
   assert.match(stdout, /\*{8}/);
   assert.equal(leaksIn(stdout), []);
 });
 
-test('fix masks its diff and writes the real values', () => {
+long(test)('fix masks its diff and writes the real values', () => {
   run(['fix'], 'recipes.sh');
   assert.match(run(['fix'], 'plan.yaml', '--write'), /--password \*{8}(?!\*)/);
   const written = read('plan.yaml');

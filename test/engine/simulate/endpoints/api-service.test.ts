@@ -7,6 +7,7 @@ import { json } from '../../decision/cluster.js';
 import { env, object, pod, service, template } from '../../../kubernetes/dependencies/objects.js';
 import { workload } from '../../../maintenance/gate/cluster.js';
 import { BALANCER, findingsOf, inventory, join, NODES, reboot, remove, rulesNamed } from './cluster.js';
+import { long, longExcept } from '../../../long.js';
 
 const test = suite('endpoints: the Service default/kubernetes');
 
@@ -74,7 +75,7 @@ test('a server that joins becomes an endpoint, unless the configuration pins the
   assert.is(findings(endpoints(ONE), join('cp-4'), remove('cp-1')), '');
 });
 
-test('a healthy Service keeps a server only after an abrupt stop, which is a note', () => {
+long(test)('a healthy Service keeps a server only after an abrupt stop, which is a note', () => {
   for (const items of [HEALTHY, servers([ONE, TWO, THREE]), [PINNED, ...HEALTHY], endpoints('172.16.0.1', '172.16.0.2', '172.16.0.3')]) {
     assert.match(findings(items, powerCut('cp-1')), /^info .*some clients .* for 25s .*until its lease expires.*$/);
     assert.is(findings(items, reboot('cp-1')), '');
@@ -92,7 +93,7 @@ test('a dead address stays while another server advertises it, or if no lease ex
   assert.is(findings(counted, reboot('cp-1')), '');
 });
 
-test('an outage of the whole API is not reported again for the Service', () => assert.is(findings(HEALTHY, ALL_SERVERS), ''));
+long(test)('an outage of the whole API is not reported again for the Service', () => assert.is(findings(HEALTHY, ALL_SERVERS), ''));
 
 const daemonSet = (name: string, container: object) =>
   object('apps/v1', 'DaemonSet', name, { spec: { template: template(name, container) } }, SYSTEM);
@@ -105,7 +106,7 @@ const exposed = (spec = {}, metadata = {}, ip = '10.0.0.50') => ({
 const RELEASED = /shop\/web from outside fail .* from T\+3s: kube-vip cannot renew its Lease without the API, and releases 10.0.0.50/;
 const BGP = { vip_arp: 'false', bgp_enable: 'true' };
 
-test('kube-vip releases the address of a Service when it loses the API', () => {
+long(test)('kube-vip releases the address of a Service when it loses the API', () => {
   for (const holder of [kubeVip(), kubeVip({ ...BGP, svc_election: 'true' }), kubeVip({}, { env: [], args: ['--services', '--arp'] })])
     assert.match(findings([holder, exposed()], ALL_SERVERS), RELEASED);
   assert.match(findings([kubeVip(), exposed()], together('cp-1', 'cp-2')), RELEASED);
@@ -128,7 +129,9 @@ for (const [why, items] of Object.entries({
   'it is exempt': [kubeVip(), exposed({}, { annotations: { 'kube-vip.io/ignore': 'true' } })],
   'the address is that of a node': [kubeVip(), exposed({}, {}, '10.0.0.21')],
 }))
-  test(`a Service keeps its address without the API if ${why}`, () => assert.is(findings(items, ALL_SERVERS), ''));
+  longExcept(test, ['kube-vip serves only'])(`a Service keeps its address without the API if ${why}`, () =>
+    assert.is(findings(items, ALL_SERVERS), ''),
+  );
 
 function announcedFrom(nodes: string[], settings = {}): object[] {
   const owner = kubeVip(settings);

@@ -15,6 +15,7 @@ import {
   remove,
   rulesNamed,
 } from './cluster.js';
+import { long } from '../../../long.js';
 
 const test = suite('endpoints/own-endpoints');
 
@@ -57,7 +58,7 @@ test('only the node whose kubelet uses the rebooted API server directly goes Not
   assert.equal(others, []);
 });
 
-test('kube-proxy uses the API endpoint that a configure step sets', () => {
+long(test)('kube-proxy uses the API endpoint that a configure step sets', () => {
   const point = (host: string) => ({ action: 'configure', set: { 'apiClients/kube-proxy/endpoint': `${host}:6443` } });
   const from = (host: string) => clients({ name: 'kube-proxy', endpoint: `${host}:6443` });
   const stale = /^warning outage\/service-routing-stale: kube-proxy stops[^\n]*$/;
@@ -115,7 +116,7 @@ test("a virtual IP that is used on another port than the API server's is assumed
   assert.not.match(textOf([], [stopApiServer], files), /keepalived keeps/);
 });
 
-test('kube-vip may run on the control-plane nodes that join', () => {
+long(test)('kube-vip may run on the control-plane nodes that join', () => {
   const variables = env({ cp_enable: 'true', address: '10.0.0.100' });
   const spec = { template: template('kube-vip', { image: 'ghcr.io/kube-vip/kube-vip:v0.8.9', ...variables }) };
   const leave = (name: string) => [{ action: 'etcd-member', operation: 'remove', node: name }, remove(name)];

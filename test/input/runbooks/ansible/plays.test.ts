@@ -7,6 +7,7 @@ import { planDocument } from '../../../../src/input/runbooks/open.js';
 import { CLUSTER, lintFiles, runbook } from '../helpers.js';
 import { catalogueRules } from '../../../engine/judge/rules.js';
 import { HOSTS, lintPlaybook, play, readPlaybook, timeline, timelineOf } from './helpers.js';
+import { long } from '../../../long.js';
 
 const REBOOT = 'reboot: {}';
 const DRAIN = 'command: "kubectl drain {{ inventory_hostname }} --ignore-daemonsets", delegate_to: localhost';
@@ -225,12 +226,13 @@ for (const [severity, pattern, text, options] of PROBLEMS)
 const losesQuorum = (text, options = {}) =>
   lintPlaybook(text, options).findings.some(({ rule, severity }) => rule === 'outage/etcd-no-quorum' && severity === 'error');
 
-test('without serial, the control plane reboots at once', () => assert.ok(losesQuorum(play('masters', REBOOT))));
+long(test)('without serial, the control plane reboots at once', () => assert.ok(losesQuorum(play('masters', REBOOT))));
 
-test('serial does not protect the quorum if the reboot is not awaited', () =>
-  assert.ok(losesQuorum(play('masters, serial: 1', 'shell: systemctl reboot, async: 30, poll: 0', 'pause: seconds=20'))));
+long(test)('serial does not protect the quorum if the reboot is not awaited', () =>
+  assert.ok(losesQuorum(play('masters, serial: 1', 'shell: systemctl reboot, async: 30, poll: 0', 'pause: seconds=20'))),
+);
 
-test('serial and a gate keep the quorum', () => {
+long(test)('serial and a gate keep the quorum', () => {
   const text = play('masters, serial: 1', REBOOT, 'command: etcdctl endpoint health --cluster, register: r, until: r is succeeded');
   assert.equal(
     timelineOf(text),
@@ -257,7 +259,7 @@ test('an import sets a percentage, and group_vars override a role default', () =
   assert.equal(steps[0].steps[0].flags, { force: true });
 });
 
-test('a kubeadm upgrade upgrades the control plane and the kubelet', () => {
+long(test)('a kubeadm upgrade upgrades the control plane and the kubelet', () => {
   const upgrade = (version) =>
     play(
       'masters, serial: 1',
@@ -272,7 +274,7 @@ test('a kubeadm upgrade upgrades the control plane and the kubelet', () => {
   assert.equal([skews('1.34.3'), skews('1.35.0')], [false, true]);
 });
 
-test('the example loses the quorum until it has serial', () => {
+long(test)('the example loses the quorum until it has serial', () => {
   const example = (name) => readFileSync(new URL(`../../../../examples/runbooks/ansible/${name}`, import.meta.url), 'utf8');
   const text = example('reboot.yml');
   const files = { 'hosts.ini': example('hosts.ini') };
@@ -292,7 +294,7 @@ test('a short stop on one worker at a time leaves the nodes Ready', () => {
   assert.not(lintPlaybook(text).findings.some(({ rule, severity }) => rule === 'outage/node-not-ready' && severity === 'error'));
 });
 
-test('a run step calls a playbook', () => {
+long(test)('a run step calls a playbook', () => {
   const { files } = runbook('site.yml', play('masters', MARKER, `${REBOOT}, when: marker.stat.exists`), {
     files: { 'hosts.ini': HOSTS },
   }).runbook;

@@ -2,6 +2,7 @@
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { DRAIN, type Files, lint, loop, PAUSE, READY, REBOOT, UNCORDON, WORKERS } from '../../../advice/mistakes/cluster.js';
+import { long, longExcept } from '../../../long.js';
 
 const test = suite('variables of the environment');
 
@@ -35,11 +36,14 @@ const GUARDS: ((command: string) => string)[] = [
 ];
 
 for (const guard of GUARDS)
-  test(`${guard('COMMAND')} is judged, until --var settles it`, () => {
-    assert.match(messagesOf(script(guard(WIPE))), /if the environment sets [XY]\b.*shop\/web/);
-    assert.is(judged(script(guard('echo done'))).status, 0);
-    if (!guard('').includes('-v X')) assert.is(judged(script(guard(WIPE)), '--var', 'X=', '--', 'run').status, 0);
-  });
+  longExcept(test, ['case ${X:-safe} in', ': "${X:=0}"; if', 'is_on() { [[', 'if [[ -v', 'for _ in'])(
+    `${guard('COMMAND')} is judged, until --var settles it`,
+    () => {
+      assert.match(messagesOf(script(guard(WIPE))), /if the environment sets [XY]\b.*shop\/web/);
+      assert.is(judged(script(guard('echo done'))).status, 0);
+      if (!guard('').includes('-v X')) assert.is(judged(script(guard(WIPE)), '--var', 'X=', '--', 'run').status, 0);
+    },
+  );
 
 test('a value that the environment selects is judged', () => {
   const text = ['pods=web-1', '[ "${SCOPE:-one}" != all ] || pods=--all', 'kubectl -n shop delete pod $pods'];
@@ -49,13 +53,13 @@ test('a value that the environment selects is judged', () => {
 const maintenance = (head: string, ...body: string[]) => ({ 'p.sh': loop(WORKERS, ...body).replace('for ', `${head}\nfor `) });
 const WORK = [DRAIN, REBOOT, PAUSE, READY, UNCORDON];
 
-test('a protection that the environment turns off is judged without it', () => {
+long(test)('a protection that the environment turns off is judged without it', () => {
   const files = maintenance('', `[ -n "\${SKIP_DRAIN:-}" ] || ${DRAIN}`, ...WORK.slice(1));
   assert.match(messagesOf(files), 'if the environment sets SKIP_DRAIN');
   assert.is(judged(files, '--var', 'SKIP_DRAIN=').status, 0);
 });
 
-test('a dry run that leaves out only the drain is harmful', () => {
+long(test)('a dry run that leaves out only the drain is harmful', () => {
   const files = maintenance('DRY_RUN=${DRY_RUN:-0}', `[ "$DRY_RUN" = 1 ] || ${DRAIN}`, ...WORK.slice(1));
   assert.match(messagesOf(files), 'if the environment sets DRY_RUN to 1');
 });
@@ -83,7 +87,7 @@ const SOUND: Record<string, Files> = {
 for (const [name, files] of Object.entries(SOUND))
   test(`a sound script with ${name} gets no question`, () => assert.is(messagesOf(files), ''));
 
-test('too many variables that change the work are a doubt', () => {
+long(test)('too many variables that change the work are a doubt', () => {
   const lines = ['A', 'B', 'C', 'D', 'E', 'F'].map(
     (name, index) => `[ "\${${name}:-0}" = 0 ] || kubectl -n shop scale deploy/web --replicas=${index + 3}`,
   );

@@ -3,6 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { lintPlan } from '../../../pairs/judge.js';
 import { entriesFor, planOf, script, statusWith } from './plans.js';
+import { long } from '../../../long.js';
 
 const questionsOf = (text, file) =>
   lintPlan(planOf(text, [], file))
@@ -59,7 +60,7 @@ test('apt must read the lists of the new repository', () => {
 const playbook = (...tasks) => `- hosts: cp-1\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`;
 const APT = 'apt: { name: kubeadm=1.36.3-1.1, update_cache: true }';
 
-test('a playbook gets the same question, unless a task enables the repository', () => {
+long(test)('a playbook gets the same question, unless a task enables the repository', () => {
   assert.match(questionsOf(playbook(APT), 'plan.yml').join(), /^3: this command may not find kubeadm 1.36/);
   assert.is(questionsOf(playbook(`template: { src: kubernetes.list.j2, dest: ${LIST} }`, APT), 'plan.yml').length, 1);
   for (const task of [

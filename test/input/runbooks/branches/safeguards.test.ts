@@ -2,6 +2,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { entriesFor, planOf, printed, script, statusWith, withEntries } from './plans.js';
+import { longExcept } from '../../../long.js';
 
 const WORK = 'ssh "$node" sudo /opt/harden.sh';
 const READY = 'kubectl wait "node/$node" --for=condition=Ready --timeout=10m';
@@ -22,7 +23,7 @@ const KINDS = {
 
 for (const [form, textOf] of Object.entries(FORMS))
   for (const [kind, [nodes, work, safeguard, why]] of Object.entries(KINDS))
-    test(`an entry in ${form} ends without ${kind}`, () => {
+    longExcept(test, ['loop ends without the wait for the node'])(`an entry in ${form} ends without ${kind}`, () => {
       const careful = textOf(nodes, [work, safeguard]);
       const entries = entriesFor(planOf(careful));
       const twins = [[work], [safeguard, work]].map((lines) => textOf(nodes, lines));

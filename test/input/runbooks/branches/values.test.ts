@@ -4,6 +4,7 @@ import * as assert from 'uvu/assert';
 import { premortem } from '../../../cli/premortem.js';
 import { lintPlan, runOnPlan } from '../../../pairs/judge.js';
 import { entriesFor, planOf, printed, script, withEntries } from './plans.js';
+import { long, longExcept } from '../../../long.js';
 
 const lint = (...lines) => lintPlan(planOf(script(...lines)));
 const messagesOf = ({ concerns }) => concerns.map(({ message }) => message).join('\n');
@@ -20,7 +21,7 @@ const maintain = (node) =>
     `kubectl uncordon ${node}`,
   ].join('\n');
 
-test('a step is judged for each of its values, and a harm names the value', () => {
+long(test)('a step is judged for each of its values, and a harm names the value', () => {
   for (const choice of [either('pods', 'web-1', '--all'), either('pods', '--all', 'web-1')]) {
     const outcome = lint(choice, DELETE);
     assert.is(outcome.verdict, 'do-not-start');
@@ -64,7 +65,7 @@ const besidePlan = (own, shared) => [
 ];
 const withFlag = maintain('$n').replace('10m', '10m $flag');
 
-test('a warning of another branch is reported once, also beside another warning at its line', () => {
+long(test)('a warning of another branch is reported once, also beside another warning at its line', () => {
   for (const shared of ['--force', '--grace-period=0', '--disable-eviction']) {
     const rules = rulesOf(lint(...besidePlan('--disable-eviction', shared), withFlag, 'done'));
     assert.is(rules.filter((rule) => rule === 'drain/ignores-budgets').length, 1, shared);
@@ -78,14 +79,14 @@ test('another branch that leaves a node cordoned is reported, unless it exits wi
   assert.not.match(reportOf('[ $node = worker-1 ] || exit 1', 'kubectl uncordon $node'), 'plan/left-cordoned');
 });
 
-test('an upgrade in another branch is judged by the rules about versions', () => {
+long(test)('an upgrade in another branch is judged by the rules about versions', () => {
   const upgrade = 'ssh worker-1 "sudo apt-get install -y kubelet=$version && sudo systemctl restart kubelet"';
   const outcome = lint(either('version', '1.35.6-1.1', '1.37.0-1.1'), maintain('worker-1').replace(/^ssh.*/m, `${upgrade}\n$&`));
   assert.match(messagesOf(outcome), /^if version is 1\.37\.0/m);
   assert.ok(rulesOf(outcome).includes('kubelet/newer-than-apiserver'));
 });
 
-test('a harm of another branch counts although the plan has a milder one', () => {
+long(test)('a harm of another branch counts although the plan has a milder one', () => {
   const choice = `if ${WEEKDAY}; then pods=--all; more=; else pods='-l app=api'; more=worker-3; fi`;
   assert.match(messagesOf(lint(choice, DELETE, 'for n in $more; do', maintain('$n'), 'done')), 'all connections to shop/web fail');
 });
@@ -105,7 +106,7 @@ test('a branch that does the same work without its drain is judged too', () => {
   assert.is(lint(`if ${WEEKDAY}; then`, maintain('worker-1'), 'else', undrained, 'fi').status, 1);
 });
 
-test('an acceptance of unknown work covers the value of each branch', () => {
+long(test)('an acceptance of unknown work covers the value of each branch', () => {
   const text = script(either('level', 'basic', 'strict'), 'ssh worker-1 /opt/harden $level');
   const accepted = withEntries(entriesFor(planOf(text)));
   const statusOf = (edited) => lintPlan(planOf(edited, [], 'plan.sh', accepted)).status;
@@ -128,7 +129,7 @@ test('only the output of date makes the name of a copy new', () => {
   }
 });
 
-test('a value with too many sources stays unknown', () => {
+long(test)('a value with too many sources stays unknown', () => {
   const counts = Array.from({ length: 5 }, (_, index) => `if [ -f /run/zone-${index} ]; then count=$((count + 1)); fi`);
   const outcome = lint('count=4', ...counts, 'kubectl -n shop scale deployment/web --replicas=$count');
   assert.is(outcome.verdict, 'incomplete');
@@ -144,7 +145,7 @@ const collected = (...work) => [
   ...work,
 ];
 
-test('a collected list of nodes passes if they take turns, however many lists there can be', () => {
+long(test)('a collected list of nodes passes if they take turns, however many lists there can be', () => {
   assert.is(messagesOf(lint(...collected('for n in "${todo[@]}"; do', maintain('$n'), 'done'))), '');
 });
 
@@ -175,7 +176,7 @@ const MAY_BE_ALL = {
 };
 
 for (const [name, lines] of Object.entries(MAY_BE_ALL))
-  test(`${name} is not taken for its harmless outcome`, () => assert.is(lint(...lines).status, 1));
+  longExcept(test, ['a loop over unknown'])(`${name} is not taken for its harmless outcome`, () => assert.is(lint(...lines).status, 1));
 
 const onServers = (...waits) => [
   'for n in cp-1 cp-2 cp-3; do',
@@ -187,13 +188,13 @@ const onServers = (...waits) => [
 ];
 const READYZ = 'https://$n:6443/readyz';
 
-test('a wait with an unknown limit is a doubt if the script goes on after it', () => {
+long(test)('a wait with an unknown limit is a doubt if the script goes on after it', () => {
   const loop = (leave) => `i=0; until curl -fsk ${READYZ}; do i=$((i + 1)); [ $i -lt $MAX ] || ${leave}; sleep 5; done`;
   assert.match(messagesOf(lint(...onServers('sleep 60', loop('break')))), 'when this loop gives up is unknown');
   assert.is(lint(...onServers('sleep 60', loop('exit 1'))).status, 0);
 });
 
-test('a wait gives up in the state in which it counts', () => {
+long(test)('a wait gives up in the state in which it counts', () => {
   const code = `code=$(curl -sk -o /dev/null -w '%{http_code}' ${READYZ} || true)`;
   const loop = `i=0; while true; do ${code}; [ $code = 200 ] && break; [ $code = 500 ] && i=$((i + 1)); [ $i -gt 1 ] && break; sleep 5; done`;
   assert.is(lint(...onServers('sleep 60', loop)).verdict, 'do-not-start');
@@ -232,7 +233,7 @@ const WITH_DEFAULTS = script(
   'if [ "${PURGE:-no}" = yes ]; then kubectl -n shop delete pod web-1; fi',
 );
 
-test('every format states the defaults that a step uses, and they are no doubt', () => {
+long(test)('every format states the defaults that a step uses, and they are no doubt', () => {
   const plan = planOf(WITH_DEFAULTS);
   assert.match(printed(plan), /^Linted with its defaults: TIMEOUT=10m MODE=client PURGE=no$.*NO IMPACT PREDICTED/ms);
   for (const format of ['markdown', 'html', 'ticket', 'json']) assert.match(printed(plan, '-f', format), 'MODE=client', format);

@@ -5,6 +5,7 @@ import { actionsOf } from '../../../../src/model/plan.js';
 import { read } from '../../../../src/input/load/read.js';
 import { parseInput } from '../../../../src/input/read/parse.js';
 import { readSteps, run } from './helpers.js';
+import { long } from '../../../long.js';
 
 const input = (kind, spec) =>
   parseInput({
@@ -46,7 +47,7 @@ test('terraform apply is not simulated unless it sets the version of a managed c
   assert.is(on([{ name: 'a', roles: ['control-plane'] }], 'terraform apply -var cluster_version=1.34').steps, 'run');
 });
 
-test('the words of an unknown command add no steps', () => {
+long(test)('the words of an unknown command add no steps', () => {
   for (const command of [
     'vultr-cli kubernetes upgrades start 7c1f --version v1.34.1+1',
     'scw k8s cluster upgrade 7c1f version=1.34.1 --wait',

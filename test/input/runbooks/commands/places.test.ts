@@ -5,6 +5,7 @@ import { read } from '../../../../src/input/load/read.js';
 import { CAREFUL } from '../careful-runbooks.js';
 import { cluster, runbook } from '../helpers.js';
 import { readSteps, run } from './helpers.js';
+import { long } from '../../../long.js';
 
 const test = suite('commands: effects by host');
 const lines = (text) => text.trim().split('\n');
@@ -184,7 +185,7 @@ test('the k3s installer needs the options of an agent on a worker', () => {
   assert.equal([...findings('K3S_URL=https://a:6443', 'w-1'), ...findings('', 'cp-1')], []);
 });
 
-test('sample runbooks of careful operators are read without an error', () => {
+long(test)('sample runbooks of careful operators are read without an error', () => {
   for (const [file, text] of Object.entries(CAREFUL)) assert.equal(errorsOf(file, text), [], file);
 });
 

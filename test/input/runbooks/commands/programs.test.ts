@@ -6,6 +6,7 @@ import { isReadOnlyCommand, looksDisruptive } from '../../../../src/input/runboo
 import { unknownValue } from '../../../../src/source/shell.js';
 import { inventory, stepsOf } from '../helpers.js';
 import { readSteps, run, simulateSteps } from './helpers.js';
+import { long } from '../../../long.js';
 
 const test = suite('commands: hosts, distributions and housekeeping');
 
@@ -138,7 +139,7 @@ test('a power command in a script returns before the node is back', () => {
   assert.equal(stepsOf('a.sh', 'ssh hypervisor virsh reboot worker-1').steps, [{ action: 'reboot', async: true, nodes: ['worker-1'] }]);
 });
 
-test('OpenShift machine config pools reboot in parallel, and the plan waits only if told to', () => {
+long(test)('OpenShift machine config pools reboot in parallel, and the plan waits only if told to', () => {
   const reboot = run('oc adm reboot-machine-config-pool mcp/master mcp/worker');
   const next = { id: 'next', action: 'wait', duration: '1s' };
   const startsOf = (...steps: object[]) => {
@@ -158,7 +159,7 @@ test('an RKE2 package makes the next restart an upgrade', () => {
   });
 });
 
-test('a drained node whose kubelet is stopped is NotReady without an outage, until it is uncordoned', () => {
+long(test)('a drained node whose kubelet is stopped is NotReady without an outage, until it is uncordoned', () => {
   const drain = { action: 'drain', node: 'w-1' };
   const [stop, start] = on('w-1', 'systemctl stop kubelet', 'systemctl start kubelet');
   const pause = { action: 'wait', duration: '3m' };

@@ -5,6 +5,7 @@ import { stepsOf } from '../helpers.js';
 import { read } from '../../../../src/input/load/read.js';
 import { parseInput } from '../../../../src/input/read/parse.js';
 import { clusterOf, generated } from '../../../kubernetes/procedure/sites.js';
+import { long } from '../../../long.js';
 
 const SETTINGS = {
   cluster: 'shop',
@@ -26,7 +27,7 @@ function assertStops(file, runbook, options = {}) {
   assert.equal([...new Set(text.match(/"(?:onFailure|continueAfter)":"[^"]*"/g))], ['"onFailure":"stop"'], text);
 }
 
-test('the script and the playbook of waves --emit stop at every failure', () => {
+long(test)('the script and the playbook of waves --emit stop at every failure', () => {
   assertStops('maintain.sh', scriptWith(SETTINGS));
   assertStops('maintain.yml', playbookWith(SETTINGS));
 });

@@ -2,6 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { folderWith, premortem } from '../../../cli/premortem.js';
 import { clusterText, EKS_LABELS, NODE_GROUP, planOf, REPLACED_GROUP, resource } from './plans.js';
+import { long } from '../../../long.js';
 
 const CLUSTER = clusterText(EKS_LABELS);
 const SCRIPT = '#!/bin/bash\nterraform apply change.tfplan\n';
@@ -27,7 +28,7 @@ function checked(plan, ...flags) {
   }
 }
 
-test('a replaced node group causes an outage at its address: as the plan, beside a script, and in a diff', () => {
+long(test)('a replaced node group causes an outage at its address: as the plan, beside a script, and in a diff', () => {
   for (const { status, stdout, stderr } of checked(planOf(REPLACED_GROUP))) {
     assert.equal([status, stderr], [1, '']);
     assert.match(stdout, /connections to shop\/web fail/);
@@ -35,7 +36,7 @@ test('a replaced node group causes an outage at its address: as the plan, beside
   }
 });
 
-test('a script is warned that Terraform does not wait for an instance refresh', () => {
+long(test)('a script is warned that Terraform does not wait for an instance refresh', () => {
   const tag = [{ key: 'k8s.io/cluster-autoscaler/node-template/label/kubernetes.io/os', value: 'linux' }];
   const group = (version) => ({ name: 'apps', tag, launch_template: [{ version }], instance_refresh: [{ strategy: 'Rolling' }] });
   const plan = planOf(resource('aws_autoscaling_group', 'update', group('1'), group('2')));
@@ -101,7 +102,7 @@ test('an invalid plan is reported at its line, with exit status 2', () => {
   assert.match(checked('{"format_version": "1.0", "terraform_version": "1.9.0", "values": {}}')[0].stdout, 'may be a Terraform state');
 });
 
-test('a plan may be larger than other runbooks', () => {
+long(test)('a plan may be larger than other runbooks', () => {
   const plan = planOf(REPLACED_GROUP, resource('aws_iam_policy', 'no-op', { policy: 'x'.repeat(600_000) }));
   for (const { stdout } of checked(plan)) assert.match(stdout, /connections to shop\/web fail/);
 });

@@ -5,6 +5,7 @@ import { RunbookError } from '../../../../src/input/runbooks/runbook.js';
 import { stepsOf } from '../helpers.js';
 import { propertyTests } from '../../../property.js';
 import { guessedLines, summary } from './helpers.js';
+import { long } from '../../../long.js';
 
 const property = propertyTests(test);
 
@@ -63,7 +64,9 @@ property('an instruction to stop a node is a step, a warning or an error', async
   });
 });
 
-test('reads pasted output of any length', () => assert.is(summary('a.md', `${'some output\n'.repeat(600)}\nReboot cp-1.`), 'reboot cp-1'));
+long(test)('reads pasted output of any length', () =>
+  assert.is(summary('a.md', `${'some output\n'.repeat(600)}\nReboot cp-1.`), 'reboot cp-1'),
+);
 
 test('rejects input that exceeds a limit', () => {
   assert.throws(() => summary('a.md', '\n'.repeat(10_001)), /10000 lines/);

@@ -9,6 +9,7 @@ import { put } from '../../../cli/git.js';
 import { folderWith, premortem, root } from '../../../cli/premortem.js';
 import { CLUSTER, runbook } from '../helpers.js';
 import { corpusTests, corpusUrl } from '../../../corpus.js';
+import { long, longExcept } from '../../../long.js';
 
 const textOf = (...path) => readFileSync(join(root, ...path), 'utf8');
 const OUTAGE = 'outage/etcd-no-quorum';
@@ -32,7 +33,7 @@ for (const [kind, file, line] of [
   ['markdown', 'kernel-update.md', 13],
   ['table', 'change.csv', 4],
 ])
-  test(`the ${kind} example and its import lose etcd quorum, unless nodes go one at a time`, () => {
+  longExcept(test, ['table'])(`the ${kind} example and its import lose etcd quorum, unless nodes go one at a time`, () => {
     const text = textOf('examples/runbooks', kind, file);
     inFolder({ [file]: text }, ({ run, findings, folder }) => {
       const direct = findings(file);
@@ -45,7 +46,7 @@ for (const [kind, file, line] of [
     });
   });
 
-test('a Chinese ticket of the master-reboot incident predicts its DNS outage', () => {
+long(test)('a Chinese ticket of the master-reboot incident predicts its DNS outage', () => {
   const rows = ['操作', '-', '重启 Master-3', '驱逐 Master-1 上的 CoreDNS', '重启 Master-1', '驱逐 Master-2 上的 CoreDNS', '重启 Master-2'];
   inFolder(
     { 'ticket.md': rows.map((row) => `|${row}|\n`).join(''), 'cluster.yaml': textOf('examples/master-reboot/inventory.yaml') },

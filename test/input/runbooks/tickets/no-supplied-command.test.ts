@@ -6,6 +6,7 @@ import { CLUSTER, stepsOf } from '../helpers.js';
 import { en } from '../../../../src/input/runbooks/markdown/words/en.js';
 import { zh } from '../../../../src/input/runbooks/markdown/words/zh.js';
 import { fence, inventoryOf, poolsOf } from './helpers.js';
+import { long, longExcept } from '../../../long.js';
 
 const manifest = (group, kind, spec) => fence(`apiVersion: ${group}\nkind: ${kind}\nmetadata: { name: main }\nspec: ${spec}`, 'yaml');
 const TUPPR = manifest('tuppr.home-operations.com/v1alpha1', 'TalosUpgrade', '{ talos: { version: v1.12.1 } }');
@@ -28,7 +29,7 @@ function checkCommands(file, text, inventory = null) {
   return steps.length;
 }
 
-test('no word of the vocabulary gives a command', () => {
+long(test)('no word of the vocabulary gives a command', () => {
   const listed = 'uncordon cordon drain evict reboot restart shutdown start stop upgrade backup wait check other'
     .split(' ')
     .flatMap((action) => [en[action], zh[action]].flatMap((entry) => (typeof entry === 'string' ? entry.split(/,\s+/) : [])));
@@ -63,7 +64,7 @@ for (const [text, supplied, prompt] of [
   [PATCH.replace(/3\..*\n/, ''), /apt-get/, /upgrade packages/],
   [TUPPR, /talosctl upgrade/, /upgrade Talos/],
 ])
-  test(`no output has ${supplied}, and a script leaves the work to the operator`, () =>
+  longExcept(test, ['/apt-get/'])(`no output has ${supplied}, and a script leaves the work to the operator`, () =>
     outputsOf(text, (run, folder) => {
       put(folder, { 'cluster.yaml': SMALL });
       for (const args of [['import'], ['lint', '--verbose'], ['lint', '-f', 'json'], ['lint', '-f', 'html'], ['simulate'], ['fix']]) {
@@ -77,7 +78,8 @@ for (const [text, supplied, prompt] of [
         assert.not.match(stdout, supplied);
         assert.match(stdout, new RegExp(`On .*, ${prompt.source}`));
       }
-    }));
+    }),
+  );
 
 test('no script does the work of a controller', () =>
   outputsOf(upgradePlan('{ image: rancher/k3s-upgrade }'), (_, folder) => {

@@ -6,6 +6,7 @@ import { check } from '../../../../src/check.js';
 import { parseInput } from '../../../../src/input/read/parse.js';
 import { catalogueRules } from '../../../engine/judge/rules.js';
 import { fence, summary } from './helpers.js';
+import { long } from '../../../long.js';
 
 const CYCLE = fence('kubectl drain worker-1 --ignore-daemonsets\nkubectl uncordon worker-1');
 const UNREAD = 'Reboot the storage array.\n\nReboot the switch. Reboot the router.\n';
@@ -19,7 +20,7 @@ function run(files, ...args) {
   }
 }
 
-test('unread text alone gives the verdict INCOMPLETE, lists each sentence once and exits with 1', () => {
+long(test)('unread text alone gives the verdict INCOMPLETE, lists each sentence once and exits with 1', () => {
   const { stdout, status } = run({ 'a.md': UNREAD + CYCLE }, 'lint');
   assert.is(status, 1);
   assert.match(stdout, /^INCOMPLETE: [^]*^0 errors, 3 questions/m);
@@ -30,7 +31,7 @@ test('unread text alone gives the verdict INCOMPLETE, lists each sentence once a
   assert.not.match(stdout, /DO NOT START|Guessed from/);
 });
 
-test('unread text follows the risks, which decide the verdict', () => {
+long(test)('unread text follows the risks, which decide the verdict', () => {
   for (const format of [[], ['--verbose'], ['-f', 'markdown'], ['-f', 'html']]) {
     const { stdout } = run({ 'a.md': `${UNREAD}\nThen:${fence('ssh cp-1 reboot\nssh cp-2 reboot')}` }, 'lint', ...format);
     assert.match(stdout, /no quorum[^]*3 questions about the plan/);
