@@ -71,7 +71,7 @@ long(test)('the entry of a plan also applies to the translation that fix checks'
   assert.is(run(settled, 'fix', 'plan.yaml', 'cluster.json', '--emit', 'shell').status, 0);
 });
 
-long(test)('a stored entry still applies to every plan and cluster, and gets its narrow form', () => {
+test('a stored entry still applies to every plan and cluster, and gets its narrow form', () => {
   const settled = accepted({ ...project(DRAIN, SINGLE), 'name.yaml': named('prod') });
   assert.not.match(textOf(settled), 'narrow form');
   const stored = withEntries(settled, 'plan: plan.sh, cluster: prod, ', '');
@@ -199,7 +199,7 @@ test('a pattern that frees a program or an option is an error at its position', 
   }
 });
 
-long(test)('neither the words of an entry nor its id have a credential', () => {
+test('neither the words of an entry nor its id have a credential', () => {
   for (const script of [
     'ssh worker-1 fwctl --password VALUE',
     'ssh worker-1 "fwctl --token=VALUE"',

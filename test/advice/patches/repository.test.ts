@@ -118,7 +118,7 @@ test('beside a diff, the commands for other workloads are comments', () => {
   assert.match(run(files, 'fix', 'cluster.json', 'repo').stdout, '\n#     kubectl -n shop create poddisruptionbudget api ');
 });
 
-long(test)('the diff shows no credential, and --write keeps them', () => {
+test('the diff shows no credential, and --write keeps them', () => {
   const env = '          env:\n            - name: DB_PASSWORD\n              value: tr0ub4dor-and-3\n';
   const secret = '---\napiVersion: v1\nkind: Secret\nmetadata: { name: web }\nstringData:\n  dsn: c0rrect-h0rse\n';
   const files = { ...single, 'repo/web.yaml': WEB + env + secret };

@@ -76,7 +76,7 @@ long(test)('the id of a command leaves out the literal in its substitution', () 
   assert.not.match(JSON.stringify(report), 'hunter2Xy9');
 });
 
-long(test)('simulate, shards, diff and baselines mask credentials', () => {
+test('simulate, shards, diff and baselines mask credentials', () => {
   assert.match(run(['simulate'], 'plan.yaml', '--cards'), /--token \*{8}(?!\*)/);
   run(['simulate'], 'play.yml', '-f', 'json');
   run(['lint'], 'recipes.sh', '--shard', '1/1');
@@ -94,7 +94,7 @@ long(test)('simulate, shards, diff and baselines mask credentials', () => {
   assert.equal(leaksIn(stdout + baseline), []);
 });
 
-long(test)('review masks credentials', () => {
+test('review masks credentials', () => {
   const input = '1\n2\n3\n4\nguesses\nplan\nticket\nquit\n';
   const { stdout } = premortem(['review', '--plain', 'ticket.md', 'cluster.yaml'], { cwd: project.folder, input });
   assert.match(stdout, /\*{8}/);
