@@ -132,7 +132,7 @@ test('safe-to-evict accepts the loss of the volumes that it covers, and no downt
   );
 });
 
-long(test)('a pod that asks not to be disrupted makes its node unsafe, and a short toleration does not override its owner', () => {
+test('a pod that asks not to be disrupted makes its node unsafe, and a short toleration does not override its owner', () => {
   const files = filesOf([
     app('ops/backup', [1], { kind: 'Job', podAnnotations: { 'karpenter.sh/do-not-disrupt': 'true' } }),
     app('shop/web', [2, 3], { podAnnotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' } }),
