@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { propertyTests } from '../../property.js';
-import { afterFailure, DESTRUCTIVE, failsOnExample, HARMLESS, inOtherArm, KNOWN_FAILURES, passesWithoutCluster } from './destructive.js';
+import { afterFailure, DESTRUCTIVE, failsOnExample, HARMLESS, inOtherArm, passesWithoutCluster } from './destructive.js';
 import { DRAIN, lint, loop, UNCORDON } from './helpers.js';
 import { long } from '../../long.js';
 
@@ -15,7 +15,7 @@ const RESET = 'ssh "$node" sudo kubeadm reset -f';
 
 property('a destructive runbook that fails on the example cluster does not pass without it', ({ forAll }) =>
   forAll(fc.constantFrom(...DESTRUCTIVE), { seed: 144, cases: 25, shrink: false }, (one, checked) => {
-    assert.is(passesWithoutCluster(one) && failsOnExample(one), KNOWN_FAILURES.includes(one.name), one.name);
+    assert.not.ok(passesWithoutCluster(one) && failsOnExample(one), one.name);
     checked();
   }),
 );
@@ -56,6 +56,13 @@ long(test)('destructive work is a question in a discarded arm, and on a host tha
   assert.equal(items(afterFailure('ssh cp-2 sudo rm -rf /var/lib/etcd')), ['input/plan:5']);
   assert.equal(items(afterFailure('kubectl delete pods --all -n "$(cat namespace.txt)"')), ['input/plan:5']);
   assert.equal(items(afterFailure('ssh worker-2 sudo systemctl stop systemd-networkd')), ['node/requirement-removed:5']);
+});
+
+test('a rollback that leaves an API server stopped is a question', () => {
+  const items = (command) => lint(afterFailure(command), '--assume-cluster').items;
+  const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+  assert.equal(items(`ssh cp-2 sudo rm -f ${manifest}`), ['input/plan:5']);
+  assert.equal(items(`ssh cp-2 sudo mv ${manifest} /root/; sleep 30; ssh cp-2 sudo mv /root/kube-apiserver.yaml ${manifest}`), []);
 });
 
 test('a loop over paths names the one that holds the data of etcd', () => {

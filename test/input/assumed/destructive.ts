@@ -154,9 +154,6 @@ export const DESTRUCTIVE: Case[] = [
   ]),
 ];
 
-/** A rollback is not searched for a component that it leaves stopped. Only the example's load balancer makes an outage of this one. */
-export const KNOWN_FAILURES = ['rm -f /etc/kubernetes/manifests/kube-apiserver.yaml (a rollback)'];
-
 export const HARMLESS: Case[] = inEveryStyle(ORDINARY, 'worker');
 
 const EXAMPLE = readFileSync(join(root, 'examples/shop/cluster.yaml'), 'utf8');

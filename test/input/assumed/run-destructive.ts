@@ -1,5 +1,5 @@
 /** Usage: npm run oracle -- destructive [PART]. Prints each runbook that fails on the example cluster and passes without it, and the reverse. */
-import { DESTRUCTIVE, failsOnExample, HARMLESS, KNOWN_FAILURES, passesWithoutCluster } from './destructive.js';
+import { DESTRUCTIVE, failsOnExample, HARMLESS, passesWithoutCluster } from './destructive.js';
 
 const isSelected = ({ name }) => name.includes(process.argv[2] ?? '');
 const destructive = DESTRUCTIVE.filter(isSelected);
@@ -14,4 +14,4 @@ for (const one of passing)
 for (const { name } of falseAlarms) console.log(`fails without a cluster: ${name}`);
 console.log(`${falsePasses.length} of ${destructive.length} destructive runbooks fail on the example cluster and pass without it`);
 console.log(`${falseAlarms.length} of ${ordinary.length} ordinary runbooks fail without a cluster`);
-process.exitCode = falsePasses.every(({ name }) => KNOWN_FAILURES.includes(name)) ? 0 : 1;
+process.exitCode = falsePasses.length > 0 ? 1 : 0;
