@@ -8,6 +8,10 @@ import { savedInstaller } from './installer.js';
 
 const INSTALLER = /^(?:(?:ba)?sh )?\S*(?:install|k3s|rke2)[\w-]*\.sh\b|\bget\.(?:k3s|rke2)\.io\b[^=]*$/;
 const SETTING = /^INSTALL_(?:K3S|RKE2)_(?:VERSION|CHANNEL|TYPE|SKIP_START|SKIP_ENABLE)$/;
+/** These choose between a server and an agent, as the arguments do. */
+const ROLE_SETTING = /^(?:INSTALL_K3S_EXEC|K3S_URL|K3S_CLUSTER_INIT)$/;
+/** What follows the name of a saved installer, or the shell that one is piped into. */
+const ARGUMENTS = /(?:\.sh|\|[^|]*?\b(?:ba)?sh +-s(?: +--?(?= ))?) +([^|;&<>\n]*)/;
 
 /** Replaces the binary, and leaves the service alone. */
 export function replaceBinary(name: string, version: string | undefined): string {
@@ -17,14 +21,17 @@ export function replaceBinary(name: string, version: string | undefined): string
 
 /** The installers are often saved under another name, and get their settings from `environment`. */
 function asInstaller({ run, host }: Call, text: string, environment: () => ReadonlyMap<string, string>): string | undefined {
-  const [, path = ''] = /^(?:(?:ba)?sh )?(\S+)$/.exec(text) ?? [];
+  const [, path = '', operands] = /^(?:(?:ba)?sh )?(\S+)(?: +([^|;&<>\n]*))?$/.exec(text) ?? [];
   const saved = run.host(host).scripts.get(path);
   const isSaved = saved !== undefined && ['k3s', 'rke2'].some((name) => saved === savedInstaller(`https://get.${name}.io`));
   if (!(isSaved || INSTALLER.test(text)) || /uninstall|killall/.test(text)) return undefined;
   const settings = [...environment()].filter(([name]) => SETTING.test(name));
   const product =
     settings[0]?.[0].split('_')[1]!.toLowerCase() ?? /(k3s|rke2)[-_]install\.sh|install[-_](k3s|rke2)\.sh/.exec(text)?.slice(1).join('');
-  return product && `curl -sfL https://get.${product}.io | ${settings.map(([name, value]) => `${name}=${quote(value)}`).join(' ')} sh -`;
+  const roleSettings = [...environment()].filter(([name]) => ROLE_SETTING.test(name));
+  const assignments = [...settings, ...roleSettings].map(([name, value]) => `${name}=${quote(value)}`).join(' ');
+  const args = (isSaved ? operands : ARGUMENTS.exec(text.replaceAll('\\\n', ' '))?.[1])?.trim();
+  return product && `curl -sfL https://get.${product}.io | ${assignments} sh ${args ? `-s - ${args}` : '-'}`;
 }
 
 /** An installer that `uri` has fetched, as the input of a shell. */

@@ -335,4 +335,14 @@ test('reports a reboot that is skipped on every host, and one in a cron job', ()
   assert.equal(problems('cron: { name: x, job: /sbin/reboot }'), ['error: the module cron looks disruptive and is not simulated']);
 });
 
+test('an installer keeps its arguments and its role if the version is in the environment of the task', () => {
+  const commandOf = (task, settings = '') =>
+    readPlaybook(play('worker-1', `${task}, environment: { INSTALL_K3S_VERSION: v1.34.3+k3s1${settings} }`)).steps.at(-1).command;
+  for (const task of ['shell: curl -sfL https://get.k3s.io | sh -s - agent', 'command: /opt/k3s-install.sh agent'])
+    assert.match(commandOf(task), /\+k3s1 sh -s - agent$/, task);
+  assert.match(commandOf('shell: curl -sfL https://get.k3s.io | sh -s -- agent --node-name a'), /sh -s - agent --node-name a$/);
+  assert.match(commandOf('command: /opt/k3s-install.sh', ', K3S_URL: "https://cp-1:6443"'), ' K3S_URL=');
+  assert.match(commandOf('command: /opt/k3s-install.sh', ', INSTALL_K3S_EXEC: agent'), ' INSTALL_K3S_EXEC=agent ');
+});
+
 test.run();
