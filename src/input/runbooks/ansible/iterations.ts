@@ -4,6 +4,7 @@ import { isList } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { LIMITS } from '../context.js';
 import { RunbookError } from '../runbook.js';
+import { withChosenHost } from './chosen-host.js';
 import { asList } from './inputs.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import {
@@ -18,6 +19,7 @@ import {
   textOf,
   unknownFrom,
 } from './jinja/values.js';
+import { noteOtherChoice } from './skipped.js';
 import type { TaskScope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
@@ -100,7 +102,12 @@ export function* iterationsOf(task: Task, scope: TaskScope, outer: Target): Gene
     const environment = optional.length === 0 ? known : hiding((name) => optional.includes(name));
     noteEnvironmentReads(task, scope, known, true);
     if (!unknown) continue;
-    yield { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...unknown] } };
+    const { unknown: assumed, excludedBy } = withChosenHost(unknown, scope, target, known);
+    if (excludedBy !== undefined) {
+      noteOtherChoice(scope.batch.run, task, excludedBy);
+      continue;
+    }
+    yield { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...assumed] } };
     noteEnvironmentReads(task, scope, known, false);
   }
 }

@@ -2,6 +2,8 @@
 import { memoizePerKey } from '../../../model/memoize.js';
 import { lazyRegex } from '../../../model/regex.js';
 import { distributionNames, fromPlatforms } from '../../../kubernetes/platforms/names.js';
+import { unknownNames } from '../../../source/shell.js';
+import { varOption } from '../missing-variables.js';
 import type { FileSpan, RepositoryFiles } from '../runbook.js';
 import type { Advice } from '../shell/state.js';
 import { joinPath } from './documents.js';
@@ -24,6 +26,8 @@ export interface SkippedTask {
   settings: readonly string[];
   /** Its condition depends on host names, groups or host variables, which a derived inventory may have wrong. */
   readonly isInDoubt: boolean;
+  /** The unknown value that may choose a host on which it runs. */
+  choice?: string;
   hasRun: boolean;
 }
 
@@ -113,14 +117,28 @@ export function noteTaskRun({ skippedTasks }: Run, task: Task): void {
   if (entry) entry.hasRun = true;
 }
 
+/** The task is skipped on a host only because `choice` is assumed to name another. */
+export function noteOtherChoice({ skippedTasks }: Run, task: Task, choice: string): void {
+  const entry = skippedTasks.get(keyOf(task));
+  if (entry) entry.choice = choice;
+}
+
+function reportOtherChoice({ context }: Run, at: FileSpan, choice: string): void {
+  const missingVariables = unknownNames(choice).map((name) => `${name}=VALUE`);
+  const message = 'this task is not simulated, because it runs only if another host is chosen';
+  const advice = `pass ${missingVariables.map(varOption).join(' ')}`;
+  context.report({ at, severity: 'warning', message, advice, missingVariables, isDestructive: true });
+}
+
 const asOption = (advice: Advice): Advice => (typeof advice === 'string' ? advice : { ...advice, isOptional: true });
 
 /** `isIdle`: no disruptive step is left. */
 export function reportSkipped(run: Run, isIdle: boolean): void {
   const skipped = [...run.skippedTasks.values()].filter(({ hasRun }) => !hasRun);
   const tags = skipped.flatMap(({ tag }) => (tag === undefined || UNDOES.test(tag) ? [] : tag));
-  for (const { at, tag, settings, isInDoubt, stopsWorkloads: isAlwaysReported } of skipped) {
-    if (tag !== undefined) {
+  for (const { at, tag, settings, isInDoubt, choice, stopsWorkloads: isAlwaysReported } of skipped) {
+    if (choice !== undefined) reportOtherChoice(run, at, choice);
+    else if (tag !== undefined) {
       const selected = [...new Set([...(isIdle ? [] : ['all']), ...(UNDOES.test(tag) ? [tag] : tags)])].join(',');
       const advice = run.isInScript
         ? asking(settings, (options) => `if it will run, pass ${options && `${options} `}--tags ${selected} to ansible-playbook`)

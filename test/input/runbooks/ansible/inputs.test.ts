@@ -178,6 +178,31 @@ for (const [name, [text, settings, variables, expected]] of Object.entries(CASES
     assert.equal(asked(text, { variables }), []);
   });
 
+test('an equality of the name with an unknown value selects one host, and an inequality the others too', () => {
+  const rebooted = (...tasks) => timelineOf(play('masters', ...tasks)).join();
+  const ONE = ['inventory_hostname == n', 'n == inventory_hostname_short', 'not (inventory_hostname != n)'];
+  for (const condition of ONE) assert.is(rebooted(`${REBOOT}, when: ${condition}`), 'reboot cp-1', condition);
+  assert.is(rebooted('meta: end_host, when: inventory_hostname != n', REBOOT), 'reboot cp-1');
+  const leader = (keywords) => [
+    `uri: url=https://example.com, register: r${keywords}`,
+    `${REBOOT}, when: inventory_hostname == r.json.name`,
+  ];
+  assert.is(rebooted(...leader(', run_once: true')), 'reboot cp-1');
+  assert.is(rebooted(...leader('')), 'reboot cp-1 cp-2 cp-3');
+  const ALL = ['inventory_hostname != n', 'inventory_hostname == n or force', 'inventory_hostname == item, loop: "{{ names }}"'];
+  for (const condition of ALL) assert.is(rebooted(`${REBOOT}, when: ${condition}`), 'reboot cp-1 cp-2 cp-3', condition);
+});
+
+test('a task that runs only if another host is chosen asks for the choice', () => {
+  const text = play(
+    'cluster',
+    'command: uptime, when: inventory_hostname == n',
+    `${REBOOT}, when: [inventory_hostname == n, "'workers' in group_names"]`,
+  );
+  assert.ok(readPlaybook(text).problems.some(({ message }) => message.includes('only if another host is chosen')));
+  assert.equal(asked(text), ['n=VALUE']);
+});
+
 test('a --var may name a node instead of its Ansible host', () => {
   const options = { files: { 'hosts.ini': 'box ansible_host=192.0.2.12\n' }, variables: { n: 'cp-2' } };
   assert.equal(timelineOf(play('"{{ n }}"', REBOOT), options), ['reboot cp-2']);
