@@ -4,7 +4,8 @@ import { unknownNames } from '../../../source/shell.js';
 import { claimsOf } from './claims.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import { isUnknown, Missing, OpenMapping, textOf } from './jinja/values.js';
-import type { Target, TaskScope } from './state.js';
+import type { Run, Target, TaskScope } from './state.js';
+import { keyOfTask, type Task } from './task.js';
 import { nodeOf } from './variables.js';
 
 interface Comparison {
@@ -61,4 +62,10 @@ export function withChosenHost(
     unknown: conditions.filter((condition, index) => decided[index]!.length < claimsOf(condition).length),
     excludedBy: decided.flat().find(({ isNegated }) => !isNegated)?.value,
   };
+}
+
+/** The task is skipped on a host only because `choice` is assumed to name another. */
+export function noteOtherChoice({ skippedTasks }: Run, task: Task, choice: string): void {
+  const entry = skippedTasks.get(keyOfTask(task));
+  if (entry) entry.choice = choice;
 }

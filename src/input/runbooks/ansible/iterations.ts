@@ -4,7 +4,7 @@ import { isList } from '../../../model/values.js';
 import { unknownValue } from '../../../source/shell.js';
 import { LIMITS } from '../context.js';
 import { RunbookError } from '../runbook.js';
-import { withChosenHost } from './chosen-host.js';
+import { noteOtherChoice, withChosenHost } from './chosen-host.js';
 import { asList } from './inputs.js';
 import { type Environment, render } from './jinja/evaluate.js';
 import {
@@ -19,7 +19,6 @@ import {
   textOf,
   unknownFrom,
 } from './jinja/values.js';
-import { noteOtherChoice } from './skipped.js';
 import type { TaskScope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';

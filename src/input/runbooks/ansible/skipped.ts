@@ -13,7 +13,7 @@ import { dirName } from '../../../source/paths.js';
 import { findFiles, findRole } from './search.js';
 import { emptyGroupsOf, failsForLackOfInventory, settingFor, settingsFor } from './settings.js';
 import { asking, report, type Run, type TaskScope, type Target } from './state.js';
-import { argumentsOf, COMMAND_MODULES, type Task } from './task.js';
+import { argumentsOf, COMMAND_MODULES, keyOfTask, type Task } from './task.js';
 import { environmentOf } from './variables.js';
 
 export interface SkippedTask {
@@ -41,8 +41,6 @@ const DISRUPTIVE_LINE = /^[ -]*(?:\w+\.)*(?:reboot|shutdown|k8s_drain):|\b(?:kub
 /** Tags that undo the procedure are not proposed together with the others. */
 const UNDOES = /rollback|revert|restore|reset|uninstall/;
 const MAX_FILES = 30;
-
-const keyOf = ({ at }: Task): string => `${at.file}:${at.start}`;
 
 function stopsWorkloads({ module, args }: Task): boolean {
   if (COMMAND_MODULES.has(module)) return STOPS_WORKLOADS.test(textOf(args));
@@ -96,13 +94,13 @@ function noteEmptyLoop(task: Task, scope: TaskScope): void {
 /** Call before a task is run or skipped. `isInclude`: it includes tasks at run time. */
 export function noteTask(task: Task, scope: TaskScope, target: Target, isInclude: boolean): void {
   const { skippedTasks, options } = scope.batch.run;
-  const known = skippedTasks.get(keyOf(task));
+  const known = skippedTasks.get(keyOfTask(task));
   if (task.directive || known?.hasRun || known?.settings.length) return;
   if (!known && !(isInclude ? includesDisruption(task, scope, target) : stopsWorkloads(task) || changesNode(task)))
     return noteEmptyLoop(task, scope);
   const tags = namesOf(scope.tags);
   const isOptional = tags.includes('never') && !matchesTags(scope) && options.all('tags').length + options.all('skip-tags').length === 0;
-  skippedTasks.set(keyOf(task), {
+  skippedTasks.set(keyOfTask(task), {
     at: task.at,
     stopsWorkloads: stopsWorkloads(task),
     tag: isOptional ? (tags.findLast((tag) => tag !== 'never') ?? 'never') : undefined,
@@ -113,14 +111,8 @@ export function noteTask(task: Task, scope: TaskScope, target: Target, isInclude
 }
 
 export function noteTaskRun({ skippedTasks }: Run, task: Task): void {
-  const entry = skippedTasks.get(keyOf(task));
+  const entry = skippedTasks.get(keyOfTask(task));
   if (entry) entry.hasRun = true;
-}
-
-/** The task is skipped on a host only because `choice` is assumed to name another. */
-export function noteOtherChoice({ skippedTasks }: Run, task: Task, choice: string): void {
-  const entry = skippedTasks.get(keyOf(task));
-  if (entry) entry.choice = choice;
 }
 
 function reportOtherChoice({ context }: Run, at: FileSpan, choice: string): void {

@@ -37,6 +37,9 @@ const INHERITED = wordSet(
 export const COMMAND_MODULES = wordSet('command shell raw script');
 const COMMAND_OPTIONS = wordSet('chdir creates removes executable warn stdin');
 
+/** The same for all runs of a task. */
+export const keyOfTask = ({ at }: Task): string => `${at.file}:${at.start}`;
+
 export const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
 
 export const IMPORTS = wordSet('import_tasks import_role');
