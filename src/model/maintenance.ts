@@ -248,7 +248,7 @@ export interface WaveStep {
   readonly verb:
     | ('wave' | 'note' | 'mark' | 'end' | 'together' | 'gather')
     | ('cordon' | 'drain' | 'uncordon' | 'work' | 'reboot' | 'run' | 'retry' | 'ask' | 'leave' | 'join')
-    | ('identify' | 'check-cordoned' | 'check-host' | 'check-boot' | 'await-reboot' | 'on-abort' | 'restored')
+    | ('identify' | 'check-cordoned' | 'check-host' | 'check-boot' | 'await-reboot' | 'await-pod-statuses' | 'on-abort' | 'restored')
     | ('note-member' | 'ask-member' | 'member-restored' | 'if-member');
   readonly node?: string | undefined;
   /** Where the command runs as root. Without a host, it runs on the operator's machine. */

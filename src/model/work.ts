@@ -47,12 +47,15 @@ export interface Work {
   readonly stepsVersion?: number | undefined;
 }
 
-/** Version 5 adds the steps that remember the members of load balancers. */
-export const STEPS_VERSION = 5;
+/** Version 5 adds the steps that remember the members of load balancers, and version 6 `await-pod-statuses`. */
+export const STEPS_VERSION = 6;
 export const OLDEST_STEPS_VERSION = 4;
 
 /** Whether the script can note how it found the member of a load balancer. */
 export const remembersMembers = ({ stepsVersion = STEPS_VERSION }: Work): boolean => stepsVersion >= 5;
+
+/** Whether the script can tell the status of a pod from one that was reported before a reboot. */
+export const remembersContainers = ({ stepsVersion = STEPS_VERSION }: Work): boolean => stepsVersion >= 6;
 
 /** All text of the user that the script runs. */
 export const typedCommands = ({ commands, balancerCommands }: Work): string[] => [

@@ -13,6 +13,9 @@ import { runInSandbox } from './traffic/sandbox.js';
 const test = suite('lab: requests from outside');
 const reason = missing(PROGRAMS);
 
+/** The end of the script's log that fits into the 12 lines which CI keeps of a failure. */
+const LOG_LINES = 9;
+
 /** The sleep is long enough for kube-proxy and Traefik on a busy machine. */
 const workloads = [{ ...cleanWorkloadOf(1), startSeconds: 0, preStop: { action: 'sleep', seconds: 15 } }];
 const shape = {
@@ -35,9 +38,10 @@ requires(
   try {
     await runInSandbox('patch/main.ts', { shape, way: 'script', nodes: ['w1'], folder }, 'ignore');
     const result = JSON.parse(read('result.json'));
-    assert.equal(result.problems, [], read('script.log').slice(-1000));
+    const explain = (faults, lines) => [faults.join('; '), ...(lines ?? []).slice(-LOG_LINES)].join('\n');
+    assert.equal(result.problems, [], explain(result.problems, read('script.log').match(/^.{1,200}/gm)));
     const { faults } = judgePatch(result, result.forecast);
-    assert.equal(faults, [], [...faults, ...read('script.log').match(/^\S+Z .{1,60}/gm)].join('\n'));
+    assert.equal(faults, [], explain(faults, read('script.log').match(/^\S+Z .{1,100}/gm)));
     assert.is(result.counts.filter((count) => isPromised(count, workloads) && count.total > 20).length, 5);
     assert.match(
       read('logs/haproxy.log'),

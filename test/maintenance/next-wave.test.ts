@@ -282,6 +282,15 @@ long(test)('only the marks of the named maintenance count', () => {
   );
 });
 
+test('a script that knows the step waits for the pod statuses of a node, also of one that has returned between two runs', () => {
+  const returned = all(marked('worker-4', 'rebooting first step=0 maintenance=m1'), (items) => reboot(items, 'worker-4', 2));
+  for (const change of [undefined, returned]) {
+    const { stdout, stderr } = next('worker-4 --maintenance m1 --steps-version 6 --forecast forecast.json', change);
+    assert.match(stdout, /^await-pod-statuses worker-4 .*\ngather .*\nuncordon /m, stderr);
+  }
+  assert.not.match(next(`worker-4 ${MAINTENANCE}`, returned).stdout, 'await-pod-statuses');
+});
+
 test('a dry run gets its steps from a snapshot in another folder', () => {
   const { folder, remove } = folderWith({ 'state/before.json': JSON.stringify(snapshot(workers(), 0)) });
   const run = (words: string) => premortem(`waves worker-4 --current state/before.json ${words}`.split(' '), { cwd: folder });

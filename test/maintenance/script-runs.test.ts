@@ -132,6 +132,30 @@ test('an amendment has only the nodes that both scripts select', async () => {
   assert.is(output, 'a b\na b\nb\nstatus 2\n');
 });
 
+/** Takes the steps around the work. `after` is the boot ID afterwards, and each pause brings the next of the `reports` of ready containers. */
+async function reportAtUncordon(after: string, ...reports: string[]): Promise<string> {
+  prepare('-');
+  const { output } = await start(`${FUNCTIONS}
+    boot=first reports=('cri://proxy cri://ingress')
+    kubectl() { case $* in 'get node '*) echo $boot ;; 'get pods '*) echo "\${reports[0]}" ;; *) echo "$1 with \${reports[0]}" ;; esac; }
+    sleep() { reports=("\${reports[@]:1}"); }
+    do_step 'identify a - -'
+    boot=${after} reports+=(${reports.map((report) => `'${report}'`).join(' ')})
+    do_step 'identify a - -'
+    do_step 'await-pod-statuses a - -'
+    do_step 'uncordon a - -'`).ended;
+  return output;
+}
+
+test('after a reboot, the script waits until no container from before it is reported as ready', async () => {
+  const output = await reportAtUncordon('second', 'cri://proxy-2 cri://ingress', 'cri://proxy-2', 'cri://proxy-2 cri://ingress-2');
+  assert.is(output, 'uncordon with cri://proxy-2\n');
+});
+
+test('without a reboot, the containers may stay', async () => {
+  assert.is(await reportAtUncordon('first', 'cri://proxy-2'), 'uncordon with cri://proxy cri://ingress\n');
+});
+
 test('Bash 3 is refused before the lock is taken', async () => {
   prepare('-');
   const { status, output } = await start('BASH_VERSION=3.2.57; . ./main').ended;

@@ -603,10 +603,11 @@ describe_steps() {
       ask-member) detail="Ask you: ${detail#* }" ;;
       note-member) detail="$place, to note whether somebody else has disabled the member: ${detail#*; }" ;;
       mark) detail="Mark $node as ${detail%% *}." ;;
-      identify) detail="Note the boot ID of $node." ;;
+      identify) detail="Note the boot ID and the containers of $node." ;;
       check-cordoned) detail="Check that $node is still cordoned." ;;
       check-boot) detail="Check that $node will come back from a reboot." ;;
       check-host | await-reboot) detail="If $node reboots, wait for its new boot ID." ;;
+      await-pod-statuses) detail="If $node has rebooted, wait until its kubelet has reported its pods again." ;;
       end | restored | member-restored | together | gather) continue ;;
     esac
     printf '  %s\n' "$detail"
@@ -762,14 +763,22 @@ mark() {
   log "$node: $1"
 }
 
-# Notes the boot ID of the node. The host must have the same: otherwise ssh leads to another machine, which is not drained.
+# Prints the IDs of the containers of the node that match the JSONPath subscript $1.
+container_ids() {
+  kubectl get pods --all-namespaces --field-selector "spec.nodeName=$node,status.phase!=Failed,status.phase!=Succeeded" \
+    --request-timeout=30s -o "jsonpath={.items[*].status.containerStatuses[$1].containerID}"
+}
+
+# Notes the boot ID and the containers of the node. The host must have the same: otherwise ssh leads to another machine, which is not drained.
 identify() {
-  local boot_id
+  local boot_id containers
+  containers=$(retry container_ids '*') || return
   boot_id=$(retry node_field "$node" .status.nodeInfo.bootID) || return
   [ -n "$boot_id" ] || stop "$node reports no boot ID."
   echo "$boot_id" >"$folder/$node.boot-id" || return
   [ "$host" = - ] || [ "$(run "$1")" = "$boot_id" ] ||
     stop "the host of $node did not answer with the boot ID of that node. It is unreachable, still runs earlier work, has a shutdown pending, or is another machine."
+  echo "$boot_id $containers" >>"$folder/$node.containers"
 }
 
 check_cordoned() {
@@ -850,6 +859,18 @@ await_return() {
   fi
   echo "$boot_id" >"$folder/$node.boot-id"
   log "$node: has rebooted"
+}
+
+# After a short reboot, a pod keeps its old status, and so stays Ready, until the kubelet reports it again. That may be later than the new boot ID.
+# No container outlives a reboot, so a status is old if it calls a container of an earlier boot ready.
+has_current_pod_statuses() {
+  local boot_id earlier ready container
+  [ -e "$folder/$node.containers" ] || return 0
+  boot_id=$(node_field "$node" .status.nodeInfo.bootID) || return
+  earlier=$(awk -v boot_id="$boot_id" '$1 != boot_id { printf "%s ", $0 }' "$folder/$node.containers") || return
+  [ -n "$earlier" ] || return 0
+  ready=$(container_ids '?(@.ready==true)') || return
+  for container in $ready; do [[ $earlier != *" $container "* ]] || return 1; done
 }
 
 confirm() {
@@ -943,6 +964,7 @@ do_bookkeeping() {
     check-cordoned) check_cordoned ;;
     check-boot) check_boot "$detail" ;;
     check-host) await_return "$detail" ;;
+    await-pod-statuses) retry has_current_pod_statuses ;;
     await-job) await_earlier_job ;;
     ask) ask "$detail" ;;
     note-member) note_member "$detail" ;;
@@ -1065,7 +1087,7 @@ finish_maintenance() {
     kubectl annotate node "$name" premortem.dev/maintenance- >/dev/null || true
   done
   log "Finished. The record is $folder/record.txt, beside the log of each node."
-  rm -f "$folder"/*.{boot-id,result,mark,facts,job,succeeded,members} "$folder"/{addresses,deadline,wave,host-facts.sh,hosts-check.txt}
+  rm -f "$folder"/*.{boot-id,containers,result,mark,facts,job,succeeded,members} "$folder"/{addresses,deadline,wave,host-facts.sh,hosts-check.txt}
   retry delete_configmap $record && rm -f "$folder"/{nodes,amended-nodes,parts,checks,skips,accepts,work-timeout,reboot-timeout,host-warnings,begun,durations}
 }
 

@@ -5,7 +5,7 @@ import { type Inventory, isControlPlane, namesOfNode, workloadPath } from '../..
 import type { WaveStep } from '../../../model/maintenance.js';
 import type { Gate } from '../../../model/plan.js';
 import type { Site } from '../../../model/site.js';
-import { countParts, type NodeMaintenance, stopsHost, type Work, type WorkCommand } from '../../../model/work.js';
+import { countParts, type NodeMaintenance, remembersContainers, stopsHost, type Work, type WorkCommand } from '../../../model/work.js';
 import { stopApiServer } from '../api-server.js';
 import { commandsOfGate } from '../gates.js';
 import { hasSsh, rebootCommand, STEADY_BOOT_ID } from '../hosts.js';
@@ -146,7 +146,11 @@ function together(steps: WaveStep[]): WaveStep[] {
 export function returnSteps(inventory: Inventory, work: NodeMaintenance, wave: WaveNodes): WaveStep[] {
   const site = wholeSite(inventory);
   const finished = [...wave.keys()].filter((node) => wave.get(node)! >= countParts(work));
-  const waits = [...wave].flatMap(([node, step]) => (finished.includes(node) ? waitsFor(site, node) : mark(node, `started step=${step}`)));
+  const untilBack = (node: string): WaveStep[] => [
+    ...waitsFor(site, node),
+    ...(remembersContainers(work) ? [{ verb: 'await-pod-statuses', node } as const] : []),
+  ];
+  const waits = [...wave].flatMap(([node, step]) => (finished.includes(node) ? untilBack(node) : mark(node, `started step=${step}`)));
   return [
     ...together(waits),
     ...joinAndUncordonSteps(inventory, site, work, finished),
