@@ -92,6 +92,10 @@ export const EXPERIMENTS: Readonly<Record<string, Readonly<Record<string, Experi
       command: 'tsx test/pairs/run-checkouts.ts',
     },
     mutants: { purpose: 'Plants mistakes in public procedures, and counts the named ones', command: 'tsx test/pairs/mutants/run.ts' },
+    paths: {
+      purpose: 'Labels generated procedures with Bash and Ansible, and counts the named mistakes',
+      command: 'tsx test/pairs/paths/run.ts',
+    },
     discovery: { purpose: 'Counts the public procedures that lint finds in their folders', command: 'tsx test/pairs/run-discovery.ts' },
     repairs: {
       purpose: 'Runs careless scripts and playbooks before and after fix, with Bash and Ansible',
