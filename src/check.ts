@@ -23,6 +23,7 @@ import { isSingleDrain, simulateWithPods, type WatchedRun, withoutLongPodList } 
 import { type SimulationOptions, withMitigations } from './advice/mitigations/simulate.js';
 import { type Diagnosis, diagnose, needsOwnFix } from './advice/mistakes/diagnose.js';
 import { withDiagnosis } from './advice/mistakes/findings.js';
+import { propertyResults } from './advice/mistakes/properties.js';
 import { EXTREME_SCENARIOS, tellingScenarios } from './advice/mistakes/scenarios.js';
 import { type Simulation, simulatePlan } from './engine/simulate/simulate.js';
 import { checkStepOrder } from './input/load/validate/order.js';
@@ -296,12 +297,17 @@ export function buildReport(
     if (diagnosis?.attributed.length || diagnosis?.mistakes.length)
       scoped = withDiagnosis(scoped, diagnosis, { plan: timeline.plan, cluster: timeline.cluster });
   const ordered = orderFindings(scoped, timelines);
+  const withProperties = (timeline: Timeline, index: number): Timeline => {
+    const unproved = results[index]!.diagnosis?.unproved;
+    const own = ordered.filter(({ plan, cluster = timeline.cluster }) => plan === timeline.plan && cluster === timeline.cluster);
+    return unproved ? { ...timeline, properties: propertyResults(unproved, own) } : timeline;
+  };
   return {
     report: {
       version: 1,
       findings: ordered,
       suppressed: [],
-      timelines,
+      timelines: timelines.map(withProperties),
       believed: inventories.map(({ name, believed }) => ({ cluster: name, beliefs: believed })),
       summary: { ...summarize(ordered), suppressed: 0, rules: { decided: simulatedNothing ? 0 : rules.length - unknown, unknown } },
       invalid,

@@ -1,4 +1,5 @@
 /** The rules that name a line to change. `advice/mistakes/` finds them. */
+import type { Property } from './procedure.js';
 import type { Description } from './rule-description.js';
 
 export const NO_DRAIN = 'plan/no-drain';
@@ -19,6 +20,19 @@ export const GRACE_CUT_SHORT = 'drain/grace-cut-short';
 export const CERTIFICATES_NOT_LOADED = 'certificate/renewed-not-loaded';
 export const UNCORDONED_EARLY = 'plan/uncordoned-too-early';
 export const DEAD_MEMBER = 'etcd/dead-member-listed';
+
+const PROPERTY_OF: ReadonlyMap<string, Property> = new Map([
+  ...[NO_DRAIN, FAILURE_IGNORED, DRAIN_REFUSED, DRAIN_TIMEOUT, IGNORES_BUDGETS, GRACE_CUT_SHORT].map(
+    (id) => [id, 'drained-first'] as const,
+  ),
+  [TOO_MANY, 'one-at-a-time'],
+  ...[NO_WAIT, WRONG_WAIT, 'plan/deadline-too-short', 'plan/call-fails'].map((id) => [id, 'checked-before-next'] as const),
+  [NOT_UNDONE, 'put-back'],
+  [UNCORDONED_EARLY, 'put-back'],
+]);
+
+/** The property that a mistake of this rule breaks. A step that cannot work lacks what it depends on. */
+export const propertyOf = (id: string): Property => PROPERTY_OF.get(id) ?? 'in-order';
 
 const rule = (id: string, what: string, why: string, fix: string): Description => ({
   id,

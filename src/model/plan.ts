@@ -8,6 +8,7 @@ import type { Inventory } from './inventory.js';
 import { memoize } from './memoize.js';
 import type { Outline } from './outline.js';
 import type { Located, Place } from './place.js';
+import type { Procedure } from './procedure.js';
 import type { Recovery } from './recovery.js';
 import type { NodeTemplate, PoolRollout, RolloutSettings } from './rollout.js';
 import type { Toggle } from './toggle.js';
@@ -348,6 +349,8 @@ export interface Plan extends Located {
   readonly recoveries?: readonly Recovery[];
   /** Only a runbook has one. */
   readonly outline?: Outline;
+  /** All paths of a runbook whose reader gives them. */
+  readonly procedure?: Procedure;
 }
 
 /**

@@ -16,6 +16,7 @@ import type { LineAnswers } from './question.js';
 import type { Site } from './site.js';
 import type { StepPods, StoppedWorkloads } from './step-pods.js';
 import type { Wording } from './wording.js';
+import type { PropertyResult } from './procedure.js';
 
 /** What follows the name of a Service in the target of an impact that hits only those who come from outside of the cluster. */
 export const OUTSIDE = ' from outside';
@@ -377,6 +378,8 @@ export interface ClusterInput {
 
 /** What a plan does to one cluster. Times are integer milliseconds from the start of the plan. */
 export interface Timeline {
+  /** What is proved about the text of the plan. Absent if its mistakes were not looked for. */
+  readonly properties?: readonly PropertyResult[];
   readonly plan: string;
   readonly cluster: string;
   readonly planFile: string;

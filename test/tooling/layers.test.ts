@@ -33,7 +33,7 @@ const FLOORS = {
   ],
   kubernetes: ['.', 'procedure'],
   input: ['read', 'runbooks collect', 'load'],
-  engine: ['decision simulate', 'judge', 'policy'],
+  engine: ['checker', 'decision simulate', 'judge', 'policy'],
   advice: ['repair', '.'],
   report: ['.', 'compare browser'],
   maintenance: ['.', 'preparation gate upgrade', 'drainable waves', 'fix'],

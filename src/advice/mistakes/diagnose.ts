@@ -5,6 +5,7 @@ import { type Attribution, STANDING } from '../../model/mistake.js';
 import { samePlace } from '../../model/place.js';
 import { isExcerpt, isOnlyFailures, type Pair, type Plan } from '../../model/plan.js';
 import type { Linted } from '../mitigations/rechecked.js';
+import { checkAllPaths } from './all-paths.js';
 import { type Confirmation, confirm } from './confirm.js';
 import { type Diagnosed, diagnosed, standingAlone, type Subject, unconfirmed } from './diagnosed.js';
 import { counterparts, type Effect, effectsOf, exceedsThatOf } from './harms.js';
@@ -13,6 +14,7 @@ import { suspectsInBranches } from './branches.js';
 import { evidenceOf, type Situation, type Unexplained } from './evidence/situation.js';
 import { rebootQuestions } from './possible-reboots.js';
 import { procedureOf } from './procedure/turns.js';
+import type { Unproved } from './properties.js';
 import { suspectsInRollbacks } from './rollbacks.js';
 import { keyOf, type Suspect } from './suspect.js';
 import { standsAlone, suspectsOf, unreadWaitsOf } from './suspects.js';
@@ -22,6 +24,8 @@ import { uniqueBy } from '../../model/collections.js';
 export interface Diagnosis {
   readonly mistakes: readonly Diagnosed[];
   readonly attributed: readonly { readonly finding: Finding; readonly attributions: readonly Attribution[] }[];
+  /** Absent for a plan that cannot be edited. */
+  readonly unproved?: Unproved;
 }
 
 export interface Linters {
@@ -120,20 +124,24 @@ export function* diagnose(pair: Pair, written: Linted, linters: Linters | undefi
   const suspects = suspectsOf(situation);
   const causes = lint ? yield* simulatedCauses(situation, suspects, open, subject, lint) : [];
   const confirmed = new Set(causes.map(({ found }) => found.mistake.key.replace(/\?$/, '')));
-  const inText = [
+  const ofStages = [
     ...suspects.filter((suspect) => standsAlone(suspect, situation)),
     ...suspectsInBranches(pair),
     ...suspectsInRollbacks(pair),
   ];
+  const paths = checkAllPaths(situation);
+  const ofPaths = paths.suspects([...ofStages, ...suspects.filter((suspect) => confirmed.has(keyOf(suspect)))]);
+  const inText = [...ofStages, ...ofPaths];
   const others = uniqueBy(inText, keyOf).filter((suspect) => !confirmed.has(keyOf(suspect)));
   const mistakes = [
     ...causes.map(({ found }) => found),
     ...others.map((suspect) => unconfirmed(suspect, subject, inText)),
-    ...rebootQuestions(situation, suspects),
+    ...rebootQuestions(situation, suspects, ofPaths),
   ];
   return {
     mistakes: mistakes.map((one, rank) => ({ ...one, mistake: { ...one.mistake, rank } })),
     attributed: attributedOf(effects, causes, subject),
+    unproved: paths.unproved,
   };
 }
 

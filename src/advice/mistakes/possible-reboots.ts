@@ -2,7 +2,7 @@
 import { runsUnknownProgram } from '../../model/effects.js';
 import { findNode } from '../../model/inventory.js';
 import type { Consequence } from '../../model/mistake.js';
-import { placeKey, placeOf } from '../../model/place.js';
+import { placeKey, placeOf, samePlace } from '../../model/place.js';
 import type { ActionStep, Gate } from '../../model/plan.js';
 import type { Diagnosed } from './diagnosed.js';
 import { onlyWaits, type Procedure, sharesNode, stretchFrom, type Turn, waitsIn } from './procedure/turns.js';
@@ -70,8 +70,9 @@ function questionAbout({ plan }: Procedure, { step, isAwaited }: Candidate, foll
 }
 
 /** A question for each command that would be part of a mistake if it rebooted its node. `known` are the suspects of the plan as it is read. */
-export function rebootQuestions(procedure: Procedure, known: readonly Suspect[]): Diagnosed[] {
-  const candidates = candidatesOf(procedure);
+export function rebootQuestions(procedure: Procedure, known: readonly Suspect[], ofPaths: readonly Suspect[]): Diagnosed[] {
+  const isNamedAsWork = ({ step }: Candidate): boolean => ofPaths.some(({ work }) => samePlace(work!.at, step.at));
+  const candidates = candidatesOf(procedure).filter((one) => !isNamedAsWork(one));
   if (candidates.length === 0) return [];
   const inherits = ({ step }: Candidate): boolean =>
     !step.nodes && procedure.turns.some((turn) => turn.step === step && turn.nodes.length > 0);

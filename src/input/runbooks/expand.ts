@@ -49,7 +49,7 @@ function findingOf(problem: RunbookProblem, plan: Plan | undefined): Finding {
 function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expanded {
   try {
     const interpreted = runbookSteps(parsed, runbook, inventory);
-    const { steps, problems, reading, invocations, otherInvocations, defaults } = interpreted;
+    const { steps, problems, reading, invocations, otherInvocations, defaults, procedure } = interpreted;
     const { plan, findings: invalid } = planOfSteps(steps, parsed);
     const about = { plan: planName(parsed.file), cluster: inventory.name };
     const unconfirmed = unconfirmedFindings(reading.guesses, problems);
@@ -67,6 +67,7 @@ function expand(parsed: Parsed, runbook: Runbook, inventory: Inventory): Expande
         plan: {
           ...plan,
           outline: outlineOf(plan, found, interpreted, isProse ? parsed.source : undefined),
+          ...(procedure && { procedure }),
           ...(isProse && { isProse }),
           ...(endsEarly && { endsEarly }),
           ...(defaults.length > 0 && { defaults }),

@@ -3,6 +3,7 @@ import { parseAnswer } from '../../model/answer.js';
 import type { Inventory } from '../../model/inventory.js';
 import { memoize } from '../../model/memoize.js';
 import { token } from '../../model/place.js';
+import type { Procedure } from '../../model/procedure.js';
 import type { Answer, RunbookReading } from '../../model/reading.js';
 import { excerptUpTo, isManifestFile, runbookTooLarge } from '../../source/limits.js';
 import { showUnknown } from '../../source/shell.js';
@@ -19,6 +20,7 @@ import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
 import { optionalBranches, type Read, repairedBranches } from './options.js';
+import { readProcedure } from './paths/read.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -49,6 +51,7 @@ export interface Interpreted {
   readonly defaults: readonly string[];
   /** Each carries the steps that an option enables. */
   readonly options: readonly RunbookProblem[];
+  readonly procedure: Procedure | undefined;
 }
 
 /** The limit for a reading that only looks for more missing variables. */
@@ -165,6 +168,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     const problems = runbook.skipsHiddenVariables
       ? context.problems
       : withAllVariables(context.problems, { text, given: runbook.variables, inventory }, problemsWith);
+    const procedure = runbook.isTrial ? undefined : readProcedure({ file, text }, runbook, answerTo);
     const named = withIds(steps);
     const guesses = context.guesses.map((guess) => ({
       ...summaryOf(guess),
@@ -185,6 +189,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
       otherInvocations: context.otherInvocations,
       loops: context.loops,
       options,
+      procedure,
       defaults: [...context.defaults].map(showUnknown),
     };
   } catch (error) {

@@ -2,6 +2,7 @@
 import type { Upstream } from '../../model/outline.js';
 import type { Severity } from '../../model/finding.js';
 import type { Inventory } from '../../model/inventory.js';
+import type { Procedure } from '../../model/procedure.js';
 import type { Answer, GuessSummary } from '../../model/reading.js';
 import type { SimpleCommand } from '../../source/shell.js';
 import type { Comment, Span } from '../../source/source.js';
@@ -326,6 +327,8 @@ export interface RunbookReader {
   readonly accepts: (input: Input) => boolean;
   /** Called once for each cluster. May throw `RunbookError`. */
   readonly read: (input: Input, context: RunbookContext) => readonly RunbookStep[];
+  /** All paths of the text. The context has no cluster, and nothing that is reported to it counts. May throw `RunbookError`. */
+  readonly readProcedure?: (input: Input, context: RunbookContext) => Procedure;
   /** The comments that may suppress findings. */
   readonly comments?: (input: Input) => readonly Comment[];
 }

@@ -1,0 +1,96 @@
+/** Runs the checker on a plan, and turns what it finds into suspects. */
+import { checkProcedure } from '../../engine/checker/check.js';
+import type { Outcome } from '../../engine/checker/outcomes.js';
+import { overlaps } from '../../input/read/explain/problem.js';
+import { procedureOfPlan } from '../../input/runbooks/paths/of-plan.js';
+import { uniqueBy } from '../../model/collections.js';
+import { propertyOf } from '../../model/mistake-rules.js';
+import { type Place, placeOf, samePlace } from '../../model/place.js';
+import { type ActionStep, actionsOf, type Plan } from '../../model/plan.js';
+import type { StepPart } from '../../model/procedure.js';
+import { pausedAndChecked } from '../catalogue/fresh-checks.js';
+import type { Situation } from './evidence/situation.js';
+import { WORDINGS } from './path-faults.js';
+import { type Unproved, unprovedIn } from './properties.js';
+import { keyOf, type StepEdit, type Suspect } from './suspect.js';
+
+const meet = (a: Place, b: Place): boolean => samePlace(a, b) || overlaps(a, b);
+
+const isAt = (step: ActionStep, place: Place): boolean => meet(placeOf(step), place) || meet(placeOf(step, 'action'), place);
+
+/** The steps of all paths that are simulated. */
+const simulatedSteps = ({ steps, recoveries = [] }: Plan): ActionStep[] => actionsOf([steps, ...recoveries.map((one) => one.steps)].flat());
+
+/** Stands for a line that the plan does not reach. */
+const stepAt = (at: Place): ActionStep => ({ kind: 'action', id: 'other-path', action: 'run', at, gates: [] });
+
+/** The repair as a change of the plan, where the plan has the step. */
+function editsOf({ fault, place, step }: Outcome, plan: Plan): StepEdit[] {
+  const actions = actionsOf(plan.steps);
+  if (fault === 'drain-ignored') {
+    const drains = actions.filter((one) => one.action === 'drain' && isAt(one, place));
+    return drains.map(({ id }) => [id, (own) => [{ ...own, onFailure: 'stop' }]]);
+  }
+  if (fault !== 'no-check' && fault !== 'check-passes-at-once') return [];
+  const restarts = actions.filter((one) => one.component === 'kubelet' && isAt(one, step.at));
+  const following = (one: ActionStep): ActionStep[] => actions.slice(actions.indexOf(one) + 1);
+  return restarts.map((one) => [one.id, (own) => pausedAndChecked(own, ['node-ready'], following(one))]);
+}
+
+const SAY_WHAT_IT_DOES = 'If the command does not stop the node, or waits for it, say so in a premortem: comment.';
+
+function suspectOf(outcome: Outcome, { plan }: Situation): Suspect {
+  const { fault, place, step } = outcome;
+  const actions = actionsOf(plan.steps);
+  const work = actions.find((one) => isAt(one, step.at)) ?? stepAt(step.at);
+  const edits = editsOf(outcome, plan);
+  const restsOnUnknown = step.effect === 'unknown' && fault !== 'drain-ignored';
+  const isLenient = fault === 'no-check' && step.isAwaited === true;
+  return {
+    ...WORDINGS[fault!],
+    place,
+    step: actions.find((one) => isAt(one, place)) ?? work,
+    work,
+    ...(isLenient && { reach: 'typical' }),
+    ...(edits.length > 0 && { edits }),
+    ...(restsOnUnknown && { alternative: SAY_WHAT_IT_DOES }),
+  };
+}
+
+/** Whether two suspects name one fault, perhaps at different lines. */
+function isSameFault(one: Suspect, other: Suspect): boolean {
+  if (propertyOf(one.rule) !== propertyOf(other.rule)) return false;
+  const places = ({ place, step, work }: Suspect): Place[] => [place, placeOf(step), ...(work ? [placeOf(work)] : [])];
+  return places(one).some((place) => places(other).some((second) => meet(place, second)));
+}
+
+export interface PathCheck {
+  /** Without those that `known` has. */
+  readonly suspects: (known: readonly Suspect[]) => Suspect[];
+  readonly unproved: Unproved;
+}
+
+export function checkAllPaths(situation: Situation): PathCheck {
+  const { plan, inventory, isReached } = situation;
+  const procedure = plan.procedure ?? procedureOfPlan(plan);
+  const proof = checkProcedure(procedure);
+  const simulated = simulatedSteps(plan);
+  const isCompared = ({ at }: StepPart): boolean => simulated.some((one) => isAt(one, at));
+
+  /** The table of stages knows the roles of the hosts that it has seen, and the size of the cluster. */
+  function counts(outcome: Outcome): boolean {
+    const { fault, step, dependsOnRole } = outcome;
+    if (!fault || (dependsOnRole && isCompared(step))) return false;
+    const { reach, work } = suspectOf(outcome, situation);
+    if (reach === 'any') return true;
+    if (step.effect !== 'unknown' && isCompared(step)) return false;
+    return inventory.assumed !== undefined || !isCompared(step) || !isReached(work!);
+  }
+
+  // The table of stages has seen the only path of any other plan.
+  const found = (plan.procedure ? proof.outcomes : []).filter(counts).map((outcome) => suspectOf(outcome, situation));
+  return {
+    suspects: (known) => uniqueBy(found, keyOf).filter((suspect) => !known.some((other) => isSameFault(suspect, other))),
+    unproved: unprovedIn(procedure, proof, isCompared),
+  };
+}

@@ -1,0 +1,106 @@
+/** Checks the five properties of a procedure on all its paths. See docs/development/checker.md. */
+import { uniqueBy } from '../../model/collections.js';
+import { type Place, placeKey } from '../../model/place.js';
+import { type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
+import { afterCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
+import { keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
+import type { Observer, PropertyCheck, Visit } from './observer.js';
+import type { Outcome } from './outcomes.js';
+import { type Event, followPaths, TooManyPaths } from './paths.js';
+import { checkedBeforeNext } from './properties/checked-before-next.js';
+import { drainedFirst } from './properties/drained-first.js';
+import { inOrder } from './properties/in-order.js';
+import { oneAtATime } from './properties/one-at-a-time.js';
+import { putBack } from './properties/put-back.js';
+import type { Values } from './values.js';
+import { isKnownWork, workIn } from './work.js';
+
+const CHECKS: readonly PropertyCheck[] = [drainedFirst, oneAtATime, checkedBeforeNext, putBack, inOrder];
+
+export interface Proof {
+  /** A property without an outcome holds, unless the procedure has an unread part. */
+  readonly outcomes: readonly Outcome[];
+  /** The line from which on no path was followed. */
+  readonly unread: Place | undefined;
+}
+
+type State = Nodes<NodeState>;
+type StepEvent = Extract<Event, { kind: 'step' }>;
+
+const changing = (nodes: State, names: Iterable<NodeRef>, change: (node: NodeState, name: NodeRef) => NodeState): State =>
+  [...names].reduce((all, name) => withNode(all, name, change(nodes.get(name) ?? {}, name)), nodes);
+
+/** Whether the procedure turns to a node that was serving. */
+const takesNode = (step: StepPart, node: NodeState, isWork: boolean): boolean =>
+  node.drain === undefined && (step.effect === 'drain' || (isWork && !node.work && stopsPods(step, node)));
+
+/** What still matters of a node once the procedure has turned to another. */
+const leftBehind = (node: NodeState): NodeState =>
+  node.cordon || node.isOff ? withoutOpenCheck(node) : { job: node.job, installed: node.installed };
+
+function follow(procedure: Procedure, observers: readonly Observer[]): void {
+  const { parts } = procedure;
+  const work = workIn(parts);
+  const targetsOf = targetsIn(parts);
+
+  function after(nodes: State, event: Event, values: Values): State {
+    const all = [...nodes.keys()];
+    const cordoned = all.filter((name) => nodes.get(name)!.cordon);
+    const visit = (name: NodeRef): Visit => ({ name, node: nodes.get(name) ?? {}, nodes, values });
+    function notify(names: readonly NodeRef[], tell: (observer: Observer, visit: Visit) => void): void {
+      for (const name of names) for (const observer of observers) tell(observer, visit(name));
+    }
+
+    function afterStepEvent({ part, hasFailed, scope }: StepEvent): State {
+      const isWork = work.has(part) || isKnownWork(part);
+      const targets = targetsOf(part, scope, cordoned, all);
+      const takes = targets.some((name) => takesNode(part, nodes.get(name) ?? {}, isWork));
+      const others = takes ? all.filter((name) => !targets.includes(name)) : [];
+      if (!hasFailed) {
+        notify(others, (observer, one) => observer.next?.(one));
+        notify(targets, (observer, one) => observer.step?.(one, part, isWork, scope));
+      }
+      const jobOf = (node: NodeState): NodeState['job'] => {
+        if (!scope.job) return part.effect === 'uncordon' ? undefined : node.job;
+        return isWork || part.effect === 'drain' ? scope.job : node.job;
+      };
+      const left = changing(nodes, others, leftBehind);
+      return changing(left, targets, (node) => ({ ...afterStep(node, part, hasFailed, isWork), job: jobOf(node) }));
+    }
+
+    switch (event.kind) {
+      case 'step':
+        return afterStepEvent(event);
+      case 'check':
+        return changing(nodes, targetsOf(event.part, event.scope, cordoned, all), (node, name) => {
+          const checked = afterCheck(node, event.part, event.hasFailed);
+          notify([name], (observer, one) => observer.check?.(one, event.part, checked));
+          // A command that only returns at once is no job, if the procedure then waits for its node.
+          return event.scope.job || event.part.node === undefined ? checked : { ...checked, job: undefined };
+        });
+      case 'pause':
+        return changing(nodes, all, (node) => afterPause(node, event.seconds));
+      case 'join':
+        if (event.throttle) notify(all, (observer, one) => observer.throttle?.(one, event.throttle!));
+        return changing(nodes, all, (node) => ({ ...node, job: undefined }));
+      case 'end':
+        notify(all, (observer, one) => observer.end?.(one));
+        return nodes;
+    }
+  }
+
+  followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after });
+}
+
+export function checkProcedure(procedure: Procedure): Proof {
+  const observers = CHECKS.map((check) => check(procedure));
+  try {
+    follow(procedure, observers);
+  } catch (error) {
+    if (!(error instanceof TooManyPaths)) throw error;
+    return { outcomes: [], unread: stepsIn(procedure.parts)[0]?.at };
+  }
+  const outcomes = observers.flatMap((observer) => observer.outcomes());
+  const keyOf = ({ property, fault, place, step }: Outcome): string => [property, fault, placeKey(place), placeKey(step.at)].join();
+  return { outcomes: uniqueBy(outcomes, keyOf), unread: procedure.unread };
+}

@@ -1,0 +1,142 @@
+/** The state of one node: serving, drained, changed, healthy, and serving again. */
+import type { Place } from '../../model/place.js';
+import type { CheckPart, StepPart } from '../../model/procedure.js';
+import { isKnownWork } from './work.js';
+
+export interface NodeState {
+  /** The drain, or else the cordon, that keeps it out of service. */
+  readonly cordon?: StepPart | undefined;
+  readonly drain?: 'done' | 'failed' | undefined;
+  /** The latest work since it was taken. */
+  readonly work?: StepPart | undefined;
+  /** It is down or stopped, and no step has started it. */
+  readonly isOff?: true | undefined;
+  /** A step or a check has failed since it was taken. */
+  readonly hasFailed?: true | undefined;
+  /** A step since the drain or the work that may have done anything. */
+  readonly unread?: StepPart | undefined;
+  /** A check of unknown meaning since then. */
+  readonly unreadCheck?: CheckPart | undefined;
+  /** The uncordon that has ended a drain before any work. */
+  readonly uncordon?: StepPart | undefined;
+  /** The query that tells whether it is cordoned. */
+  readonly cordonQuery?: CheckPart | undefined;
+  /** A kubelet or a release that is installed, and not loaded. */
+  readonly installed?: StepPart | undefined;
+  /** The work from which no check has seen it return. */
+  readonly unchecked?: StepPart | undefined;
+  /** The seconds of the pauses since that work. Its old status is gone after `STALE_SECONDS`. */
+  readonly paused?: number | undefined;
+  /** A check since that work which passes at once, and one that has failed. */
+  readonly weakCheck?: CheckPart | undefined;
+  readonly failedCheck?: CheckPart | undefined;
+  /** What lets its work run beside that of other nodes. */
+  readonly job?: Place | undefined;
+}
+
+/** A Node stays Ready for 40 s after its kubelet has stopped, and for 50 s since Kubernetes 1.32 (kubernetes#126287). Less is too short for both. */
+export const STALE_SECONDS = 40;
+
+const CHECKED = { unchecked: undefined, paused: undefined, weakCheck: undefined, failedCheck: undefined } as const;
+
+export const withoutOpenCheck = (node: NodeState): NodeState => ({ ...node, ...CHECKED });
+
+const loadsKubelet = ({ effect }: StepPart, { installed }: NodeState): boolean =>
+  installed?.effect === 'install-kubelet' && (effect === 'restart-kubelet' || effect === 'start-service');
+
+/** Whether a step can stop the pods of its node. A restart of the kubelet leaves them running, unless it loads another version. */
+export const stopsPods = (step: StepPart, node: NodeState): boolean =>
+  step.effect === 'reboot' || step.effect === 'shutdown' || step.effect === 'unknown' || loadsKubelet(step, node);
+
+/** Whether work can succeed although its node does not come back. */
+function needsCheck(step: StepPart, node: NodeState): boolean {
+  if (step.effect === 'unknown') return step.node !== undefined || step.looksDisruptive === true;
+  return step.effect === 'reboot' || step.effect === 'boot' || loadsKubelet(step, node);
+}
+
+/** A procedure that reboots its own host ends there. */
+const leavesOff = ({ effect, node }: StepPart): boolean =>
+  effect === 'shutdown' || effect === 'stop-service' || (effect === 'reboot' && node === undefined);
+
+function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeState {
+  const loads = step.effect !== 'stop-service' && step.effect !== 'change';
+  const worked: NodeState = {
+    ...node,
+    work: step,
+    isOff: leavesOff(step) || undefined,
+    installed: loads ? undefined : node.installed,
+    unread: undefined,
+    unreadCheck: undefined,
+  };
+  if (hasFailed || worked.isOff || !needsCheck(step, node)) return worked;
+  const wasAway = step.isAwaited === true || step.effect === 'boot';
+  return { ...worked, ...CHECKED, unchecked: step, paused: wasAway ? STALE_SECONDS : 0 };
+}
+
+function afterUncordon({ drain, work, unchecked, paused, weakCheck, failedCheck, ...node }: NodeState, step: StepPart): NodeState {
+  const uncordon = drain === 'done' && !work && !node.unread ? step : undefined;
+  const open = unchecked && { unchecked, paused, weakCheck, failedCheck, unread: node.unread, unreadCheck: node.unreadCheck };
+  return { ...open, uncordon, job: node.job };
+}
+
+/** `isWork`: the step is known work, or the author shows that it is the work. */
+export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean, isWork: boolean): NodeState {
+  const node: NodeState = hasFailed && before.cordon ? { ...before, hasFailed } : before;
+  switch (step.effect) {
+    case 'cordon':
+      return hasFailed ? node : { ...node, cordon: node.cordon ?? step };
+    case 'drain': {
+      const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
+      const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, cordonQuery: undefined };
+      return { ...node, ...cleared, cordon: step, drain, hasFailed: hasFailed || undefined };
+    }
+    case 'uncordon':
+      return afterUncordon(node, step);
+    case 'retire':
+      return { job: node.job };
+    case 'install-kubelet':
+    case 'install-release':
+      return { ...node, installed: hasFailed ? undefined : step, work: isWork ? step : node.work };
+    case 'start-service':
+      return node.isOff ? afterWork(node, step, hasFailed) : node;
+    case 'boot':
+      return afterWork(node, step, hasFailed);
+    default:
+      if (step.effect === 'unread' || (step.effect === 'unknown' && !isWork))
+        return { ...node, unread: step, work: isWork ? step : node.work };
+      return isWork || isKnownWork(step) ? afterWork(node, step, hasFailed) : node;
+  }
+}
+
+function afterPassing(node: NodeState, check: CheckPart): NodeState {
+  const isStale = node.paused! < STALE_SECONDS;
+  switch (check.observes) {
+    case 'renewed':
+    case 'person':
+      return withoutOpenCheck(node);
+    case 'ready':
+      return isStale ? { ...node, weakCheck: node.weakCheck ?? check } : withoutOpenCheck(node);
+    case 'nothing':
+      return { ...node, weakCheck: node.weakCheck ?? check };
+    default:
+      // A host that answers after a pause has booted. A Ready node is then no longer the old one.
+      return { ...node, unreadCheck: check, paused: check.observes === 'host' && node.paused! > 0 ? STALE_SECONDS : node.paused };
+  }
+}
+
+const SHOWS_HEALTH: readonly CheckPart['observes'][] = ['ready', 'renewed'];
+
+export function afterCheck(before: NodeState, check: CheckPart, hasFailed: boolean): NodeState {
+  const { observes } = check;
+  if (observes === 'cordon' && !before.cordon && !before.unchecked) return { ...before, cordonQuery: check };
+  const node: NodeState = hasFailed && before.cordon ? { ...before, hasFailed } : before;
+  if (!node.unchecked) return node.cordon && !SHOWS_HEALTH.includes(observes) ? { ...node, unreadCheck: check } : node;
+  // A wait for the node to go down has taken its time even if it fails.
+  if (observes === 'down') return { ...node, paused: STALE_SECONDS };
+  if (!hasFailed) return afterPassing(node, check);
+  return SHOWS_HEALTH.includes(observes) ? { ...node, failedCheck: check } : { ...node, unreadCheck: check };
+}
+
+/** A pause of unknown length is taken to be long enough, because its author has chosen it for this. */
+export const afterPause = (node: NodeState, seconds = STALE_SECONDS): NodeState =>
+  node.unchecked ? { ...node, paused: Math.min(node.paused! + seconds, STALE_SECONDS) } : node;

@@ -1,0 +1,75 @@
+/** The states of the nodes on one path, and the nodes that a step or a check is about. */
+import { memoize } from '../../model/memoize.js';
+import { type CheckPart, cordons, everyPart, type NodeRef, type Part, type StepPart, stepsIn } from '../../model/procedure.js';
+import type { Scope } from './paths.js';
+
+/** A node that is absent is serving. */
+export type Nodes<N> = ReadonlyMap<NodeRef, N>;
+
+/** Stands for the host on which the procedure runs. */
+const OWN_HOST: NodeRef = '\0own';
+
+/** Two calls of a function give two parts at one place, so the steps and checks of a state are compared by identity. */
+let count = 0;
+const numberOf = memoize((_part: object) => count++);
+
+const keyOfNode = memoize((node: object): string =>
+  Object.entries(node)
+    .map(([field, value]) => `${field}=${typeof value === 'object' ? numberOf(value) : value}`)
+    .sort()
+    .join(),
+);
+
+export const keyOfNodes = memoize((nodes: Nodes<object>): string =>
+  [...nodes]
+    .map(([name, node]) => `${name} ${keyOfNode(node)}`)
+    .sort()
+    .join(),
+);
+
+/** A field that is undefined is left out, and so is a node without fields. */
+export function withNode<N extends object>(nodes: Nodes<N>, name: NodeRef, node: N): Nodes<N> {
+  const fields = Object.entries(node).filter(([, value]) => value !== undefined);
+  const changed = new Map(nodes);
+  if (fields.length > 0) changed.set(name, Object.fromEntries(fields) as N);
+  else changed.delete(name);
+  return changed;
+}
+
+/** The expressions that the procedure cordons. In a loop, all expressions for its node are alike. */
+export function cordonedRefs(procedure: readonly Part[]): ReadonlySet<NodeRef | undefined> {
+  const cordoning = stepsIn(procedure).filter(cordons);
+  const refs = new Set(cordoning.map(({ node }) => node));
+  const loops = everyPart(procedure).filter((part) => part.kind === 'each');
+  const ofLoops = loops.filter(({ nodes }) => nodes.some((node) => refs.has(node)));
+  return new Set([...refs, ...ofLoops.flatMap(({ nodes, members = [] }) => [...nodes, ...members])]);
+}
+
+/** Finds the nodes that a part is about. `cordoned` are those that are out of service on its path. */
+export type Targets = (
+  part: StepPart | CheckPart,
+  scope: Scope,
+  cordoned: readonly NodeRef[],
+  all: readonly NodeRef[],
+) => readonly NodeRef[];
+
+const isUnknown = (part: StepPart | CheckPart): boolean =>
+  part.kind === 'check' ? part.observes === 'unknown' : part.effect === 'unknown' || part.effect === 'unread';
+
+/** A host that is never cordoned may be an address of the node that is, and so may the host on which the procedure runs. */
+export function targetsIn(procedure: readonly Part[]): Targets {
+  const named = cordonedRefs(procedure);
+  return (part, { items }, cordoned, all) => {
+    if (part.node === undefined && part.kind === 'check') return all;
+    const item = part.node === undefined ? undefined : items.get(part.node);
+    const own = item ?? part.node ?? OWN_HOST;
+    if (cordoned.includes(own) || (part.node !== undefined && named.has(part.node))) return [own];
+    if (part.kind === 'step' && cordons(part)) return [own];
+    // A fixed host is not the node of a loop, but what runs there may act on that node.
+    const isOfAnyNode = item === undefined && (part.node === undefined || isUnknown(part));
+    const current = new Set(items.values());
+    const others = isOfAnyNode ? cordoned : cordoned.filter((node) => !current.has(node));
+    if (others.length > 0) return others;
+    return part.node === undefined && isUnknown(part) ? all : [own];
+  };
+}

@@ -1,0 +1,63 @@
+/** Collects what each path shows about a property at one step. */
+import { append } from '../../model/collections.js';
+import type { Place } from '../../model/place.js';
+import { everyPart, type Part, type Property, type StepPart } from '../../model/procedure.js';
+import { includes, type Values } from './values.js';
+
+/** The ways to break a property. */
+export type Fault =
+  | 'no-drain'
+  | 'only-cordoned'
+  | 'cordon-taken-for-drain'
+  | 'drain-ignored'
+  | 'uncordoned-early'
+  | 'concurrent'
+  | 'all-drained'
+  | 'skipped-while-cordoned'
+  | 'no-check'
+  | 'check-passes-at-once'
+  | 'check-ignored'
+  | 'check-never-ends'
+  | 'never-uncordoned'
+  | 'left-cordoned'
+  | 'never-loaded';
+
+/** A property that is broken at a line, or without `fault`, undecided because of that line. */
+export interface Outcome {
+  readonly property: Property;
+  readonly fault?: Fault | undefined;
+  readonly place: Place;
+  /** The work, or the drain, for which the property is needed. */
+  readonly step: StepPart;
+  /** It is a mistake only if the host is a node, which the text does not show. */
+  readonly dependsOnRole?: boolean;
+}
+
+export interface Outcomes {
+  /** The property holds for this step on the current path. */
+  readonly hold: (step: StepPart, values: Values) => void;
+  readonly add: (outcome: Omit<Outcome, 'property'>, values: Values) => void;
+  readonly holdsSomewhere: (step: StepPart) => boolean;
+  /** Without the paths on which the operator has turned a protection off. */
+  readonly all: () => Outcome[];
+}
+
+export function collectOutcomes(property: Property, parts: readonly Part[]): Outcomes {
+  const choices = new Set(everyPart(parts).flatMap((part) => (part.kind === 'branch' && part.isChoice ? part.on : [])));
+  const holding = new Map<StepPart, Values[]>();
+  const others: { readonly outcome: Outcome; readonly values: Values }[] = [];
+
+  /** Whether the path needs a value of an option, and the step is protected with another value. */
+  function isChosen(step: StepPart, values: Values): boolean {
+    const protectedPaths = holding.get(step) ?? [];
+    const options = [...values].filter(([name]) => choices.has(name));
+    return options.some(([name, needed]) => protectedPaths.some((other) => !includes(needed, other.get(name))));
+  }
+
+  return {
+    hold: (step, values) => append(holding, step, values),
+    add: (outcome, values) => void others.push({ outcome: { ...outcome, property }, values }),
+    holdsSomewhere: (step) => holding.has(step),
+    all: () => others.filter(({ outcome, values }) => !isChosen(outcome.step, values)).map(({ outcome }) => outcome),
+  };
+}

@@ -1,0 +1,185 @@
+/**
+ * Follows a state along every path of a procedure. Paths with the same state and status are joined, and keep what both know about the
+ * variables, so the cost grows with the text (Das, Lerner and Seigle: "ESP: path-sensitive program verification in polynomial time").
+ */
+import { append } from '../../model/collections.js';
+import type { Place } from '../../model/place.js';
+import {
+  type Assignment,
+  type Branch,
+  type CheckPart,
+  cordons,
+  type Each,
+  everyPart,
+  FAILURE,
+  type NodeRef,
+  type Part,
+  type PausePart,
+  QUERY,
+  STATUS,
+  type StepPart,
+  SUCCESS,
+} from '../../model/procedure.js';
+import { representatives } from './members.js';
+import { allows, coversValues, exactly, joinValues, type Values, valuesInArm, withValue } from './values.js';
+
+/** Where a part runs. */
+export interface Scope {
+  /** The node for which each expression of the loops around it stands. */
+  readonly items: ReadonlyMap<NodeRef, NodeRef>;
+  /** The text that lets it run beside other nodes' work. */
+  readonly job?: Place | undefined;
+  /** The text that lets a number of nodes run at once. */
+  readonly batch?: Place | undefined;
+}
+
+export type Event =
+  | { readonly kind: 'step'; readonly part: StepPart; readonly hasFailed: boolean; readonly scope: Scope }
+  | { readonly kind: 'check'; readonly part: CheckPart; readonly hasFailed: boolean; readonly scope: Scope }
+  | PausePart
+  /** `throttle` is a loop that waits for its jobs only in some iterations. */
+  | { readonly kind: 'join'; readonly throttle?: Place }
+  | { readonly kind: 'end' };
+
+export interface Analysis<S> {
+  readonly initial: S;
+  /** Equal for states that are the same. */
+  readonly keyOf: (state: S) => string;
+  /** The state after an event. */
+  readonly after: (state: S, event: Event, values: Values) => S;
+  /** Only the paths on which every cordon and drain succeeds are followed. */
+  readonly skipsFailedDrains?: boolean;
+}
+
+interface Path<S> {
+  readonly state: S;
+  readonly values: Values;
+}
+
+/** Bounds the time for a procedure whose nodes are in many states at once. The project's own limit. */
+const MAX_PATHS = 256;
+
+export class TooManyPaths extends Error {}
+
+const withoutAnswers = (values: Values): Values => new Map([...values].filter(([name]) => !name.startsWith(QUERY)));
+
+/** Throws `TooManyPaths`. */
+export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, skipsFailedDrains }: Analysis<S>): void {
+  type Paths = readonly Path<S>[];
+  const membersOf = representatives(parts);
+  const read = new Set(everyPart(parts).map((part) => (part.kind === 'branch' ? part.on : part.kind === 'assignment' && part.copies)));
+  const jumped = new Map<number, Path<S>[]>();
+
+  const keyOfPath = ({ state, values }: Path<S>): string => `${values.get(STATUS)?.listed.toSorted()} ${keyOf(state)}`;
+
+  function joined(paths: Paths): Paths {
+    if (paths.length < 2) return paths;
+    const alike = [...Map.groupBy(paths, keyOfPath).values()];
+    if (alike.length > MAX_PATHS) throw new TooManyPaths();
+    return alike.map((same) => ({ state: same[0]!.state, values: same.map(({ values }) => values).reduce(joinValues) }));
+  }
+
+  const afterEvent = (paths: Paths, event: Event): Paths =>
+    paths.map(({ state, values }) => ({ state: after(state, event, values), values }));
+
+  const withStatus = (paths: Paths, status: string): Paths =>
+    paths.map(({ state, values }) => ({ state, values: withValue(values, STATUS, exactly(status)) }));
+
+  const inNextIteration = (paths: Paths): Paths => paths.map(({ state, values }) => ({ state, values: withoutAnswers(values) }));
+
+  function attempt(paths: Paths, part: StepPart | CheckPart, scope: Scope): Paths {
+    const outcome = (hasFailed: boolean): Paths => afterEvent(paths, { kind: part.kind, part, hasFailed, scope } as Event);
+    if (!part.canFail) return joined(outcome(false));
+    const failed = skipsFailedDrains && part.kind === 'step' && cordons(part) ? [] : outcome(true);
+    return joined([...withStatus(outcome(false), SUCCESS), ...withStatus(failed, FAILURE)]);
+  }
+
+  function assigned(paths: Paths, { name, value, copies }: Assignment): Paths {
+    if (name !== STATUS && !read.has(name)) return paths;
+    const change = ({ state, values }: Path<S>): Path<S> => {
+      const possible = value === undefined ? values.get(copies ?? '') : exactly(value);
+      return { state, values: withValue(values, name, possible) };
+    };
+    return name === STATUS ? joined(paths.map(change)) : paths.map(change);
+  }
+
+  /** A value that no arm expects takes them all. */
+  function inArms({ state, values }: Path<S>, { on, arms }: Branch): Paths[] {
+    const narrowed = arms.map((arm) => (on === undefined ? undefined : valuesInArm(values.get(on), arm, arms)));
+    if (narrowed.every((possible) => !possible)) return arms.map(() => [{ state, values }]);
+    return narrowed.map((possible) => (possible ? [{ state, values: withValue(values, on!, possible) }] : []));
+  }
+
+  function branch(paths: Paths, part: Branch, scope: Scope): Paths {
+    const split = paths.map((path) => inArms(path, part));
+    const entering = (index: number): Paths => split.flatMap((arms) => arms[index]!);
+    return joined(part.arms.flatMap((arm, index) => follow(entering(index), arm.parts, scope)));
+  }
+
+  function each(entering: Paths, part: Each, outer: Scope): Paths {
+    const job = part.atOnce === 'all' ? part.at : outer.job;
+    const batch = part.atOnce === 'some' ? part.at : outer.batch;
+    const joinsJobs = everyPart(part.body).some(({ kind }) => kind === 'join');
+    let paths = entering;
+    for (const member of membersOf(part)) {
+      const items = new Map([...outer.items, ...part.nodes.map((node) => [node, member] as const)]);
+      paths = follow(inNextIteration(paths), part.body, { items, job, batch });
+      if (joinsJobs && part.atOnce !== 'all') paths = afterEvent(paths, { kind: 'join', throttle: part.at });
+    }
+    return part.atOnce === 'all' ? afterEvent(paths, { kind: 'join' }) : paths;
+  }
+
+  function repeat(entering: Paths, body: readonly Part[], scope: Scope): void {
+    const seen = new Map<string, Path<S>>();
+    /** Empty if an earlier iteration has covered the path. */
+    function unseen(path: Path<S>): Paths {
+      const earlier = seen.get(keyOfPath(path));
+      if (earlier && coversValues(earlier.values, path.values)) return [];
+      const widened = earlier ? { ...path, values: joinValues(earlier.values, path.values) } : path;
+      seen.set(keyOfPath(path), widened);
+      if (seen.size > MAX_PATHS) throw new TooManyPaths();
+      return [widened];
+    }
+    for (let paths = entering; paths.length > 0;) paths = follow(inNextIteration(paths).flatMap(unseen), body, scope);
+  }
+
+  function followPart(paths: Paths, part: Part, scope: Scope): Paths {
+    switch (part.kind) {
+      case 'step':
+      case 'check':
+        return attempt(paths, part, scope);
+      case 'pause':
+      case 'join':
+        return afterEvent(paths, part);
+      case 'assignment':
+        return assigned(paths, part);
+      case 'branch':
+        return branch(paths, part, scope);
+      case 'each':
+        return each(paths, part, scope);
+      case 'job':
+        return follow(paths, part.body, { ...scope, job: part.at });
+      case 'repeat':
+        repeat(paths, part.body, scope);
+        return [];
+      case 'jump':
+        for (const path of paths) append(jumped, part.label, path);
+        return [];
+      case 'block': {
+        const finished = follow(paths, part.body, scope);
+        const arrived = jumped.get(part.label) ?? [];
+        jumped.delete(part.label);
+        return joined([...finished, ...arrived]);
+      }
+    }
+  }
+
+  function follow(entering: Paths, sequence: readonly Part[], scope: Scope): Paths {
+    return sequence.reduce((paths, part) => (paths.length > 0 ? followPart(paths, part, scope) : paths), entering);
+  }
+
+  const start: Path<S> = { state: initial, values: new Map([[STATUS, exactly(SUCCESS)]]) };
+  const ends = follow([start], parts, { items: new Map() });
+  const normalEnds = ends.filter(({ values }) => allows(values.get(STATUS), SUCCESS));
+  afterEvent(normalEnds, { kind: 'end' });
+}

@@ -1,0 +1,24 @@
+/** A release that is installed on a drained node is loaded before that node serves again. */
+import type { PropertyCheck, Visit } from '../observer.js';
+import { collectOutcomes } from '../outcomes.js';
+
+export const inOrder: PropertyCheck = ({ parts }) => {
+  const outcomes = collectOutcomes('in-order', parts);
+
+  /** Without a drain, the author may mean to load it later. */
+  function leave({ node, values }: Visit): void {
+    const { installed: step, drain, hasFailed, unread, isOff } = node;
+    if (step?.effect !== 'install-release' || drain !== 'done' || hasFailed || isOff) return;
+    outcomes.add(unread ? { place: unread.at, step } : { fault: 'never-loaded', place: step.at, step }, values);
+  }
+
+  return {
+    step(visit, { effect }) {
+      const { installed } = visit.node;
+      if (effect === 'uncordon') leave(visit);
+      else if (installed && (effect === 'reboot' || effect.startsWith('restart'))) outcomes.hold(installed, visit.values);
+    },
+    // The cluster may have a reason to skip the restart, such as a release that has not changed.
+    outcomes: () => outcomes.all().map((one) => (outcomes.holdsSomewhere(one.step) ? { ...one, fault: undefined } : one)),
+  };
+};

@@ -1,0 +1,69 @@
+/** No more nodes are out of service than a cluster can spare, counting those that a failure has left out. */
+import type { NodeRef, StepPart } from '../../../model/procedure.js';
+import { type NodeState, stopsPods } from '../lifecycle.js';
+import { UNLISTED } from '../members.js';
+import type { PropertyCheck, Visit } from '../observer.js';
+import { collectOutcomes, type Outcome } from '../outcomes.js';
+
+/** Whether two named nodes are too many depends on the cluster. A list that the text does not give may be all of them. */
+const areTooMany = (names: readonly NodeRef[]): boolean => names.length > 2 || UNLISTED.every((name) => names.includes(name));
+
+const together = ({ name, nodes }: Visit, isOut: (node: NodeState) => boolean): NodeRef[] => [
+  name,
+  ...[...nodes].filter(([other, node]) => other !== name && isOut(node)).map(([other]) => other),
+];
+
+export const oneAtATime: PropertyCheck = ({ parts }) => {
+  const outcomes = collectOutcomes('one-at-a-time', parts);
+  /** Nodes whose drain is never undone are being retired. */
+  const undone = new Set<StepPart>();
+  /** The drains whose nodes are meant to stay cordoned while the next is drained. */
+  const ofBatches = new Set<StepPart>();
+  const drainOf = new Map<StepPart, StepPart>();
+
+  function takeNode(visit: Visit, step: StepPart, job: Outcome['place']): void {
+    const names = together(visit, (node) => node.job !== undefined);
+    const dependsOnRole = step.effect !== 'drain' && step.effect !== 'unknown' && !visit.node.cordon;
+    if (names.length > 1)
+      outcomes.add({ fault: areTooMany(names) ? 'concurrent' : undefined, place: job, step, dependsOnRole }, visit.values);
+  }
+
+  function workInBatch(visit: Visit, step: StepPart, drain: StepPart): void {
+    const names = together(visit, (node) => node.drain === 'done' && !node.work && !node.job);
+    if (names.length === 1) return;
+    drainOf.set(step, drain);
+    outcomes.add({ fault: areTooMany(names) ? 'all-drained' : undefined, place: drain.at, step }, visit.values);
+  }
+
+  function counts({ fault, step }: Outcome): boolean {
+    if (fault === 'skipped-while-cordoned') return undone.has(step) && !ofBatches.has(step);
+    return fault !== 'all-drained' || undone.has(drainOf.get(step)!);
+  }
+
+  return {
+    step(visit, step, isWork, { job, batch }) {
+      const { node, values } = visit;
+      if (step.effect === 'uncordon' && node.cordon) undone.add(node.cordon);
+      const stops = step.effect !== 'shutdown' && stopsPods(step, node) && (isWork || step.effect !== 'unknown');
+      if (!stops && !(isWork && node.drain === 'done' && step.effect !== 'shutdown')) return;
+      if (job) takeNode(visit, step, job);
+      else if (batch) outcomes.add({ place: batch, step }, values);
+      else if (node.drain === 'done' && !node.work) workInBatch(visit, step, node.cordon!);
+    },
+    next({ node, values }) {
+      const { cordon, drain, work, job, unread, failedCheck } = node;
+      if (!cordon || job || !drain) return;
+      if (drain === 'done' && !work && !node.hasFailed) ofBatches.add(cordon);
+      else if (node.hasFailed && !failedCheck && !node.isOff)
+        outcomes.add(
+          unread ? { place: unread.at, step: cordon } : { fault: 'skipped-while-cordoned', place: cordon.at, step: cordon },
+          values,
+        );
+    },
+    throttle({ node, nodes, values }, loop) {
+      const step = node.work ?? node.cordon;
+      if (node.job && step && nodes.size > 0) outcomes.add({ place: loop, step }, values);
+    },
+    outcomes: () => outcomes.all().filter(counts),
+  };
+};

@@ -1,0 +1,47 @@
+/** Every normal end has undone its cordons, or has retired the node. */
+import type { StepPart } from '../../../model/procedure.js';
+import type { PropertyCheck, Visit } from '../observer.js';
+import { collectOutcomes, type Outcome } from '../outcomes.js';
+
+export const putBack: PropertyCheck = ({ parts }) => {
+  const outcomes = collectOutcomes('put-back', parts);
+  /** An uncordon without a drain on its path may finish what another run has begun. */
+  let strayUncordon: StepPart | undefined;
+  /** The unknown work after which a check waits for the node. Other unknown work may retire it. */
+  const awaited = new Set<StepPart>();
+  const workOf = new Map<Outcome['place'], StepPart>();
+
+  function leave({ node, values }: Visit, isEnd: boolean): void {
+    const { cordon, work, isOff, hasFailed, unread, unreadCheck } = node;
+    if (!cordon || !work || isOff || hasFailed) return;
+    workOf.set(cordon.at, work);
+    // A procedure may leave its last node cordoned because that has failed a check.
+    const unknown = unread ?? (isEnd ? unreadCheck : undefined);
+    if (unknown) outcomes.add({ place: unknown.at, step: cordon }, values);
+    if (!unread) outcomes.add({ fault: unknown ? 'never-uncordoned' : 'left-cordoned', place: cordon.at, step: cordon }, values);
+  }
+
+  function settled(outcome: Outcome): Outcome[] {
+    const { fault, step, place } = outcome;
+    if (!fault) return [outcome];
+    if (outcomes.holdsSomewhere(step)) return fault === 'left-cordoned' ? [outcome] : [];
+    const work = workOf.get(place)!;
+    const mayRetire = work.effect === 'unknown' && !awaited.has(work);
+    const unknown = strayUncordon ?? (mayRetire || work.effect === 'unread' ? work : undefined);
+    return [unknown ? { ...outcome, fault: undefined, place: unknown.at } : { ...outcome, fault: 'never-uncordoned' }];
+  }
+
+  return {
+    step({ node, values }, step) {
+      if (step.effect !== 'uncordon' && step.effect !== 'retire') return;
+      if (node.cordon && (node.work || step.effect === 'retire')) outcomes.hold(node.cordon, values);
+      if (!node.cordon && !node.work && step.effect === 'uncordon') strayUncordon ??= step;
+    },
+    check({ node }, { observes }) {
+      if (node.work && (observes === 'ready' || observes === 'renewed')) awaited.add(node.work);
+    },
+    next: (visit) => visit.node.job ?? leave(visit, false),
+    end: (visit) => leave(visit, true),
+    outcomes: () => outcomes.all().flatMap(settled),
+  };
+};
