@@ -107,4 +107,16 @@ long(test)('a drain is added without --delete-emptydir-data if the workloads are
   assert.match(stdout, /\+ +kubectl drain "\$node" --ignore-daemonsets --timeout/);
 });
 
+test('workers that are drained together need no wait between them, but each needs one before its uncordon', () => {
+  const batch = (nodes: string, awaited = nodes) => {
+    const reboots = nodes.split(' ').map((node) => `ssh ${node} sudo reboot`);
+    const waits = awaited.split(' ').map((node) => `kubectl wait --for=condition=Ready node/${node} --timeout=20m`);
+    const lines = ['set -e', `kubectl drain ${nodes} --ignore-daemonsets`, ...reboots, PAUSE, ...waits, `kubectl uncordon ${nodes}`];
+    return mistakesOf({ 'plan.sh': `${lines.join('\n')}\n` });
+  };
+  assert.equal(batch('w-3 w-4'), []);
+  assert.match(batch('w-3 w-4', 'w-4').join(), /plan\/(?:wrong|no)-wait/);
+  assert.match(batch('cp-1 cp-2').join(), /plan\/(?:no-wait|too-many-at-once)/);
+});
+
 test.run();

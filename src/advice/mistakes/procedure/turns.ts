@@ -28,6 +28,8 @@ export interface Turn {
   readonly groups: readonly Step[];
   /** What holds the plan after the action. */
   readonly waits: Wait[];
+  /** If all its nodes are workers that are still drained: the index of the last of those drains. */
+  readonly drainedAt: number | undefined;
 }
 
 export interface Procedure extends Pair {
@@ -55,6 +57,18 @@ function batchesOf(inventory: Inventory, target: NodeTarget, size = Number.POSIT
 /** The branches of a parallel step follow each other here. */
 function turnsOf({ plan, inventory }: Pair): Turn[] {
   const turns: Turn[] = [];
+  const drains = new Map<string, number>();
+
+  function add(step: ActionStep, nodes: readonly string[], groups: readonly Step[]): void {
+    const index = turns.length;
+    const isDrained = nodes.length > 0 && nodes.every((node) => drains.has(node));
+    const drainedAt = isDrained ? nodes.reduce((last, node) => Math.max(last, drains.get(node)!), 0) : undefined;
+    turns.push({ index, step, nodes, groups, waits: waitsOf(step, nodes), drainedAt });
+    for (const node of nodes) {
+      if (step.action === 'drain' && !isServer(inventory, node)) drains.getOrInsert(node, index);
+      if (hasTrait(step.action, 'clearsCordon')) drains.delete(node);
+    }
+  }
 
   function batchesOfAction(step: ActionStep, batch: readonly string[]): (readonly string[])[] {
     if (step.member !== undefined) return [[step.member]];
@@ -64,8 +78,7 @@ function turnsOf({ plan, inventory }: Pair): Turn[] {
 
   function visit(step: Step, batch: readonly string[], groups: readonly Step[]): void {
     if (step.kind === 'action') {
-      for (const nodes of batchesOfAction(step, batch))
-        turns.push({ index: turns.length, step, nodes, groups, waits: waitsOf(step, nodes) });
+      for (const nodes of batchesOfAction(step, batch)) add(step, nodes, groups);
       return;
     }
     const inner = [...groups, step];
@@ -124,9 +137,13 @@ export function areConcurrent(a: Turn, b: Turn): boolean {
   );
 }
 
+/** Workers that are drained together are out of service together, so the work on one need not wait for another. */
+const areOneBatch = (a: Turn, b: Turn): boolean =>
+  a.drainedAt !== undefined && b.drainedAt !== undefined && Math.max(a.drainedAt, b.drainedAt) < Math.min(a.index, b.index);
+
 /** Whether the plan turns from the nodes of `own` to others with this turn. */
 export const takesOthers = (turn: Turn, own: Turn): boolean =>
-  disrupts(turn.step) && isOnOtherNodes(turn, own) && !areConcurrent(turn, own);
+  disrupts(turn.step) && isOnOtherNodes(turn, own) && !areConcurrent(turn, own) && !areOneBatch(turn, own);
 
 export interface Stretch {
   readonly stretch: readonly Turn[];
