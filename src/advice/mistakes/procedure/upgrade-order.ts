@@ -127,11 +127,19 @@ const upgradesNode = (visit: Visit): boolean =>
   (upgradesKubelet(visit.work.step) || (visit.work.step.action === 'upgrade' && visit.work.step.component === 'kube-proxy')) &&
   !upgradesServer(visit, visit.work);
 
+/** After the upgrade of one server, a line for all nodes is late only for further servers, which the file does not show. */
+function isOnlyOfInventedServer(late: Turn, visit: Visit): boolean {
+  const isOfLine = ({ step }: Turn): boolean => samePlace(step.at, late.step.at);
+  const isForAllNodes = visit.turns.some((turn) => isOfLine(turn) && turn.nodes.some((node) => !isServer(visit.inventory, node)));
+  const followsServer = serverUpgrades(visit).some((turn) => turn.index < visit.work.index && !isOfLine(turn));
+  return late.nodes.every(namesInventedObject) && isForAllNodes && followsServer;
+}
+
 export const SERVERS_FIRST: Stage<{ readonly nodes: readonly []; readonly turn: Turn }> = {
   isNeeded: upgradesNode,
   attempts: (visit) => lastServerUpgrade(visit).map((turn) => ({ nodes: [], turn })),
   isInPlace: ({ turn }, { work }) => turn.index < work.index,
-  misplaced: ({ turn }, visit) => tooLate(turn, visit),
+  misplaced: ({ turn }, visit) => ({ ...tooLate(turn, visit), ...(isOnlyOfInventedServer(turn, visit) && { reach: 'some' }) }),
 };
 
 function withServerUpgrade({ step, groups }: Turn): Restructure {

@@ -10,8 +10,9 @@ import type { Runbook } from '../../runbooks/open.js';
 import type { HostRole } from '../../runbooks/runbook.js';
 import { aliasesIn } from './aliases.js';
 import { inventoryDocument } from './document.js';
-import { type Affixes, affixesIn, hostsIn } from './hosts.js';
+import { type Affixes, affixesIn, hostsIn, withShownRole } from './hosts.js';
 import { type Host, hostsWithRole, isNode, type NamedWorkload, type Outline } from './outline.js';
+import { OWN_HOST } from './own-host.js';
 import { platformIn, vendorIn } from './products.js';
 import { readOnDraft, type Trial, type Upgrade } from './trial.js';
 import { nodeVariables, type Variables } from './variables.js';
@@ -105,7 +106,8 @@ function withTrial(found: Clues, trial: Trial): Clues {
   return {
     ...found,
     text: trial.text,
-    hosts: uniqueBy([...found.hosts, ...added], ({ name }) => name),
+    // Once a host is known as a server, its installation reads as an upgrade, which shows no role.
+    hosts: uniqueBy([...found.hosts, ...added, ...hostsWithRole(found.hosts, 'control-plane')], ({ name }) => name),
     listedIn,
     affixes: found.affixes ?? affixesIn(trial),
     upgrades: trial.upgrades,
@@ -193,6 +195,8 @@ export function assumeCluster(parsed: Parsed, runbook: Runbook): Assumption {
   };
   let filled = variablesFor(first.found);
   let last = filled.size > 0 ? settle(first.found, readerWith(filled)) : first;
+  const hosts = last.found.hosts.map((host) => (host.name === filled.get(OWN_HOST) ? withShownRole(host, last.trial) : host));
+  if (hosts.some((host) => !last.found.hosts.includes(host))) last = settle({ ...last.found, hosts }, readerWith(filled));
   // The hosts that show only now take the places of invented ones.
   if (last.found.hosts.length > first.found.hosts.length) {
     filled = variablesFor(last.found);

@@ -1,10 +1,13 @@
 /** Which of the hosts that a runbook names are part of its cluster, and in which role. */
-import { nodeApiClients, nodePrograms, serverUnits } from '../../../kubernetes/platforms/names.js';
+import { distributionNames, nodeApiClients, nodePrograms, serverUnits } from '../../../kubernetes/platforms/names.js';
 import { hasTrait } from '../../../model/actions.js';
 import { INVENTED_NODE, namesInventedObject } from '../../../model/assumed-cluster.js';
+import { lazy } from '../../../model/memoize.js';
+import { registered } from '../../../model/registry.js';
 import type { ActionStep } from '../../../model/plan.js';
 import { isPattern } from '../../../model/pattern.js';
 import { escapeRegex, lazyRegex } from '../../../model/regex.js';
+import { hasGuessedRole } from '../../runbooks/ansible/listed-hosts.js';
 import { roleInHostName } from '../../runbooks/host-roles.js';
 import type { HostRole, ListedHost } from '../../runbooks/runbook.js';
 import { type Host, isNode } from './outline.js';
@@ -21,32 +24,54 @@ const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 const controlPlanePattern = lazyRegex`etcd|apiserver|kube-scheduler|controller-manager|/etc/kubernetes/(?:manifests|pki/(?!ca\.crt))|upgrade apply|certs renew|--control-plane|(?:restart|stop|start) ${serverUnits}(?![\w-])`;
 const nodeSoftwarePattern = lazyRegex`kubelet|containerd|crictl|/etc/kubernetes|${nodePrograms}|${nodeApiClients}`;
 
+const restartPattern = lazyRegex`^(?=[^]*\brestart(?:ed)?\b)[^]*\b${distributionNames}\b`;
+/** The keys of the caveats that an installer of a server gets on a worker. */
+const serverInstallations = lazy(() => registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent?.key ?? []));
+
 /** What is done on a host or to it, as words. */
 const wordsOf = ({ steps, commands }: HostUse): string =>
   [...commands, ...steps.flatMap(({ component, command }) => component ?? command ?? [])].join('\n');
 
 const awaitsControlPlane = ({ gates }: ActionStep): boolean => gates.includes('etcd-healthy') || gates.includes('apiserver-ready');
 
-export const actsOnControlPlane = (use: HostUse): boolean => controlPlanePattern().test(wordsOf(use));
+const installsServer = ({ action, role, caveats = [] }: ActionStep): boolean =>
+  (action === 'add' && role === 'control-plane') || caveats.some(({ key }) => serverInstallations().includes(key));
 
-const isNodeObject = ({ steps }: HostUse): boolean => steps.some(({ action }) => hasTrait(action, 'targetsNodeObject'));
+const isSetUpAsServer = (use: HostUse): boolean => use.steps.some(installsServer) || wordsOf(use).includes('upgrade apply');
+
+export const actsOnControlPlane = (use: HostUse): boolean => controlPlanePattern().test(wordsOf(use)) || use.steps.some(installsServer);
+
+export const isNodeObject = ({ steps }: HostUse): boolean => steps.some(({ action }) => hasTrait(action, 'targetsNodeObject'));
 /** `remove` may be only the deletion of a Node object. */
-const stops = ({ action, affects }: ActionStep): boolean =>
+export const stops = ({ action, affects }: ActionStep): boolean =>
   action === 'run'
     ? affects?.nodes !== undefined
     : action !== 'remove' && (hasTrait(action, 'stopsHost') || hasTrait(action, 'restartsProcess'));
 const isStopped = ({ steps }: HostUse): boolean => steps.some(stops);
 const isAwaited = ({ steps }: HostUse): boolean => steps.some(({ gates }) => gates.includes('node-ready'));
 
+const isRestarted = ({ commands }: HostUse): boolean => commands.some((text) => restartPattern().test(text));
+
+/** A runbook that restarts the distribution on all hosts of a role installs and upgrades alike, so it also runs on the existing cluster. */
+function isRunAgain(use: HostUse, { listed, uses }: Trial): boolean {
+  if (!isRestarted(use)) return false;
+  const restarted = uses.filter(isRestarted);
+  if (!listed) return restarted.filter(actsOnControlPlane).length > 1;
+  const role = listed.find(({ name }) => name === use.name)?.role;
+  return listed.every((host) => host.role !== role || restarted.some(({ name }) => name === host.name));
+}
+
 /**
  * Whether the runbook joins a host that was no node before. It may prepare the host first, but one that it drains is rebuilt.
  * An installer on an unknown host also reads as a join, but only a real one is told where to join. Beside an upgrade, it is one too.
  */
-function joins(use: HostUse, { upgrades }: Trial): boolean {
+function joins(use: HostUse, trial: Trial): boolean {
+  const { upgrades } = trial;
   const join = use.steps.findIndex(({ action }) => action === 'add');
   const wasNode = ({ action }: ActionStep): boolean => hasTrait(action, 'targetsNodeObject');
   const isInstalledAgain = upgrades.length > 0 && !/\bjoin\b/.test(use.commands.map((text) => text.split(' ', 2).join(' ')).join());
-  return join >= 0 && !isInstalledAgain && !use.steps.slice(0, join).some(wasNode) && /join|token|_URL=/i.test(wordsOf(use));
+  const isNew = join >= 0 && !isInstalledAgain && !use.steps.slice(0, join).some(wasNode);
+  return isNew && /join|token|_URL=/i.test(wordsOf(use)) && !isRunAgain(use, trial);
 }
 
 /** The same for a join command that may be an unknown value. */
@@ -106,6 +131,7 @@ function listedHosts(trial: Trial, fallback: HostRole | undefined): Host[] {
   return listed.flatMap((host) => {
     const use = uses.find(({ name }) => name === host.name);
     if (use && joins(use, trial)) return [];
+    if (use && hasGuessedRole(host) && isSetUpAsServer(use)) return hostOf(host, 'control-plane');
     const role = host.role ?? (use && (roleOf(use, text) ?? (isStopped(use) ? fallback : undefined)));
     return role ? hostOf(host, role) : [];
   });
@@ -132,6 +158,13 @@ export function hostsIn(trial: Trial): Host[] {
   const hasNodes = evident.some(isNode) || trial.uses.some(({ isKnown }) => isKnown);
   const hasOnlyNodes = platformIn(trial.text)?.commands?.nodeApi !== undefined;
   return (hasNodes && !hasOnlyNodes ? evident : find('worker')).slice(0, MAX_HOSTS);
+}
+
+/** The work on the host that runs a script shows only once that host is known, and may correct a role that was guessed. */
+export function withShownRole(host: Host, trial: Trial): Host {
+  const use = trial.uses.find(({ name }) => name === host.name);
+  const isGuessed = host.role === 'worker' && trial.listed?.find(({ name }) => name === host.name)?.role === undefined;
+  return use && isGuessed && roleOf(use, trial.text) === 'control-plane' ? { ...host, role: 'control-plane' } : host;
 }
 
 export interface Affixes {

@@ -14,8 +14,15 @@ const ADDRESS = /^\d+\.\d+\.\d+\.\d+$/;
 const isAnyServer = (group: string, all: readonly string[]): boolean =>
   /^(?:all[-_])?servers$/.test(group) && !all.some((other) => roleInHostName(other) === 'worker');
 
+/** Its groups only show that it is a node, and no host of the inventory is known as a server. */
+interface GuessedWorker extends ListedHost {
+  readonly isGuess: true;
+}
+
+export const hasGuessedRole = (host: ListedHost): host is GuessedWorker => 'isGuess' in host;
+
 /** `db_masters` is no group of nodes, but `gpu_workers` usually is. */
-function roleOf(host: string, inventory: HostInventory, qualifier: string): HostRole | undefined {
+function roleOf(host: string, inventory: HostInventory, qualifier: string): HostRole | 'node' | undefined {
   const groups = inventory.groupsOf(host).filter((group) => !isAnyServer(group, [...inventory.groups.keys()]));
   const members = groups.map((group) => membersByName(group, qualifier));
   const named = groups.map(roleInHostName);
@@ -25,7 +32,7 @@ function roleOf(host: string, inventory: HostInventory, qualifier: string): Host
   if (named.includes('balancer')) return 'balancer';
   if (members.includes('etcd')) return 'etcd';
   const own = roleInHostName(host);
-  if (isOfCluster) return own ?? 'worker';
+  if (isOfCluster) return own ?? 'node';
   return groups.every((group) => group === 'all' || group === 'ungrouped') ? own : undefined;
 }
 
@@ -34,13 +41,16 @@ export function listHosts(file: string, inventory: HostInventory, at: FileSpan, 
   if (!context.listHosts) return;
   const { variables } = openDocuments({ ...context, report: () => {} }, at);
   const qualifier = sharedQualifier([...inventory.groups.keys()]);
-  const hosts = [...inventory.hosts].flatMap(([host, written]): ListedHost | [] => {
+  const roles = new Map(inventory.hosts.keys().map((host) => [host, roleOf(host, inventory, qualifier)]));
+  const hasServer = roles.values().some((role) => role === 'control-plane');
+  const hosts = [...inventory.hosts].flatMap(([host, written]): ListedHost | GuessedWorker | [] => {
     if (isLocalhost(host)) return [];
     const own = merge([written, ...inventory.folders.map((folder) => variables(joinPath(folder, `host_vars/${host}`)))]);
     const aliases = aliasesOfHost(own);
     const name = aliases.find(([variable, value]) => variable.endsWith('name') && /^[\w.-]+$/.test(textOf(value)))?.[1] ?? host;
     const address = aliases.map(([, value]) => textOf(value)).find((value) => ADDRESS.test(value));
-    return { name: textOf(name), address, role: roleOf(host, inventory, qualifier) };
+    const role = roles.get(host);
+    return { name: textOf(name), address, ...(role === 'node' ? { role: 'worker', ...(!hasServer && { isGuess: true }) } : { role }) };
   });
   context.listHosts(file, hosts);
 }

@@ -103,7 +103,11 @@ function stepsOf(text: string, { hosts, inventory, isTyped }: CommandContext): S
   if ((soleBalancerCommand(effects) || isOnUnlistedAppliance) && hosts?.[0] !== OWN_NODES)
     return (hosts?.map((host) => `ssh ${quoteWord(host)} ${quoteWord(text)}`) ?? [text]).map((command) => ({ action: 'run', command }));
   const document = plainCommand(run, hosts !== undefined);
-  if (effects.calls.some((call) => call.unknownFlags?.length || call.unreadContent || call.unknownVersion !== undefined))
+  if (
+    effects.calls.some(
+      (call) => call.unknownFlags?.length || call.unreadContent || call.caveat?.incomplete || call.unknownVersion !== undefined,
+    )
+  )
     return [document.action === 'reboot' ? { ...run, async: true } : run];
   const effect = soleEffect(effects);
   if (effect?.kind === 'workloads' && effect.action === 'gate' && inventory) {

@@ -1,5 +1,6 @@
 import { distributionOn } from '../../../../kubernetes/platforms/components.js';
 import { registered } from '../../../../model/registry.js';
+import { namesInventedObject } from '../../../../model/assumed-cluster.js';
 import { NO_TIME } from '../../../../model/duration.js';
 import { callsOf, type CommandEffects, type Install } from '../../../../model/effects.js';
 import { findNode, type Inventory, isControlPlane } from '../../../../model/inventory.js';
@@ -41,6 +42,18 @@ const reachesWorker = (inventory: Inventory, target: NodeTarget): boolean =>
   inventory.nodes.some(
     (node) => !isControlPlane(node) && (target.names.some((name) => findNode(inventory, name) === node) || targetMatchesNode(target, node)),
   );
+
+/** A step for all nodes may be meant for a cluster that has only servers, so invented workers only raise a question. */
+function serverOnAgentCaveats(inventory: Inventory, target: NodeTarget): Caveat[] {
+  const caveats = registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? []);
+  const isForAllNodes = inventory.assumed !== undefined && hostsOf(target, inventory).length === inventory.nodes.length;
+  if (!isForAllNodes || !inventory.nodes.every((node) => isControlPlane(node) || namesInventedObject(node.name))) return caveats;
+  return caveats.map(({ isMistake: _isMistake, ...caveat }) => ({
+    ...caveat,
+    message: `if the cluster has workers: ${caveat.message}`,
+    isDestructive: true,
+  }));
+}
 
 interface Installed {
   readonly version: string | undefined;
@@ -87,7 +100,7 @@ export function withDistributions(plan: Plan, inventory: Inventory): Plan {
     if (install && target) {
       const installed = { version: install.version, place: placeOf(step, 'command'), foundsCluster: install.foundsCluster === true };
       if (install.starts && isNew(target)) return [join(step, target, install.role, installed)];
-      const caveats = [...(step.caveats ?? []), ...registered('platformInstaller').flatMap(({ serverOnAgent }) => serverOnAgent ?? [])];
+      const caveats = [...(step.caveats ?? []), ...serverOnAgentCaveats(inventory, target)];
       for (const host of hostsOf(target, inventory))
         if (install.starts) pending.delete(host);
         else pending.set(host, installed);

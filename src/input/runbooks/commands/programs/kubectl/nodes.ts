@@ -1,6 +1,7 @@
 /** kubectl subcommands that act on nodes. */
 import { isLabelKey, isLabelValue } from '../../../../../kubernetes/selector.js';
-import { hasUnknown } from '../../../../../source/shell.js';
+import type { Caveat } from '../../../../../model/plan.js';
+import { hasUnknown, unknownNames } from '../../../../../source/shell.js';
 import type { Arguments } from '../../flags.js';
 import { refused } from '../../options.js';
 import { clusterStep, type Reading, type Subcommand, UNKNOWN } from '../../program.js';
@@ -17,6 +18,18 @@ export function onNodes(operands: readonly string[], args: Arguments, document: 
   return target ? clusterStep({ ...document, nodes: target.labels ? { labels: target.labels } : target.names }) : UNKNOWN;
 }
 
+/** Whether the node is drained does not depend on the limit, so the drain is simulated without it. */
+function unknownTimeout(value: string): Caveat {
+  const options = unknownNames(value).flatMap((name) => (name === 'output' ? [] : `--var ${name}=VALUE`));
+  return {
+    key: 'drain timeout',
+    severity: 'warning',
+    message: 'this drain is simulated without its timeout, whose value is unknown',
+    advice: options.length > 0 ? `pass ${options.join(' ')}` : 'write the timeout in the command',
+    incomplete: true,
+  };
+}
+
 export const drain: Subcommand = {
   modelled: `l|selector= ${DRAIN_SWITCHES.join(' ')} ${DRAIN_VALUES.map((name) => `${name}=`).join(' ')}`,
   read(args) {
@@ -28,8 +41,11 @@ export const drain: Subcommand = {
       if (DRAIN_VALUES.includes(name)) flags[field] = DRAIN_NUMBERS.includes(name) ? Number(args.value(name)) : args.value(name);
     }
     // A negative limit has expired before the first eviction.
-    if (args.value('timeout')?.startsWith('-')) flags['timeout'] = '1ms';
-    const reading = onNodes(['node', ...args.operands], args, { action: 'drain', flags });
+    const timeout = args.value('timeout') ?? '';
+    if (timeout.startsWith('-')) flags['timeout'] = '1ms';
+    if (hasUnknown(timeout)) delete flags['timeout'];
+    const step = onNodes(['node', ...args.operands], args, { action: 'drain', flags });
+    const reading = hasUnknown(timeout) ? { ...step, caveat: unknownTimeout(timeout) } : step;
     return invalid.length > 0 ? { ...reading, unknownFlags: invalid.map((name) => `--${name}=${args.value(name)}`) } : reading;
   },
 };
