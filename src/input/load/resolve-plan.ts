@@ -23,6 +23,7 @@ import { consistencyProblems } from './validate/consistency.js';
 import { removedAgentProblems } from './validate/removed-agents.js';
 import { neededFileProblems } from './validate/needed-files.js';
 import { packageRepositoryProblems } from './validate/package-repositories.js';
+import { packageVersionProblems } from './validate/package-versions.js';
 import { registered } from '../../model/registry.js';
 
 interface Surroundings {
@@ -50,7 +51,8 @@ export function resolvePlan({ plan: written, inventory }: Pair, source: PlanSour
   const plan = withReverts({ plan: source ? withBootEffects(resolved, source) : resolved, inventory }, files);
   const ofPlatforms = registered('platformManifests').flatMap(({ check }) => check(written, upgraded));
   const ofFiles = neededFileProblems({ plan, inventory }, source);
-  const ofPackages = packageRepositoryProblems({ plan, inventory }, source?.invocations ?? []);
+  const ofVersions = source ? packageVersionProblems({ plan, inventory }, source) : [];
+  const ofPackages = [...ofVersions, ...packageRepositoryProblems({ plan, inventory }, source?.invocations ?? [])];
   const ofContexts = source?.parsed.runbook ? [] : otherClusterProblems(written, inventory);
   const ofAgents = removedAgentProblems({ plan, inventory });
   const problems = [...ofPlatforms, ...ofFiles, ...ofPackages, ...ofContexts, ...ofAgents, ...consistencyProblems(plan, inventory, today)];

@@ -21,6 +21,7 @@ import {
 } from './jinja/values.js';
 import type { TaskScope, Target } from './state.js';
 import { shortName, type Task } from './task.js';
+import { noteUnsetVariables } from './unset-variables.js';
 import { environmentOf, unknownConditions } from './variables.js';
 import { noteEnvironmentReads } from './environment-variables.js';
 
@@ -106,7 +107,9 @@ export function* iterationsOf(task: Task, scope: TaskScope, outer: Target): Gene
       noteOtherChoice(scope.batch.run, task, excludedBy);
       continue;
     }
-    yield { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...assumed] } };
+    const iteration = { task, scope, environment, target: { ...target, assumptions: [...target.assumptions, ...assumed] } };
+    yield iteration;
+    noteUnsetVariables(task, scope, iteration.target, known);
     noteEnvironmentReads(task, scope, known, false);
   }
 }

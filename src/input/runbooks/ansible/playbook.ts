@@ -15,6 +15,7 @@ import { adviceToSet } from './settings.js';
 import { reportSkipped } from './skipped.js';
 import { report, type Run, targetOf } from './state.js';
 import { enter, shortName } from './task.js';
+import { reportUnsetVariables } from './unset-variables.js';
 import { emptyScope, environmentOf } from './variables.js';
 import { withFailureFields } from '../failures.js';
 import { concludeFailure } from './failures/failure.js';
@@ -69,6 +70,7 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
     report(run, 'error', at, 'no host of the Ansible inventory is selected', 'check the host patterns, -i and --limit');
   if (run.startAt !== undefined) report(run, 'error', at, `no task is named ${run.startAt}`, 'check --start-at-task');
   reportMinorTasks(run);
+  reportUnsetVariables(run);
 }
 
 export function withRun(
@@ -125,6 +127,7 @@ export function withRun(
     drains: new Map(),
     skippedTasks: new Map(),
     required: new Set(),
+    unset: { uses: new Map(), playVariables: new Set(), lacksFiles: false },
     omissions: [],
     failingChecks: new Map(),
     startAt: options.last('start-at-task'),

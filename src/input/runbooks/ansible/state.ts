@@ -58,6 +58,16 @@ interface MinorTask {
   readonly drains: Set<FileSpan | undefined>;
 }
 
+/** A task needs a variable that is undefined for its host. */
+export interface UnsetUse {
+  readonly name: string;
+  readonly host: string;
+  readonly at: FileSpan;
+  /** It reads a field that only the result of a task has. */
+  readonly isOfResult: boolean;
+  readonly playVariables: readonly Mapping[];
+}
+
 export interface Run extends Project {
   readonly shell: Shell;
   /** Opens another shell, whose problems are added to a list. */
@@ -95,6 +105,8 @@ export interface Run extends Project {
   readonly failingChecks: Map<string, { readonly at: FileSpan; readonly settings: readonly string[] }>;
   /** Variables that are unknown instead of empty, because the playbook cannot run without them. */
   readonly required: Set<string>;
+  /** The first use of each undefined variable, the variables of all plays, and whether a file of variables is missing. */
+  readonly unset: { readonly uses: Map<string, UnsetUse>; readonly playVariables: Set<Mapping>; lacksFiles: boolean };
   /** The plays and loops that were skipped, and the settings that would run them. */
   readonly omissions: { readonly at: FileSpan; readonly what: string; readonly settings: readonly string[] }[];
   /** From `--start-at-task`, until that task is reached. */

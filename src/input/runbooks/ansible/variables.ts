@@ -20,6 +20,7 @@ import { fileLookup, templateLookup } from './search.js';
 import { type Batch, type TaskScope, type Target, targetOf } from './state.js';
 import { bindArguments, LOOKUP_SIGNATURES } from './jinja/signatures.js';
 import { readsOf } from './environment-variables.js';
+import { undefinedIn } from './unset-variables.js';
 
 /** The value of `omit`: an argument that has it is left out. */
 export const OMIT = '\uFDD3';
@@ -207,7 +208,11 @@ export function environmentOf(scope: TaskScope, { host, loopVariables }: Target,
       return withOutput(registered, textOf(render(given, environment)));
     if (given !== undefined && override?.[name] === given && isList(lower()?.[name])) return namesOf(given);
     const layer = override ?? lower();
-    if (!layer) return fact(name, batch, host, environment);
+    if (!layer) {
+      const gathered = fact(name, batch, host, environment);
+      if (gathered instanceof Missing) undefinedIn(environment).add(name);
+      return gathered;
+    }
     const { names, templates } = readsOf(environment);
     const { length } = names;
     const value = render(layer[name], environment);

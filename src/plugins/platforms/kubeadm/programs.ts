@@ -17,6 +17,7 @@ import {
   tagged,
   UNKNOWN,
 } from '../../../input/runbooks/commands/program.js';
+import type { RefusedVersion } from '../../../input/runbooks/commands/refused-versions.js';
 import { versionIn } from '../../../input/runbooks/commands/versions.js';
 import { ETCD_PHASE } from './commands.js';
 import { KUBEADM_OPTIONS } from './options.js';
@@ -62,6 +63,24 @@ function readUpgrade(args: Arguments, applies: boolean, version?: string): Readi
   };
 }
 
+/** From calls of `kubeadm upgrade apply` of 1.34. A version such as `v1.34.x` is taken for a placeholder. */
+const REFUSED_VERSIONS: readonly RefusedVersion[] = [
+  { pattern: /^v?1\.\d+$/, reason: 'it has no patch number', repair: 'write the patch number too' },
+  { pattern: /^vv\d/, reason: 'it begins with vv', repair: 'remove one v' },
+  { pattern: /^v?1\.[\d.-]+\*$/, reason: 'it is a pattern', repair: 'write the exact version' },
+  { pattern: /^v?1\.\d+\.\d+-00$/, reason: 'it ends in the revision of a package', repair: 'remove the revision' },
+];
+/** It counts as a pre-release. */
+const REVISION: RefusedVersion = { ...REFUSED_VERSIONS.at(-1)!, pattern: /^v?1\.\d+\.\d+-\d+\.\d+$/ };
+
+function refusalOf(version: string, { has }: Arguments): Pick<Reading, 'caveat'> {
+  const allowsUnstable = has('force', 'allow-experimental-upgrades');
+  const refusal = [...REFUSED_VERSIONS, ...(allowsUnstable ? [] : [REVISION])].find(({ pattern }) => pattern.test(version));
+  if (!refusal) return {};
+  const message = `kubeadm refuses the version ${version}, because ${refusal.reason}`;
+  return { caveat: { key: 'refused version', severity: 'error', isMistake: true, message, advice: refusal.repair } };
+}
+
 const kubeadm: Program = defineProgram({
   modelled: 'dry-run h|help',
   irrelevant: 'kubeconfig= rootfs= v= vmodule= ignore-preflight-errors=',
@@ -71,8 +90,8 @@ const kubeadm: Program = defineProgram({
   simulatesDespiteUnknownFlags: true,
   subcommands: {
     'upgrade apply': {
-      irrelevant: 'y|yes f|force print-config allow-experimental-upgrades allow-release-candidate-upgrades',
-      modelled: UPGRADE_FLAGS,
+      irrelevant: 'y|yes print-config allow-release-candidate-upgrades',
+      modelled: `${UPGRADE_FLAGS} f|force allow-experimental-upgrades`,
       read(args) {
         const { operands, has } = args;
         // With --config, the version is in that file.
@@ -80,7 +99,7 @@ const kubeadm: Program = defineProgram({
         if (first === undefined || first === 'phase') return UNKNOWN;
         const exact = operands.find((operand) => /^v?\d+\.\d+\.\d+/.test(operand) && !hasUnknown(operand));
         const version = exact ?? (hasUnknown(first) ? undefined : versionIn(first));
-        return { ...readUpgrade(args, true, version), ...(version === undefined && { unknownVersion: first }) };
+        return { ...readUpgrade(args, true, version), ...refusalOf(first, args), ...(version === undefined && { unknownVersion: first }) };
       },
     },
     'upgrade node phase kubelet-config': { modelled: 'patches=', read: (args) => ({ ...INERT, ...patchesOf(args) }) },

@@ -11,7 +11,7 @@ const restartRuntime = {
   ...service("{{ container_manager | default('containerd') }}", 'restarted'),
   when: 'deploy_container_engine | default(true)',
 };
-const upgradeKubelet = [{ command: `apt-get install -y kubelet=${VERSION}` }, service('kubelet', 'restarted')];
+const upgradeKubelet = [{ command: `apt-get install -y kubelet=${VERSION}-*` }, service('kubelet', 'restarted')];
 
 const upgradeNode = (...afterKubelet: readonly Mapping[]): Mapping[] => [
   { pause: { seconds: '{{ upgrade_node_pause_seconds | default(0) }}' } },

@@ -35,10 +35,8 @@ for (const [name, commands] of Object.entries(ENABLED))
 const NOT_ENABLED = {
   'no change': on('cp-1', UPDATE, INSTALL),
   dnf: on('cp-1', DNF),
-  'another version': on('cp-1', `sudo sed -i s/v1.34/v1.35/ ${LIST}`, UPDATE, INSTALL),
   'another repository': on('cp-1', 'sudo cp /tmp/docker.list /etc/apt/sources.list.d/docker.list', UPDATE, INSTALL),
   'a copy of unknown content': on('cp-1', `sudo cp /tmp/kubernetes.list ${LIST}`, UPDATE, INSTALL),
-  'a reversed substitution': on('cp-1', `sudo sed -i s/v1.36/v1.35/ ${LIST}`, UPDATE, INSTALL),
   'a backup': on('cp-1', `sudo cp ${LIST} ${LIST}.before-1.36`, UPDATE, INSTALL),
   'a change of the mode': on('cp-1', `sudo chmod 644 ${LIST}`, UPDATE, INSTALL),
   'a later change': on('cp-1', INSTALL, SWITCH, UPDATE),
@@ -52,6 +50,13 @@ for (const [name, lines] of Object.entries(NOT_ENABLED))
       asked(lines),
       /^\d: this command may not find kubeadm 1.36, because no earlier step on cp-1 is known to enable the package repository of v1.36$/,
     ));
+
+test('a substitution that leaves another version is a mistake', () => {
+  for (const edit of ['s/v1.34/v1.35/', 's/v1.36/v1.35/']) {
+    const { concerns } = lintPlan(planOf(script(...on('cp-1', `sudo sed -i ${edit} ${LIST}`, UPDATE, INSTALL))));
+    assert.match(concerns.find(({ rule }) => rule === 'plan/invalid-command').message, 'sets the package repository to v1.35');
+  }
+});
 
 test('apt must read the lists of the new repository', () => {
   assert.match(asked(on('cp-1', UPDATE, SWITCH, INSTALL)), /^5: .* updates the package lists after the change of the repository$/);

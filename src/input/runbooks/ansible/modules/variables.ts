@@ -16,6 +16,7 @@ const allUnknown = (variables: Mapping): Mapping => Object.fromEntries(Object.ke
 export function loadVariables(name: string, scope: TaskScope, at: FileSpan): Mapping {
   const { run } = scope.batch;
   const found = findFiles(name, 'vars', scope, at).map((file) => mappingOf(run.documents.read(file)?.value));
+  run.unset.lacksFiles ||= found.length === 0;
   if (hasUnknown(name)) return allUnknown(merge(found));
   if (found.length === 0 && !name.includes(ALTERNATIVE))
     report(
