@@ -297,10 +297,12 @@ export function buildReport(
     if (diagnosis?.attributed.length || diagnosis?.mistakes.length)
       scoped = withDiagnosis(scoped, diagnosis, { plan: timeline.plan, cluster: timeline.cluster });
   const ordered = orderFindings(scoped, timelines);
+  const mistakes = ordered.filter(({ mistake }) => mistake);
   const withProperties = (timeline: Timeline, index: number): Timeline => {
-    const unproved = results[index]!.diagnosis?.unproved;
-    const own = ordered.filter(({ plan, cluster = timeline.cluster }) => plan === timeline.plan && cluster === timeline.cluster);
-    return unproved ? { ...timeline, properties: propertyResults(unproved, own) } : timeline;
+    const { plan, diagnosis } = results[index]!;
+    const pair = { plan, inventory: pairs[index]!.inventory };
+    const properties = diagnosis?.unproved && propertyResults(pair, diagnosis.unproved, diagnosis.mistakes, mistakes);
+    return properties ? { ...timeline, properties } : timeline;
   };
   return {
     report: {

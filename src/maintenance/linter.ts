@@ -18,6 +18,7 @@ import { selectRules } from '../engine/judge/rule/ruleset.js';
 import { declarationsUnder } from '../engine/policy/declarations.js';
 import { withoutAssumedResults } from '../report/findings/assumed-cluster.js';
 import { unmaskedReport } from '../report/masking/final-report.js';
+import { withFinalProperties } from '../report/findings/final-properties.js';
 
 export type FixContext = Pick<Project, 'paths' | 'options' | 'config' | 'ruleset' | 'inputs' | 'isGenerated' | 'original'>;
 
@@ -43,7 +44,7 @@ export function reportOf(
   const { inputs, ruleset, options } = context;
   const checked = buildReport({ ...files.read, pairs }, judged, selectRules(ruleset, options.only));
   const result = unmaskedReport(checked, { ...context, inputs: { ...inputs, parsed: files.parsed } });
-  return { ...result, report: withoutAssumedResults(result.report) };
+  return { ...result, report: withFinalProperties(withoutAssumedResults(result.report), checked.simulated, result.sources) };
 }
 
 /** An edit must remove a harm, whatever an unread line may do. */

@@ -199,4 +199,10 @@ export type Property = (typeof PROPERTIES)[number];
 /** A property holds on every path, is broken at a line, or is undecided because of a line. */
 export type PropertyResult =
   | { readonly property: Property; readonly result: 'holds' }
-  | { readonly property: Property; readonly result: 'broken' | 'undecided'; readonly place: Place };
+  | {
+      readonly property: Property;
+      readonly result: 'broken' | 'undecided';
+      readonly place: Place;
+      /** `place` in words, such as `line 6`. It is added to the final report. */
+      readonly position?: string;
+    };

@@ -378,7 +378,7 @@ export interface ClusterInput {
 
 /** What a plan does to one cluster. Times are integer milliseconds from the start of the plan. */
 export interface Timeline {
-  /** What is proved about the text of the plan. Absent if its mistakes were not looked for. */
+  /** What is proved about the text of the plan. Absent if it was not checked, and empty if it takes no node out of service and has no mistake. */
   readonly properties?: readonly PropertyResult[];
   readonly plan: string;
   readonly cluster: string;

@@ -36,6 +36,7 @@ export const EVERYWHERE: readonly KeyHelp[] = [
   ['o', 'show the files with or without the trial changes'],
   ['a', 'accept the selected finding, with a reason'],
   ['A', 'list accepted findings with reason and expiry'],
+  ['V', 'what was proved about the procedure'],
   ['m', 'the selected finding as Markdown, to copy or save'],
   ['x', 'export: the report, a text for the change ticket, the patch'],
   ['?', 'this help'],

@@ -7,6 +7,7 @@ import { groupsOf } from '../report/findings/grouping.js';
 import { type Line, line, paint } from '../report/text/paint.js';
 import type { DisplayOptions } from '../report/reporter.js';
 import { withoutBatch } from '../report/simulation/hazards.js';
+import { propertyLines } from '../report/sections/properties.js';
 import { verdict } from '../report/sections/verdict.js';
 import { plural } from '../model/list.js';
 import { formatOffset } from '../model/offset.js';
@@ -276,6 +277,7 @@ function verdictOf(state: State): string {
     groups.flatMap((group) => [
       ...(several && group.timeline ? [line(`${group.timeline.plan} on ${group.timeline.cluster}:`)] : []),
       ...verdict(group, report, SIZE.columns),
+      ...propertyLines(group.timeline, SIZE.columns),
     ]),
   );
 }

@@ -37,6 +37,9 @@ import {
 } from './state.js';
 import { type TabName, TABS, whyHidden } from './tabs.js';
 import { isPaste } from './key.js';
+import { propertyClause } from '../engine/decision/properties.js';
+import { propertyLines } from '../report/sections/properties.js';
+import { paint } from '../report/text/paint.js';
 
 /**
  * The next state and the effects of a key. Pure. Ctrl-C works everywhere. An open prompt gets the key first, then the visible
@@ -142,6 +145,8 @@ function everywhere(state: State, screen: Screen, key: string, leaving: boolean)
       return ofFinding(state, (name) => accepting(state, name));
     case 'A':
       return screen.name === 'accepted' ? stay(state) : opened(state, { name: 'accepted', row: 0, top: 0 });
+    case 'V':
+      return openProperties(state);
     case 'm':
       return ofFinding(
         state,
@@ -156,6 +161,14 @@ function everywhere(state: State, screen: Screen, key: string, leaving: boolean)
     default:
       return withNotice(state, 'no such key here: ? lists them');
   }
+}
+
+function openProperties(state: State): Next {
+  const timeline = shown(state).report.timelines[state.timeline];
+  if (state.decisions !== state.simulatedDecisions) return withNotice(state, 'no results yet: simulating with your answers');
+  if (!timeline?.properties?.length) return withNotice(state, propertyClause(timeline ?? {}));
+  const text = paint(propertyLines(timeline, state.size.columns), false);
+  return opened(state, { name: 'text', title: 'Properties of the procedure', text, top: 0 });
 }
 
 /** Closes screens, but never the first. */

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import {
   type CodeAction,
   CodeActionKind,
+  type CodeLens,
   CreateFile,
   type Diagnostic,
   DiagnosticSeverity,
@@ -12,7 +13,8 @@ import {
   type WorkspaceEdit,
   type WorkspaceEditClientCapabilities,
 } from 'vscode-languageserver/node';
-import type { Annotation } from '../../report/editor/annotations.js';
+import { type Annotation, startOfFile } from '../../report/editor/annotations.js';
+import type { Lens } from '../../report/editor/lenses.js';
 import type { QuickFix } from '../../report/editor/quick-fixes.js';
 import type { Location } from '../../source/source.js';
 
@@ -36,6 +38,12 @@ export const diagnosticOf = ({ location, severity, rule, message, related }: Ann
     location: { uri: identify(one.location.file).uri, range: rangeOf(one.location) },
     message: one.message,
   })),
+});
+
+/** It has no command, so it only shows its text. */
+export const codeLensOf = ({ file, text }: Lens): CodeLens => ({
+  range: rangeOf(startOfFile(file)),
+  command: { title: text, command: '' },
 });
 
 /** With versions, the client refuses an edit of a text that has changed since. Undefined if it cannot create a missing answers file. */

@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import {
   type ClientCapabilities,
   CodeActionKind,
+  CodeLensRefreshRequest,
   type Connection,
   type InitializeParams,
   MarkupKind,
@@ -20,7 +21,7 @@ import type { DocumentCheck, EditorOptions } from '../../project/editor/request.
 import { openWorkspace } from '../../project/editor/workspace.js';
 import { VERSION } from '../../project/version.js';
 import { type Annotation, annotationKey } from '../../report/editor/annotations.js';
-import { actionsOf, diagnosticOf, type Identify } from './convert.js';
+import { actionsOf, codeLensOf, diagnosticOf, type Identify } from './convert.js';
 
 /** Undefined for a document that is no file, such as an earlier revision. */
 const pathOf = (uri: string): string | undefined => unlessThrows(() => fileURLToPath(uri));
@@ -70,10 +71,14 @@ export function serve(connection: Connection, options: EditorOptions): void {
     const open = documents.all().find(({ uri }) => isAt(uri, file));
     return { uri: open?.uri ?? pathToFileURL(resolve(file)).href, version: open?.version ?? null };
   };
-  const workspace = lazy(() =>
-    openWorkspace(options, { onAnnotations: publisher(connection, identify), onBusy: progressDisplay(connection) }),
-  );
   let client: ClientCapabilities = {};
+  const showProgress = progressDisplay(connection);
+  /** A change of another file can change the code lenses of a document that was not edited. */
+  function onBusy(isBusy: boolean): void {
+    showProgress(isBusy);
+    if (!isBusy && client.workspace?.codeLens?.refreshSupport) connection.sendRequest(CodeLensRefreshRequest.type).catch(() => undefined);
+  }
+  const workspace = lazy(() => openWorkspace(options, { onAnnotations: publisher(connection, identify), onBusy }));
 
   async function checksOf(uri: string, stage: 'simulation' | 'edits'): Promise<DocumentCheck[]> {
     const path = pathOf(uri);
@@ -90,6 +95,7 @@ export function serve(connection: Connection, options: EditorOptions): void {
       capabilities: {
         textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
         hoverProvider: true,
+        codeLensProvider: {},
         codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
       },
     };
@@ -112,6 +118,12 @@ export function serve(connection: Connection, options: EditorOptions): void {
     const innermost = Math.max(...around.map((hover) => hover.line));
     const texts = new Set(around.filter((hover) => hover.line === innermost).map(({ text }) => text));
     return texts.size === 0 ? null : { contents: { kind: MarkupKind.PlainText, value: [...texts].join('\n\n') } };
+  });
+
+  connection.onCodeLens(async ({ textDocument: { uri } }) => {
+    const all = (await checksOf(uri, 'simulation')).flatMap(({ lenses = [] }) => lenses);
+    const own = all.filter(({ file }) => isAt(uri, file));
+    return uniqueBy(own, ({ text }) => text).map(codeLensOf);
   });
 
   connection.onCodeAction(async ({ textDocument: { uri }, range, context }) => {

@@ -12,6 +12,7 @@ import { withCauses } from './consequences.js';
 import { type Findings, decide, harmsAfterPolicy } from './decide.js';
 import { isAbout, timelinesOf } from './doubt-scope.js';
 import { verdictCodeOf, isUnreadable } from './meaning.js';
+import { propertyClauseAmong } from './properties.js';
 import { type Reason, groundsOf, reasonAboutInput, reasonOfFinding, reasonOfHarm, reasonOfInvalidFile } from './reasons.js';
 import { withoutUnboundAcceptances } from './unbound.js';
 
@@ -65,7 +66,7 @@ function concernsOfPlan(report: Judged, timeline: Timeline): Concerns {
     ...conditional.flatMap(conditionsOf),
     ...reasonsOf('review-first', harmful, timeline),
     ...(report.scope === 'changes' ? [] : unreportedImpacts(own, timeline)),
-    ...missingCluster(timeline, own.findings),
+    ...missingCluster(timeline, own.findings, report),
   ];
   return { open: withCauses(open, own.findings, timeline), accepted: acceptedRisks(own, [timeline]) };
 }
@@ -136,9 +137,10 @@ function invalidInput(findings: readonly ReportedFinding[], { invalid, invalidFi
 }
 
 /** It is no finding, so that nothing can accept it. A mistake or a question gives its own verdict. */
-function missingCluster({ assumed }: Timeline, findings: readonly ReportedFinding[]): Reason[] {
+function missingCluster(timeline: Timeline, findings: readonly ReportedFinding[], { timelines }: Judged): Reason[] {
+  const { assumed } = timeline;
   if (!assumed || findings.some((finding) => verdictCodeOf(finding, []) !== CLEAN)) return [];
-  return [reasonAboutInput(assumed.isRequested ? 'incomplete' : 'no-verdict', 'no mistake was found')];
+  return [reasonAboutInput(assumed.isRequested ? 'incomplete' : 'no-verdict', propertyClauseAmong(timeline, timelines))];
 }
 
 /** A rule that is disabled or not selected gives no reason, so its impacts are not accepted. */

@@ -20,6 +20,7 @@ import { describeCounts } from '../../report/sections/verdict.js';
 import { STANDING } from '../../model/mistake.js';
 import { wrap } from '../../report/text/wrap.js';
 import { patchLines, printable } from '../../report/text/shown-diff.js';
+import { propertyClauseAmong } from '../../engine/decision/properties.js';
 import { lacksCluster } from '../../model/report.js';
 import { shownSuggestion } from '../../report/findings/repair-lines.js';
 import type { Emitted } from './emit.js';
@@ -184,12 +185,17 @@ function verdict({ plans, changes, isAdHoc, report, sources, status }: ProjectFi
   const advice =
     collectAdvice(findings.flatMap(({ missing }) => missing ?? [])) ?? `See \`${suggestedCommand('lint --verbose', sources)}\`.`;
   const conditions = new Set(plans.flatMap(({ after }) => after.problems).flatMap((finding) => finding.conditions ?? []));
-  const success = lacksCluster(report) ? 'finds no mistake' : 'passes';
+  const when = isEdited ? 'with these edits' : 'as written';
+  const proved = report.timelines.map((timeline) => propertyClauseAmong(timeline, report.timelines));
+  const last =
+    status === 0 && lacksCluster(report)
+      ? paragraph('', `${result}: ${when}, ${proved.join('; ')} (${counts}).`)
+      : [`${result}: lint ${status === 0 ? 'passes' : 'fails'} ${when} (${counts}).`];
   return [
     ...others.flatMap((finding) => paragraph('Also: ', heading(finding))),
     ...(summary.rules.unknown > 0 ? [`Not checked for lack of data: ${plural(summary.rules.unknown, 'rule')}. ${advice}`] : []),
     ...[...conditions].flatMap((condition) => paragraph('', `A condition remains: start only if ${condition}. See the advice above.`)),
-    `${result}: lint ${status === 0 ? success : 'fails'} ${isEdited ? 'with these edits' : 'as written'} (${counts}).`,
+    ...last,
   ];
 }
 

@@ -6,6 +6,7 @@ import { escape } from '../../model/escape.js';
 import type { Progress } from '../../model/progress.js';
 import { annotationsOf } from '../../report/editor/annotations.js';
 import { hoversOf } from '../../report/editor/hovers.js';
+import { lensesOf } from '../../report/editor/lenses.js';
 import { withoutSecrets } from '../../source/secrets/find.js';
 import { useEncodings } from '../config/encodings.js';
 import { loadConfiguration } from '../config/settings.js';
@@ -35,7 +36,12 @@ async function lintDocument(request: CheckRequest, parse: Parser): Promise<Docum
   const linted = await lintProject([file], options, cancelling(request), { parse, mitigations: false, edits: stage === 'edits' });
   const document = lintedDocument(file, linted);
   const isRunbook = linted.parsed.some((one) => one.file === file && one.runbook);
-  return { format: isRunbook ? 'runbook' : 'plan', annotations: annotationsOf(document), hovers: hoversOf(document) };
+  return {
+    format: isRunbook ? 'runbook' : 'plan',
+    annotations: annotationsOf(document),
+    hovers: hoversOf(document),
+    lenses: lensesOf(document),
+  };
 }
 
 async function checkDocument(request: CheckRequest, parse: Parser): Promise<DocumentCheck> {
@@ -50,6 +56,7 @@ async function checkDocument(request: CheckRequest, parse: Parser): Promise<Docu
     included: checks[request.runbooks.indexOf(file)]?.included ?? [],
     annotations: checks.flatMap(({ annotations }) => annotations),
     hovers: checks.flatMap(({ hovers }) => hovers),
+    lenses: checks.flatMap(({ lenses = [] }) => lenses),
   };
 }
 

@@ -2,6 +2,7 @@
 import type { ProjectOptions } from '../../model/options.js';
 import { type Annotation, startOfFile } from '../../report/editor/annotations.js';
 import type { Hover } from '../../report/editor/hovers.js';
+import type { Lens } from '../../report/editor/lenses.js';
 
 /** `text` finds the mistakes that need no simulation. `simulation` is a whole lint, and `edits` also verifies the repairs of a runbook. */
 export type Stage = 'text' | 'simulation' | 'edits';
@@ -33,6 +34,8 @@ export interface DocumentCheck {
   readonly runbooks?: readonly string[];
   readonly annotations: readonly Annotation[];
   readonly hovers: readonly Hover[];
+  /** Only a simulation has them. */
+  readonly lenses?: readonly Lens[];
 }
 
 export interface CheckResult extends DocumentCheck {

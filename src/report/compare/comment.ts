@@ -12,7 +12,7 @@ import { acceptanceText, type Shown, excuseSentences } from './print.js';
 import { isUnjudgedRemark, NOT_JUDGED, renderedDiffPieces } from './rendered-diff.js';
 import { rowLines, rowsOf, selectSections } from './rows.js';
 import { sentence } from './sentence.js';
-import { acceptedWords, counted, coverageAfter, headline, regressionsOf, isKnown, unreadWords } from './verdict.js';
+import { acceptedWords, counted, coverageAfter, headline, propertiesAfter, regressionsOf, isKnown, unreadWords } from './verdict.js';
 
 /** A collapsed block. Its summary is plain text, and its pieces are Markdown. */
 interface Fold {
@@ -49,6 +49,7 @@ export function differenceMarkdown(differences: readonly Difference[], shown: Sh
     ...unread,
     ...shown.remarks.filter((remark) => !isUnjudgedRemark(remark)),
     ...coverageAfter(after.report),
+    ...propertiesAfter(differences, after.report),
     ...(findings.length === 0 ? [counts] : []),
   ].map((remark) => inline(remark, MAX_ROW_LENGTH));
   const inView = remarks.filter((_, index) => remarks.slice(0, index).join(' ').length < REMARKS_ROOM);

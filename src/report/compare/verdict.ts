@@ -11,6 +11,7 @@ import { stepCountText } from '../sections/coverage.js';
 import { HEADLINES } from '../../model/verdict.js';
 import type { Report } from '../../model/report.js';
 import { verdictOfReport } from '../../engine/decision/verdict.js';
+import { propertySentences } from '../../engine/decision/properties.js';
 
 /** Missing facts are only counted here. `lint` lists them. */
 export const isKnown = ({ rule, doubtId }: ReportedFinding): boolean => rule !== 'input/unknown' || doubtId !== undefined;
@@ -53,6 +54,7 @@ export function verdict(differences: readonly Difference[], shown: Shown): strin
     counted(differences, shown),
     ...acceptedWords(differences),
     ...remarks,
+    ...propertiesAfter(differences, after.report),
     ...coverageAfter(after.report),
   ];
 }
@@ -147,6 +149,13 @@ export function coverageAfter(report: Report): string[] {
   if (report.timelines.length === 0) return [];
   const mark = isIncomplete(report) ? `${HEADLINES.incomplete}: ` : '';
   return [`${mark}${stepCountText(countAndNameSteps(withReadableNames(report).timelines, report.suppressed))} after the change.`];
+}
+
+/** What is proved about each plan that the change adds or edits. */
+export function propertiesAfter(differences: readonly Difference[], { timelines }: Report): string[] {
+  const edited = differences.filter(({ unresolved }) => unresolved !== undefined);
+  const own = timelines.filter(({ plan, cluster }) => edited.some((one) => one.plan === plan && one.cluster === cluster));
+  return [...new Set(own.flatMap((timeline) => propertySentences(timeline).map((text) => `${timeline.planFile}: ${text}`)))];
 }
 
 export function unreadWords(before: Shown['after']['unread'], after: Shown['after']['unread']): string[] {

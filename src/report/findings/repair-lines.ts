@@ -108,7 +108,8 @@ export function repairChanges(finding: Finding, checked: Pick<Checked, 'simulate
   return found ? changesOf(found.repair, found.pair, files) : [];
 }
 
-function positionOf({ place }: Mistake, { plan }: Simulated, sources: Sources): string {
+/** A place in words, such as `line 6`. Only another file than that of the plan is named. */
+export function positionOf({ place }: Pick<Mistake, 'place'>, { plan }: Pick<Simulated, 'plan'>, sources: Sources): string {
   const { file, line } = sources.locate(place);
   return isExcerpt(plan) ? 'a command' : file === plan.at.file ? `line ${line}` : `${file}:${line}`;
 }

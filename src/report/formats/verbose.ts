@@ -18,6 +18,7 @@ import { missingFacts } from '../sections/missing-facts.js';
 import { drainSection } from '../sections/step-pods.js';
 import { arrange } from '../findings/arrangement.js';
 import { causeSection } from '../sections/mistakes.js';
+import { propertyLines } from '../sections/properties.js';
 import { questionRows, questionSection } from '../sections/questions.js';
 import { standingSection } from '../sections/standing-risks.js';
 import { overall, verdict } from '../sections/verdict.js';
@@ -103,5 +104,6 @@ function body(
     [...mitigationsSection(timeline, columns), ...gates(timeline, columns, true), ...unknownsSection(timeline, unknown, sources, columns)],
     ...rest,
     ...reading,
+    propertyLines(timeline, columns),
   ];
 }

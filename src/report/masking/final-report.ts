@@ -14,6 +14,7 @@ import { possibleAnswers } from '../findings/possible-answers.js';
 import { planTextOf } from '../findings/plan-text.js';
 import { withRepairLines } from '../findings/repair-lines.js';
 import { stepNamesOf } from '../findings/step-names.js';
+import { withFinalProperties } from '../findings/final-properties.js';
 
 export type FinalReport = ReportUnderPolicy<MaskedSources>;
 
@@ -44,5 +45,6 @@ export function finalReport(checked: Checked, project: Project): MaskedReport {
     return { ...read, inputs, planText, ...(stepNames.length > 0 && { stepNames }) };
   });
   const findings = withRepairLines(result.report.findings, checked, project.inputs.parsed, result.sources);
-  return { ...result, report: maskReport(withoutAssumedResults({ ...result.report, findings, timelines }), result.sources.mask) };
+  const shown = withoutAssumedResults({ ...result.report, findings, timelines });
+  return { ...result, report: maskReport(withFinalProperties(shown, checked.simulated, result.sources), result.sources.mask) };
 }

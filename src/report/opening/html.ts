@@ -79,7 +79,7 @@ export function openingHtml(opening: Opening, version: string): string {
   const sections = sectionsOf(opening);
   const rows = sections.flatMap(({ key, entries }) => (key in STATES ? entries.map((entry): Row => ({ ...entry, section: key })) : []));
   const lists = sections.filter(({ key }) => !(key in STATES));
-  const isAboutPlan = ({ key }: Section): boolean => key === 'work' || key === 'defaults';
+  const isAboutPlan = ({ key }: Section): boolean => key === 'work' || key === 'properties' || key === 'defaults';
   const texts = [
     belowHeadline(headline),
     subject ?? '',

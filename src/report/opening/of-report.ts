@@ -3,6 +3,7 @@ import { riskKindOf } from '../../engine/decision/accepted-risks.js';
 import type { Place } from '../../model/place.js';
 import { statementAt } from '../findings/plan-text.js';
 import { textAt } from '../sections/questions.js';
+import { propertySentences } from '../../engine/decision/properties.js';
 import type { Reason } from '../../engine/decision/reasons.js';
 import { allConcernsOfPlan, type Concerns, concernsWithoutPlan } from '../../engine/decision/verdict.js';
 import { countAndNameSteps, isAboutStep } from '../../model/coverage.js';
@@ -120,13 +121,16 @@ export function openingOfReport(report: Report, groups: readonly Group[], source
   const outside = { ...concernsWithoutPlan(report), ...(report.readiness && { open: [] }) };
   const all = [...ofPlans, { plan: undefined, lists: listsOf(outside, report, undefined, sources) }];
   const merged = (key: keyof Lists): Entry[] => mergedEntries(all.map(({ plan, lists }) => ({ plan, entries: lists[key] })));
+  const ofEachPlan = (entriesOf: (timeline: Timeline) => Entry[]): Entry[] =>
+    mergedEntries(timelines.map((timeline, index) => ({ plan: ofPlans[index]!.plan, entries: entriesOf(timeline) })));
   const findings = groups.flatMap(({ unknown, others }) => [...unknown, ...others]);
   const skipped = findings.filter(({ rule, severity }) => rule === 'input/ignored' && severity === 'info').map(({ message }) => message);
   return {
     headline: only ? verdictOf(only, report) : overallOf(groups, report),
     subject: only?.timeline && planSentence(only.timeline),
     trials: trialSentences(report),
-    work: mergedEntries(timelines.map((timeline, index) => ({ plan: ofPlans[index]!.plan, entries: workEntries(timeline) }))),
+    work: ofEachPlan(workEntries),
+    properties: ofEachPlan((timeline) => plainEntries(propertySentences(timeline))),
     defaults: timelines.flatMap(({ defaults = [] }) => plainEntries(defaults)),
     declared: timelines.flatMap(declaredEntries),
     conditions: merged('conditions'),

@@ -28,6 +28,8 @@ export interface Opening {
   readonly trials: readonly string[];
   /** What is done to which nodes, and at what pace. */
   readonly work?: readonly Entry[];
+  /** What is proved about the procedure. */
+  readonly properties?: readonly Entry[];
   /** The values that the verdict assumes for variables that were not given. */
   readonly defaults?: readonly Entry[];
   /** The lines that a `premortem:` comment skips or declares. */
@@ -41,6 +43,7 @@ export interface Opening {
 
 const TITLES = [
   ['work', 'What the plan does'],
+  ['properties', 'Properties of the procedure'],
   ['defaults', 'Linted with these defaults'],
   ['conditions', 'Start only if'],
   ['open', 'Open risks'],

@@ -1,4 +1,5 @@
 import type { Place } from '../../model/place.js';
+import type { PropertyResult } from '../../model/procedure.js';
 import type { Cause, Counterfactual, Impact, Pivot, Timeline } from '../../model/timeline.js';
 import { stepPodsJson } from '../sections/step-pods.js';
 import { answersJson, seconds, secondsOrNull } from './answers-json.js';
@@ -29,6 +30,7 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
     window: window && { start: window.start, duration: window.duration && seconds(window.duration), zone: window.zone },
     stepCounts: countSteps([timeline], suppressed),
     ...(timeline.coverage?.lines && { runbookLines: timeline.coverage.lines.map(({ statable: _, ...line }) => line) }),
+    properties: timeline.properties?.map((one) => propertyJson(one, sources)),
     steps: steps.map(({ id, action, from, to, nodes: names, nodeCount }) => ({
       id,
       action,
@@ -84,6 +86,11 @@ export function timelineJson(timeline: Timeline, sources: Sources, suppressed: r
       location: locationJson(stuck.place, sources),
     },
   };
+}
+
+function propertyJson(one: PropertyResult, sources: Sources): Record<string, unknown> {
+  const { property, result } = one;
+  return { property, result, location: one.result === 'holds' ? undefined : locationJson(one.place, sources) };
 }
 
 function impactJson(impact: Impact, sources: Sources): Record<string, unknown> {

@@ -6,6 +6,7 @@ import type { Group } from '../findings/grouping.js';
 import { alreadyBrokenSection } from '../sections/already-broken.js';
 import { planTitle } from '../sections/header.js';
 import { causeHeading, causeSection } from '../sections/mistakes.js';
+import { propertyLines } from '../sections/properties.js';
 import { questionRows, questionSection } from '../sections/questions.js';
 import { standingSection } from '../sections/standing-risks.js';
 import { drainSection } from '../sections/step-pods.js';
@@ -81,7 +82,7 @@ function summarize(group: Group, report: Report, context: Context, reserved: num
     // Without a cluster, the verdict counts the lines that were not understood.
     ...noteLines(timeline?.assumed ? infos.filter(({ plan }) => plan === undefined) : infos, context, hasCause || chart.long.length > 0),
   ];
-  const notes = [...decisiveAssumptions(context), ...(minimum.hasNotes ? details : [])];
+  const notes = [...propertyLines(timeline, columns), ...decisiveAssumptions(context), ...(minimum.hasNotes ? details : [])];
   const { sections, grouped, whole } = layOutFindings(problems, leadsOf(problems, report, timeline), context, {
     room: targetLines(arrangement) - reserved - notes.length - heightOf([title, broken]) - Number(!isLedByCause && causes.length > 0),
     explainsFirst: !hasCause,

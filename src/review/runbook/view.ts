@@ -3,6 +3,7 @@ import { countBy, sumOf } from '../../model/collections.js';
 import { plural } from '../../model/list.js';
 import type { LineReading } from '../../model/reading.js';
 import { MARGIN_WIDTH, marginOf } from '../../report/findings/margin.js';
+import { propertyLines } from '../../report/sections/properties.js';
 import { present } from '../../report/text/escape.js';
 import { type Line, line, type Style } from '../../report/text/paint.js';
 import { bodyRows, type RunbookScreen, type State } from '../state.js';
@@ -71,6 +72,10 @@ export function view(state: State, screen: RunbookScreen): Line[] {
   // The prompt for the reason repeats what would be granted, so that gives way first.
   const cut = detail.length > height ? [...detail.slice(0, height - 1), line(' Enter shows all of this.', 'dim')] : detail;
   const shown = whole.length > height ? cut : whole;
+  const proved = propertyLines(state.subject.report.timelines[state.timeline], size.columns, ' ', 'dim');
+  // The results of the last simulation do not cover a new answer.
+  const isShown = state.decisions === state.simulatedDecisions && shown.length + proved.length < height;
+  const pane = isShown ? [...filled(shown, height - proved.length), ...proved] : filled(shown, height);
   const file = rows[row]?.file.split('/').at(-1) ?? '';
-  return [...filled(text, room), rule(`${file}: ${describeOpen(items)}`, size.columns, look.unicode), ...filled(shown, height)];
+  return [...filled(text, room), rule(`${file}: ${describeOpen(items)}`, size.columns, look.unicode), ...pane];
 }

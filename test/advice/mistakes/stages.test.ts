@@ -95,9 +95,9 @@ const SOUND = {
 };
 
 for (const [name, files] of Object.entries(SOUND))
-  test(`${name} is told that it has no mistake`, () => {
+  test(`${name} has no mistake, and is told what was proved`, () => {
     assert.equal(lintAlone(files).items, []);
-    assert.match(oneLine(files), 'no mistake was found');
+    assert.match(oneLine(files), /: (?:(?:all 5|[1-4] of 5) properties|no step is known to take a node)/);
   });
 
 test('a failure of kubeadm counts before a restart of the kubelet, if its package has already started it once', () => {

@@ -80,7 +80,7 @@ for (const [name, files] of Object.entries(WRITTEN))
   test(`an edit with ${name} is written, and fix exits with 0`, () => {
     const { status, isWritten, stdout } = fixed(files);
     assert.equal([status, isWritten], [0, true], stdout);
-    assert.match(stdout, 'FIXED: lint finds no mistake');
+    assert.match(stdout, /^FIXED: with these edits, /m);
   });
 
 test('fix accepts --assume-cluster', () => {

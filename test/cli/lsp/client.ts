@@ -3,7 +3,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type CodeAction, createMessageConnection, StreamMessageReader, StreamMessageWriter } from 'vscode-languageserver/node';
+import {
+  type CodeAction,
+  type CodeLens,
+  createMessageConnection,
+  StreamMessageReader,
+  StreamMessageWriter,
+} from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 
 const CLI = fileURLToPath(new URL('../../../dist/cli.cjs', import.meta.url));
@@ -73,6 +79,11 @@ export async function startEditor(folder: string, { args = [], command = [proces
     return diagnostics(file);
   }
 
+  async function lenses(file: string): Promise<string[]> {
+    const all = await connection.sendRequest<CodeLens[]>('textDocument/codeLens', { textDocument: { uri: uriOf(file) } });
+    return all.map(({ command }) => command!.title);
+  }
+
   function actions(file: string, line: number): Promise<CodeAction[]> {
     const at = { line: line - 1, character: 0 };
     const parameters = { textDocument: { uri: uriOf(file) }, range: { start: at, end: at }, context: { diagnostics: [] } };
@@ -101,7 +112,7 @@ export async function startEditor(folder: string, { args = [], command = [proces
     return status;
   }
 
-  return { server, published, progress, uriOf, diagnostics, until, type, hover, settled, actions, edited, close, stop };
+  return { server, published, progress, uriOf, diagnostics, until, type, hover, lenses, settled, actions, edited, close, stop };
 }
 
 export type Editor = Awaited<ReturnType<typeof startEditor>>;
