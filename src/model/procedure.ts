@@ -21,7 +21,9 @@ export type NodeEffect =
   | 'start-service'
   /** It returns before the kubelet has reported anything. */
   | 'restart-kubelet'
-  /** A runtime or a distribution, whose restart fails if the service does not come up. */
+  /** It returns before the kubelet has noticed whether the runtime can run pods. */
+  | 'restart-runtime'
+  /** The service of a distribution, whose restart fails if it does not come up. */
   | 'restart-service'
   /** A new kubelet, which a restart loads. */
   | 'install-kubelet'
@@ -48,6 +50,10 @@ export interface StepPart {
   readonly isAwaited?: boolean;
   /** `unknown`: its words suggest a disruption. That chooses among unknown steps, and never protects. */
   readonly looksDisruptive?: boolean;
+  /** An installation: it is known not to load what it installs. */
+  readonly needsRestart?: boolean;
+  /** It may do a harm that none of the properties describes. */
+  readonly needsSimulation?: true;
   /** A property that needs more of this step than its effect says, such as the order of an upgrade. */
   readonly alsoNeeds?: Property;
 }
@@ -67,6 +73,8 @@ export type Observation =
   | 'person'
   /** A value that was read before the loop, and that nothing in the loop changes. */
   | 'old-value'
+  /** Something that may tell whether an earlier step or check has failed, such as its output or a count of attempts. */
+  | 'outcome'
   /** It passes whatever the state of the node. */
   | 'nothing'
   | 'unknown';

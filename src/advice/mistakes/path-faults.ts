@@ -56,6 +56,20 @@ export const WORDINGS: Readonly<Record<Fault, Wording>> = {
     repair: 'uncordon the node when it is back',
     ...warningOf('any', 'pods can be scheduled on the node while it is maintained'),
   },
+  'drained-late': {
+    rule: NO_DRAIN,
+    message: 'this drain comes too late: the work on the node is already done',
+    fault: 'drains the node after its maintenance',
+    repair: 'move the drain before the work on the node',
+    ...warningOf('any', 'the pods are still on the node during the work'),
+  },
+  'uncordoned-before-return': {
+    rule: UNCORDONED_EARLY,
+    message: 'this step comes too early: it uncordons the node before it is back',
+    fault: 'uncordons the node before it is back',
+    repair: 'uncordon the node when it is back',
+    ...warningOf('any', 'pods can be scheduled on the node while it is maintained'),
+  },
   concurrent: {
     rule: TOO_MANY,
     message: 'this takes all its nodes out of service at once',
@@ -121,9 +135,9 @@ export const WORDINGS: Readonly<Record<Fault, Wording>> = {
   },
   'never-loaded': {
     rule: WRONG_ORDER,
-    message: 'this installer only replaces files, and no restart loads the new release before the node is uncordoned',
+    message: 'this step only replaces files, and nothing loads the new release before the node is uncordoned',
     fault: 'installs a release that nothing loads',
-    repair: 'restart the service after the installer, because a start does nothing to a service that runs',
+    repair: 'restart the service after the installation, because a start does nothing to a service that runs',
     ...warningOf('any', 'the node runs the old release until some later, unplanned restart'),
   },
 };

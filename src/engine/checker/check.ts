@@ -57,7 +57,7 @@ function follow(procedure: Procedure, observers: readonly Observer[]): void {
       const takes = targets.some((name) => takesNode(part, nodes.get(name) ?? {}, isWork));
       const others = takes ? all.filter((name) => !targets.includes(name)) : [];
       if (!hasFailed) {
-        notify(others, (observer, one) => observer.next?.(one));
+        notify(others, (observer, one) => observer.next?.(one, part));
         notify(targets, (observer, one) => observer.step?.(one, part, isWork, scope));
       }
       const jobOf = (node: NodeState): NodeState['job'] => {

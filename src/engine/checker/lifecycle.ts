@@ -19,6 +19,10 @@ export interface NodeState {
   readonly unreadCheck?: CheckPart | undefined;
   /** The uncordon that has ended a drain before any work. */
   readonly uncordon?: StepPart | undefined;
+  /** The uncordon that has followed the work at once. */
+  readonly hastyUncordon?: StepPart | undefined;
+  /** The work before its drain, as long as no other has followed. */
+  readonly undrainedWork?: StepPart | undefined;
   /** The query that tells whether it is cordoned. */
   readonly cordonQuery?: CheckPart | undefined;
   /** A kubelet or a release that is installed, and not loaded. */
@@ -37,7 +41,13 @@ export interface NodeState {
 /** A Node stays Ready for 40 s after its kubelet has stopped, and for 50 s since Kubernetes 1.32 (kubernetes#126287). Less is too short for both. */
 export const STALE_SECONDS = 40;
 
-const CHECKED = { unchecked: undefined, paused: undefined, weakCheck: undefined, failedCheck: undefined } as const;
+const CHECKED = {
+  unchecked: undefined,
+  paused: undefined,
+  weakCheck: undefined,
+  failedCheck: undefined,
+  hastyUncordon: undefined,
+} as const;
 
 export const withoutOpenCheck = (node: NodeState): NodeState => ({ ...node, ...CHECKED });
 
@@ -51,6 +61,7 @@ export const stopsPods = (step: StepPart, node: NodeState): boolean =>
 /** Whether work can succeed although its node does not come back. */
 function needsCheck(step: StepPart, node: NodeState): boolean {
   if (step.effect === 'unknown') return step.node !== undefined || step.looksDisruptive === true;
+  if (step.effect === 'restart-runtime') return node.drain !== undefined;
   return step.effect === 'reboot' || step.effect === 'boot' || loadsKubelet(step, node);
 }
 
@@ -63,6 +74,7 @@ function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeSta
   const worked: NodeState = {
     ...node,
     work: step,
+    undrainedWork: undefined,
     isOff: leavesOff(step) || undefined,
     installed: loads ? undefined : node.installed,
     unread: undefined,
@@ -74,9 +86,10 @@ function afterWork(node: NodeState, step: StepPart, hasFailed: boolean): NodeSta
 }
 
 function afterUncordon({ drain, work, unchecked, paused, weakCheck, failedCheck, ...node }: NodeState, step: StepPart): NodeState {
-  const uncordon = drain === 'done' && !work && !node.unread ? step : undefined;
+  const uncordon = drain === 'done' && !work && !node.unread && !node.undrainedWork ? step : undefined;
   const open = unchecked && { unchecked, paused, weakCheck, failedCheck, unread: node.unread, unreadCheck: node.unreadCheck };
-  return { ...open, uncordon, job: node.job };
+  const isHasty = unchecked && drain && paused! < STALE_SECONDS && !(weakCheck ?? failedCheck ?? node.unread ?? node.unreadCheck);
+  return { ...open, uncordon, hastyUncordon: isHasty ? step : undefined, job: node.job };
 }
 
 /** `isWork`: the step is known work, or the author shows that it is the work. */
@@ -88,7 +101,8 @@ export function afterStep(before: NodeState, step: StepPart, hasFailed: boolean,
     case 'drain': {
       const drain = hasFailed && node.drain !== 'done' ? 'failed' : 'done';
       const cleared = { unread: undefined, unreadCheck: undefined, uncordon: undefined, cordonQuery: undefined };
-      return { ...node, ...cleared, cordon: step, drain, hasFailed: hasFailed || undefined };
+      const earlier = node.drain ? {} : { undrainedWork: node.work, work: undefined };
+      return { ...node, ...cleared, ...earlier, cordon: step, drain, hasFailed: hasFailed || undefined };
     }
     case 'uncordon':
       return afterUncordon(node, step);
@@ -119,8 +133,7 @@ function afterPassing(node: NodeState, check: CheckPart): NodeState {
     case 'nothing':
       return { ...node, weakCheck: node.weakCheck ?? check };
     default:
-      // A host that answers after a pause has booted. A Ready node is then no longer the old one.
-      return { ...node, unreadCheck: check, paused: check.observes === 'host' && node.paused! > 0 ? STALE_SECONDS : node.paused };
+      return { ...node, unreadCheck: check };
   }
 }
 
@@ -128,13 +141,14 @@ const SHOWS_HEALTH: readonly CheckPart['observes'][] = ['ready', 'renewed'];
 
 export function afterCheck(before: NodeState, check: CheckPart, hasFailed: boolean): NodeState {
   const { observes } = check;
+  if (observes === 'outcome') return before.drain === 'failed' || before.failedCheck ? { ...before, unreadCheck: check } : before;
   if (observes === 'cordon' && !before.cordon && !before.unchecked) return { ...before, cordonQuery: check };
   const node: NodeState = hasFailed && before.cordon ? { ...before, hasFailed } : before;
   if (!node.unchecked) return node.cordon && !SHOWS_HEALTH.includes(observes) ? { ...node, unreadCheck: check } : node;
   // A wait for the node to go down has taken its time even if it fails.
   if (observes === 'down') return { ...node, paused: STALE_SECONDS };
   if (!hasFailed) return afterPassing(node, check);
-  return SHOWS_HEALTH.includes(observes) ? { ...node, failedCheck: check } : { ...node, unreadCheck: check };
+  return { ...node, failedCheck: check };
 }
 
 /** A pause of unknown length is taken to be long enough, because its author has chosen it for this. */

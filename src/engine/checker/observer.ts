@@ -19,8 +19,8 @@ export interface Observer {
   readonly step?: (visit: Visit, step: StepPart, isWork: boolean, scope: Scope) => void;
   /** `after` is the state in which the check leaves the node. */
   readonly check?: (visit: Visit, check: CheckPart, after: NodeState) => void;
-  /** Another node is taken out of service. */
-  readonly next?: (visit: Visit) => void;
+  /** A step takes another node out of service. */
+  readonly next?: (visit: Visit, step: StepPart) => void;
   /** A loop may have let jobs run together. */
   readonly throttle?: (visit: Visit, loop: Place) => void;
   /** The procedure ends without a failure. */

@@ -8,7 +8,6 @@ import {
   type Assignment,
   type Branch,
   type CheckPart,
-  cordons,
   type Each,
   everyPart,
   FAILURE,
@@ -21,7 +20,7 @@ import {
   SUCCESS,
 } from '../../model/procedure.js';
 import { representatives } from './members.js';
-import { allows, coversValues, exactly, joinValues, type Values, valuesInArm, withValue } from './values.js';
+import { allows, combinationsOf, coversValues, exactly, joinValues, type Values, valuesInArm, withValue } from './values.js';
 
 /** Where a part runs. */
 export interface Scope {
@@ -47,8 +46,8 @@ export interface Analysis<S> {
   readonly keyOf: (state: S) => string;
   /** The state after an event. */
   readonly after: (state: S, event: Event, values: Values) => S;
-  /** Only the paths on which every cordon and drain succeeds are followed. */
-  readonly skipsFailedDrains?: boolean;
+  /** Whether the paths on which a step or a check fails are followed. By default, all are. */
+  readonly followsFailure?: (part: StepPart | CheckPart) => boolean;
 }
 
 interface Path<S> {
@@ -64,7 +63,7 @@ export class TooManyPaths extends Error {}
 const withoutAnswers = (values: Values): Values => new Map([...values].filter(([name]) => !name.startsWith(QUERY)));
 
 /** Throws `TooManyPaths`. */
-export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, skipsFailedDrains }: Analysis<S>): void {
+export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, followsFailure = () => true }: Analysis<S>): void {
   type Paths = readonly Path<S>[];
   const membersOf = representatives(parts);
   const read = new Set(everyPart(parts).map((part) => (part.kind === 'branch' ? part.on : part.kind === 'assignment' && part.copies)));
@@ -76,7 +75,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
     if (paths.length < 2) return paths;
     const alike = [...Map.groupBy(paths, keyOfPath).values()];
     if (alike.length > MAX_PATHS) throw new TooManyPaths();
-    return alike.map((same) => ({ state: same[0]!.state, values: same.map(({ values }) => values).reduce(joinValues) }));
+    return alike.flatMap((same) => combinationsOf(same.map(({ values }) => values)).map((values) => ({ state: same[0]!.state, values })));
   }
 
   const afterEvent = (paths: Paths, event: Event): Paths =>
@@ -90,7 +89,7 @@ export function followPaths<S>(parts: readonly Part[], { initial, keyOf, after, 
   function attempt(paths: Paths, part: StepPart | CheckPart, scope: Scope): Paths {
     const outcome = (hasFailed: boolean): Paths => afterEvent(paths, { kind: part.kind, part, hasFailed, scope } as Event);
     if (!part.canFail) return joined(outcome(false));
-    const failed = skipsFailedDrains && part.kind === 'step' && cordons(part) ? [] : outcome(true);
+    const failed = followsFailure(part) ? outcome(true) : [];
     return joined([...withStatus(outcome(false), SUCCESS), ...withStatus(failed, FAILURE)]);
   }
 

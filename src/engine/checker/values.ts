@@ -52,6 +52,29 @@ export function joinValues(a: Values, b: Values): Values {
 
 export const coversValues = (outer: Values, inner: Values): boolean => [...outer].every(([name, own]) => includes(own, inner.get(name)));
 
+const isSame = (a: Possible = ANY, b: Possible = ANY): boolean => a === b || (includes(a, b) && includes(b, a));
+
+/** Whether their join allows nothing that neither allows. */
+function joinExactly(a: Values, b: Values): boolean {
+  const differing = [...new Set([...a.keys(), ...b.keys()])].filter((name) => !isSame(a.get(name), b.get(name)));
+  return differing.length < 2 || coversValues(a, b) || coversValues(b, a);
+}
+
+/** So many combinations of values are kept apart for one state, such as those of a dry run and of an option. The project's own limit. */
+const MAX_COMBINATIONS = 4;
+
+/** The values of the paths that reach one state. */
+export function combinationsOf(all: readonly Values[]): Values[] {
+  const kept: Values[] = [];
+  for (const values of all) {
+    const index = kept.findIndex((other) => joinExactly(other, values));
+    if (index < 0) kept.push(values);
+    else kept[index] = joinValues(kept[index]!, values);
+  }
+  if (kept.length > 1 && kept.length < all.length) return combinationsOf(kept);
+  return kept.length > MAX_COMBINATIONS ? [kept.reduce(joinValues)] : kept;
+}
+
 /** The values with which a branch takes this arm. Undefined if it never does. */
 export function valuesInArm(possible: Possible = ANY, arm: Arm, arms: readonly Arm[]): Possible | undefined {
   const others: Possible = { listed: arms.flatMap(({ value }) => value ?? []), isExcluded: true };

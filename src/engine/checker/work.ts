@@ -7,7 +7,14 @@ import { type CheckPart, cordons, type NodeEffect, type Part, type StepPart } fr
 import { cordonedRefs, keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
 import { type Event, followPaths } from './paths.js';
 
-const KNOWN_WORK: ReadonlySet<NodeEffect> = new Set(['reboot', 'shutdown', 'stop-service', 'restart-kubelet', 'restart-service']);
+const KNOWN_WORK: ReadonlySet<NodeEffect> = new Set([
+  'reboot',
+  'shutdown',
+  'stop-service',
+  'restart-kubelet',
+  'restart-runtime',
+  'restart-service',
+]);
 const CHANGES: ReadonlySet<NodeEffect> = new Set(['change', 'install-kubelet', 'install-release']);
 
 export const isKnownWork = ({ effect }: StepPart): boolean => KNOWN_WORK.has(effect);
@@ -37,6 +44,9 @@ interface Search {
 
 const isLikelier = (step: StepPart, other: StepPart | undefined): boolean =>
   rankOf(step) > (other ? rankOf(other) : RANKS.none) || rankOf(step) >= RANKS.disruptive;
+
+/** The failure of anything else leads to its handler, and not to the work. */
+const mayBeQuestion = (part: StepPart | CheckPart): boolean => (part.kind === 'step' ? part.effect : part.observes) === 'unknown';
 
 export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
   const targetsOf = targetsIn(parts);
@@ -87,7 +97,7 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
     return serving.reduce((rest, name) => withNode(rest, name, {}), changed);
   }
 
-  followPaths<Nodes<Search>>(parts, { initial: new Map(), keyOf: keyOfNodes, after, skipsFailedDrains: true });
+  followPaths<Nodes<Search>>(parts, { initial: new Map(), keyOf: keyOfNodes, after, followsFailure: mayBeQuestion });
   for (const steps of candidates.values()) {
     const highest = Math.max(...steps.map(rankOf));
     for (const step of steps) if (rankOf(step) === highest) work.add(step);

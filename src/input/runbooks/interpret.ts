@@ -20,7 +20,7 @@ import { caveatsOf, withAllVariables } from './missing-variables.js';
 import { withoutJoinedHosts } from './new-hosts.js';
 import { type Runbook, runbookText } from './open.js';
 import { optionalBranches, type Read, repairedBranches } from './options.js';
-import { readProcedure } from './paths/read.js';
+import { readProcedure, withOtherPaths } from './paths/read.js';
 import { placeAt } from './problems.js';
 import { stepsRestingOn, summaryOf } from './readings/guesses.js';
 import { guessKeys } from './readings/keys.js';
@@ -182,7 +182,7 @@ function readSteps({ file, source }: Parsed, runbook: Runbook, inventory: Invent
     const reading = { file, cluster: inventory.name, guesses, lines, answers: { file: answersFile, text: answersText } };
     return {
       steps: named,
-      problems: withConditionDoubts(withoutJoinedHosts(problems, leaves), leaves),
+      problems: withConditionDoubts(withoutJoinedHosts(withOtherPaths(problems, procedure, inventory), leaves), leaves),
       reading,
       invocations: context.invocations,
       inWords: context.inWords,

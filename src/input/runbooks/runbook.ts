@@ -118,6 +118,8 @@ export interface RunbookProblem {
   readonly endsRunbook?: boolean;
   /** It only says that the runbook does not get to some of its commands. */
   readonly isAboutReach?: boolean;
+  /** It is at such a command. */
+  readonly isUnreached?: boolean;
   /** What it leaves out is prose, or work that takes no node down. */
   readonly hidesNoNodeWork?: boolean;
   /** It is a question even without a cluster. */

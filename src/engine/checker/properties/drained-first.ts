@@ -1,9 +1,14 @@
 /** Work that can stop the pods of a node follows a drain of that node that succeeded. */
 import { cordons, type StepPart, stepsIn } from '../../../model/procedure.js';
-import { stopsPods } from '../lifecycle.js';
+import { type NodeState, stopsPods } from '../lifecycle.js';
 import { cordonedRefs } from '../nodes.js';
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes, type Outcome } from '../outcomes.js';
+import { isKnownWork } from '../work.js';
+
+/** A restart leaves the pods running, but its author shows that it belongs in a drain. */
+const isMeantForDrain = ({ uncordon, cordonQuery, unread }: NodeState, step: StepPart): boolean =>
+  isKnownWork(step) && !unread && (uncordon ?? cordonQuery) !== undefined;
 
 export const drainedFirst: PropertyCheck = ({ parts }) => {
   const outcomes = collectOutcomes('drained-first', parts);
@@ -24,26 +29,34 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
   }
 
   /** The cluster may have a reason to skip a drain, such as a node without workloads. */
-  function settled(outcome: Outcome): Outcome {
+  function settled(outcome: Outcome, _index: number, all: readonly Outcome[]): Outcome[] {
+    const isLate = all.some(({ fault, step }) => fault === 'drained-late' && step === outcome.step);
+    if (isLate && outcome.fault !== 'drained-late') return [];
     const isSkipped = (outcome.fault === 'no-drain' || outcome.fault === 'only-cordoned') && outcomes.holdsSomewhere(outcome.step);
-    if (isSkipped) return { ...outcome, fault: undefined };
+    if (isSkipped) return [{ ...outcome, fault: undefined }];
     const isNeverDrained = outcome.fault === 'cordon-taken-for-drain' && !outcomes.holdsSomewhere(outcome.step);
-    return isNeverDrained ? { ...outcome, fault: 'no-drain', place: outcome.step.at } : outcome;
+    if (!isNeverDrained) return [outcome];
+    return stopsPods(outcome.step, {}) ? [{ ...outcome, fault: 'no-drain', place: outcome.step.at }] : [];
   }
 
   return {
     step(visit, step, isWork) {
       const { node, values } = visit;
+      const isIdle = node.drain === 'done' && !node.work && !node.unread && node.unreadCheck?.observes !== 'person';
+      if (step.effect === 'uncordon' && isIdle && node.undrainedWork)
+        outcomes.add({ fault: 'drained-late', place: node.cordon!.at, step: node.undrainedWork }, values);
       if (!isWork && !stopsPods(step, node)) return;
       if (step.effect === 'unknown' && !isWork) {
         if (node.drain !== 'done' && step.looksDisruptive) outcomes.add({ place: step.at, step }, values);
       } else if (node.drain === 'done') outcomes.hold(step, values);
       else if (node.drain === 'failed') {
         // A later step may move the pods, and a later query may find that they are gone.
-        const unread = node.unreadCheck ?? (node.unread?.effect === 'unread' ? node.unread : undefined);
+        const unread =
+          (node.unreadCheck?.observes === 'host' ? undefined : node.unreadCheck) ??
+          (node.unread?.effect === 'unread' ? node.unread : undefined);
         outcomes.add(unread ? { place: unread.at, step } : { fault: 'drain-ignored', place: node.cordon!.at, step }, values);
-      } else if (stopsPods(step, node)) outcomes.add({ ...undrained(visit, step), step }, values);
+      } else if (stopsPods(step, node) || isMeantForDrain(node, step)) outcomes.add({ ...undrained(visit, step), step }, values);
     },
-    outcomes: () => outcomes.all().map(settled),
+    outcomes: () => outcomes.all().flatMap(settled),
   };
 };

@@ -1,4 +1,4 @@
-/** A release that is installed on a drained node is loaded before that node serves again. */
+/** A kubelet or a release that is installed on a drained node is loaded before that node serves again. */
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes } from '../outcomes.js';
 
@@ -8,7 +8,7 @@ export const inOrder: PropertyCheck = ({ parts }) => {
   /** Without a drain, the author may mean to load it later. */
   function leave({ node, values }: Visit): void {
     const { installed: step, drain, hasFailed, unread, isOff } = node;
-    if (step?.effect !== 'install-release' || drain !== 'done' || hasFailed || isOff) return;
+    if (!step?.needsRestart || drain !== 'done' || hasFailed || isOff) return;
     outcomes.add(unread ? { place: unread.at, step } : { fault: 'never-loaded', place: step.at, step }, values);
   }
 

@@ -50,9 +50,9 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
       else if (batch) outcomes.add({ place: batch, step }, values);
       else if (node.drain === 'done' && !node.work) workInBatch(visit, step, node.cordon!);
     },
-    next({ node, values }) {
+    next({ node, values }, { effect }) {
       const { cordon, drain, work, job, unread, failedCheck } = node;
-      if (!cordon || job || !drain) return;
+      if (!cordon || job || !drain || effect !== 'drain') return;
       if (drain === 'done' && !work && !node.hasFailed) ofBatches.add(cordon);
       else if (node.hasFailed && !failedCheck && !node.isOff)
         outcomes.add(

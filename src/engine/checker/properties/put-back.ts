@@ -1,5 +1,6 @@
 /** Every normal end has undone its cordons, or has retired the node. */
 import type { StepPart } from '../../../model/procedure.js';
+import { STALE_SECONDS } from '../lifecycle.js';
 import type { PropertyCheck, Visit } from '../observer.js';
 import { collectOutcomes, type Outcome } from '../outcomes.js';
 
@@ -23,7 +24,7 @@ export const putBack: PropertyCheck = ({ parts }) => {
 
   function settled(outcome: Outcome): Outcome[] {
     const { fault, step, place } = outcome;
-    if (!fault) return [outcome];
+    if (!fault || fault === 'uncordoned-before-return') return [outcome];
     if (outcomes.holdsSomewhere(step)) return fault === 'left-cordoned' ? [outcome] : [];
     const work = workOf.get(place)!;
     const mayRetire = work.effect === 'unknown' && !awaited.has(work);
@@ -37,7 +38,15 @@ export const putBack: PropertyCheck = ({ parts }) => {
       if (node.cordon && (node.work || step.effect === 'retire')) outcomes.hold(node.cordon, values);
       if (!node.cordon && !node.work && step.effect === 'uncordon') strayUncordon ??= step;
     },
-    check({ node }, { observes }) {
+    check({ node, values }, { observes, canFail, node: watched }) {
+      const { hastyUncordon, unchecked } = node;
+      const awaitsReturn =
+        observes === 'renewed' ||
+        observes === 'down' ||
+        (observes === 'ready' && node.paused! >= STALE_SECONDS) ||
+        (observes === 'unknown' && canFail && watched !== undefined);
+      if (hastyUncordon && awaitsReturn)
+        outcomes.add({ fault: 'uncordoned-before-return', place: hastyUncordon.at, step: unchecked! }, values);
       if (node.work && (observes === 'ready' || observes === 'renewed')) awaited.add(node.work);
     },
     next: (visit) => visit.node.job ?? leave(visit, false),

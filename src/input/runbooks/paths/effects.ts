@@ -1,7 +1,7 @@
 /** What a step or a command does to a node, as parts of a procedure. All readers share this. */
 import { distributionOn, isRuntime } from '../../../kubernetes/platforms/components.js';
 import { milliseconds } from '../../../model/duration.js';
-import { type Call, isHarmlessCall, isReadOnlyCall } from '../../../model/effects.js';
+import { type Call, type EffectTag, isHarmlessCall, isReadOnlyCall } from '../../../model/effects.js';
 import { isEarlyPoll } from '../../../model/gate-command.js';
 import type { Place } from '../../../model/place.js';
 import {
@@ -32,7 +32,7 @@ export interface Site {
 /** An ssh destination and `node/NAME` stand for the node of that name. */
 export const nodeRef = (expression: string): NodeRef => showUnknown(expression.replace(/^.*@|^nodes?\//, ''));
 
-type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'alsoNeeds'>;
+type Details = Pick<StepPart, 'isAwaited' | 'looksDisruptive' | 'alsoNeeds' | 'needsRestart'>;
 
 const step = (effect: NodeEffect, node: NodeRef | undefined, { at, canFail }: Site, details: Details = {}): StepPart => ({
   kind: 'step',
@@ -52,7 +52,7 @@ export const check = (observes: Observation, node: NodeRef | undefined, { at, ca
 });
 
 /** A command for several nodes ends at its first failure. */
-const untilFailure = ([first, ...rest]: readonly Part[], site: Site): Part[] =>
+export const untilFailure = ([first, ...rest]: readonly Part[], site: Site): Part[] =>
   first && rest.length > 0 && site.canFail ? [first, onStatus(untilFailure(rest, site), [])] : [first ?? [], rest].flat();
 
 /** Undefined stands for a selector. Further unknown operands may be options. */
@@ -85,6 +85,7 @@ function restartOf({ component, operation }: StepDraft): [NodeEffect, Details] {
   if (operation === 'stop') return [isOfNode ? 'stop-service' : 'change', { alsoNeeds: 'put-back' }];
   if (!isOfNode) return ['change', { alsoNeeds: 'checked-before-next' }];
   if (operation === 'start') return ['start-service', {}];
+  if (isRuntime(component)) return ['restart-runtime', {}];
   return component === 'kubelet' ? ['restart-kubelet', {}] : ['restart-service', {}];
 }
 
@@ -153,12 +154,21 @@ const installsKubelet = ({ effect, unknownVersion, installs }: Call): boolean =>
   (effect.kind === 'install-packages' && (effect.kubelet ?? unknownVersion) !== undefined) ||
   installs?.components.some(({ component }) => component === 'kubelet') === true;
 
+/** Whether a package restarts the kubelet follows from the revision at the end of its version. */
+function kubeletParts({ effect, startsKubelet, unknownVersion = '' }: Call, site: Site): Part[] {
+  const hasRevision = (effect.kind === 'install-packages' && effect.kubelet !== undefined) || /-\d[\d.]*$/.test(unknownVersion);
+  const install = step('install-kubelet', site.host, site, { alsoNeeds: 'in-order', needsRestart: hasRevision });
+  return untilFailure(startsKubelet ? [install, step('restart-kubelet', site.host, site)] : [install], site);
+}
+
+const ORDERED: readonly EffectTag[] = ['renews-certificates', 'generates-credentials', 'replaces-ca', 'restarts-static-pods'];
+
 /** A call whose effect no step describes. */
 function otherParts(call: Call, site: Site): Part[] {
   const { footprint, description, looksDisruptive = false, risks = [], tags, memberChange, balancer } = call;
   const { host, mentioned } = site;
   if (balancer) return [step('other', undefined, site, { alsoNeeds: 'put-back' })];
-  if (tags?.length || memberChange) return [step('change', host, site, { alsoNeeds: 'in-order' })];
+  if (tags?.some((tag) => ORDERED.includes(tag)) || memberChange) return [step('change', host, site, { alsoNeeds: 'in-order' })];
   if (isHarmlessCall(call)) return [];
   const isUnknown = !description && (!footprint || footprint.isUnknown === true);
   if (isUnknown) return [step('unknown', mentioned ?? host, site, { looksDisruptive })];
@@ -171,7 +181,7 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
   const site = call.host === undefined ? outer : { ...outer, host: nodeRef(call.host) };
   const { host, mentioned } = site;
   if (call.fails) return [];
-  if (installsKubelet(call) && effect.kind !== 'install') return [step('install-kubelet', host, site, { alsoNeeds: 'in-order' })];
+  if (installsKubelet(call) && effect.kind !== 'install') return kubeletParts(call, site);
   switch (effect.kind) {
     case 'host-step':
       return partsOfStep(effect.document, site);
@@ -195,7 +205,9 @@ function partsOfCall(call: Call, text: string, outer: Site): Part[] {
     case 'manifests':
       return [step('change', host, site, { alsoNeeds: 'in-order' })];
     case 'install':
-      return [step(effect.starts ? 'restart-service' : 'install-release', host, site, { alsoNeeds: 'in-order' })];
+      return [
+        step(effect.starts ? 'restart-service' : 'install-release', host, site, { alsoNeeds: 'in-order', needsRestart: !effect.starts }),
+      ];
     case 'node-api':
       if (effect.isCheck) return [check('unknown', undefined, site)];
       return effect.disruptions.length > 0 ? [step('unread', refsOf(effect.nodes)[0], site)] : [];

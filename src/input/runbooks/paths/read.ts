@@ -1,16 +1,25 @@
 /** Reads all paths of a runbook once, without a cluster. */
 import { namesInventedObject } from '../../../model/assumed-cluster.js';
-import type { Procedure } from '../../../model/procedure.js';
+import type { Inventory } from '../../../model/inventory.js';
+import { everyPart, type Procedure } from '../../../model/procedure.js';
 import { firstLine } from '../../../source/lines.js';
+import { overlaps } from '../../read/explain/problem.js';
 import type { Input } from '../../read/fragment.js';
 import { createContext, LIMITS } from '../context.js';
 import type { Runbook } from '../open.js';
 import { placeAt } from '../problems.js';
-import { type RunbookContext, RunbookError } from '../runbook.js';
+import { type RunbookContext, RunbookError, type RunbookProblem } from '../runbook.js';
 import { STAND_IN_CLUSTER } from './stand-in.js';
 
 /** No loop is unrolled, so a runbook needs far less than for its plan. The project's own limit. */
 const OPERATIONS = LIMITS.operations / 10;
+
+const ON_OTHER_PATH = {
+  severity: 'warning',
+  message: 'this command runs with other arguments or on another cluster, and is not simulated',
+  advice: 'pass the arguments that you will use after --',
+  isDestructive: true,
+} as const;
 
 /** Undefined for a format that has only one path. */
 export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookContext['guess']): Procedure | undefined {
@@ -23,4 +32,21 @@ export function readProcedure(input: Input, runbook: Runbook, answerTo: RunbookC
     if (!(error instanceof RunbookError || error instanceof RangeError)) throw error;
     return { parts: [], unread: placeAt({ file: input.file, ...firstLine(input.text) }) };
   }
+}
+
+/**
+ * A command that the plan does not reach is a doubt if it is destructive, and other arguments or another cluster would run it.
+ * A snapshot settles the conditions on the cluster.
+ */
+export function withOtherPaths(
+  problems: readonly RunbookProblem[],
+  procedure: Procedure | undefined,
+  { assumed }: Inventory,
+): readonly RunbookProblem[] {
+  const parts = everyPart(procedure?.parts ?? []);
+  const destructive = parts.flatMap((part) => (part.kind === 'step' && part.needsSimulation ? part.at : []));
+  if (destructive.length === 0 || !(assumed || parts.some((part) => part.kind === 'branch' && part.isChoice))) return problems;
+  const isOnOtherPath = ({ at, isUnreached }: RunbookProblem): boolean =>
+    isUnreached === true && destructive.some((place) => overlaps(place, placeAt(at)));
+  return problems.map((problem) => (isOnOtherPath(problem) ? { ...problem, ...ON_OTHER_PATH } : problem));
 }

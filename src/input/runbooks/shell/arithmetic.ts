@@ -38,7 +38,9 @@ function parseInteger(text: string): number | undefined {
 export function calculate(state: State, expression: Syntax.ArithmeticExpression | undefined, expand: Expand): number | undefined {
   const of = (inner: Syntax.ArithmeticExpression): number | undefined => calculate(state, inner, expand);
   const store = (target: Syntax.ArithmeticExpression, value: number | undefined): number | undefined => {
-    if (target.type === 'ArithmeticWord') state.variables.set(target.value, value?.toString() ?? unknownValue(target.value));
+    if (target.type !== 'ArithmeticWord') return value;
+    state.variables.set(target.value, value?.toString() ?? unknownValue(target.value));
+    if (state.recording) state.session.paths!.assigned(state, target.value);
     return value;
   };
   spender(state)(0.1);

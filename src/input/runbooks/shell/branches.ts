@@ -100,7 +100,8 @@ export function runCase(state: State, node: Syntax.Case, from = 0, subject = exp
   for (let index = from; ; index++) {
     const matches = anyOf(node.items[index]?.pattern.map((pattern) => matchesPattern(state, subject, pattern)) ?? [true]);
     const value = node.items[index]?.pattern.find(({ text }) => /^[\w-]+$/.test(text))?.text;
-    if (matches !== false) branches.push(Object.assign((inner: State) => runItem(inner, index), { value }));
+    const patterns = node.items[index]?.pattern.map((word) => word.value) ?? ['*'];
+    if (matches !== false) branches.push(Object.assign((inner: State) => runItem(inner, index), { value, patterns }));
     if (matches)
       return guardedBy(state, node.word, () =>
         branches.length === 1 ? branches[0]!(state) : explore(state, branches, spanOf(state, node.word)),

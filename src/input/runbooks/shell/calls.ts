@@ -19,6 +19,8 @@ import {
 } from './state.js';
 import { REFERENCE } from './variables.js';
 import { inputOf, outputOf, withInput } from './streams.js';
+import { emit, inCall } from './paths/recording.js';
+import { assign } from '../../../model/procedure.js';
 
 export const SHELL_SHEBANG = /^#!.{0,80}\b(?:ba|da|a|k|z)?sh\b/;
 export const isShellFile = (file: string, text: string): boolean => SHELL_SHEBANG.test(text) || /\.(?:sh|bash)$/i.test(file);
@@ -30,13 +32,15 @@ export const optionsIn = (letters: string): string[] => [
 ];
 export const shebangOptions = (text: string): Set<string> => new Set(optionsIn(/^#!.{0,80}sh +(-[a-zE]+)/.exec(text)?.[1] ?? ''));
 
-function restoreVariables({ shadowed, variables }: State): void {
+function restoreVariables(state: State): void {
+  const { shadowed, variables } = state;
   const results = [...shadowed].flatMap(([name, target]) =>
     name.startsWith(REFERENCE) ? [[String(target), variables.get(name.slice(1))] as const] : [],
   );
   for (const [name, value] of [...shadowed, ...results]) {
     if (value === undefined || name.startsWith(REFERENCE)) variables.delete(name);
     else variables.set(name, value);
+    if (value !== undefined && state.recording) emit(state, assign(name));
   }
 }
 
@@ -52,7 +56,7 @@ export function callFunction(state: State, { body, script }: { body: Executable;
       const output = outputOf(state);
       const { errorTrap } = state;
       state.errorTrap = inheritedErrorTrap(state);
-      const status = context.nested(state.at, () => execute(state, body));
+      const status = context.nested(state.at, () => inCall(state, 'return', () => execute(state, body)));
       state.errorTrap ??= errorTrap;
       if (state.isTested) state.session.provenance.addLastStatus();
       // The caller names the output, because another call of the function may print something else.
@@ -98,7 +102,7 @@ export function source(state: State, [path = '', ...args]: readonly string[]): S
     );
     return 0;
   }
-  const status = scoped(state, args.length > 0 ? { args } : {}, () => runScript(state, script));
+  const status = scoped(state, args.length > 0 ? { args } : {}, () => inCall(state, 'return', () => runScript(state, script)));
   if (state.jump?.kind === 'return') state.jump = undefined;
   return status;
 }

@@ -96,7 +96,7 @@ function runExternal(state: State, program: string, command: SimpleCommand): Sta
   if (manifest !== undefined) return print(state, manifest);
   if (program.endsWith('grep')) noteCompared(state, inputOf(state)?.trim() ?? UNKNOWN_OUTPUT, wordsOfRegex(args.at(-1) ?? ''));
   const observed = state.observations.length;
-  const output = query(state, program, args);
+  const output = (state.session.paths?.query ?? query)(state, program, args);
   if (output ?? (state.hosts && lookUp(FILTERS, program))) context.noteRole(state.at, 'query');
   if (output && !attemptCheck(state, program, args, observed)) return 1;
   if (output || lookUp(FILTERS, program)) {
@@ -153,6 +153,12 @@ function withUsualName(state: State, { words }: SimpleCommand): string[] | undef
 }
 
 export function dispatch(state: State, called: SimpleCommand, findsFunctions = true): Status {
+  const { paths } = state.session;
+  const run = (command: SimpleCommand): Status => dispatchByName(state, command, findsFunctions);
+  return paths && !(findsFunctions && state.functions.has(called.words[0]!)) ? paths.call(state, called, run) : run(called);
+}
+
+function dispatchByName(state: State, called: SimpleCommand, findsFunctions: boolean): Status {
   const command = withGivenOutput(state, called);
   const [name, ...args] = command.words;
   if (name === undefined) return 0;

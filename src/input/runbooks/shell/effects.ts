@@ -135,6 +135,7 @@ export function runProgram(state: State, called: SimpleCommand): Status {
     words: called.words.map(displayPath),
     environment: { ...terraformInputs(state, called), ...called.environment },
   };
+  if (state.recording) return state.session.paths!.runProgram(state, command);
   if (triesOtherUnit(state, command)) return 1;
   if (actsElsewhere(state, command)) return scoped(state, { hosts: undefined }, () => runProgram(state, command));
   noteConnection(state, command);

@@ -40,10 +40,12 @@ import { redirected } from './redirections.js';
 import { withInput, withPipe } from './streams.js';
 import type { StepDocument } from '../../../model/step-document.js';
 import { noteNumbers } from './environment.js';
+import { notePiped } from './paths/recording.js';
 
 export function execute(state: State, node: Executable): Status {
   state.session.context.spend(state.at, 0.2);
   state.session.visited.add(node);
+  if (state.recording) return state.session.paths!.execute(state, node, (inner) => run(inner, node));
   traceSyntax(state, node);
   const observed = state.observations.length;
   const reported = state.problems.length;
@@ -204,6 +206,7 @@ function pipe(state: State, commands: readonly Syntax.CommandNode[]): Status {
     // A download that is piped into a shell is one step.
     const [download, install] = state.steps.slice(-2).map(({ document }) => document.command);
     if (producer && download === producer && String(install).startsWith(`${producer} | `)) state.steps.splice(-2, 1);
+    notePiped(state, index, isLast);
     statuses.push(child.status?.toString() ?? UNKNOWN_OUTPUT);
     piped = child.stdout;
     producer = child.producer;

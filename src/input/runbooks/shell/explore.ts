@@ -15,7 +15,7 @@ import { isDisruptive, stopsHost } from './steps.js';
 import { askFor, unknownInputs } from './unknowns.js';
 
 /** `value` is one for which `case` takes the branch. */
-export type Branch = ((state: State) => Status) & { readonly value?: string | undefined };
+export type Branch = ((state: State) => Status) & { readonly value?: string | undefined; readonly patterns?: readonly string[] };
 
 interface Outcome extends Ranked {
   readonly state: State;
@@ -93,7 +93,8 @@ function tryBranches(state: State, branches: readonly Branch[], overrides: () =>
 }
 
 export function explore(state: State, branches: readonly Branch[], at: FileSpan, isChain = false): Status {
-  const { chosen, context } = state.session;
+  const { chosen, context, paths } = state.session;
+  if (state.recording) return paths!.explore(state, branches);
   const place = placeOf(at);
   const execution = [place, state.iteration, ...callPath(state)].join();
   const fixed = state.fails ? undefined : branches[chosen.get(execution) ?? chosen.get(place) ?? branches.length];

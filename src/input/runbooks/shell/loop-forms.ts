@@ -19,8 +19,7 @@ export interface Loop {
   readonly at: FileSpan;
   /** Prepares the iteration with this index, and says whether it runs. */
   readonly enter: (state: State, index: number) => boolean | undefined;
-  /** The number of its items, if it has a list. */
-  readonly length?: number;
+  readonly items?: readonly string[];
   /** It reads a list or an input that is unknown, so it may run any number of times. */
   readonly isOverUnknown?: boolean;
   readonly mayPoll: boolean;
@@ -82,7 +81,7 @@ export function loopOf(state: State, node: LoopNode): Loop {
   };
   const counts = items.length > 1 && items.every((item) => /^\d+$/.test(item));
   const isOverUnknown = node.type === 'For' && isUnknownList(items);
-  return { node, at, enter, length: items.length, isOverUnknown, mayPoll: retries && counts, mayRetry: canLeave && counts };
+  return { node, at, enter, items, isOverUnknown, mayPoll: retries && counts, mayRetry: canLeave && counts };
 }
 
 /** Runs the body once, and says whether it leaves the loop. A `break` stays pending. */

@@ -19,7 +19,7 @@ const MANY_OBSERVATIONS = 50;
 
 const isCostly = ({ final }: Poll): boolean => final.observations.length > MANY_OBSERVATIONS;
 
-function pollOf(state: State, loop: Loop): Poll | undefined {
+export function pollOf(state: State, loop: Loop): Poll | undefined {
   const entered = fork(state, { fails: () => false, guesses: 0 });
   const enters = loop.enter(entered, 0);
   // A loop that is skipped because of an old value, such as the status of the previous node, checks nothing.

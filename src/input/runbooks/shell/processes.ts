@@ -18,6 +18,7 @@ import {
   stopsAtFailure,
 } from './state.js';
 import { mergeStreams } from './streams.js';
+import { adopt, continued, inCall, keepingStatus } from './paths/recording.js';
 
 export function runStatements(state: State, statements: readonly Syntax.Statement[]): Status {
   for (const statement of statements) if (!state.jump) state.session.execute(state, statement);
@@ -45,10 +46,12 @@ export function runExitTrap(state: State): void {
   state.exitTrap = undefined;
   if (!trap) return;
   const { status } = state;
-  state.status = scoped(state, { jump: undefined, at: trap.at, status: status ?? 0 }, () => {
-    const own = runText(state, trap.text);
-    return state.jump?.kind === 'exit' && status !== undefined ? own : status;
-  });
+  state.status = scoped(state, { jump: undefined, at: trap.at, status: state.recording ? status : (status ?? 0) }, () =>
+    keepingStatus(state, () => {
+      const own = runText(state, trap.text);
+      return state.jump?.kind === 'exit' && status !== undefined ? own : status;
+    }),
+  );
 }
 
 /** Runs a child process and returns its final state. The caller places its steps and its output. */
@@ -63,13 +66,15 @@ export function spawn(state: State, run: (child: State) => Status, overrides: Pa
     endsRunbook: state.endsRunbook && (stopsAtFailure(state) || (state.isTyped && !state.isTested)),
     mayHaveExited: false,
     leavesLoop: false,
+    recording: continued(state),
     ...overrides,
   });
-  const status = run(child);
+  const status = inCall(child, 'exit', () => run(child));
   reportEarlyEnd(child);
   child.status = child.mayHaveExited ? undefined : status;
   runExitTrap(child);
   mergeEffects(state, child);
+  adopt(state, child);
   return child;
 }
 

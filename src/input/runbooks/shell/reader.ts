@@ -17,6 +17,8 @@ import { emptyLoopAround, leavesNodesOut, noteCommands } from './unreached.js';
 import { withFixedBranches } from './variants.js';
 import { withFailureFields } from '../failures.js';
 import { resolveFailures } from './failures/replay.js';
+import type { Procedure } from '../../../model/procedure.js';
+import { readAllPaths } from './paths/read.js';
 
 /** The arguments after `--`, or else `--var 1=...`, `--var 2=...`. Those that are left out or added are unknown. */
 function argumentsOf({ args, variables }: RunbookContext, added: number): readonly string[] {
@@ -100,7 +102,7 @@ function reportEnd({ state, status, unreached, problems }: Run, context: Runbook
   for (const at of unreached) {
     if (problems.some((problem) => explains(problem, at))) continue;
     const loop = isPartial && !labels ? emptyLoopAround(state, at) : undefined;
-    if (!loop) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice });
+    if (!loop) context.report({ at, severity: disrupts && !labels ? 'info' : 'warning', message, advice, isUnreached: true });
     else {
       const advice = askFor(loop.inputs, (options) =>
         options ? `pass ${options}` : 'check that the inventory has the nodes that it selects',
@@ -124,24 +126,28 @@ const withPlaceholders = (text: string): string =>
         ),
   );
 
-/** `locate` gives the place in the user's file from which a part of the text comes. */
-export function readScript({ file, text }: Input, locate: Script['locate'], context: RunbookContext): readonly RunbookStep[] {
+function startOf({ file, text }: Input, locate: Script['locate'], context: RunbookContext): Start {
   const loaded = loadScript(withPlaceholders(text), locate);
   const script = { ...loaded, parts: partsByNode(loaded.text, loaded.statements) };
   if (script.statements.length === 0) throw new RunbookError(script.locate({ start: 0, end: 0 }), 'the script has no commands');
   const host = context.variables.get('HOSTNAME');
   const variables = new Map([['0', absolutePath(file)]]);
-  const start: Start = (own, options, addedArguments) => {
+  return (own, options, addedArguments) => {
     const state = initialState(own, script, { isSupervised: false, variables, ...options });
     state.session.scripts.set(file, script);
     const hosts = host === undefined ? undefined : [resolveHost(context.inventory, host) ?? host];
     return { ...state, args: argumentsOf(context, addedArguments), options: shebangOptions(text), hosts };
   };
+}
+
+/** `locate` gives the place in the user's file from which a part of the text comes. */
+export function readScript(input: Input, locate: Script['locate'], context: RunbookContext): readonly RunbookStep[] {
+  const start = startOf(input, locate, context);
   const run = withFixedBranches(mostCompleteRun(context, start), context, start);
   reportDefaults(run.state, context);
   for (const [at, role] of run.roles) context.noteRole(at, role);
   for (const play of run.state.session.context.loops) if (play.batchAt) context.loops.push(play);
-  noteCommands(script, run.unreached, context);
+  noteCommands(run.initial.script, run.unreached, context);
   for (const problem of run.problems) if (!isOwnExit(run.state, problem)) context.report(problem);
   reportAddedArguments(run, context);
   const replayed = resolveFailures(run.initial, run.state);
@@ -151,9 +157,15 @@ export function readScript({ file, text }: Input, locate: Script['locate'], cont
   return withFailureFields(run.state.steps);
 }
 
+export function readScriptPaths(input: Input, locate: Script['locate'], context: RunbookContext): Procedure {
+  const start = startOf(input, locate, context);
+  return readAllPaths(start(context, { doubted: new Set(), chosen: new Map() }, 0));
+}
+
 export const shellReader: RunbookReader = {
   format: 'shell',
   accepts: ({ file, text }) => isShellFile(file, text),
   comments: ({ text }) => shellComments(text),
   read: (input, context) => readScript(input, (span) => ({ file: input.file, ...span }), context),
+  readProcedure: (input, context) => readScriptPaths(input, (span) => ({ file: input.file, ...span }), context),
 };

@@ -19,6 +19,7 @@ import { outputName } from './unknowns.js';
 import { isAnonymous } from './variables.js';
 import { inputOf, withInput, withPipe } from './streams.js';
 import { workingDirectory } from './footprints.js';
+import { STAND_IN } from '../paths/stand-in.js';
 
 /** Runs a command that is already split into words. */
 export type Call = (state: State, words: readonly string[]) => Status;
@@ -30,7 +31,10 @@ const SSH_FAILURE = 255;
 export function onHost(state: State, destination: string, run: (remote: State) => Status): Status {
   const address = destination.replace(/^ssh:\/\//, '').replace(/^([^:]*):\d+$/, '$1');
   const node = nodeBehind(state, address);
-  if (node !== undefined && !observe(state, 'host-up', node)) return SSH_FAILURE;
+  const { paths } = state.session;
+  const watched = paths ? STAND_IN : node;
+  paths?.notes.watched.push(address);
+  if (watched !== undefined && !observe(state, 'host-up', watched)) return SSH_FAILURE;
   const host = node ?? (address.slice(address.lastIndexOf('@') + 1) || UNKNOWN_OUTPUT);
   const hosts = [replaceUnknown(host, (name) => unknownValue((isAnonymous(name) && outputName(state)) || name))];
   const isTested = state.isTested || state.options.has('errexit');
@@ -40,7 +44,7 @@ export function onHost(state: State, destination: string, run: (remote: State) =
   const { status, stdout } = capture(state, run, {
     ...withPipe(withInput({ descriptors: new Map([[2, state.descriptors.get(2)]]) }, inputOf(state))),
     ...NEW_SHELL,
-    hosts,
+    ...(paths ? { hosts: [STAND_IN], login: host } : { hosts }),
     // A session starts in the home directory.
     directory: workingDirectory(state) === undefined ? state.directory : '',
     startDirectory: undefined,
@@ -105,7 +109,9 @@ export const ssh: Runner = (state, args) => {
 
 /** Runs something for each item. A limit that is absent, zero or unknown means all at once. */
 function fanOut<T>(state: State, items: readonly T[], limit: string | undefined, run: (child: State, item: T) => Status): Status {
-  const children = items.map((item) => spawn(state, (child) => run(child, item), withInput(state, undefined)));
+  const start = (item: T): State => spawn(state, (child) => run(child, item), withInput(state, undefined));
+  if (state.recording) return state.session.paths!.fanOut(state, items, limit, (index) => start(items[index]!).status);
+  const children = items.map(start);
   for (const child of children) {
     awaitJobs(child);
     state.stdout += child.stdout;
@@ -128,7 +134,7 @@ function chunks(items: readonly string[], size: number): string[][] {
 }
 
 /** After this status, xargs starts no further command (https://pubs.opengroup.org/onlinepubs/9799919799/utilities/xargs.html). */
-const STOPS_XARGS = 255;
+export const STOPS_XARGS = 255;
 
 const xargs: Runner = (state, args, call) => {
   const options = parseArguments(args, `${XARGS_FLAGS} a= *`, true);

@@ -14,6 +14,7 @@ import type { Provenance } from './provenance.js';
 import type { openShell } from './shell.js';
 import { type Stream, write } from './streams.js';
 import type { Event, Failure, Fault, Frame } from './failures/history.js';
+import type { PathReader, Recording } from './paths/recording.js';
 
 /** An exit status; undefined if it is known only at run time. */
 export type Status = number | undefined;
@@ -45,6 +46,8 @@ export interface Session {
   readonly sites: Map<string, FailureSite>;
   /** The recoveries that can harm nothing, by their place, the calls that lead there, and the values that they read. */
   readonly harmlessRecoveries: Set<string>;
+  /** Set while all paths are read. */
+  readonly paths?: PathReader;
   /** Set in a replay. */
   readonly fault?: Fault | undefined;
   readonly scratchContext: () => RunbookContext;
@@ -124,6 +127,9 @@ export interface State {
   /** Identifies the calls of scripts that are under way. */
   callStack: readonly string[];
   hosts: readonly string[] | undefined;
+  /** While all paths are read: the author's expression for the host, and the parts of the current path. */
+  login?: string;
+  recording?: Recording | undefined;
   directory: string;
   /** Where a task has started the script, if that is not where the repository's files are looked up. */
   startDirectory?: string | undefined;
@@ -246,7 +252,7 @@ export const spender =
   (state: State): Spend =>
   (operations) =>
     state.session.context.spend(state.at, operations);
-export const hostName = ({ hosts }: State): string => (hosts?.length === 1 ? hosts[0]! : unknownValue('HOSTNAME'));
+export const hostName = ({ hosts, login }: State): string => login ?? (hosts?.length === 1 ? hosts[0]! : unknownValue('HOSTNAME'));
 export const statusOf = (holds: boolean | undefined): Status => (holds === undefined ? undefined : Number(!holds));
 export const succeeded = (status: Status): boolean | undefined => (status === undefined ? undefined : status === 0);
 
@@ -288,7 +294,16 @@ export function print(state: State, text: string): 0 {
 /** A copy without results. Nothing that happens in it counts until it is merged or adopted. */
 export function fork(state: State, overrides: Partial<State> = {}): State {
   state.session.context.spend(state.at, state.variables.size / 50);
-  return { ...state, variables: new Map(state.variables), stdout: '', observations: [], steps: [], problems: [], ...overrides };
+  return {
+    ...state,
+    variables: new Map(state.variables),
+    stdout: '',
+    observations: [],
+    steps: [],
+    problems: [],
+    recording: undefined,
+    ...overrides,
+  };
 }
 
 /** Takes over what a child process did to the outside world, except for its steps and output. */

@@ -60,6 +60,7 @@ export function noteSteps({ session, fails, isTested }: State, steps: readonly R
 export function addSteps(state: State, given: readonly RunbookStep[], site?: FailureSite): void {
   const { statedEffect, session } = state;
   const steps = statedEffect ? mapLeaves(given, (step) => withEffect(step, statedEffect, session.context.inventory)) : given;
+  if (state.recording) return session.paths!.addSteps(state, steps);
   noteSteps(state, steps);
   if (steps.length > 0) record(state, steps, site);
   for (const step of steps) {

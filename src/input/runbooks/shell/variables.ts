@@ -8,6 +8,7 @@ import { absolutePath } from './script.js';
 import { hostName, spender, type State, UNKNOWN_OUTPUT, type Value } from './state.js';
 import { UNKNOWN_FIELD } from '../text/fields.js';
 import { noteEnvironment } from './environment.js';
+import { argumentAt, hasOpenEnd } from './paths/arguments.js';
 
 /** Among the shadowed variables, precedes the name of a reference. Its value is the name of the target. */
 export const REFERENCE = '&';
@@ -27,13 +28,13 @@ export function valueOf(state: State, name: string): Value | undefined {
 }
 
 function storedValue(state: State, name: string): Value | undefined {
-  if (/^[1-9]\d*$/.test(name)) return state.args[Number(name) - 1];
+  if (/^[1-9]\d*$/.test(name)) return argumentAt(state.args, Number(name));
   switch (name) {
     case '@':
     case '*':
       return arrayOf(state.args);
     case '#':
-      return `${state.args.length}`;
+      return hasOpenEnd(state.args) ? unknownValue('arguments') : `${state.args.length}`;
     case '?':
       return state.status?.toString() ?? UNKNOWN_OUTPUT;
     case 'SECONDS':
@@ -61,7 +62,7 @@ export function scalarOf(state: State, name: string): string | undefined {
 }
 
 const programPattern = lazyRegex`^(KUBECTL|OC|${() => nodeApiClients().map((name) => name.toUpperCase())}|SSH)(?:_BIN|_BINARY|_CMD|_COMMAND|_PATH)?$`;
-const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
+export const OPTIONAL = /(?:^|_)(?:OPTS?|OPTIONS|ARGS|FLAGS|SUDO|DRY_?RUN|DEBUG|VERBOSE|TRACE)$/i;
 
 /**
  * A variable that is not set is empty if it is the script's own, and unknown if it comes from the environment.
@@ -114,6 +115,7 @@ export function setVariable(state: State, name: string, value: Value): void {
   const stored = [...entriesOf(value).values()].some((item) => isOpaque(state, item)) ? givenOrNamed(state, name, value) : value;
   state.variables.set(name, stored);
   state.session.provenance.store(name, stored);
+  if (state.recording) state.session.paths!.assigned(state, name);
 }
 
 function givenOrNamed(state: State, name: string, value: Value): Value {

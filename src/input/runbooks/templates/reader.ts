@@ -1,18 +1,20 @@
 /** Reads a template of a runbook, such as `upgrade.sh.j2`, with the reader of the file that it renders to. */
 import type { Input } from '../../read/fragment.js';
-import type { RunbookContext, RunbookReader, RunbookStep } from '../runbook.js';
-import { readScript, shellReader } from '../shell/reader.js';
+import type { RunbookContext, RunbookReader } from '../runbook.js';
+import { readScript, readScriptPaths, shellReader } from '../shell/reader.js';
 import { ShellSyntaxError } from '../shell/script.js';
 import { renderFirst, renderScript } from './script.js';
 import { isTemplate, renderedName, type Tag, tagsOf, variableOf } from './tags.js';
 
 const isControl = ({ kind }: Tag): boolean => kind !== 'value' && kind !== 'text';
 
-function readScriptTemplate({ file, text }: Input, context: RunbookContext): readonly RunbookStep[] {
+type Read<T> = (input: Input, context: RunbookContext) => T;
+
+function readScriptTemplate<T>({ file, text }: Input, context: RunbookContext, read: (...args: Parameters<typeof readScript>) => T): T {
   const tags = tagsOf(file, text);
   const rendered = renderScript(file, text, tags, context.variables);
   try {
-    return readScript({ file, text: rendered.text }, (span) => ({ file, ...rendered.locate(span) }), context);
+    return read({ file, text: rendered.text }, (span) => ({ file, ...rendered.locate(span) }), context);
   } catch (error) {
     // The branches of a template need not be whole commands.
     const control = error instanceof ShellSyntaxError ? tags.find(isControl) : undefined;
@@ -40,6 +42,16 @@ export function templateReaderFor({ file, text }: Input, readers: readonly Runbo
   const inner = readers.find((reader) => reader.accepts({ file: name, text })) ?? (/\.\w+$/.test(name) ? undefined : shellReader);
   if (!inner) return undefined;
   // Repairs are edits of a script's text, so a template gets instructions instead.
-  if (inner === shellReader) return { ...inner, format: 'template', read: readScriptTemplate };
-  return { ...inner, read: (input, context) => inner.read({ ...input, text: withPlaceholders(input, inner.isProse === true) }, context) };
+  if (inner === shellReader)
+    return {
+      ...inner,
+      format: 'template',
+      read: (input, context) => readScriptTemplate(input, context, readScript),
+      readProcedure: (input, context) => readScriptTemplate(input, context, readScriptPaths),
+    };
+  const rendered =
+    <T>(read: Read<T>): Read<T> =>
+    (input, context) =>
+      read({ ...input, text: withPlaceholders(input, inner.isProse === true) }, context);
+  return { ...inner, read: rendered(inner.read), ...(inner.readProcedure && { readProcedure: rendered(inner.readProcedure) }) };
 }

@@ -19,7 +19,8 @@ export function progressSince(state: State, before: State): Progress {
 }
 
 /** Whether the end of a loop can be found by bisection. A counter could jump past a test for equality in its `text`. */
-export function isMonotonic({ length }: Loop, text: string, { counters }: Progress): boolean {
+export function isMonotonic({ items }: Loop, text: string, { counters }: Progress): boolean {
+  const length = items?.length;
   const isTestedForEquality = (name: string): boolean => new RegExp(`\\b${name}[}"+ -]*(?:-eq|-ne|==|!=| = )`).test(text);
   return counters.every(
     ([name, step]) => Number.isInteger(step) && /^\w+$/.test(name) && (length !== undefined || !isTestedForEquality(name)),

@@ -1,0 +1,148 @@
+/** Conditions on variables. A command is read once for each value that its paths have given a variable. */
+import { assign, FAILURE, QUERY, STATUS, SUCCESS } from '../../../../model/procedure.js';
+import { hasUnknown, showUnknown, unknownNames, unknownValue } from '../../../../source/shell.js';
+import { type Executable, scoped, type State, type Status, textOf } from '../state.js';
+import { entriesOf, mayBeEmpty, valueOf } from '../variables.js';
+import { hasOpenEnd, isArgument } from './arguments.js';
+import { alternativesOf, branch } from './joins.js';
+import { emit, notesOf, PIPE_STATUS, setStatus } from './recording.js';
+
+type Run = (state: State) => Status;
+
+/** The variables that a piece of script reads. In arithmetic they have no `$`. */
+export function namesIn(text: string): string[] {
+  const expanded = text.matchAll(/\$\{?[#!]?([A-Za-z_]\w*|[\d?])/g).map(([, name]) => name!);
+  const computed = text.matchAll(/\(\((.*?)\)\)/gs).flatMap(([, expression]) => expression!.match(/\b[A-Za-z_]\w*/g) ?? []);
+  return [...new Set([...expanded, ...computed])];
+}
+
+const valueText = (state: State, name: string): string | undefined => {
+  const value = valueOf(state, name);
+  return value === undefined ? undefined : [...entriesOf(value).values()].join(' ');
+};
+
+/** The variable by which the checker knows a value. An argument stands for what was passed. */
+export function subjectOf(state: State, name: string): string {
+  const value = valueText(state, name) ?? '';
+  const [source = name] = mayBeEmpty(value) ? unknownNames(value) : [];
+  return /^\d/.test(name) || isArgument(source) ? source : name;
+}
+
+/** Notes that a condition depends on these variables, and says whether the operator sets them all. */
+export function consult(state: State, subjects: readonly string[]): boolean {
+  const notes = notesOf(state);
+  const isChoice = !subjects.some((subject) => notes.facts.has(subject) || subject === STATUS || subject === PIPE_STATUS);
+  if (!isChoice) notes.factReads++;
+  return isChoice;
+}
+
+function knownValuesOf(state: State, name: string): readonly string[] | undefined {
+  if (name === STATUS) return state.status === undefined ? [SUCCESS, FAILURE] : undefined;
+  if (name === PIPE_STATUS) return hasUnknown(entriesOf(state.variables.get(name)).get('0') ?? '') ? [SUCCESS, FAILURE] : undefined;
+  const values = alternativesOf(state, name);
+  return values?.some(mayBeEmpty) ? undefined : values;
+}
+
+/** More variables stay unknown in one command. The project's own limit. */
+const MAX_BOUND = 3;
+
+/** Reads something for each combination of the values that the variables of its text may have. */
+export function forEachValue(state: State, text: string, run: Run, left = MAX_BOUND): Status {
+  const name = left > 0 ? namesIn(text).find((one) => knownValuesOf(state, one)) : undefined;
+  if (name === undefined) return run(state);
+  const isChoice = consult(state, [name]);
+  const ways = knownValuesOf(state, name)!.map((value) => ({
+    values: [value],
+    run(arm: State): Status {
+      if (name === STATUS) arm.status = Number(value);
+      else arm.variables.set(name, value);
+      return forEachValue(arm, text, run, left - 1);
+    },
+  }));
+  return branch(state, { on: name, isChoice }, !isChoice, ways);
+}
+
+/** The environment may set a variable that the script has not. */
+function isOpen(state: State, name: string, text: string): boolean {
+  const value = valueText(state, name);
+  if (value !== undefined) return hasUnknown(value);
+  return !/^\d/.test(name) && (!state.script.assigned.has(name) || (/^[A-Z]/.test(name) && text.includes(`{${name}:-`)));
+}
+
+/** Stands for every value that a condition does not name. */
+const OTHER = 'other-value';
+
+/** The status of a test if an open variable has a value. */
+function statusWith(state: State, name: string, value: string, run: Run): Status {
+  const index = Number(name) - 1;
+  const padding = Array.from({ length: Math.max(0, index + 1 - state.args.length) }, () => OTHER);
+  const changed =
+    index >= 0 ? { args: [...state.args, ...padding].with(index, value) } : { variables: new Map(state.variables).set(name, value) };
+  return scoped(state, { ...changed, recording: undefined }, () => run(state));
+}
+
+/** Records a test of one open variable by the values that decide it. False if its words do not show them. */
+function testByValue(state: State, name: string, text: string, run: Run): boolean {
+  const words = text.replaceAll(/\$\{?\w+(?::?-)?/g, ' ').match(/[\w.-]+/g) ?? [];
+  const constants = namesIn(text).flatMap((other) => (other === name ? [] : (valueText(state, other) ?? [])));
+  const values = [...new Set(['', ...words, ...constants])];
+  const otherwise = statusWith(state, name, OTHER, run);
+  const decisive = values
+    .map((value) => ({ value, status: statusWith(state, name, value, run) }))
+    .filter(({ status }) => status !== otherwise);
+  if (otherwise === undefined || decisive.length === 0) return false;
+  const on = subjectOf(state, name);
+  const arms = [...decisive, { value: undefined, status: otherwise }].map(({ value, status }) => ({ value, parts: [setStatus(status)] }));
+  emit(state, { kind: 'branch', on, isChoice: consult(state, [on]), arms });
+  return true;
+}
+
+/** Two equal questions get the same answer, until a loop asks again. */
+export function emitQuestion(state: State, question: string, isChoice: boolean): void {
+  const on = QUERY + showUnknown(question);
+  if (!isChoice) notesOf(state).factReads++;
+  emit(state, { kind: 'branch', on, isChoice, arms: [SUCCESS, FAILURE].map((value) => ({ value, parts: [assign(STATUS, value)] })) });
+}
+
+const SUBSTITUTES = /\$\((?!\()|`/;
+const TESTS_FILE = /\s-[a-mo-y]\s/;
+
+/** `[`, `[[` and `((`. */
+export function followTest(state: State, node: Executable, run: Run): Status {
+  const text = textOf(state, node);
+  const names = namesIn(text);
+  const open = names.filter((name) => isOpen(state, name, text));
+  const isPlain = !SUBSTITUTES.test(text) && !TESTS_FILE.test(text);
+  if (isPlain) notesOf(state).comparisons.push(names);
+  const isSettable = node.type !== 'ArithmeticCommand' && !(text.includes('$#') && hasOpenEnd(state.args));
+  if (isPlain && isSettable && open.length === 1 && testByValue(state, open[0]!, text, run)) return undefined;
+  const own = run(state);
+  // A default hides no path.
+  const status = open.some((name) => valueOf(state, name) === undefined) ? undefined : own;
+  const readsInput = open.length > 0 || text.includes('$#');
+  const isChoice =
+    isPlain &&
+    readsInput &&
+    consult(
+      state,
+      names.map((name) => subjectOf(state, name)),
+    );
+  const question = [text, state.login, ...names.map((name) => valueText(state, name))].join(' ');
+  if (status === undefined && !SUBSTITUTES.test(text)) emitQuestion(state, question, isChoice);
+  else emit(state, setStatus(status));
+  if (status === undefined && !isChoice) notesOf(state).factReads++;
+  return status;
+}
+
+/** The variable of `case`, if its word is nothing else. */
+export function subjectOfWord(state: State, word: string): string | undefined {
+  const name = /^"?\$\{?(\w+)(?::?-[^}]*)?\}?"?$/.exec(word)?.[1];
+  return name === undefined ? undefined : subjectOf(state, name);
+}
+
+/** Runs `case` with an unknown value for each variable of its word that the environment may set. */
+export function withOpenDefaults(state: State, word: string, run: Run): Status {
+  for (const name of namesIn(word))
+    if (valueOf(state, name) === undefined && isOpen(state, name, word)) state.variables.set(name, unknownValue(name));
+  return run(state);
+}
