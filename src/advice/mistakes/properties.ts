@@ -33,11 +33,15 @@ const reasonsBy = (reasonFor: (property: Property) => Place | undefined): Reason
   Object.fromEntries(PROPERTIES.flatMap((property) => [reasonFor(property) ?? []].flat().map((place) => [property, place])));
 
 /** `isCompared`: the table of stages has seen the step. */
-export function unprovedIn(procedure: Procedure, { outcomes, unread }: Proof, isCompared: (step: StepPart) => boolean): Unproved {
+export function unprovedIn(
+  procedure: Procedure,
+  { outcomes, unexplained, unread }: Proof,
+  isCompared: (step: StepPart) => boolean,
+): Unproved {
   const steps = stepsIn(procedure.parts);
   function leavesOpen(step: StepPart, property: Property): boolean {
     if (step.effect === 'unread') return true;
-    if (step.effect === 'unknown') return property === 'in-order';
+    if (step.effect === 'unknown') return property === 'in-order' || unexplained.includes(step);
     return step.alsoNeeds === property && !isCompared(step);
   }
   const reasonFor = (property: Property): Place | undefined =>

@@ -2,6 +2,7 @@
 import { uniqueBy } from '../../model/collections.js';
 import { type Place, placeKey } from '../../model/place.js';
 import { type NodeRef, type Procedure, type StepPart, stepsIn } from '../../model/procedure.js';
+import { unlessThrows } from '../../model/values.js';
 import { afterCheck, afterPause, afterStep, type NodeState, stopsPods, withoutOpenCheck } from './lifecycle.js';
 import { keyOfNodes, type Nodes, targetsIn, withNode } from './nodes.js';
 import type { Observer, PropertyCheck, Visit } from './observer.js';
@@ -20,6 +21,8 @@ const CHECKS: readonly PropertyCheck[] = [drainedFirst, oneAtATime, checkedBefor
 export interface Proof {
   /** A property without an outcome holds, unless the procedure has an unread part. */
   readonly outcomes: readonly Outcome[];
+  /** The unknown steps that run while no node is drained, and that nothing shows to be the work. Each may stop a node. */
+  readonly unexplained: readonly StepPart[];
   /** The line from which on no path was followed. */
   readonly unread: Place | undefined;
 }
@@ -38,10 +41,12 @@ const takesNode = (step: StepPart, node: NodeState, isWork: boolean): boolean =>
 const leftBehind = (node: NodeState): NodeState =>
   node.cordon || node.isOff ? withoutOpenCheck(node) : { job: node.job, installed: node.installed };
 
-function follow(procedure: Procedure, observers: readonly Observer[]): void {
+/** Returns the steps that are `unexplained`. */
+function follow(procedure: Procedure, observers: readonly Observer[]): StepPart[] {
   const { parts } = procedure;
   const work = workIn(parts);
   const targetsOf = targetsIn(parts);
+  const unexplained = new Set<StepPart>();
 
   function after(nodes: State, event: Event, values: Values): State {
     const all = [...nodes.keys()];
@@ -54,6 +59,7 @@ function follow(procedure: Procedure, observers: readonly Observer[]): void {
     function afterStepEvent({ part, hasFailed, scope }: StepEvent): State {
       const isWork = work.has(part) || isKnownWork(part);
       const targets = targetsOf(part, scope, cordoned, all);
+      if (part.effect === 'unknown' && !isWork && !targets.some((name) => nodes.get(name)?.drain)) unexplained.add(part);
       const takes = targets.some((name) => takesNode(part, nodes.get(name) ?? {}, isWork));
       const others = takes ? all.filter((name) => !targets.includes(name)) : [];
       if (!hasFailed) {
@@ -90,17 +96,15 @@ function follow(procedure: Procedure, observers: readonly Observer[]): void {
   }
 
   followPaths<State>(parts, { initial: new Map(), keyOf: keyOfNodes, after });
+  return [...unexplained];
 }
+
+const keyOf = ({ property, fault, place, step }: Outcome): string => [property, fault, placeKey(place), placeKey(step.at)].join();
 
 export function checkProcedure(procedure: Procedure): Proof {
   const observers = CHECKS.map((check) => check(procedure));
-  try {
-    follow(procedure, observers);
-  } catch (error) {
-    if (!(error instanceof TooManyPaths)) throw error;
-    return { outcomes: [], unread: stepsIn(procedure.parts)[0]?.at };
-  }
+  const unexplained = unlessThrows(() => follow(procedure, observers), TooManyPaths);
+  if (!unexplained) return { outcomes: [], unexplained: [], unread: stepsIn(procedure.parts)[0]?.at };
   const outcomes = observers.flatMap((observer) => observer.outcomes());
-  const keyOf = ({ property, fault, place, step }: Outcome): string => [property, fault, placeKey(place), placeKey(step.at)].join();
-  return { outcomes: uniqueBy(outcomes, keyOf), unread: procedure.unread };
+  return { outcomes: uniqueBy(outcomes, keyOf), unexplained, unread: procedure.unread };
 }

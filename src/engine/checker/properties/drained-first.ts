@@ -46,9 +46,8 @@ export const drainedFirst: PropertyCheck = ({ parts }) => {
       if (step.effect === 'uncordon' && isIdle && node.undrainedWork)
         outcomes.add({ fault: 'drained-late', place: node.cordon!.at, step: node.undrainedWork }, values);
       if (!isWork && !stopsPods(step, node)) return;
-      if (step.effect === 'unknown' && !isWork) {
-        if (node.drain !== 'done' && step.looksDisruptive) outcomes.add({ place: step.at, step }, values);
-      } else if (node.drain === 'done') outcomes.hold(step, values);
+      if (step.effect === 'unknown' && !isWork) return;
+      if (node.drain === 'done') outcomes.hold(step, values);
       else if (node.drain === 'failed') {
         // A later step may move the pods, and a later query may find that they are gone.
         const unread =

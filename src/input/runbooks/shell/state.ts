@@ -5,6 +5,7 @@ import { showUnknown, type Syntax, unknownValue } from '../../../source/shell.js
 import type { Comment, Span } from '../../../source/source.js';
 import type { ClusterView } from '../cluster/view.js';
 import { LIMITS } from '../context.js';
+import { placeAt } from '../problems.js';
 import { type FailureSite, type FileSpan, type RunbookContext, RunbookError, type RunbookProblem, type RunbookStep } from '../runbook.js';
 import type { Output, Spend } from '../text/evaluation.js';
 import type { Cause } from './early-ends.js';
@@ -276,6 +277,7 @@ export type Advice =
 
 export function report(state: State, severity: Severity, message: string, advice: Advice, at = state.at): void {
   state.problems.push({ at, severity, message: showUnknown(message), ...(typeof advice === 'string' ? { advice } : advice) });
+  if (severity !== 'info') state.recording?.parts.push({ kind: 'step', effect: 'unread', at: placeAt(at), canFail: false });
 }
 
 /** Counts a text against the limits. */

@@ -105,7 +105,7 @@ export function emitQuestion(state: State, question: string, isChoice: boolean):
 }
 
 const SUBSTITUTES = /\$\((?!\()|`/;
-const TESTS_FILE = /\s-[a-mo-y]\s/;
+const TESTS_FILE = /(?:\[|test|!|&&|\|\||-[ao])\s+-[a-mo-y]\s/;
 
 /** `[`, `[[` and `((`. */
 export function followTest(state: State, node: Executable, run: Run): Status {

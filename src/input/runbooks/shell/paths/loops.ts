@@ -156,13 +156,12 @@ function membersOf(
   return items.map((value) => (pattern.includes(item) ? pattern.replaceAll(item, nodeRef(value)) : value));
 }
 
-function readEach(state: State, loop: Loop, items: readonly string[] | undefined, seen: Survey): void {
+function eachOf(state: State, loop: Loop, body: readonly Part[], nodes: readonly NodeRef[]): Each {
+  const items = loop.items && withDefaults(state, ['', ...loop.items]).slice(1);
   const isOfOuterItem = items?.some((item) => unknownNames(item).some((name) => state.recording!.items.includes(name)));
-  const body = readAnyIteration(state, loop);
-  const nodes = nodesOf(state, loop, body, seen);
   const each: Each = { kind: 'each', nodes, members: membersOf(loop, items, body, nodes), atOnce: 'one', body, at: placeAt(loop.at) };
   // The members of a batch stand for the item of the outer loop.
-  emit(state, isOfOuterItem ? { ...each, nodes: [], members: [''], atOnce: 'some' } : each);
+  return isOfOuterItem ? { ...each, nodes: [], members: [''], atOnce: 'some' } : each;
 }
 
 function readItem(state: State, loop: Loop, index: number): void {
@@ -171,36 +170,42 @@ function readItem(state: State, loop: Loop, index: number): void {
   readBody(state, loop);
 }
 
-/** The last item of a count is read by itself, because a loop may give up at it. */
-function readRepeated(state: State, loop: Loop): void {
-  if (!hasList(state, loop)) {
-    emit(state, { kind: 'repeat', body: readAnyIteration(state, loop) });
-    return endPath(state);
+function readByCondition(state: State, loop: Loop, seen: Survey): void {
+  forgetChanges(state, seen);
+  const body = readAnyIteration(state, loop);
+  const nodes = nodesOf(state, loop, body, seen);
+  if (nodes.length > 0) return emit(state, eachOf(state, loop, body, nodes));
+  emit(state, { kind: 'repeat', body });
+  endPath(state);
+}
+
+function readList(state: State, loop: Loop, seen: Survey): void {
+  const isOverNodes = nodesOf(state, loop, seen.parts, seen).length > 0;
+  const words = loop.items?.some(hasUnknown) ? undefined : loop.items;
+  if (words && words.length <= (isOverNodes ? 1 : MAX_UNROLLED)) {
+    for (const index of words.keys()) readItem(state, loop, index);
+    return;
+  }
+  forgetChanges(state, seen);
+  if (isOverNodes) {
+    const body = readAnyIteration(state, loop);
+    return emit(state, eachOf(state, loop, body, nodesOf(state, loop, body, seen)));
   }
   inList(state, (label) => {
     const mayEnd: Part = { kind: 'branch', arms: [{ parts: [] }, { parts: [{ kind: 'jump', label }] }] };
     emit(state, { kind: 'repeat', body: [...readAnyIteration(state, loop), mayEnd] });
   });
-  if (loop.items?.every((item) => !hasUnknown(item))) readItem(state, loop, loop.items.length - 1);
+  // A loop that counts its attempts may give up at the last.
+  if (words) readItem(state, loop, words.length - 1);
 }
 
 function readLoop(state: State, loop: Loop, seen: Survey): Status {
-  const items = loop.items && withDefaults(state, ['', ...loop.items]).slice(1);
-  const isOverNodes = nodesOf(state, loop, seen.parts, seen).length > 0;
-  const isListed = loop.items !== undefined && !loop.items.some(hasUnknown);
-  const isUnrolled = isListed && loop.items!.length <= (isOverNodes ? 1 : MAX_UNROLLED);
+  const read = (): Status => {
+    (hasList(state, loop) ? readList : readByCondition)(state, loop, seen);
+    return state.status;
+  };
   // Any time may have passed before an iteration.
-  return scoped(state, { seconds: Number.NaN }, () =>
-    inBlock(state, 'break', () => {
-      if (isUnrolled) for (const index of loop.items!.keys()) readItem(state, loop, index);
-      else {
-        forgetChanges(state, seen);
-        if (isOverNodes) readEach(state, loop, items, seen);
-        else readRepeated(state, loop);
-      }
-      return state.status;
-    }),
-  );
+  return scoped(state, { seconds: Number.NaN }, () => inBlock(state, 'break', read));
 }
 
 export function followLoop(state: State, node: LoopNode): Status {

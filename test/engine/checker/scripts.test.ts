@@ -1,0 +1,116 @@
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { BOOT_ID, BOOTED, DRAIN, outcomesOf, READY, REBOOT, UNCORDON } from './outcomes.js';
+
+const test = suite('the checker, on scripts');
+
+/** The lines of the body begin at line 3. */
+const loop = (body: readonly string[], head = 'set -e') =>
+  [head, `for n in $(kubectl get nodes -o name); do old=$(${BOOT_ID})`, ...body, 'done'].join('\n');
+
+const WORK = `${REBOOT}; ${BOOTED}`;
+const REST = [WORK, UNCORDON];
+const KUBELET = 'ssh "$n" "apt-get install -y kubelet=1.34.3-1.1 && systemctl restart kubelet"';
+const RKE2 = 'ssh "$n" "curl -sfL https://get.rke2.io | INSTALL_RKE2_VERSION=v1.34.3+rke2r1 sh -"';
+const OPTIONS = 'set -e; dry=no; skip=no; for a; do case $a in -n) dry=yes ;; -s) skip=yes ;; esac; done';
+const RUN = 'run() { if [ $dry = yes ]; then echo "$@"; else "$@"; fi; }';
+
+const CASES: Record<string, [script: string, outcomes: string[], args?: string[]]> = {
+  'a sound loop': [loop([DRAIN, ...REST]), []],
+
+  'a failure that nothing stops': [loop([DRAIN, ...REST], ''), ['drain-ignored@3']],
+  'a status that is tested': [loop([DRAIN, '[ $? -eq 0 ] || exit 1', ...REST], ''), []],
+  'a status that is saved': [loop([DRAIN, 'rc=$?; echo done', 'if (( rc != 0 )); then exit 1; fi', ...REST], ''), []],
+  'a status that echo has replaced': [loop([DRAIN, 'echo done', '[ $? -eq 0 ] || exit 1', ...REST], ''), ['drain-ignored@3']],
+  'a flag': [loop([`ok=; ${DRAIN} && ok=1`, `if [ -n "$ok" ]; then ${WORK}; fi`, UNCORDON]), []],
+  'a pipeline': [loop([`${DRAIN} | tee log`, ...REST]), ['drain-ignored@3']],
+  'a pipeline with pipefail': [loop([`${DRAIN} | tee log`, ...REST], 'set -eo pipefail'), []],
+  'the status of a pipeline': [loop([`${DRAIN} | tee log`, '[ "${PIPESTATUS[0]}" = 0 ] || exit 1', ...REST]), []],
+  'a function whose status is tested': [loop([`f() { ${DRAIN}; ${WORK}; }`, 'f || exit 1', UNCORDON]), ['drain-ignored@3']],
+  'a trap that exits': [loop([DRAIN, ...REST], 'trap "exit 1" ERR'), []],
+  'a job that is awaited': [loop([`${DRAIN} &`, 'wait $!', ...REST]), []],
+  'retries that give up': [loop([`for i in $(seq 9); do ${DRAIN} && break; [ $i = 9 ] && exit 1; done`, ...REST]), []],
+  'retries that go on': [loop([`for i in $(seq 9); do ${DRAIN} && break; sleep 5; done`, ...REST]), ['drain-ignored@3']],
+  'an output that is searched': [
+    loop([`out=$(${DRAIN} 2>&1) || true`, 'echo "$out" | grep -q drained || exit 1', ...REST]),
+    ['drained-first?@4'],
+  ],
+  'a drain that a cordon skips': [
+    loop([`kubectl get node "$n" | grep -q SchedulingDisabled || ${DRAIN}`, ...REST]),
+    ['cordon-taken-for-drain@3'],
+  ],
+  'a drain that the cluster skips': [loop([`if ssh "$n" test -f /etc/busy; then ${DRAIN}; fi`, ...REST]), ['drained-first?@4']],
+  'a drain after the work': [loop([WORK, DRAIN, UNCORDON]), ['drained-late@4']],
+  'a notice about a failed drain': [loop([`${DRAIN} || { ./page.sh "$n"; exit 1; }`, ...REST]), []],
+
+  'an option that skips the drain': [loop([`[ $skip = yes ] || ${DRAIN}`, ...REST], OPTIONS), []],
+  'that option, when it is passed': [loop([`[ $skip = yes ] || ${DRAIN}`, ...REST], OPTIONS), ['no-drain@4'], ['-s']],
+  'an option that forces the work': [loop([`${DRAIN} || [ "\${FORCE:-0}" = 1 ] || exit 1`, ...REST]), []],
+  'a dry run beside such an option': [
+    loop([`[ $skip = yes ] || run ${DRAIN}`, `run ${REBOOT}`, `[ $dry = yes ] || ${BOOTED}`, `run ${UNCORDON}`], `${OPTIONS}; ${RUN}`),
+    [],
+  ],
+  'a dry run by default': [loop([`$RUN ${DRAIN} || true`, ...REST], 'RUN=echo; [ "$1" != -y ] || RUN='), ['drain-ignored@3']],
+
+  'a skipped node that stays cordoned': [loop([`${DRAIN} || continue`, ...REST]), ['skipped-while-cordoned@3']],
+  'a skipped node that is put back': [loop([`${DRAIN} || { ${UNCORDON}; continue; }`, ...REST]), []],
+  jobs: [loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`]), ['concurrent@3']],
+  'jobs in batches': [
+    loop([`(${DRAIN}; ${WORK}; ${UNCORDON}) &`, '(( ++i % 2 )) || wait']),
+    ['one-at-a-time?@2', 'skipped-while-cordoned@3'],
+  ],
+  'one loop for the drains': [
+    `set -e\nfor n in a b c d; do ${DRAIN}; done\nfor n in a b c d; do old=$(${BOOT_ID}); ${WORK}; ${UNCORDON}; done`,
+    ['all-drained@2', 'one-at-a-time?@2'],
+  ],
+  'nodes that are retired': [`set -e\nfor n in a b c; do ${DRAIN} || true; done`, []],
+
+  'no check': [loop([DRAIN, REBOOT, 'sleep 300', UNCORDON]), ['no-check@4']],
+  'a wait for Ready after a restart': [loop([DRAIN, KUBELET, READY, UNCORDON]), ['check-passes-at-once@5']],
+  'the same after a pause': [loop([DRAIN, KUBELET, 'sleep 60', READY, UNCORDON]), []],
+  'the same for one node': [['set -e; n=$1', DRAIN, KUBELET, READY, UNCORDON].join('\n'), []],
+  'a wait for the version': [
+    loop([DRAIN, KUBELET, 'kubectl wait "node/$n" --for=jsonpath={.status.nodeInfo.kubeletVersion}=v1.34.3', UNCORDON]),
+    [],
+  ],
+  'a person who goes on': [loop([DRAIN, REBOOT, 'read -p "Is it back?"', UNCORDON]), []],
+  'a poll that gives up in silence': [
+    loop([DRAIN, REBOOT, 'sleep 60', `for i in $(seq 30); do kubectl get node "$n" | grep -qw Ready && break; sleep 5; done`, UNCORDON]),
+    ['check-ignored@6'],
+  ],
+  'an unknown poll': [loop([DRAIN, REBOOT, 'until ./healthy.sh "$n"; do sleep 5; done', UNCORDON]), ['checked-before-next?@5']],
+  'an unknown poll that gives up in silence': [
+    loop([DRAIN, REBOOT, 'for i in $(seq 30); do ./healthy.sh "$n" && break; sleep 5; done', UNCORDON]),
+    ['check-ignored@5', 'checked-before-next?@5'],
+  ],
+  'a value that is read once': [
+    loop([DRAIN, REBOOT, `id=$(${BOOT_ID})`, 'while [ "$id" = "$old" ]; do sleep 5; done', UNCORDON]),
+    ['check-never-ends@6', 'checked-before-next?@6'],
+  ],
+
+  'no uncordon': [loop([DRAIN, WORK]), ['never-uncordoned@3']],
+  'an uncordon in a trap': [['set -e; n=$1', `trap '${UNCORDON}' EXIT`, DRAIN, REBOOT].join('\n'), []],
+  'an uncordon on one path': [
+    loop([DRAIN, 'ssh "$n" apt-get -y upgrade', `if [ -f "/tmp/$n" ]; then ${UNCORDON}; fi`]),
+    ['left-cordoned@3'],
+  ],
+  'an uncordon by another subcommand': [
+    `set -e; n=$2\ncase $1 in begin) ${DRAIN}; ${REBOOT} ;;\nend) ${UNCORDON} ;; esac`,
+    ['put-back?@3'],
+  ],
+  'an uncordon before the return': [loop([DRAIN, REBOOT, UNCORDON, BOOTED]), ['uncordoned-before-return@5']],
+
+  'a release that is only started': [loop([DRAIN, RKE2, 'ssh "$n" systemctl start rke2-server', UNCORDON]), ['never-loaded@4']],
+  'a release that is restarted': [loop([DRAIN, RKE2, 'ssh "$n" systemctl restart rke2-server', READY, UNCORDON]), []],
+
+  'a script of waves': ['while premortem waves --next; do :; done', ['unread@1']],
+};
+
+for (const [title, [script, outcomes, args]] of Object.entries(CASES)) test(title, () => assert.equal(outcomesOf(script, args), outcomes));
+
+test('the time does not grow with the number of paths', () => {
+  const conditions = Array.from({ length: 60 }, (_, index) => `if [ "$V${index}" = 1 ]; then sleep 1; fi`);
+  assert.equal(outcomesOf(loop([`${DRAIN} || true`, ...conditions, ...REST])), ['drain-ignored@3']);
+});
+
+test.run();
