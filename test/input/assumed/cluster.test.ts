@@ -93,7 +93,7 @@ long(test)('a machine that is stopped between the drain and the uncordon of a na
 test('a machine that may be a drained node under another name does not lack its drain', () => {
   const playbook = {
     'plan.yml':
-      '- hosts: masters\n  tasks:\n    - command: kubectl drain node1 --ignore-daemonsets\n- hosts: workers\n  tasks:\n    - reboot:\n',
+      '- hosts: masters\n  tasks:\n    - command: kubectl drain node1 --ignore-daemonsets\n- hosts: workers\n  tasks:\n    - reboot:\n- hosts: masters\n  tasks:\n    - command: kubectl uncordon node1\n',
     'ansible.cfg': PLAYBOOK['ansible.cfg'],
     'hosts.ini': '[masters]\n10.0.0.1\n[workers]\n10.0.0.2\n',
   };

@@ -36,7 +36,7 @@ import { withUnknownTimeouts } from '../failures.js';
 import { noteNotification } from './failures/notifications.js';
 import { runDeclaredModule } from './declarations.js';
 
-function callOf(iteration: Iteration): Call {
+export function callOf(iteration: Iteration): Call {
   const { task, scope, target, environment } = iteration;
   const { run } = scope.batch;
   const host = textOf(keywordOf(iteration, 'delegate_to')).replace(OMIT, '') || target.host;
@@ -83,7 +83,7 @@ function markCredentials(call: Call, outcome: Outcome): void {
   if (call.task.module === 'set_fact') markSecret(context, facts);
 }
 
-function recordNodeState({ stopped, drains }: Run, step: RunbookStep): void {
+export function recordNodeState({ stopped, drains }: Run, step: RunbookStep): void {
   const { action } = step.document;
   for (const name of namedNodes(step.document)) {
     if (action === 'shutdown') stopped.add(name);
@@ -114,28 +114,36 @@ function runWithDirective(call: Call, directive: string): Outcome {
   return isSkip(directive) || includesTasks(task) ? { steps: declared.steps } : runDeclaredModule(call, declared);
 }
 
+export const outcomeOf = (call: Call): Outcome =>
+  call.task.directive === undefined ? runWithEffect(call) : runWithDirective(call, call.task.directive);
+
+export const isDryRun = (call: Call): boolean => isYes(keywordOf(call, 'check_mode') ?? call.run.options.last('check') !== undefined);
+
+export function isDetached(call: Call): boolean {
+  const poll = keywordOf(call, 'poll');
+  return (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
+}
+
 /** Adds the possible failures of its steps to `failures`. */
 function perform(call: Call, failures: Failure[]): Outcome {
   const { task, run, at } = call;
   noteTaskRun(run, task);
   run.context.noteRole(at, isQueryModule(task.module) ? 'query' : 'harmless');
   noteRepository(call);
-  const outcome = task.directive === undefined ? runWithEffect(call) : runWithDirective(call, task.directive);
+  const outcome = outcomeOf(call);
   if (task.directive ?? task.effectComment) run.context.noteRole(at, 'declaration');
   markCredentials(call, outcome);
-  if (isYes(keywordOf(call, 'check_mode') ?? run.options.last('check') !== undefined)) return { ...outcome, steps: [] };
-  const poll = keywordOf(call, 'poll');
-  const isDetached = (textOf(poll) === '0' || isUnknown(poll)) && textOf(keywordOf(call, 'async') ?? 0) !== '0';
+  if (isDryRun(call)) return { ...outcome, steps: [] };
   const steps = withFailures(call, withinTaskLimit(call, withoutOtherHosts(call, outcome.steps)), failures, outcome.retried);
   for (const step of leavesOf(steps)) recordNodeState(run, step);
-  if (!isDetached) return { ...outcome, steps: assume(call, steps) };
+  if (!isDetached(call)) return { ...outcome, steps: assume(call, steps) };
   const host = run.host(call.target.host);
   if (host.jobs?.at !== at) host.jobs = { at, branches: [] };
   host.jobs.branches.push(steps.every(onlyWaits) ? assume(call, steps) : steps);
   return { ...outcome, steps: assume(call, withUnseenFailures(detached(steps))) };
 }
 
-function setFact({ facts, revisions }: HostState, name: string, value: unknown): void {
+export function setFact({ facts, revisions }: HostState, name: string, value: unknown): void {
   facts.set(name, value);
   revisions.set(name, (revisions.get(name) ?? 0) + 1);
 }

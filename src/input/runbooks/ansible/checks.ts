@@ -10,7 +10,7 @@ import { report, type TaskScope, type Target } from './state.js';
 import { COMMAND_MODULES, type Task } from './task.js';
 import { environmentOf, unknownConditions } from './variables.js';
 
-const ABOUT_LIMIT =
+export const ABOUT_LIMIT =
   /\bansible_limit\b|\b(?:ansible_)?play_(?:hosts(?:_all)?|batch) *\| *(?:length|count)\)? *(?:[=!]= *1|<=? *[12]|> *1)\b/;
 
 /** The conditions that make a check fail for certain; undefined if it may pass. */

@@ -11,7 +11,7 @@ const MAX_LENGTH = 1000;
 const LITERAL = /^(.+?) ?(==|!=| not in | in ) ?(\[[^\]]*\]|'[^']*'|"[^"]*"|\d+)$/;
 
 /** The operands of an operator outside brackets and quotes. */
-function operandsOf(text: string, operator: string): string[] {
+export function operandsOf(text: string, operator: string): string[] {
   const operands = [''];
   let depth = 0;
   for (const token of text.match(/'[^']*'|"[^"]*"|\w+|./g) ?? []) {
@@ -29,7 +29,7 @@ export function conjunctsOf(condition: string): string[] {
 }
 
 /** Undefined unless one pair of parentheses encloses the whole text. */
-function enclosed(text: string): string | undefined {
+export function enclosed(text: string): string | undefined {
   let depth = 0;
   const end = text.split('').findIndex((character) => (depth += Number(character === '(') - Number(character === ')')) === 0);
   return end > 0 && end === text.length - 1 ? text.slice(1, -1).trim() : undefined;

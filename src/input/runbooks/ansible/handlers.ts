@@ -18,7 +18,7 @@ interface Handler {
   readonly done: Set<string>;
 }
 
-function handlersOf(batch: Batch): Handler[] {
+export function handlersOf(batch: Batch): Handler[] {
   return [...batch.handlers.values()].map(({ node, scope }) => {
     const { name: written, listen } = mappingOf(node.value);
     batch.run.context.spend(spanOf(node), 0.1);

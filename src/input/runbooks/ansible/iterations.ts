@@ -50,7 +50,7 @@ const positionOf = ({ length }: readonly unknown[], index: number): OpenMapping 
   partlyKnown('ansible_loop', { index: index + 1, index0: index, first: index === 0, last: index === length - 1, length });
 
 /** A loop over an unknown list has one iteration, with an unknown item. One over a selection has an iteration for each candidate. */
-function loopTargetsOf(task: Task, scope: TaskScope, target: Target): Target[] {
+export function loopTargetsOf(task: Task, scope: TaskScope, target: Target): Target[] {
   const key = loopKeyOf(task);
   if (key === undefined) return [target];
   const environment = environmentOf(scope, target, task.at);

@@ -60,7 +60,7 @@ function answerOf(prompt: unknown): [string, unknown] {
   return [textOf(name), /^(?:|y|n|yes|no|true|false)$/i.test(textOf(proposed)) ? unknownValue(textOf(name)) : proposed];
 }
 
-function openPlay(play: Located, imports: readonly Mapping[], batch: Batch): TaskScope {
+export function openPlay(play: Located, imports: readonly Mapping[], batch: Batch): TaskScope {
   const fields = mappingOf(play.value);
   const prompts = listOf(fields['vars_prompt']).map(answerOf);
   for (const host of batch.hosts) for (const [name] of prompts) batch.run.host(host).tentative.add(name);

@@ -30,18 +30,27 @@ function findPlaybook({ documents, collectionFolders }: Run, name: string, folde
   return file === undefined ? undefined : documents.read(file);
 }
 
-export function runPlaybook(run: Run, playbook: Located, imports: readonly Mapping[] = []): RunbookStep[] {
+export const runPlaybook = (run: Run, playbook: Located): RunbookStep[] => mapPlays(run, playbook, runPlay, () => []);
+
+/** Reads each play, with the `import_playbook` entries that led to it. `ifMissing` stands for a playbook that is not in the repository. */
+export function mapPlays<T>(
+  run: Run,
+  playbook: Located,
+  read: (run: Run, play: Located, imports: readonly Mapping[]) => T[],
+  ifMissing: (at: FileSpan) => T[],
+  imports: readonly Mapping[] = [],
+): T[] {
   const folder = dirName(playbook.source.file);
   return children(playbook, 'plays').flatMap((entry) => {
     const at = spanOf(entry);
     run.context.spend(at, 10);
     const fields = mappingOf(entry.value);
     const key = Object.keys(fields).find((name) => /^(?:import_playbook|include)$/.test(shortName(name)));
-    if (key === undefined) return runPlay(run, entry, imports);
+    if (key === undefined) return read(run, entry, imports);
     const scope = [...imports, fields].reduce(enter, emptyScope(newBatch(run, folder, [], [])));
     const name = textOf(render(fields[key], environmentOf(scope, targetOf(''), at)));
     const imported = findPlaybook(run, name, folder) ?? modelledPlaybook(run, name, at);
-    if (imported) return run.context.nested(at, () => runPlaybook(run, imported, [...imports, fields]));
+    if (imported) return run.context.nested(at, () => mapPlays(run, imported, read, ifMissing, [...imports, fields]));
     report(
       run,
       'error',
@@ -49,7 +58,7 @@ export function runPlaybook(run: Run, playbook: Located, imports: readonly Mappi
       `the playbook ${name} is not in the repository and is not simulated`,
       'check the path, install its collection or submodule, or set its variables with --var',
     );
-    return [];
+    return ifMissing(at);
   });
 }
 
@@ -73,12 +82,9 @@ function conclude(run: Run, steps: readonly RunbookStep[], at: FileSpan): void {
   reportUnsetVariables(run);
 }
 
-export function withRun(
-  project: Project,
-  openShell: (context: RunbookContext, options: ShellOptions) => Shell,
-  at: FileSpan,
-  interpret: (run: Run) => RunbookStep[],
-): RunbookStep[] {
+type OpenShell = (context: RunbookContext, options: ShellOptions) => Shell;
+
+export function openRun(project: Project, openShell: OpenShell, at: FileSpan): Run {
   const { documents, options } = project;
   const shellProblems: RunbookProblem[] = [];
   const machines = machinesById(project, dirName(at.file));
@@ -86,7 +92,7 @@ export function withRun(
   const variables = new Map([...machines, ...project.context.variables]);
   const openOwnShell: Run['openShell'] = (context, problems) =>
     openShell({ ...context, variables, report: (problem) => void problems.push(problem) }, { isSupervised: false });
-  const run: Run = {
+  return {
     ...project,
     shellProblems,
     machines,
@@ -135,6 +141,10 @@ export function withRun(
     hasEmptyPlay: false,
     hasAssumedDns: false,
   };
+}
+
+export function withRun(project: Project, openShell: OpenShell, at: FileSpan, interpret: (run: Run) => RunbookStep[]): RunbookStep[] {
+  const run = openRun(project, openShell, at);
   try {
     const steps = interpret(run);
     conclude(run, steps, at);

@@ -8,7 +8,9 @@ import { children, joinPath, type Located, parseDocument } from './documents.js'
 import { listOf, mappingOf, textOf } from './jinja/values.js';
 import { parseOptions } from './options.js';
 import { dirName } from '../../../source/paths.js';
-import { runPlaybook, withRun } from './playbook.js';
+import { procedureOfPlaybook } from './paths/plays.js';
+import { withStandIns } from './paths/stand-ins.js';
+import { openRun, runPlaybook, withRun } from './playbook.js';
 import { openProject, type Project, projectFolders, TAGS } from './project.js';
 import { shortName } from './task.js';
 
@@ -60,23 +62,35 @@ const optionsFromVariables = ({ variables }: RunbookContext): string[] =>
     value ? [option, value] : [],
   );
 
+function openPlaybook(
+  { file, text }: Input,
+  context: RunbookContext,
+): { at: FileSpan; playbook: Located; whole: Located; project: Project } {
+  const at = { file, start: 0, end: 1 };
+  const playbook = parseDocument(file, text);
+  const options = parseOptions([...optionsFromVariables(context), ...context.args], at, context);
+  if (options.operands.length > 0)
+    throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
+  const whole = withImportedPlays(playbook, context);
+  const folders = projectFolders(dirName(file));
+  const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(whole) }, at, context);
+  return { at, playbook, whole, project };
+}
+
 /** Reads an Ansible playbook. The arguments after `--` are options of ansible-playbook. */
 export const ansibleReader: RunbookReader = {
   format: 'ansible',
   accepts: isPlaybook,
   comments: ({ file, text }) => parseYaml(file, text).source.comments(),
-  read({ file, text }, context) {
-    const at = { file, start: 0, end: 1 };
-    const playbook = parseDocument(file, text);
-    const options = parseOptions([...optionsFromVariables(context), ...context.args], at, context);
-    if (options.operands.length > 0)
-      throw new RunbookError(at, `expected options of ansible-playbook after --, but found ${options.operands[0]}`);
-    const whole = withImportedPlays(playbook, context);
-    const folders = projectFolders(dirName(file));
-    const project = openProject({ options, directory: '.', folders, isInScript: false, nodeGroups: nodeGroupsOf(whole) }, at, context);
+  read(input, context) {
+    const { at, playbook, whole, project } = openPlaybook(input, context);
     if (project.inventory.isDerived) completeGroups(project, whole, at);
     const steps = withRun(project, openShell, at, (run) => runPlaybook(run, playbook));
     for (const play of children(playbook, 'plays')) noteTasksOf(play, context);
     return steps;
+  },
+  readProcedure(input, context) {
+    const { at, playbook, project } = openPlaybook(input, { ...context, inventory: undefined });
+    return procedureOfPlaybook(openRun(withStandIns(project), openShell, at), playbook);
   },
 };

@@ -54,7 +54,7 @@ function runNode(node: Located, outer: TaskScope, candidates: readonly Target[])
 }
 
 /** The comment of an include is dropped if the included tasks do other work than it says. */
-function withApplicableComment(task: Task, outer: TaskScope, targets: readonly Target[]): Task {
+export function withApplicableComment(task: Task, outer: TaskScope, targets: readonly Target[]): Task {
   const { directive, effectComment, at } = task;
   const { context } = outer.batch.run;
   if (!includesTasks(task)) return task;

@@ -31,8 +31,10 @@ function noteModel(run: Run, { origin, omits }: Pick<PlaybookModel, 'origin' | '
   report(run, omits ? 'warning' : 'info', at, message, 'install it in the repository to have its own tasks read');
 }
 
+export const isModelled = (folder: string): boolean => folder.startsWith(FOLDER);
+
 export const modelledDefaults = (folder: string): Mapping | undefined =>
-  folder.startsWith(FOLDER) ? roleModels()[folder.slice(FOLDER.length)]?.defaults : undefined;
+  isModelled(folder) ? roleModels()[folder.slice(FOLDER.length)]?.defaults : undefined;
 
 /** Undefined if there is no model, or if the variables of a host select tasks that it lacks. */
 export function modelledRole(name: string, outer: TaskScope, at: FileSpan): Role | undefined {

@@ -24,6 +24,8 @@ export interface Call extends Iteration {
   /** What a comment says about the task. */
   readonly statedEffect?: StatedEffect;
   readonly declaration?: Declaration | undefined;
+  /** Set while all paths are read. It gives the unknown nodes of a command their names, and every command then stays a step. */
+  readonly withNodes?: (command: string) => string;
 }
 
 export interface Outcome {
@@ -33,6 +35,8 @@ export interface Outcome {
   /** The results with which a polling task is tried again. One of them is its last if the retries run out. */
   readonly retried?: readonly Mapping[];
   readonly facts?: Mapping;
+  /** Set for a module of which the effect is not known. */
+  readonly unknown?: { readonly looksDisruptive: boolean };
 }
 
 export type Module = (call: Call) => Outcome;

@@ -64,7 +64,7 @@ const MODULES: Readonly<Record<string, Module>> = {
 const PASSIVE = wordSet(`debug assert fail setup find slurp getent set_stats validate_argument_spec mail slack
   deb822_repository k8s_log`);
 /** In the name or the requested state of an unknown module. */
-const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
+export const DISRUPTIVE = /reboot|restart|shutdown|power|stop|reset|drain|terminate|rollback|offline|failover|\boff\b|\bdown\b/i;
 const balancerModules = lazy(() => balancerVendors().flatMap(({ ansibleModules }) => ansibleModules ?? []));
 /** Modules that manage machines, load balancers or releases. */
 const infrastructurePattern = lazyRegex`^(?:ec2|elb|autoscaling|${providerNames}|azure|gcp|vmware|proxmox(?!_snap|_backup)|virt|ovirt|hcloud|os_|server|ipmi|redfish|${balancerModules}|terraform|helm|k8s|nmcli)`;
@@ -98,7 +98,7 @@ function unknownModule(call: Call): Outcome {
   const message = `the module ${module} ${isDisruptive ? 'looks disruptive and ' : ''}is not simulated`;
   if (isDisruptive || isInfrastructure) report(call.run, isDisruptive ? 'error' : 'warning', call.at, message, advice);
   else noteFootprint(call, footprintOfModule(module));
-  return NOTHING;
+  return isUnexplained || isDisruptive || isInfrastructure ? { steps: [], unknown: { looksDisruptive: isDisruptive } } : NOTHING;
 }
 
 export function runModule(call: Call): Outcome {

@@ -22,6 +22,10 @@ export function identifiesHost({ args }: Task, { identities }: HostState): boole
   return ABOUT_HOST.test(text) || (text.match(/\w+/g) ?? []).some((name) => identities.has(name));
 }
 
+/** The unknown values that stand for nodes in a command. */
+export const unknownNodesIn = (text: string): string[] =>
+  namesNodesPattern().test(text) ? [...text.matchAll(nodeOperandPattern())].map((match) => match[2]!) : [];
+
 /** Replaces an unknown node name in a command by the node of the play's host, where the task suggests that. */
 export function withOwnNode(call: Call, text: string): string {
   const { run, scope, target, task, at } = call;

@@ -125,11 +125,11 @@ export function variablesOf({ scope, environment }: Call): Map<string, string> {
   return new Map(Object.entries(variables).map(([name, value]) => [name, textOf(value)]));
 }
 
-const isAboutVersion = (text: string): boolean =>
+export const isAboutVersion = (text: string): boolean =>
   /version(?!\w*\.(?:stdout|resources))|(?<![\d.])1\.\d+\.\d/i.test(text) && !/ready|\.rc\b|succe|failed/i.test(text);
 const VERSION_FILTER = /\|\s*grep (?:-[qFwE]+ )*['"]?v?1\.\d+[\w.+-]*['"]?(?=\s*(?:\||$))/g;
 
-const conditionsOf = ({ task }: Call): string[] => listOf(task.fields['until']).map(textOf).flatMap(conjunctsOf);
+export const conditionsOf = ({ task }: Call): string[] => listOf(task.fields['until']).map(textOf).flatMap(conjunctsOf);
 
 /** The version that a node reports after an upgrade is not simulated, so it is assumed to be the one that a task waits for. */
 const withoutVersionFilters = (command: string): string => command.replaceAll(VERSION_FILTER, '');
@@ -171,7 +171,8 @@ function recordStops({ stopped }: Call['run'], { document }: RunbookStep): void 
 /** `toResult` gives the module's result for an attempt, which `until` is evaluated on. */
 export function runShell(call: Call, written: string, toResult = outputOf): Outcome {
   const polled = isRetried(call) && isCheck(showUnknown(written));
-  const text = withOwnNode(call, withNamedExpressions(call, polled ? withoutVersionFilters(written) : written));
+  const named = withNamedExpressions(call, polled ? withoutVersionFilters(written) : written);
+  const text = call.withNodes?.(named) ?? withOwnNode(call, named);
   const { run, node, at, task } = call;
   const [problem] = parseShell(text).problems;
   if (problem) {
@@ -210,7 +211,7 @@ export function runShell(call: Call, written: string, toResult = outputOf): Outc
   for (const step of leavesOf(output.steps)) recordStops(run, step);
   for (const { record } of registered('platformAnsible')) record?.(call, text);
   const steps = output.steps.flatMap((step) =>
-    isRelevant(call, step)
+    call.withNodes || isRelevant(call, step)
       ? registered('platformAnsible').reduce((own, part) => part.withDuration?.(own) ?? own, step)
       : asMinorStep(call, step),
   );

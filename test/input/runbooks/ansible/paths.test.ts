@@ -1,0 +1,153 @@
+/** The reading of all paths of a playbook, as the checker judges it. Nothing is simulated. */
+import { suite } from 'uvu';
+import * as assert from 'uvu/assert';
+import { checkProcedure } from '../../../../src/engine/checker/check.js';
+import { readProcedure } from '../../../../src/input/runbooks/paths/read.js';
+import { ansibleCase } from '../../../pairs/paths/ansible.js';
+import { runbook } from '../helpers.js';
+import { play } from './helpers.js';
+
+const test = suite('all paths of a playbook');
+
+function outcomesOf(text, options = {}) {
+  const procedure = readProcedure({ file: 'site.yml', text }, runbook('site.yml', text, options).runbook!, () => undefined)!;
+  const { outcomes, unread } = checkProcedure(procedure);
+  assert.is(unread, undefined);
+  return outcomes;
+}
+
+const faultsOf = (text, options = {}) => [...new Set(outcomesOf(text, options).flatMap(({ fault }) => fault ?? []))].sort();
+
+const ROLLING = 'workers, serial: 1';
+const HOST = '{{ inventory_hostname }}';
+const kubectl = (words) => `command: 'kubectl ${words}', delegate_to: localhost`;
+const [DRAIN, UNCORDON] = [kubectl(`drain ${HOST} --ignore-daemonsets`), kubectl(`uncordon ${HOST}`)];
+const READY = kubectl(`wait --for=condition=Ready node/${HOST}`);
+const REBOOT = 'reboot: {}';
+const SOUND = [DRAIN, REBOOT, READY, UNCORDON];
+const list = (...tasks) => `[${tasks.map((task) => `{ ${task} }`).join(', ')}]`;
+const ofItem = (task) => (task === REBOOT ? `${REBOOT}, delegate_to: '{{ item }}'` : task.replaceAll(HOST, '{{ item }}'));
+const NODE_TASKS = { files: { 'node.yml': list(...SOUND.map(ofItem)), 'host.yml': list(...SOUND) } };
+const PROBE = 'stat: { path: /run/reboot-required }, register: probe';
+const inventory = (hosts) => ({ files: { 'hosts.ini': `[workers]\n${hosts}\n` } });
+
+const CASES: Record<string, [string, string[], object?]> = {
+  'a rolling play': [play(ROLLING, ...SOUND), []],
+  'a play without serial': [play('workers', ...SOUND), ['concurrent']],
+  'a group of one host': [play('workers', ...SOUND), [], inventory('w1')],
+  'a group of three hosts': [play('workers', ...SOUND), ['concurrent'], inventory('w[1:3]')],
+  'a limit of one host': [play('workers', ...SOUND), [], { ...inventory('w[1:3]'), args: ['--limit', 'w2'] }],
+  'the first host of a group': [play("'workers[0]'", DRAIN, REBOOT, UNCORDON), []],
+  'hosts that the operator names': [play("'{{ target }}'", DRAIN, REBOOT, UNCORDON), []],
+  'a condition that selects one host': [play('workers', `block: ${list(DRAIN, REBOOT, UNCORDON)}, when: inventory_hostname == target`), []],
+  'hosts that take turns': [
+    play('workers', "include_tasks: host.yml, loop: '{{ ansible_play_hosts }}', when: inventory_hostname == item"),
+    [],
+    NODE_TASKS,
+  ],
+  'a loop over a group': [play('localhost', "include_tasks: node.yml, loop: '{{ groups.workers }}'"), [], NODE_TASKS],
+  'a loop for each task': [play('localhost', ...SOUND.map((task) => `${ofItem(task)}, loop: '{{ groups.workers }}'`)), ['all-drained']],
+  'a variable for the name of the node': [
+    play(ROLLING, ...[`${DRAIN}, ignore_errors: true`, REBOOT, READY, UNCORDON].map((task) => task.replace(HOST, '{{ node_name }}'))),
+    ['drain-ignored'],
+  ],
+  'hosts that are not known to be nodes': [play('databases', REBOOT), []],
+  'a mistake behind a default': [play(`${ROLLING}, vars: { apply: false }`, `${REBOOT}, when: apply`, READY), ['no-drain']],
+  'a value that the call fixes': [play(ROLLING, `${REBOOT}, when: apply | bool`, READY), [], { args: ['-e', 'apply=false'] }],
+  'a mistake behind a tag': [play(ROLLING, `${REBOOT}, tags: [never, apply]`, READY), ['no-drain']],
+  'an option that skips the drain': [play(ROLLING, `${DRAIN}, when: not skip_drain`, REBOOT, READY, UNCORDON), []],
+  'one condition on every task': [play(ROLLING, PROBE, ...SOUND.map((task) => `${task}, when: probe.stat.exists`)), []],
+  'an uncordon only after a reboot': [
+    play(ROLLING, DRAIN, 'apt: { upgrade: dist }', PROBE, ...SOUND.slice(1).map((task) => `${task}, when: probe.stat.exists`)),
+    ['left-cordoned'],
+  ],
+  'a host that ends while it is cordoned': [
+    play(ROLLING, DRAIN, REBOOT, READY, PROBE, 'meta: end_host, when: probe.stat.exists', UNCORDON),
+    ['left-cordoned'],
+  ],
+  'an uncordon that follows the result of the drain': [
+    play(
+      ROLLING,
+      PROBE,
+      `${DRAIN}, register: drain, when: probe.stat.exists`,
+      `block: ${list(REBOOT, READY, UNCORDON)}, when: drain is changed`,
+    ),
+    [],
+  ],
+  'an uncordon in a later play': [
+    play(ROLLING, `${DRAIN}, register: drain`, REBOOT, READY) + play('workers', `${UNCORDON}, when: drain is succeeded`),
+    ['left-cordoned'],
+  ],
+  'an ignored drain whose status is tested': [
+    play(ROLLING, `${DRAIN}, register: drain, failed_when: false`, 'fail: {}, when: drain.rc != 0', REBOOT, READY, UNCORDON),
+    [],
+  ],
+  'a test for a failure that failed_when has hidden': [
+    play(ROLLING, `${DRAIN}, register: drain, failed_when: false`, 'fail: {}, when: drain is failed', REBOOT, READY, UNCORDON),
+    ['drain-ignored'],
+  ],
+  'an ignored drain whose output is tested': [
+    play(
+      ROLLING,
+      `${DRAIN}, register: drain, ignore_errors: true`,
+      `assert: { that: "'drained' in drain.stdout" }`,
+      REBOOT,
+      READY,
+      UNCORDON,
+    ),
+    [],
+  ],
+  'a drain that its shell command ignores': [
+    play(ROLLING, `shell: 'kubectl drain ${HOST} --ignore-daemonsets || true'`, REBOOT, READY, UNCORDON),
+    ['drain-ignored'],
+  ],
+  'a rescue that goes on': [
+    play(ROLLING, `block: ${list(DRAIN)}, rescue: ${list('debug: {}')}`, REBOOT, READY, UNCORDON),
+    ['drain-ignored'],
+  ],
+  'an uncordon in always': [play(ROLLING, `block: ${list(DRAIN, REBOOT, READY)}, always: ${list(UNCORDON)}`), []],
+  'a handler that runs after the uncordon': [
+    play(
+      `${ROLLING}, handlers: ${list(`name: boot, ${REBOOT}`, `name: wait, listen: boot, ${READY}`)}`,
+      DRAIN,
+      'command: /bin/true, notify: boot',
+      UNCORDON,
+    ),
+    ['uncordoned-early'],
+  ],
+  'handlers that do it all': [
+    play(`${ROLLING}, handlers: ${list(...SOUND.map((task) => `${task}, listen: patched`))}`, 'apt: { upgrade: dist }, notify: patched'),
+    [],
+  ],
+  'a missing role that may drain': [play(ROLLING, 'include_role: { name: acme.drain }', REBOOT, READY), []],
+  'a comment that describes a wait': [
+    play(
+      ROLLING,
+      DRAIN,
+      "shell: 'reboot', async: 1, poll: 0",
+      'command: ./await.sh }, # premortem: waits for the reboot\n    { debug: {}',
+      UNCORDON,
+    ),
+    [],
+  ],
+};
+
+for (const [title, [text, faults, options]] of Object.entries(CASES))
+  test(`${title} has ${faults.join(' and ') || 'no fault'}`, () => assert.equal(faultsOf(text, options), faults));
+
+test('every property holds for a rolling play, and none is decided by a number of hosts at once', () => {
+  assert.equal(outcomesOf(play(ROLLING, ...SOUND)), []);
+  for (const serial of ['2', "'{{ size }}'"])
+    assert.equal(
+      outcomesOf(play(`workers, serial: ${serial}`, ...SOUND)).map(({ property, fault }) => [property, fault]),
+      [['one-at-a-time', undefined]],
+    );
+});
+
+test('generated playbooks without a mistake have no fault', () => {
+  const sound = Array.from({ length: 60 }, (_, seed) => ansibleCase(seed + 1)).filter(({ mistake }) => mistake === 'none');
+  assert.ok(sound.length >= 15);
+  for (const { entry, files, seed } of sound) assert.equal(faultsOf(files[entry], { files }), [], `seed ${seed}`);
+});
+
+test.run();
