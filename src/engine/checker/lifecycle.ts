@@ -133,7 +133,8 @@ function afterPassing(node: NodeState, check: CheckPart): NodeState {
     case 'nothing':
       return { ...node, weakCheck: node.weakCheck ?? check };
     default:
-      return { ...node, unreadCheck: check };
+      // A step that returns when its host is back has already seen that host answer.
+      return check.observes === 'host' && node.unchecked!.isAwaited ? node : { ...node, unreadCheck: check };
   }
 }
 

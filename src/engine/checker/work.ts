@@ -88,6 +88,9 @@ export function workIn(parts: readonly Part[]): ReadonlySet<StepPart> {
       names.reduce((all, name) => withNode(all, name, changed(all.get(name) ?? {})), nodes);
     const all = [...nodes.keys()];
     if (event.kind === 'pause') return change(all, (node) => (node.likeliest ? { ...node, hasPaused: true } : node));
+    // A node that stays cordoned has missed any likelier work on other paths.
+    for (const { cordon, likeliest } of event.kind === 'end' ? nodes.values() : [])
+      if (cordon && likeliest && CHANGES.has(likeliest.effect)) work.add(likeliest);
     if (event.kind !== 'step' && event.kind !== 'check') return nodes;
     const cordoned = all.filter((name) => nodes.get(name)!.cordon);
     const targets = targetsOf(event.part, event.scope, cordoned, all);

@@ -29,7 +29,7 @@ export const oneAtATime: PropertyCheck = ({ parts }) => {
   }
 
   function workInBatch(visit: Visit, step: StepPart, drain: StepPart): void {
-    const names = together(visit, (node) => node.drain === 'done' && !node.work && !node.job);
+    const names = together(visit, (node) => node.drain === 'done' && !node.work && !node.job && !node.hasFailed);
     if (names.length === 1) return;
     drainOf.set(step, drain);
     outcomes.add({ fault: areTooMany(names) ? 'all-drained' : undefined, place: drain.at, step }, visit.values);

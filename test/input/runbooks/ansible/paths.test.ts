@@ -105,6 +105,11 @@ const CASES: Record<string, [string, string[], object?]> = {
     play(ROLLING, `block: ${list(DRAIN)}, rescue: ${list('debug: {}')}`, REBOOT, READY, UNCORDON),
     ['drain-ignored'],
   ],
+  'a rescue that leaves the node cordoned': [
+    play(ROLLING, `block: ${list(DRAIN, 'apt: { upgrade: dist }', REBOOT, UNCORDON)}, rescue: ${list('debug: {}')}`, 'pause: {}'),
+    ['skipped-while-cordoned'],
+  ],
+  'a wait for the host after the reboot module': [play(ROLLING, DRAIN, REBOOT, 'wait_for_connection: {}', UNCORDON), ['no-check']],
   'an uncordon in always': [play(ROLLING, `block: ${list(DRAIN, REBOOT, READY)}, always: ${list(UNCORDON)}`), []],
   'a handler that runs after the uncordon': [
     play(
